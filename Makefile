@@ -309,6 +309,13 @@ sign: ## Sign the published images and the chart, and attach SBOMs; needs cosign
 github-release: ## Create the GitHub release for VERSION; needs gh
 	gh release create v$(VERSION) --verify-tag --notes-file dist/release/notes.md dist/release/install.yaml dist/release/*.tgz dist/release/*.tar.gz dist/release/candor.yaml
 
+.PHONY: site-publish
+site-publish: export PATH := $(SITE)/bin:$(PATH)
+site-publish: $(SITE)/bin/mkdocs ## Add the documentation for the minor version of VERSION to the gh-pages branch, and push the branch
+	NO_MKDOCS_2_WARNING=1 PYTHONDONTWRITEBYTECODE=1 mike deploy --update-aliases $(basename $(VERSION)) latest
+	PYTHONDONTWRITEBYTECODE=1 mike set-default latest
+	git push origin gh-pages
+
 .PHONY: submission
 submission: $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) ## Add the published VERSION to SUBMISSION, a clone of the community catalog REPOSITORY
 	$(bundle) REGISTRY=$(REGISTRY) REVIEWERS="$(REVIEWERS)" REPOSITORY=$(REPOSITORY) CRANE=$(CRANE) hack/submission.sh $(abspath $(SUBMISSION))

@@ -56,6 +56,20 @@ jobs:
       env:
         GH_TOKEN: ${{ github.token }}
 
+  site:
+    needs: publish
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    env:
+      GIT_COMMITTER_NAME: github-actions[bot]
+      GIT_COMMITTER_EMAIL: 41898282+github-actions[bot]@users.noreply.github.com
+    steps:
+    - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      with:
+        fetch-depth: 0 # includes the gh-pages branch with the earlier versions
+    - run: make site-publish
+
   # Opens a pull request in each community catalog after a maintainer has approved the job. The environment contains the
   # CATALOG_TOKEN secret, and the CATALOG_AUTHOR variable with the name and address for the sign-off, such as
   # "Ada Lovelace <ada@example.com>".
