@@ -29,7 +29,7 @@ const (
 	storyTemplate      = "<|im_start|>user\nWrite a long story<|im_end|>\n<|im_start|>assistant\n"
 )
 
-var _ = Describe("Explanation controller with llama.cpp", Ordered, ContinueOnFailure, func() {
+var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered, ContinueOnFailure, func() {
 	const patience = 3 * time.Minute
 	var program string
 

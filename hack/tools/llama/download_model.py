@@ -1,0 +1,56 @@
+"""Downloads SmolLM2-135M-Instruct and writes it to the given path in GGUF, the format of llama.cpp, with 8 bits per weight.
+
+The converter of llama.cpp is not part of the conda package, and requires PyTorch.
+"""
+
+import json
+import pathlib
+import sys
+
+import gguf
+import huggingface_hub
+import numpy
+import safetensors
+
+folder = pathlib.Path(huggingface_hub.snapshot_download(
+    "HuggingFaceTB/SmolLM2-135M-Instruct",
+    revision="12fd25f77366fa6b3b4b768ec3050bf629380bac",
+    allow_patterns=["config.json", "tokenizer*.json", "model.safetensors"],
+))
+config = json.loads((folder / "config.json").read_bytes())
+tokenizer = json.loads((folder / "tokenizer.json").read_bytes())
+
+writer = gguf.GGUFWriter(sys.argv[1], "llama")
+writer.add_block_count(config["num_hidden_layers"])
+writer.add_context_length(config["max_position_embeddings"])
+writer.add_embedding_length(config["hidden_size"])
+writer.add_feed_forward_length(config["intermediate_size"])
+writer.add_head_count(config["num_attention_heads"])
+writer.add_head_count_kv(config["num_key_value_heads"])
+writer.add_layer_norm_rms_eps(config["rms_norm_eps"])
+writer.add_rope_freq_base(config["rope_theta"])
+
+vocabulary = tokenizer["model"]["vocab"]
+tokens = sorted(vocabulary, key=vocabulary.get)
+special = {token["content"] for token in tokenizer["added_tokens"]}
+writer.add_tokenizer_model("gpt2")
+writer.add_tokenizer_pre("smollm")
+writer.add_token_list(tokens)
+writer.add_token_types([gguf.TokenType.CONTROL if token in special else gguf.TokenType.NORMAL for token in tokens])
+gguf.SpecialVocab(folder, load_merges=True).add_to_gguf(writer)
+
+names = gguf.get_tensor_name_map(gguf.MODEL_ARCH.LLAMA, config["num_hidden_layers"])
+head_size = config["hidden_size"] // config["num_attention_heads"]
+formats = gguf.GGMLQuantizationType
+for name, tensor in sorted(safetensors.deserialize((folder / "model.safetensors").read_bytes())):
+    weights = gguf.dequantize(numpy.frombuffer(tensor["data"], numpy.uint8), formats.BF16).reshape(tensor["shape"])
+    if name.endswith(("q_proj.weight", "k_proj.weight")):
+        # llama.cpp expects the two halves of each attention head to be interleaved.
+        weights = weights.reshape(-1, 2, head_size // 2, weights.shape[1]).swapaxes(1, 2).reshape(weights.shape)
+    stored_as = formats.Q8_0 if weights.ndim == 2 else formats.F32
+    writer.add_tensor(names.get_name(name, [".weight"]), gguf.quantize(weights, stored_as), raw_dtype=stored_as)
+
+writer.write_header_to_file()
+writer.write_kv_data_to_file()
+writer.write_tensors_to_file()
+writer.close()

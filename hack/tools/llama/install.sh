@@ -1,0 +1,15 @@
+#!/usr/bin/env bash
+# Installs llama.cpp from conda-forge and a small model from Hugging Face in the given directory.
+set -euo pipefail
+source=$(dirname "$0") target=$1
+
+conda=$(command -v micromamba || command -v conda) || { echo "installing llama.cpp requires micromamba or conda" >&2; exit 1; }
+rm -rf "$target"
+"$conda" create --quiet --yes --prefix "$target/conda" --override-channels --channel conda-forge 'llama.cpp=9222=cpu*'
+
+python3 -m venv "$target/venv"
+"$target/venv/bin/pip" install --quiet --disable-pip-version-check --requirement "$source/requirements.txt"
+"$target/venv/bin/python" "$source/download_model.py" "$target/model.gguf"
+rm -r "$target/venv"
+
+ln -s conda/bin/llama-server "$target/llama"
