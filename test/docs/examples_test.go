@@ -1,7 +1,6 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package docs tests the documentation.
 package docs
 
 import (
@@ -154,27 +153,16 @@ func examplesIn(t *testing.T, file string, blocks []string) []*unstructured.Unst
 	return objects
 }
 
-// codeBlocks returns the fenced code blocks of a page. Code blocks in lists are returned without their indentation.
+// codeBlocks returns the text of the code blocks of a page.
 func codeBlocks(t *testing.T, file string) []string {
 	t.Helper()
-	content, err := os.ReadFile(filepath.Join(root, file))
+	blocks, err := ReadBlocks(filepath.Join(root, file))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	var blocks []string
-	var block strings.Builder
-	indentation, inside := "", false
-	for line := range strings.Lines(string(content)) {
-		text := strings.TrimLeft(line, " ")
-		switch {
-		case strings.HasPrefix(text, "```") && inside:
-			blocks, inside = append(blocks, block.String()), false
-			block.Reset()
-		case strings.HasPrefix(text, "```"):
-			indentation, inside = strings.TrimSuffix(line, text), true
-		case inside:
-			block.WriteString(strings.TrimPrefix(line, indentation))
-		}
+	var texts []string
+	for _, block := range blocks {
+		texts = append(texts, block.Text)
 	}
-	return blocks
+	return texts
 }
 
 // prepare creates the namespace of an object. prepare returns false if the kind belongs to another product, such as OLM.

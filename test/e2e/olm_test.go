@@ -29,21 +29,7 @@ const (
 	previous = "0.0.9"
 	current  = "0.1.0"
 	// packages is the folder for the bundles and catalogs.
-	packages   = "dist/e2e"
-	subscribed = `
-apiVersion: v1
-kind: Namespace
-metadata: {name: candor-system}
----
-apiVersion: operators.coreos.com/v1
-kind: OperatorGroup
-metadata: {name: candor, namespace: candor-system}
----
-apiVersion: operators.coreos.com/v1alpha1
-kind: Subscription
-metadata: {name: candor, namespace: candor-system}
-spec: {name: candor, channel: candidate, source: candor-e2e, sourceNamespace: olm}
-`
+	packages = "dist/e2e"
 )
 
 var _ = Describe("Candor installed with OLM", Ordered, func() {
@@ -66,13 +52,14 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		})
 		bundle(ctx, previous, "")
 		serve(ctx, previous)
-		file := filepath.Join(GinkgoT().TempDir(), "subscription.yaml")
-		Expect(os.WriteFile(file, []byte(subscribed), 0o600)).To(Succeed())
-		apply(ctx, file)
 		cleanup(func(ctx SpecContext) { // in case a spec fails before the documented removal
 			kubectl(ctx, "-n", system, "delete", "subscription.operators.coreos.com,clusterserviceversion", "--all", "--timeout=2m")
 			kubectl(ctx, "delete", "clusterrole", "-l", "olm.managed=true,app.kubernetes.io/name=candor")
+			kubectl(ctx, "delete", "namespace", system, "--ignore-not-found", "--timeout=3m")
 		})
+		catalog := strings.NewReplacer("source: candor", "source: candor-e2e", "openshift-marketplace", "olm")
+		shell(ctx, catalog.Replace(documented("olm", "Install")[0]))
+		shell(ctx, documented("olm", "Troubleshooting")[0])
 		succeeded(ctx, previous)
 		namespace = newNamespace(ctx)
 		finding = findingOf(namespace, "web")
@@ -176,7 +163,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 	})
 
 	It("keeps the Findings after the documented removal, until the CRDs are deleted", func(ctx SpecContext) {
-		commands := documented("Uninstall with OLM")
+		commands := documented("uninstall", "Uninstall with OLM")
 		shell(ctx, commands[0])
 		Eventually(func(g Gomega) {
 			var pods corev1.PodList

@@ -6,7 +6,6 @@
 package e2e
 
 import (
-	"context"
 	"os"
 	"path/filepath"
 	"strings"
@@ -40,10 +39,20 @@ var _ = Describe("The documented removal", func() {
 	AfterEach(showOnFailure)
 
 	It("removes everything from the cluster and from Fleet Management", func(ctx SpecContext) {
-		shell(ctx, documented("Before you uninstall: Fleet Management")[0])
-		shell(ctx, documented("Uninstall with kustomize")[0])
+		shell(ctx, documented("uninstall", "Before you uninstall: Fleet Management")[0])
+		shell(ctx, documented("uninstall", "Uninstall with kustomize")[0])
 		Expect(exists(ctx, installer)).To(BeFalse())
 		Expect(fleet.pipelines(ctx)).To(BeEmpty())
+	})
+
+	It("can keep the pipelines in Fleet Management and the CRDs", func(ctx SpecContext) {
+		commands := documented("uninstall", "Before you uninstall: Fleet Management")
+		shell(ctx, strings.Replace(commands[1], "NAME -n NAMESPACE", "self -n "+namespace, 1))
+		shell(ctx, commands[0])
+		shell(ctx, documented("uninstall", "Permissions in other namespaces")[0])
+		shell(ctx, documented("uninstall", "Uninstall with kustomize")[1])
+		Expect(exists(ctx, "config/crd/bases")).To(BeTrue())
+		Expect(fleet.pipelines(ctx)).To(HaveLen(1))
 	})
 
 	It("releases a namespace after the manager was deleted first", func(ctx SpecContext) {
@@ -51,7 +60,7 @@ var _ = Describe("The documented removal", func() {
 		kubectl(ctx, "delete", "namespace", namespace, "--wait=false")
 		Eventually(kubectl).WithContext(ctx).WithArguments("get", "namespace", namespace, "-o",
 			`jsonpath={.status.conditions[?(@.type=="NamespaceFinalizersRemaining")].status}`).Should(Equal("True"))
-		shell(ctx, documented("Resources or namespaces stay in Terminating")[0])
+		shell(ctx, documented("uninstall", "Resources or namespaces stay in Terminating")[0])
 		kubectl(ctx, "wait", "--for=delete", "namespace/"+namespace, "--timeout=2m")
 		Expect(fleet.pipelines(ctx)).To(HaveLen(1))
 	})
@@ -72,8 +81,8 @@ var _ = Describe("The documented removal with Helm", func() {
 		run(ctx, helm, "install", "candor", "charts/candor", "--namespace", system, "--create-namespace", "--wait", "--timeout=3m",
 			"--set", "image.repository="+image[:separator], "--set", "image.tag="+image[separator+1:])
 
-		path := "PATH=" + filepath.Dir(helm) + ":$PATH"
-		commands := documented("Uninstall with Helm")
+		path := "PATH=" + filepath.Dir(helm) + ":$PATH\n"
+		commands := documented("uninstall", "Uninstall with Helm")
 		shell(ctx, path+commands[0])
 		Expect(exists(ctx, "config/crd/bases")).To(BeTrue())
 		shell(ctx, path+commands[1])
@@ -81,27 +90,3 @@ var _ = Describe("The documented removal with Helm", func() {
 		Expect(kubectl(ctx, "get", "namespace", system, "--ignore-not-found")).To(BeEmpty())
 	})
 })
-
-// documented returns the code blocks in a section of the page "Uninstall".
-func documented(heading string) []string {
-	GinkgoHelper()
-	page, err := os.ReadFile("../../docs/operations/uninstall.md")
-	Expect(err).NotTo(HaveOccurred())
-	_, section, found := strings.Cut(string(page), "\n## "+heading+"\n")
-	Expect(found).To(BeTrue(), "the page has no section %q", heading)
-	section, _, _ = strings.Cut(section, "\n## ")
-	var blocks []string
-	for i, text := range strings.Split(section, "```") {
-		if i%2 == 1 {
-			blocks = append(blocks, text)
-		}
-	}
-	Expect(blocks).NotTo(BeEmpty(), "the section %q has no commands", heading)
-	return blocks
-}
-
-func shell(ctx context.Context, commands string) {
-	GinkgoHelper()
-	By(commands)
-	run(ctx, "bash", "-euo", "pipefail", "-c", commands)
-}

@@ -9,7 +9,7 @@
 //	POST /pipelines, /collectors  creates or replaces a pipeline or collector
 //	POST /credentials             replaces the credentials with {"username": …, "password": …}
 //	GET  /calls                   returns the procedures of all API requests, in order
-//	GET  /records                 returns the records for ExternalAttributeSyncs
+//	GET  /records                 returns the records for ExternalAttributeSyncs, also on port 8443
 //	POST /records                 replaces the records
 //	POST /notifications           receives notifications
 //	GET  /notifications           returns all received notifications, in order
@@ -36,9 +36,12 @@ import (
 func main() {
 	fake := fleetserver.New(fleetserver.Options{Username: os.Getenv("FLEET_USERNAME"), Password: os.Getenv("FLEET_PASSWORD")})
 	ended := make(chan error)
-	go func() { ended <- http.ListenAndServe(":8080", testEndpoints(fake)) }()
+	endpoints, api := testEndpoints(fake), http.NewServeMux()
+	api.Handle("/", fake)
+	api.Handle("GET /records", endpoints)
+	go func() { ended <- http.ListenAndServe(":8080", endpoints) }()
 	go func() {
-		ended <- http.ListenAndServeTLS(":8443", "/etc/fakefleet/tls.crt", "/etc/fakefleet/tls.key", fake)
+		ended <- http.ListenAndServeTLS(":8443", "/etc/fakefleet/tls.crt", "/etc/fakefleet/tls.key", api)
 	}()
 	fmt.Fprintln(os.Stderr, "fakefleet:", <-ended)
 	os.Exit(1)

@@ -1,0 +1,160 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+//go:build e2e
+
+package e2e
+
+import (
+	"context"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
+	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/yaml"
+
+	"github.com/candor-dev/candor/test/docs"
+)
+
+// docsPlan is the content of testdata/docs.yaml, which describes the fields.
+type docsPlan struct {
+	Prelude, Setup, Cleanup string
+	OtherPages, Skip        []string
+	Pages                   []docsPage
+}
+
+type docsPage struct {
+	Files           string
+	Replace, Before map[string]string
+	After           string
+}
+
+var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure, func() {
+	var plan docsPlan
+	content, err := os.ReadFile("testdata/docs.yaml")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(yaml.UnmarshalStrict(content, &plan)).To(Succeed())
+	repository := os.DirFS("../..")
+
+	// pipefail is off, as in a reader's shell.
+	runScript := func(ctx context.Context, script string) {
+		GinkgoHelper()
+		run(ctx, "bash", "-euxc", plan.Prelude+script)
+	}
+
+	BeforeAll(func(ctx SpecContext) {
+		fleetImage := os.Getenv("E2E_FLEET_IMG")
+		if fleetImage == "" {
+			Skip("E2E_FLEET_IMG is not set")
+		}
+		Expect(exists(ctx, "config/crd/bases")).To(BeFalse(), "the cluster already contains CRDs of Candor: delete the CRDs first")
+		fleet := serveFleet(ctx, newNamespace(ctx), fleetImage)
+		for _, host := range []string{"edge-42", "edge-43", "edge-44"} {
+			fleet.put(ctx, "collectors", &collectorv1.Collector{
+				Id: host + ".example.com", LocalAttributes: map[string]string{"collector.os": "linux", "hostname": host},
+			})
+		}
+		fleet.put(ctx, "pipelines", &pipelinev1.Pipeline{Name: "existing", Contents: scrape})
+		fleet.take(ctx, "records", []byte(`{"data": {"hosts": [{"fqdn": "edge-44.example.com", "owner": "payments", "site": "fra-1"}]}}`))
+		for name, value := range map[string]string{
+			"WORK": GinkgoT().TempDir(), "HELM": run(ctx, "make", "-s", "tool-helm"), "FAKE_HOST": fleet.host(), "FAKE_PATH": fleet.path(""),
+			"FAKE_CA": string(fleet.ca), "FAKE_USER": fleetUser, "FAKE_PASSWORD": fleetPassword,
+		} {
+			GinkgoT().Setenv(name, value)
+		}
+		runScript(ctx, plan.Setup)
+		cleanup(func(ctx SpecContext) { runScript(ctx, plan.Cleanup) })
+	})
+
+	covered := slices.Clone(plan.OtherPages)
+	for _, page := range plan.Pages {
+		files, err := fs.Glob(repository, page.Files)
+		Expect(err).NotTo(HaveOccurred())
+		covered = append(covered, files...)
+
+		It("has working commands in "+page.Files, func(ctx SpecContext) {
+			Expect(files).NotTo(BeEmpty())
+			runScript(ctx, page.adapt(withoutCommands(readScript(files...), plan.Skip)))
+		})
+	}
+
+	It("has no commands on pages that are missing from testdata/docs.yaml", func() {
+		Expect(fs.WalkDir(repository, "docs", func(file string, _ fs.DirEntry, err error) error {
+			if filepath.Ext(file) == ".md" && !slices.Contains(covered, file) {
+				Expect(readScript(file)).To(BeEmpty(), file)
+			}
+			return err
+		})).To(Succeed())
+	})
+})
+
+// readScript returns the commands of all code blocks in the files.
+func readScript(files ...string) string {
+	GinkgoHelper()
+	var script strings.Builder
+	for _, file := range files {
+		blocks, err := docs.ReadBlocks(filepath.Join("../..", file))
+		Expect(err).NotTo(HaveOccurred())
+		for _, block := range blocks {
+			script.WriteString(block.Script())
+		}
+	}
+	return script.String()
+}
+
+// shellCommand matches a line together with its here document or its continuation lines.
+var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
+
+// withoutCommands removes the commands that contain one of the texts.
+func withoutCommands(script string, texts []string) string {
+	return shellCommand.ReplaceAllStringFunc(script, func(command string) string {
+		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(command, text) }) {
+			return ""
+		}
+		return command
+	})
+}
+
+// adapt inserts the steps that the page describes in prose, and replaces placeholders.
+func (p docsPage) adapt(script string) string {
+	GinkgoHelper()
+	for _, text := range slices.Sorted(maps.Keys(p.Before)) {
+		Expect(script).To(ContainSubstring(text))
+		line := strings.LastIndexByte(script[:strings.Index(script, text)], '\n') + 1
+		script = script[:line] + p.Before[text] + "\n" + script[line:]
+	}
+	for _, text := range slices.Sorted(maps.Keys(p.Replace)) {
+		Expect(script).To(ContainSubstring(text))
+		script = strings.ReplaceAll(script, text, p.Replace[text])
+	}
+	return script + p.After
+}
+
+// documented returns the code blocks under a heading of a page in docs/operations.
+func documented(page, heading string) []string {
+	GinkgoHelper()
+	blocks, err := docs.ReadBlocks("../../docs/operations/" + page + ".md")
+	Expect(err).NotTo(HaveOccurred())
+	var scripts []string
+	for _, block := range blocks {
+		if block.Heading == heading {
+			scripts = append(scripts, block.Script())
+		}
+	}
+	Expect(scripts).NotTo(BeEmpty(), "%s has no commands under %q", page, heading)
+	return scripts
+}
+
+func shell(ctx context.Context, commands string) {
+	GinkgoHelper()
+	By(commands)
+	run(ctx, "bash", "-euo", "pipefail", "-c", commands)
+}

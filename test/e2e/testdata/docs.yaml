@@ -1,0 +1,282 @@
+# docs_test.go runs the commands in the documentation, and applies its manifests. This file supplies whatever a reader would.
+
+# Pages that docs_test.go does not run.
+otherPages:
+- docs/operations/olm.md       # olm_test.go
+- docs/operations/uninstall.md # uninstall_test.go and olm_test.go
+- docs/packaging.md            # requires a registry; olm_test.go and test/packaging run the same make targets
+
+# Commands that contain one of these texts are not run.
+skip:
+# Require internet access, Docker or an LLM.
+- git clone
+- kind create
+- kind delete
+- make kind-load
+- make docker-build
+- make catalog-build
+- make eval
+- --repo https://
+- kubectl krew
+# Require other products.
+- "kind: Application"
+- "kind: CatalogSource"
+- service/policy-reporter-ui
+- certificates.cert-manager.io
+- webhook-server-cert
+- kubectl top
+- helm uninstall RELEASE
+# Run by test/demo and olm_test.go.
+- make demo
+- make bundle
+- make catalog
+
+# Runs before every script.
+prelude: |
+  ROOT=$PWD PATH=$WORK/path:$PATH
+  MANAGER="deployment/candor-controller-manager -n candor-system" FINDING=web-nginx-trivy-fa8dd5a24c3a
+  cd "$WORK"
+  trap 'kill $(jobs -p) 2>/dev/null || true' EXIT
+
+  make() { command make -s -C "$ROOT" "$@" IMG="$E2E_IMG"; }
+  oc() { kubectl "$@"; }
+  # helm uses the chart and the image under test.
+  helm() {
+    if [ "$1" != uninstall ]; then
+      set -- "${@#oci://ghcr.io/candor-dev/}" --set "image.repository=${E2E_IMG%:*},image.tag=${E2E_IMG##*:}" \
+        --set manager.envOverrides.CANDOR_LEADER_ELECTION_RETRY_PERIOD=1s --wait
+    fi
+    "$HELM" "$@"
+  }
+  eventually() { for _ in $(seq 120); do "$@" && return; sleep 1; done; return 1; }
+  prints() { "${@:2}" 2>&1 | grep -- "$1"; }
+  has_one_pod() { [ "$(kubectl get pods -n candor-system -o name | wc -l)" = 1 ]; }
+  wait_for_rollout() { kubectl rollout status $MANAGER --timeout=3m; eventually has_one_pod; }
+  # The kubelet updates mounted Secrets and ConfigMaps immediately when the pod changes.
+  refresh_volumes() { kubectl annotate pods -n candor-system --all --overwrite refreshed="$RANDOM"; }
+  # scan does the work of Trivy Operator for the Deployment from the tutorial. The argument is the name of a sample report.
+  scan() {
+    kubectl create --dry-run=client -o json -f "$ROOT/internal/signals/trivy/testdata/reports/vulnerabilityreport-replicaset-$1.yaml" |
+      jq --arg name "$(kubectl get replicasets -n team-a -l app=web -o jsonpath='{.items[0].metadata.name}')" '.metadata = {
+        name: "web", namespace: "team-a",
+        labels: {"trivy-operator.resource.kind": "ReplicaSet", "trivy-operator.resource.name": $name, "trivy-operator.container.name": "nginx"}}' |
+      kubectl apply -f -
+  }
+
+# Runs once. The Prometheus Operator CRDs have no schema, which is enough to check names and patches.
+setup: |
+  mkdir path crds
+  ln -s "$ROOT"/{bin,charts,config} .
+  echo "$FAKE_CA" > fake-ca.crt
+  cp "$ROOT"/test/kube/testdata/{trivy-crds/*,openreports-crds/*} crds
+  for names in ServiceMonitor:servicemonitors PrometheusRule:prometheusrules Prometheus:prometheuses; do
+    jq -n --arg kind "${names%:*}" --arg plural "${names#*:}" '{
+      apiVersion: "apiextensions.k8s.io/v1", kind: "CustomResourceDefinition", metadata: {name: "\($plural).monitoring.coreos.com"},
+      spec: {group: "monitoring.coreos.com", scope: "Namespaced", names: {$kind, $plural}, versions: [{name: "v1", served: true, storage: true,
+        schema: {openAPIV3Schema: {type: "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}' > "crds/${names#*:}.json"
+  done
+  kubectl create -f crds
+  for namespace in team-a team-b falco pipelines; do kubectl create namespace $namespace; done
+
+cleanup: |
+  kubectl annotate fmp,fmcol --all -A fleetmanagement.grafana.com/skip-remote-delete=true || true
+  make undeploy
+  kubectl delete -f crds
+  kubectl delete --ignore-not-found clusterrolebinding candor-metrics candor-metrics-test
+  kubectl delete --ignore-not-found namespace team-a team-b falco fleet imported export pipelines payments
+
+# The pages run in this order on the same installation. Each page is one Bash script.
+#
+#   files    a path or a glob pattern
+#   before   commands to insert before the first line that contains the key
+#   replace  values for placeholders
+#   after    commands that check the result or prepare for the next page
+pages:
+- files: README.md
+  before:
+    kubectl candor top: make kubectl-candor; cp bin/kubectl-candor path
+  replace:
+    https://raw.githubusercontent.com/candor-dev/candor/main/: ""
+
+- files: docs/get-started/findings.md
+  before:
+    kubectl get findings: scan checkout; eventually kubectl get finding $FINDING -n team-a
+  replace:
+    helm install: helm upgrade --install # the page shows two alternatives
+    " --watch": ""
+
+- files: docs/concepts/findings.md
+  before:
+    kubectl wait: scan without-vulnerabilities
+  replace:
+    --timeout=1h: --timeout=1m
+  after: scan checkout
+
+- files: docs/guides/findings/trivy.md
+- files: docs/guides/findings/policies.md
+- files: docs/guides/findings/openreports.md
+- files: docs/guides/findings/models.md
+
+- files: docs/guides/findings/policy-reporter.md
+  replace:
+    kubectl get reports: eventually kubectl get reports
+
+- files: docs/guides/findings/namespaces.md
+  before:
+    kubectl label: echo https://hooks.slack.invalid > url.txt
+  replace:
+    kubectl apply -f -: cat > signalpolicy.yaml
+  after: kubectl delete -n team-a signalpolicy/platform secret/slack role/candor-slack rolebinding/candor-slack
+
+- files: docs/guides/findings/receive.md
+  before:
+    kubectl get validatingwebhookconfiguration: wait_for_rollout
+    kubectl create secret tls: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=signals -keyout tls.key -out tls.crt
+  replace:
+    curl: prints created curl --retry 5 --retry-connrefused
+
+- files: docs/guides/findings/explain.md
+  before:
+    kubectl get explanations: eventually prints Pending kubectl get explanations
+  replace:
+    "provider: Anthropic": "provider: Anthropic\n    baseURL: https://llm.invalid"
+    finding NAME: finding $FINDING
+    explanation NAME: $(kubectl get explanations -o name | head -n 1)
+
+- files: docs/guides/findings/notify.md
+  before:
+    create secret: kubectl set env $MANAGER CANDOR_NOTIFICATION_ALLOW_CIDRS=10.0.0.0/8,172.16.0.0/12,192.168.0.0/16; wait_for_rollout
+    openssl dgst: TIMESTAMP=1 BODY={} KEY=key
+  replace:
+    https://hooks.slack.com/services/…: http://$FAKE_HOST:8080/notifications
+    finding NAME: finding $FINDING
+  after: prints team-a kubectl get --raw "${FAKE_PATH}notifications"; wait_for_rollout
+
+- files: docs/guides/findings/kubectl-plugin.md
+  replace:
+    "sudo ": ""
+    /usr/local/bin: path
+    2027-03-31: 30d
+    kubectl candor cve CVE-2024-3094: prints Deployment/web kubectl candor cve CVE-2023-23914
+  after: prints suppress kubectl __complete candor ""; kubectl delete suppressions -n team-a --all
+
+- files: docs/guides/findings/prioritize.md
+  before:
+    kubectl wait: |
+      jq -n '{dateReleased: (now | todate), vulnerabilities: [{cveID: "CVE-2023-23914", dateAdded: "2024-01-01"}]}' > kev.json
+      kubectl create configmap candor-exploit-data -n candor-system --from-file=kev.json
+      refresh_volumes
+      kubectl patch finding $FINDING -n team-a --subresource=status --type=merge -p '{"status": {"deadlineStartTime": "2024-01-01T00:00:00Z"}}'
+      kubectl patch signalpolicy default -n team-a --type=merge -p '{"spec": {"deadlines": {"criticalDays": 7}}}'
+      kubectl wait finding/$FINDING -n team-a --for=condition=Overdue
+      kubectl patch operatingpolicy default --type=merge -p '{"spec": {"exploitData": {"kev": {"file": "kev.json"}}}}'
+    kubectl get findings: eventually prints CVE-2023-23914 kubectl candor top -A; kubectl delete configmap candor-exploit-data -n candor-system
+  replace:
+    https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json: file://$WORK/kev.json
+
+- files: docs/guides/findings/suppress.md
+  replace:
+    finding NAME: finding $FINDING
+
+- files: docs/get-started/fleet-management.md
+  before:
+    kubectl create secret: echo "$FAKE_PASSWORD" > token.txt
+    kubectl create namespace: |
+      kubectl create configmap candor-fleet-ca -n candor-system --from-file=ca.crt=fake-ca.crt
+      kubectl patch $MANAGER --patch-file="$ROOT/test/e2e/testdata/manager-trusts-fakefleet.yaml"
+      wait_for_rollout
+  replace:
+    STACK-ID: $FAKE_USER
+    fleet-management-prod-001.grafana.net: $FAKE_HOST
+
+- files: docs/guides/fleet/migrating.md
+  before:
+    kubectl scale: |
+      kubectl create deployment old -n team-b --image=old --replicas=0
+      kubectl label deployment old -n team-b app.kubernetes.io/name=fleet-management-operator app.kubernetes.io/instance=RELEASE
+    kubectl get fmp: wait_for_rollout
+  replace:
+    NAMESPACE: team-b
+    base-url=…: base-url=https://$FAKE_HOST
+    username=…: username=$FAKE_USER
+  after: wait_for_rollout
+
+- files: docs/guides/fleet/discovery.md
+  replace:
+    NAME -n NAMESPACE: stack -n imported
+
+- files: docs/guides/fleet/git.md
+  before:
+    kubectl get fmp -n pipelines: kubectl apply -n pipelines -f pipelines; kubectl wait fmp --all -n pipelines --for=condition=Ready --timeout=2m
+
+- files: docs/guides/fleet/pipelines.md
+  before:
+    kubectl get fmp -n fleet: |
+      kubectl create namespace fleet
+      kubectl create -n fleet -f - <<< '{"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline", "metadata": {"name": "logs"},
+        "spec": {"contents": "prometheus.exporter.self \"logs\" { }", "matchers": ["collector.os=linux"]}}'
+    condition=Validated: kubectl annotate fmp logs -n fleet fleetmanagement.grafana.com/dry-run=true
+  replace:
+    NAME -n NAMESPACE: logs -n fleet
+    --timeout=10m: --timeout=1m
+
+- files: docs/guides/fleet/attributes.md
+  before:
+    kubectl create secret: echo token > cmdb-token.txt
+  replace:
+    <<'END': <<END
+    https://cmdb.example.com/api/v1/hosts: "https://$FAKE_HOST/records\n      caCertificates: $(jq -Rs . fake-ca.crt)"
+  after: wait_for_rollout
+
+- files: docs/guides/fleet/tenancy.md
+  replace:
+    kubectl create -n payments --as=jane: prints "TenantPolicy payments" kubectl create -n payments --as=jane
+
+- files: docs/operations/monitoring.md
+  replace:
+    curl: curl --retry 5 --retry-connrefused
+  after: |
+    kubectl delete clusterrolebinding candor-metrics
+    kubectl set env $MANAGER CANDOR_PPROF_BIND_ADDRESS=127.0.0.1:6060
+    wait_for_rollout
+
+- files: docs/operations/openshift.md
+
+- files: docs/operations/troubleshooting.md
+  replace:
+    NAMESPACE: team-a
+
+- files: docs/runbooks/*.md
+  before:
+    # The cluster is healthy, so the searches for problems find nothing.
+    kubectl describe operatingpolicy: set -o pipefail; grep() { command grep "$@" || [ $? = 1 ]; }
+  replace:
+    fmp NAME -n NAMESPACE: fmp logs -n fleet
+    fmeas NAME -n NAMESPACE: fmeas cmdb -n imported
+    curl: curl --fail --retry 5 --retry-connrefused
+
+- files: docs/operations/hardening.md
+  before:
+    kubectl create rolebinding: kubectl delete fmpd,fmcd,fmp,fmcol --all -A # the page blocks access to the fake
+    kubectl apply -k config/network-policy: wait_for_rollout
+  replace:
+    # OLM creates the roles that the page looks for.
+    grep fleetmanagement.grafana.com: grep candor-pipeline
+    clusterrole NAME: clusterrole candor-pipeline-editor-role
+  after: kubectl delete networkpolicies -n candor-system --all
+
+- files: docs/operations/upgrade.md
+  before:
+    make deploy: helm uninstall candor -n candor-system
+
+- files: docs/operations/install.md
+  before:
+    helm install candor oci: kubectl delete $MANAGER
+    make deploy: helm uninstall candor -n candor-system
+    kubectl wait finding: scan without-vulnerabilities
+  replace:
+    helm install: helm upgrade --install --take-ownership --force-conflicts # Candor is already installed
+    finding/NAME: finding/$FINDING
+    --timeout=1h: --timeout=3m
+
+- files: docs/operations/webhooks.md
