@@ -31,8 +31,7 @@ type evaluation struct {
 	usage    llm.Usage
 	cost     float64
 	duration time.Duration
-	// applied contains the number of responses that each check has examined. failed contains the number of responses that each check has
-	// rejected.
+	// applied and failed count the responses that each check examined and rejected.
 	applied, failed map[string]int
 }
 
@@ -47,7 +46,7 @@ func newEvaluation(model *candorv1alpha1.Model) *evaluation {
 	return e
 }
 
-// run requests an explanation for each case. run returns an error if the LLM provider accepts no requests.
+// run requests an explanation for each case. It stops if the LLM provider is unavailable or rate-limits the requests.
 func (e *evaluation) run(ctx context.Context, cases []testCase) error {
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(int(e.model.MaxConcurrent))
@@ -57,23 +56,36 @@ func (e *evaluation) run(ctx context.Context, cases []testCase) error {
 			if err != nil {
 				return err
 			}
-			start := time.Now()
-			result := explanation.Send(ctx, e.backend, e.model, request)
+			start, backend := time.Now(), &recordingBackend{Backend: e.backend}
+			result := explanation.Send(ctx, backend, e.model, request)
 			if ctx.Err() != nil {
 				return ctx.Err()
 			}
 			if result.Err != nil && result.Err.AffectsAllRequests() && !result.Err.Billed {
 				return result.Err
 			}
-			e.record(c, result, time.Since(start))
+			e.record(c, result, backend.text, time.Since(start))
 			return nil
 		})
 	}
 	return group.Wait()
 }
 
-// record grades a response, and prints the checks that the response failed.
-func (e *evaluation) record(c testCase, result explanation.Result, duration time.Duration) {
+// recordingBackend keeps the raw text of the latest response.
+type recordingBackend struct {
+	llm.Backend
+	text string
+}
+
+// Call implements llm.Backend.
+func (b *recordingBackend) Call(ctx context.Context, body []byte) (llm.Response, error) {
+	response, err := b.Backend.Call(ctx, body)
+	b.text = response.Text
+	return response, err
+}
+
+// record grades a response and prints the checks that the response failed.
+func (e *evaluation) record(c testCase, result explanation.Result, text string, duration time.Duration) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.requests++
@@ -82,6 +94,9 @@ func (e *evaluation) record(c testCase, result explanation.Result, duration time
 	e.cost += result.Price(e.model.Prices)
 	e.duration += duration
 	failed := failedChecks(c, result.Hypotheses)
+	if result.Err == nil && validateSchema(text) != nil {
+		failed = append(failed, "Valid")
+	}
 	for _, check := range checks {
 		if check.applies(c) {
 			e.applied[check.name]++
@@ -94,6 +109,6 @@ func (e *evaluation) record(c testCase, result explanation.Result, duration time
 	if result.Err != nil {
 		fmt.Println("     ", result.Err)
 	} else if len(failed) > 0 {
-		fmt.Printf("      not passed: %s\n      %s: %s\n      %s\n", strings.Join(failed, ", "), result.Hypotheses[0].RecommendedAction, result.Hypotheses[0].Cause, result.Hypotheses[0].Rationale)
+		fmt.Printf("      failed: %s\n      %s: %s\n      %s\n", strings.Join(failed, ", "), result.Hypotheses[0].RecommendedAction, result.Hypotheses[0].Cause, result.Hypotheses[0].Rationale)
 	}
 }

@@ -43,13 +43,21 @@ func main() {
 func run(ctx context.Context, endpoint string, models []string, settings, pattern string, runs int) error {
 	selected, err := regexp.Compile(pattern)
 	if err != nil {
-		return fmt.Errorf("-cases: %w", err)
+		return fmt.Errorf("CASES: %w", err)
 	}
 	cases, err := readCases()
 	if err != nil {
 		return err
 	}
 	cases = slices.DeleteFunc(cases, func(c testCase) bool { return !selected.MatchString(c.name) })
+	switch {
+	case len(cases) == 0:
+		return errors.New("CASES does not match any case")
+	case runs < 1:
+		return errors.New("RUNS must be at least 1")
+	case (endpoint == "") != (len(models) == 0):
+		return errors.New("set both ENDPOINT and MODEL, or neither to score a small local model")
+	}
 	if endpoint == "" {
 		program, err := llama.Install(".")
 		if err != nil {
@@ -62,16 +70,13 @@ func run(ctx context.Context, endpoint string, models []string, settings, patter
 		defer server.Kill()
 		endpoint, models = server.URL, []string{llama.Model}
 	}
-	if len(models) == 0 {
-		return errors.New("-models must contain at least one model")
-	}
 	rows := []string{header()}
 	for _, name := range models {
 		model := candorv1alpha1.Model{
 			Provider: candorv1alpha1.ModelProviderOpenAI, Name: name, BaseURL: endpoint, MaxOutputTokens: 1024, TimeoutSeconds: 240, MaxConcurrent: 2,
 		}
 		if err := yaml.UnmarshalStrict([]byte(settings), &model); err != nil {
-			return fmt.Errorf("-settings: %w", err)
+			return fmt.Errorf("SETTINGS: %w", err)
 		}
 		e := newEvaluation(&model)
 		for range runs {
@@ -80,13 +85,12 @@ func run(ctx context.Context, endpoint string, models []string, settings, patter
 			}
 		}
 		rows = append(rows, e.row())
+		fmt.Printf("\n%s\n\n", strings.Join(rows, "\n"))
+		if pattern == "" {
+			if err := updatePage(name, e.row()); err != nil {
+				return err
+			}
+		}
 	}
-	fmt.Println()
-	for _, row := range rows {
-		fmt.Println(row)
-	}
-	if pattern != "" {
-		return nil
-	}
-	return updatePage(rows[1:])
+	return nil
 }

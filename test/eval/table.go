@@ -30,7 +30,7 @@ func (e *evaluation) row() string {
 	cells := []string{e.model.Name}
 	for _, check := range checks {
 		applied := e.applied[check.name]
-		cells = append(cells, fmt.Sprintf("%d%%", 100*(applied-e.failed[check.name])/max(1, applied)))
+		cells = append(cells, fmt.Sprintf("%d/%d", applied-e.failed[check.name], applied))
 	}
 	n, cost := int64(max(1, e.requests)), "–"
 	if e.model.Prices != nil {
@@ -41,8 +41,8 @@ func (e *evaluation) row() string {
 
 func formatRow(cells []string) string { return "| " + strings.Join(cells, " | ") + " |" }
 
-// updatePage adds rows to the table in the documentation. The new rows replace existing rows of the same models.
-func updatePage(rows []string) error {
+// updatePage adds a row to the table in the documentation, replacing any row for the same model and prompt version.
+func updatePage(model, row string) error {
 	content, err := os.ReadFile(page)
 	if err != nil {
 		return err
@@ -50,11 +50,9 @@ func updatePage(rows []string) error {
 	lines := strings.Split(string(content), "\n")
 	start := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(line, delimiterRow) }) + 1
 	end := start + slices.Index(lines[start:], "")
-	all := lines[start:end:end]
-	for _, row := range rows {
-		name, _, _ := strings.Cut(row[2:], " |")
-		all = append(slices.DeleteFunc(all, func(old string) bool { return strings.HasPrefix(old, "| "+name+" |") }), row)
-	}
-	lines = slices.Concat(lines[:start], all, lines[end:])
+	others := slices.DeleteFunc(lines[start:end], func(old string) bool {
+		return strings.HasPrefix(old, "| "+model+" |") && strings.HasSuffix(old, "| "+llm.PromptVersion+" |")
+	})
+	lines = slices.Concat(lines[:start], others, []string{row}, lines[end:])
 	return os.WriteFile(page, []byte(strings.Join(lines, "\n")), 0o644) //nolint:gosec // documentation is public
 }
