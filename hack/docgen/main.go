@@ -22,6 +22,7 @@ var pages = []struct {
 	{"providers.md", "Providers", providersPage},
 	{"api.md", "API reference", apiPage},
 	{"conditions.md", "Conditions, reasons and events", conditionsPage},
+	{"messages.md", "Messages", messagesPage},
 	{"metrics.md", "Metrics", metricsPage},
 	{"rbac.md", "Permissions of the manager", rbacPage},
 }
