@@ -36,7 +36,7 @@ func main() {
 		ctrl.Log.Error(err, "Candor stopped")
 		os.Exit(1)
 	}
-	// Move code that Operator SDK inserts here to internal/app: to scheme.go and to the table in setups.go.
+	// Move any code that Operator SDK inserts here to internal/app/scheme.go or the table in internal/app/setups.go.
 	// +kubebuilder:scaffold:scheme
 	// +kubebuilder:scaffold:builder
 }

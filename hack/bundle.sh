@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Creates an OLM bundle: hack/bundle.sh FOLDER. Variables:
 #   VERSION IMG SCORECARD_IMG   version and image of the manager, and the image of our own scorecard tests
-#   CHANNELS DEFAULT_CHANNEL    channels of the bundle
+#   CHANNELS DEFAULT_CHANNEL    bundle channels
 #   PREVIOUS_VERSION            version that the bundle replaces, if any
-#   CREATED_AT                  time of the release; defaults to the time in config/manifests
-#   KUSTOMIZE OPERATOR_SDK      paths of the tools
-# The bundle is written to FOLDER, and the Dockerfile of its image to FOLDER.Dockerfile. If an error occurs, existing files are not changed.
+#   CREATED_AT                  release time; defaults to the time in config/manifests
+#   KUSTOMIZE OPERATOR_SDK      paths to the tools
+# The bundle is written to FOLDER, and the Dockerfile for its image to FOLDER.Dockerfile. If an error occurs, existing files are not
+# changed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=${1%/}
@@ -17,7 +18,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 csv=bundle/manifests/candor.clusterserviceversion.yaml
 
-# Mirrors require digests, so a bundle without digests cannot be installed from a mirror.
+# Mirrors require digests, so a bundle without them cannot be installed from a mirror.
 disconnected=false
 case $IMG in *@sha256:*) disconnected=true ;; esac
 replaces='/^  replaces: /d'
@@ -32,12 +33,12 @@ sed -e "s|ghcr.io/candor-dev/candor:[^ \"]*|$IMG|" \
   -e "s;candor-dev/candor/\(blob\|tree\)/main/;candor-dev/candor/\1/v$VERSION/;g" \
   -e "$replaces" "$work/built.yaml" > "$work/manifests.yaml"
 
-# operator-sdk writes bundle.Dockerfile to the working directory, reads PROJECT there, and reads the standard input only if it is a pipe.
+# operator-sdk writes bundle.Dockerfile to the working directory, reads PROJECT there, and reads standard input only if it is a pipe.
 cp PROJECT "$work"
 cat "$work/manifests.yaml" | (cd "$work" && "$OPERATOR_SDK" generate bundle -q --package candor --version "$VERSION" \
   --channels "$CHANNELS" --default-channel "$DEFAULT_CHANNEL")
 
-# operator-sdk sets createdAt to the current time, and adds only the images in RELATED_IMAGE_ variables to relatedImages.
+# operator-sdk sets createdAt to the current time and adds only the images in RELATED_IMAGE_ variables to relatedImages.
 created=${CREATED_AT:+\"$CREATED_AT\"}
 created=${created:-$(sed -n 's/^    createdAt: //p' config/manifests/bases/candor.clusterserviceversion.yaml)}
 mv "$work/$csv" "$work/generated.yaml"
@@ -47,7 +48,7 @@ awk -v created="$created" -v image="$IMG" '
   { print }' "$work/generated.yaml" > "$work/$csv"
 rm "$work/bundle/manifests/candor-webhook-service_v1_service.yaml" # OLM creates this Service
 
-openshift=v4.17 # contains Kubernetes 1.30, the value of minKubeVersion
+openshift=v4.17 # ships Kubernetes 1.30, the value of minKubeVersion
 printf '\n  # The OpenShift versions that can install the bundle.\n  com.redhat.openshift.versions: %s\n' "$openshift" >> "$work/bundle/metadata/annotations.yaml"
 cp config/manifests/properties.yaml "$work/bundle/metadata/properties.yaml"
 folder=$(basename "$out")

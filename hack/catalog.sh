@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Creates a file-based catalog: hack/catalog.sh FOLDER BUNDLE... Variables:
-#   OPM OPM_VERSION    path of opm, and the tag of its image, which serves the catalog
+#   OPM OPM_VERSION    path to opm, and the tag of its image, which serves the catalog
 #   CHANNEL            channel of the bundles
 #   PREVIOUS_VERSION   version that the first bundle replaces, if any
-# A BUNDLE is a folder or an image. List the bundles in ascending order: each bundle replaces the previous bundle, and users can upgrade to
-# each bundle directly from any older version. The catalog is written to FOLDER, and the Dockerfile of its image to FOLDER.Dockerfile. If an
-# error occurs, existing files are not changed.
+# A BUNDLE is a directory or an image. List the bundles in ascending order: each bundle replaces the previous one, and users can upgrade to
+# each bundle directly from any older version. The catalog is written to FOLDER, and the Dockerfile for its image to FOLDER.Dockerfile. If
+# an error occurs, existing files are not changed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=${1%/}
@@ -24,7 +24,7 @@ index=$work/$folder/candor/index.yaml
 entries=
 previous=${PREVIOUS_VERSION:+candor.v$PREVIOUS_VERSION}
 for bundle in "$@"; do
-  level=none # keeps the complete manifests in the catalog, so that no image is pulled
+  level=none # keeps the complete manifests in the catalog so that no image is pulled
   [ -d "$bundle" ] || level=bundle-object-to-csv-metadata
   "$OPM" render "$bundle" --migrate-level "$level" -o yaml > "$work/bundle.yaml"
   name=$(awk '/^name: candor\.v/ { print $2 }' "$work/bundle.yaml")

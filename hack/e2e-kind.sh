@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs the end-to-end tests on a new kind cluster with OLM, and deletes the cluster. Requires docker and kubectl. KIND and OPERATOR_SDK are
-# the paths of kind and operator-sdk.
+# Runs the end-to-end tests on a new kind cluster with OLM and deletes the cluster. Requires docker and kubectl. KIND and OPERATOR_SDK are
+# the paths to kind and operator-sdk.
 #
 #   hack/e2e-kind.sh                     creates the cluster, builds the images and runs make e2e
 #   hack/e2e-kind.sh catalog NAME DIR    creates the CatalogSource NAME for the file-based catalog DIR; the tests call this
@@ -13,7 +13,7 @@ registry=candor-e2e-registry
 registry_image=registry:3@sha256:82f6ff4a7f982960c8aa51617fea3aabc485df6e55cce80d22deb1de36f1bc3c
 images=localhost:5001 # the registry, which has the same name on this machine and in the cluster
 
-# Use a registry instead of loading the images into the node, because OLM always pulls the image of a catalog.
+# Use a registry instead of loading the images into the node because OLM always pulls catalog images.
 start_registry() {
   docker run --detach --name "$registry" --publish 127.0.0.1:5001:5000 "$registry_image"
   docker network connect kind "$registry"

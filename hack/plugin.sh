@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the kubectl plugin of VERSION for all PLUGIN_PLATFORMS. Writes the archives and the krew manifest, candor.yaml, to a folder.
+# Builds VERSION of the kubectl plugin for all PLUGIN_PLATFORMS. Writes the archives and the krew manifest, candor.yaml, to a directory.
 # Requires GNU tar.
 #
 #   hack/plugin.sh FOLDER

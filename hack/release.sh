@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Publishes a release to REGISTRY: the images of the manager and of the scorecard checks for all PLATFORMS, the OLM bundle and the Helm
-# chart. The tag with the suffix -ubi contains the manager on Red Hat's base image, which OpenShift certification requires. Writes
-# install.yaml, the chart, the bundle, the kubectl plugin and the release notes to dist/release, and the published images with their digests
-# to dist/release/images.txt. CRANE and HELM are the paths of the tools. hack/bundle.sh describes the other variables. Requires GNU tar.
+# Publishes a release to REGISTRY: the manager and scorecard images for all PLATFORMS, the OLM bundle and the Helm chart. The tag with the
+# -ubi suffix contains the manager on Red Hat's base image, which OpenShift certification requires. Writes install.yaml, the chart, the
+# bundle, the kubectl plugin and the release notes to dist/release, and the published images with their digests to dist/release/images.txt.
+# CRANE and HELM are the paths to the tools. hack/bundle.sh describes the other variables. Requires GNU tar.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -20,7 +20,7 @@ mkdir -p "$out"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# read_labels DOCKERFILE sets labels to the flags of crane mutate for the labels of an image.
+# read_labels DOCKERFILE sets labels to the crane mutate flags that set an image's labels.
 read_labels() {
   local label
   labels=()

@@ -1,29 +1,29 @@
 # make manifests generates values.schema.json and the table in README.md from this file. Each value with a comment has
-# a row in the table. A map needs a comment, unless each of its keys has a comment. A map with a comment can contain any keys.
+# a row in the table. A map needs a comment unless each of its keys has one. A map with a comment can contain any keys.
 
-# Prefix of all resource names. Defaults to the release name. If the release name does not contain `candor`, the chart adds the suffix
+# Prefix for all resource names. Defaults to the release name. If the release name does not contain `candor`, the chart appends
 # `-candor`.
 fullnameOverride: ""
 
-# Name of the cluster in notifications. Set a name if several clusters send notifications to the same channel.
+# Cluster name shown in notifications. Set this if several clusters send notifications to the same channel.
 clusterName: ""
 
 signals:
-  # Run the controllers of the `candor.dev` group, which create Findings.
+  # Run the `candor.dev` controllers, which create Findings.
   enabled: true
 
 fleet:
-  # Install the CRDs of the `fleetmanagement.grafana.com` group, and run their controllers.
+  # Install the `fleetmanagement.grafana.com` CRDs and run their controllers.
   enabled: true
 
 image:
-  # Image of the manager.
+  # Image repository for the manager.
   repository: ghcr.io/candor-dev/candor
-  # Tag of the image. Defaults to the version of the chart.
+  # Image tag. Defaults to the chart's `appVersion`.
   tag: ""
-  # Digest of the image, such as `sha256:…`. Overrides the tag.
+  # Image digest, such as `sha256:…`. Overrides the tag.
   digest: ""
-  # Pull policy of the image, such as `IfNotPresent`. If empty, Kubernetes selects the policy.
+  # Image pull policy, such as `IfNotPresent`. If empty, the Kubernetes default applies.
   pullPolicy: ""
 
 # Secrets with credentials for pulling the image.
@@ -34,7 +34,7 @@ llm:
   existingSecret: candor-llm
 
 exploitData:
-  # ConfigMap with files for `spec.exploitData` of the OperatingPolicy. You can create the ConfigMap later.
+  # ConfigMap holding the files referenced by the OperatingPolicy's `spec.exploitData`. You can create the ConfigMap later.
   configMap: candor-exploit-data
 
 fleetManagement:
@@ -42,9 +42,9 @@ fleetManagement:
   baseUrl: ""
   # ID of the Grafana Cloud stack.
   username: ""
-  # Token of a Grafana Cloud access policy. Prefer `existingSecret`, because Helm stores all values in the cluster.
+  # Grafana Cloud access policy token. Prefer `existingSecret`, because Helm stores all values in the cluster.
   password: ""
-  # Secret with the credentials for Fleet Management. Defaults to `candor-fleet`. You can create the Secret later. Ignored if `baseUrl` is
+  # Secret with the Fleet Management credentials. Defaults to `candor-fleet`. You can create the Secret later. Ignored if `baseUrl` is
   # set.
   existingSecret: ""
   existingSecretKeys:
@@ -64,7 +64,7 @@ controllers:
     # Manage Pipelines.
     enabled: true
   collector:
-    # Manage the attributes of Collectors. Required by `remoteAttributePolicy`, `externalAttributeSync` and `collectorDiscovery`.
+    # Manage Collector attributes. Required by `remoteAttributePolicy`, `externalAttributeSync` and `collectorDiscovery`.
     enabled: true
   remoteAttributePolicy:
     # Report which Collectors a RemoteAttributePolicy selects. If false, the attributes are still set.
@@ -83,7 +83,7 @@ controllers:
     enabled: false
 
 openReports:
-  # Publish the open Findings of each namespace in an OpenReports Report, for example for Policy Reporter.
+  # Publish each namespace's open Findings in an OpenReports Report, for example for Policy Reporter.
   enabled: false
 
 receiver:
@@ -98,23 +98,23 @@ webhook:
     issuerRef: {}
 
 metrics:
-  # Serve Prometheus metrics, and create a Service for the metrics endpoint.
+  # Serve Prometheus metrics and create a Service for the metrics endpoint.
   enabled: true
-  # Port of the metrics endpoint.
+  # Port for the metrics endpoint.
   port: 8443
-  # Serve metrics over HTTPS to clients with permission to read `/metrics`. If false, all clients can read the metrics over HTTP.
+  # Serve metrics over HTTPS to clients with permission to read `/metrics`. If false, any client can read them over HTTP.
   secure: true
 
 prometheus:
   # Create a ServiceMonitor. Requires Prometheus Operator.
   enabled: false
-  # Labels of the ServiceMonitor.
+  # Labels to add to the ServiceMonitor.
   labels: {}
 
 alerts:
   # Create a PrometheusRule with alerts. Requires Prometheus Operator.
   enabled: false
-  # Labels of the PrometheusRule.
+  # Labels to add to the PrometheusRule.
   labels: {}
 
 grafana:
@@ -138,15 +138,15 @@ crd:
 
 rbac:
   helpers:
-    # Create ClusterRoles for users. The roles for `candor.dev` are aggregated into the standard roles `view`, `edit` and `admin`.
+    # Create ClusterRoles for users. The roles for `candor.dev` are aggregated into the standard `view`, `edit` and `admin` roles.
     enabled: true
 
 serviceAccount:
   # Create a ServiceAccount.
   create: true
-  # Name of the ServiceAccount. Defaults to the prefix of all resource names, followed by `-controller-manager`.
+  # Name of the ServiceAccount. Defaults to the resource name prefix followed by `-controller-manager`.
   name: ""
-  # Annotations of the ServiceAccount.
+  # Annotations to add to the ServiceAccount.
   annotations: {}
 
 podDisruptionBudget:
@@ -160,7 +160,7 @@ manager:
   replicas: 1
   # Additional flags for the manager.
   args: []
-  # Additional environment variables, in the format of a container's `env`. The flag reference lists the environment variable of each flag.
+  # Additional environment variables, in the format of a container's `env`. The flag reference lists the variable for each flag.
   env: []
   # Additional environment variables, as a map from name to value.
   envOverrides: {}
@@ -172,41 +172,41 @@ manager:
     limits:
       cpu: 500m
       memory: 512Mi
-  # Update strategy of the Deployment.
+  # Update strategy for the Deployment.
   strategy: {}
-  # Time in seconds that a terminating pod has to finish requests in progress.
+  # Time in seconds that a terminating pod is given to finish in-flight requests.
   terminationGracePeriodSeconds: 300
-  # Priority class of the pods.
+  # Priority class for the pods.
   priorityClassName: ""
-  # Node selector of the pods.
+  # Node selector for the pods.
   nodeSelector: {}
-  # Tolerations of the pods.
+  # Tolerations for the pods.
   tolerations: []
-  # Affinity of the pods.
+  # Affinity rules for the pods.
   affinity: {}
-  # Topology spread constraints of the pods. Constraints without a `labelSelector` select the pods of the manager.
+  # Topology spread constraints for the pods. Constraints without a `labelSelector` select the manager's pods.
   topologySpreadConstraints: []
-  # Labels of the Deployment.
+  # Labels to add to the Deployment.
   labels: {}
-  # Annotations of the Deployment.
+  # Annotations to add to the Deployment.
   annotations: {}
   pod:
-    # Labels of the pods.
+    # Labels to add to the pods.
     labels: {}
-    # Annotations of the pods.
+    # Annotations to add to the pods.
     annotations: {}
-  # Security context of the pods.
+  # Security context for the pods.
   podSecurityContext:
     runAsNonRoot: true
     seccompProfile:
       type: RuntimeDefault
-  # Security context of the container.
+  # Security context for the container.
   securityContext:
     allowPrivilegeEscalation: false
     readOnlyRootFilesystem: true
     capabilities:
       drop: [ALL]
-  # Additional volumes of the pods.
+  # Additional volumes for the pods.
   extraVolumes: []
-  # Additional volume mounts of the container.
+  # Additional volume mounts for the container.
   extraVolumeMounts: []

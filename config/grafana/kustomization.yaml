@@ -1,4 +1,4 @@
-# A ConfigMap with the dashboard. Grafana's sidecar loads ConfigMaps with the label grafana_dashboard.
+# A ConfigMap containing the dashboard. Grafana's sidecar loads ConfigMaps with the grafana_dashboard label.
 namespace: candor-system
 
 generatorOptions:

@@ -1,4 +1,4 @@
-# Explains Findings with an LLM. To store the API key in the namespace of the manager, run:
+# Explains Findings with an LLM. To store the API key in the manager's namespace, run:
 #   kubectl -n candor-system create secret generic candor-llm --from-literal=anthropic-api-key=YOUR-KEY
 apiVersion: candor.dev/v1alpha1
 kind: OperatingPolicy
@@ -12,7 +12,7 @@ spec:
     prices: # in any currency
       inputPerMillionTokens: "1.00"
       outputPerMillionTokens: "5.00"
-  budget: # for the whole cluster, in 24 hours
+  budget: # for the whole cluster, per 24 hours
     maxCalls: 200
     maxTokens: 1000000
     maxCost: "2.00"

@@ -1,4 +1,4 @@
-# Creates Findings for all problems with severity HIGH or CRITICAL that Trivy Operator reports in this namespace.
+# Creates Findings for all HIGH and CRITICAL problems that Trivy Operator reports in this namespace.
 apiVersion: candor.dev/v1alpha1
 kind: SignalPolicy
 metadata:

@@ -1,10 +1,10 @@
-# Sets remote attributes of a collector in Fleet Management. Matchers of Pipelines can select these attributes.
+# Sets remote attributes on a collector in Fleet Management. Pipeline matchers can use them to select the collector.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: Collector
 metadata:
   name: edge-42
 spec:
-  id: edge-42.example.com # id in the remotecfg block of the collector
+  id: edge-42.example.com # the id in the collector's remotecfg block
   remoteAttributes:
     environment: production
     team: payments

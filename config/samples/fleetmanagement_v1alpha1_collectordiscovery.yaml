@@ -1,12 +1,12 @@
-# Creates a Collector for each selected collector in Fleet Management, so that RemoteAttributePolicies can select the Collector.
+# Creates a Collector for each selected collector in Fleet Management, so that RemoteAttributePolicies can select it.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: CollectorDiscovery
 metadata:
   name: linux
 spec:
-  selector: # an empty selector selects all collectors of the stack
+  selector: # an empty selector selects all collectors in the stack
     matchers: # all matchers must match
     - collector.os="linux"
   pollInterval: 5m
   policy:
-    onCollectorRemoved: Keep # if a collector is removed, Keep marks the Collector as stale, and Delete deletes the Collector
+    onCollectorRemoved: Keep # if a collector is removed, Keep marks the Collector as stale, and Delete deletes it

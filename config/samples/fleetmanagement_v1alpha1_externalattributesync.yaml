@@ -1,4 +1,4 @@
-# Fetches data about collectors from an inventory, and stores it in remote attributes. A Role must allow Candor to read the Secret: see
+# Fetches data about collectors from an inventory and stores it in remote attributes. A Role must allow Candor to read the Secret: see
 # docs/guides/fleet/attributes.md.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: ExternalAttributeSync
@@ -18,7 +18,7 @@ spec:
     - collector.os="linux"
   mapping:
     collectorIDField: fqdn
-    attributeFields: # attribute: field of the record
+    attributeFields: # maps attribute keys to record fields
       owner: owner
       datacenter: site
     requiredKeys: [owner] # records without these fields are ignored

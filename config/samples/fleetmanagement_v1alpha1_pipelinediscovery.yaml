@@ -1,4 +1,4 @@
-# Creates a read-only Pipeline for each pipeline in Fleet Management. Use a separate namespace to distinguish the read-only Pipelines from
+# Creates a read-only Pipeline for each pipeline in Fleet Management. Use a separate namespace to keep them apart from
 # your own Pipelines.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: PipelineDiscovery
@@ -8,4 +8,4 @@ spec:
   pollInterval: 5m
   importMode: ReadOnly # with Adopt, you can change the pipelines by editing the new Pipelines
   policy:
-    onPipelineRemoved: Keep # if a pipeline is removed, Keep marks the Pipeline as stale, and Delete deletes the Pipeline
+    onPipelineRemoved: Keep # if a pipeline is removed, Keep marks the Pipeline as stale, and Delete deletes it

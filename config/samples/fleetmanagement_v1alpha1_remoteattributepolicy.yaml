@@ -1,4 +1,4 @@
-# Sets attributes of all selected Collectors in this namespace. Attributes in the spec of a Collector take precedence.
+# Sets attributes on all selected Collectors in this namespace. Attributes in a Collector's spec take precedence.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: RemoteAttributePolicy
 metadata:

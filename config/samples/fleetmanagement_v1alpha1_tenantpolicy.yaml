@@ -4,7 +4,7 @@ kind: TenantPolicy
 metadata:
   name: payments
 spec:
-  subjects: # Candor checks the requests from these users
+  subjects: # Candor checks requests from these users
   - kind: Group
     apiGroup: rbac.authorization.k8s.io
     name: team-payments

@@ -1,5 +1,5 @@
-# The type of the event for each reason in conditions.go, and the kinds of resources that get the event. Keys that start with "condition"
-# are names of conditions.
+# The event type for each reason in conditions.go, and the kinds that the event is recorded on. Keys that start with "condition"
+# name a condition type.
 condition Ready: by reason
 condition ProviderAvailable: none
 condition FieldsWithoutEffect: none

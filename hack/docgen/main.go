@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command docgen generates docs/reference from the code and the manifests. Run the command in the root directory of the repository.
+// Command docgen generates docs/reference from the code and the manifests. Run it from the repository root.
 package main
 
 import (
@@ -49,7 +49,7 @@ func read(file string, into any) error {
 	return yaml.Unmarshal(content, into)
 }
 
-// table is a Markdown table. The first row contains the column titles.
+// table is a Markdown table. The first row is the header.
 type table [][]string
 
 // String implements fmt.Stringer.
@@ -76,11 +76,11 @@ func code(text string) string {
 
 func singleLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// descriptions contains the descriptions from a YAML file for the items on a page.
+// descriptions holds the text for each item on a page, read from a YAML file.
 type descriptions struct {
 	file  string
 	texts map[string]string
-	// missing contains the items without a description.
+	// missing lists the items without a description.
 	missing []string
 }
 

@@ -19,7 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/receiver"
 )
 
-// descPattern matches the result of prometheus.Desc.String, because prometheus.Desc does not export the name and the help text.
+// descPattern matches the output of prometheus.Desc.String because prometheus.Desc does not export the name or help text.
 var descPattern = regexp.MustCompile(`fqName: "(.*?)", help: "(.*?)", .*variableLabels: \{(.*)\}\}`)
 
 func metricsPage() (string, error) {
@@ -33,7 +33,7 @@ func metricsPage() (string, error) {
 		for d := range descriptions {
 			match := descPattern.FindStringSubmatch(d.String())
 			if match == nil {
-				return "", fmt.Errorf("cannot parse the metric description %s: adapt descPattern", d)
+				return "", fmt.Errorf("cannot parse the metric description %s: update descPattern", d)
 			}
 			rows = append(rows, []string{code(match[1]), metricType(collector, match[1]), strings.ReplaceAll(match[3], ",", ", "), match[2]})
 		}
@@ -43,16 +43,16 @@ func metricsPage() (string, error) {
 	outcomes, outcomesErr := valuesTable("outcome", "internal/signals/llm/error.go")
 	rejections, rejectionsErr := valuesTable("reason", "internal/signals/receiver/reason.go")
 	results, resultsErr := valuesTable("result", "internal/signals/receiver/result.go")
-	return "To enable the metrics endpoint, set `--metrics-bind-address`. The endpoint also serves the metrics of controller-runtime, client-go and the Go\n" +
-		"runtime. Labels contain no names of resources or namespaces.\n\n" + append(table{{"Name", "Type", "Labels", "Meaning"}}, rows...).String() +
+	return "To enable the metrics endpoint, set `--metrics-bind-address`. The endpoint also serves metrics from controller-runtime, client-go and the Go\n" +
+		"runtime. Labels never include resource or namespace names.\n\n" + append(table{{"Name", "Type", "Labels", "Meaning"}}, rows...).String() +
 		"\n## Reasons for `candor_reports_dropped_total`\n\n" + drops.String() +
-		"\n## Outcomes of `candor_llm_calls_total`\n\n`Succeeded` means that the LLM returned a valid explanation. The other values are also condition reasons.\n\n" +
+		"\n## Outcomes of `candor_llm_calls_total`\n\n`Succeeded` means that the LLM returned a valid explanation. The other values identify the cause of a failure.\n\n" +
 		outcomes.String() +
 		"\n## Results of `candor_signals_received_total`\n\n" + results.String() +
 		"\n## Reasons for `candor_signals_refused_total`\n\n" + rejections.String(), errors.Join(err, outcomesErr, rejectionsErr, resultsErr)
 }
 
-// valuesTable returns a table of the values of a label, which are the string constants in a file.
+// valuesTable returns a table of a label's values, taken from the string constants in a file.
 func valuesTable(label, path string) (table, error) {
 	rows := table{{code(label), "Meaning"}}
 	all, err := constants(path)
@@ -62,7 +62,7 @@ func valuesTable(label, path string) (table, error) {
 	return rows, err
 }
 
-// metricType returns the type of a metric, which prometheus.Desc does not contain.
+// metricType returns the type of a metric, which prometheus.Desc does not record.
 func metricType(collector prometheus.Collector, name string) string {
 	switch collector.(type) {
 	case prometheus.Histogram, *prometheus.HistogramVec:

@@ -30,7 +30,7 @@ func flagsPage() (string, error) {
 		}
 		t = append(t, []string{code("--" + f.Name), code(variable), code(f.DefValue), f.Usage})
 	})
-	return `Each flag except --version has an environment variable. The flag takes precedence over the variable. Examples of durations are 90s, 2h and 720h.
+	return `Every flag except --version has a matching environment variable. The flag takes precedence. Durations take a unit, as in 90s, 2h or 720h.
 If a value is invalid or a flag is unknown, the manager exits with code 2. Unknown environment variables that start with CANDOR_ are
 logged and ignored.
 
@@ -40,18 +40,18 @@ logged and ignored.
 func providersPage() (string, error) {
 	t := table{{"Provider", "Report", "CRD", "Entries", "Installation"}}
 	for _, c := range app.Classes() {
-		t = append(t, []string{code(c.Provider), c.Kind.Kind + " of " + c.Kind.GroupVersion().String(), code(c.CRD), c.Many, c.Install})
+		t = append(t, []string{code(c.Provider), c.Kind.Kind + " (" + c.Kind.GroupVersion().String() + ")", code(c.CRD), c.Many, c.Install})
 	}
-	return "You can use these providers in `spec.providers` of a SignalPolicy.\n\n" + t.String() +
-		"\n" + code(signals.ProviderWebhook) + " does not read reports, but receives [signals from other tools](../guides/findings/receive.md).\n", nil
+	return "You can use these providers in a SignalPolicy's `spec.providers`.\n\n" + t.String() +
+		"\n" + code(signals.ProviderWebhook) + " does not read reports. It receives [signals from other tools](../guides/findings/receive.md).\n", nil
 }
 
 func rbacPage() (string, error) {
 	body := "The manager's ServiceAccount has these permissions.\n\n" +
 		"With `config/default`, the manager can read a single Secret, where it stores its webhook certificate. With\n" +
-		"`config/default-certmanager` and OLM, the manager cannot read any Secrets. To use a Secret for a\n" +
+		"`config/default-certmanager` or OLM, it cannot read any Secrets. To use a Secret for a\n" +
 		"[source](../guides/fleet/attributes.md#the-secret), a [sink](../guides/findings/notify.md) or a\n" +
-		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read the Secret.\n"
+		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read it.\n"
 	purposes, err := readDescriptions("hack/docgen/permissions.yaml")
 	if err != nil {
 		return "", err
@@ -85,7 +85,7 @@ func rbacPage() (string, error) {
 
 func apiPage() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
-	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions, and also the fields of standard Kubernetes types. `[]` stands for each item of a list.\n"
+	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also covers the fields of standard Kubernetes types. `[]` stands for each item of a list.\n"
 	for _, file := range files {
 		var crd schema
 		if err := read(file, &crd); err != nil {
@@ -101,7 +101,7 @@ func apiPage() (string, error) {
 	return body, err
 }
 
-// commands returns the kubectl command that lists the resources of a kind, and the short name of the kind if there is one.
+// commands returns the kubectl command that lists the resources of a kind, and the kind's short name if it has one.
 func commands(names schema) string {
 	command := "`kubectl get " + names.text("plural") + "`"
 	if short, ok := names["shortNames"].([]any); ok {
@@ -117,10 +117,11 @@ func (s schema) text(key string) string { value, _ := s[key].(string); return va
 
 func (s schema) sub(key string) schema { value, _ := s[key].(map[string]any); return value }
 
-// kubernetesTypes contains the properties with Kubernetes types, whose fields are in the Kubernetes documentation.
+// kubernetesTypes lists the properties that have standard Kubernetes types, whose fields are covered by the Kubernetes documentation.
 var kubernetesTypes = []string{"conditions", "namespaceSelector", "subjects"}
 
-// fields adds a row for each property of s, and for all nested properties. If only is not empty, the other properties of s are skipped.
+// fields adds a row for each property of s, and for all nested properties. If only is not empty, top-level properties that it does not list
+// are skipped.
 func (s schema) fields(t table, path string, only ...string) table {
 	properties := s.sub("properties")
 	if len(only) == 0 {
@@ -141,7 +142,7 @@ func (s schema) fields(t table, path string, only ...string) table {
 			kind, rules = "array of "+inner.text("type"), append(rules, inner.validation("each ")...)
 		}
 		defaultValue := ""
-		if value, exists := property["default"]; exists && kind != "object" { // the table contains the defaults of the fields instead
+		if value, exists := property["default"]; exists && kind != "object" { // an object's defaults are listed with its fields
 			defaultValue = fmt.Sprint(value)
 		}
 		t = append(t, []string{code(path + name), kind, code(defaultValue), strings.Join(rules, ", "), property.text("description")})
@@ -174,14 +175,14 @@ func (s schema) validation(prefix string) []string {
 	return all
 }
 
-// conditionGroups contains, for each API group, the file that defines the conditions and the file that describes their events.
+// conditionGroups lists, for each API group, the file that defines the conditions and the file that describes their events.
 var conditionGroups = []struct{ name, constants, events string }{
 	{"candor.dev", "api/candor/v1alpha1/conditions.go", "hack/docgen/events.yaml"},
 	{"fleetmanagement.grafana.com", "api/fleetmanagement/v1alpha1/conditions.go", "hack/docgen/fleetevents.yaml"},
 }
 
 func conditionsPage() (string, error) {
-	body := "This page lists the conditions in the status of custom resources, and their reasons. The `message` of a condition contains the details.\n"
+	body := "This page lists the status conditions of Candor's custom resources and their reasons. For details, see a condition's `message`.\n"
 	for _, group := range conditionGroups {
 		tables, err := conditionTables(group.constants, group.events)
 		if err != nil {
@@ -189,10 +190,10 @@ func conditionsPage() (string, error) {
 		}
 		body += "\n## " + group.name + "\n" + tables
 	}
-	return body + "\n## Events\n\nCandor records an event when the status or the reason of a condition changes. The event has the reason and the message of the\n" +
-		"condition. There is no event for the first outcome of a Finding, or for a change to or from OutOfPolicy.\n\n" +
-		"For BudgetExhausted, LLMPaused and ReceiverFull, the reason of the event is the type of the condition. Fleet Management resources\n" +
-		"have additional events, which are listed above. The Exploited event of Findings and of the OperatingPolicy lists vulnerabilities\n" +
+	return body + "\n## Events\n\nCandor records an event when a condition's status or reason changes. The event has the same reason and message as the\n" +
+		"condition. No event is recorded for a Finding's first outcome or for a change to or from OutOfPolicy.\n\n" +
+		"For BudgetExhausted, LLMPaused and ReceiverFull, the event reason is the condition type. Fleet Management resources\n" +
+		"have additional events, which are listed above. The Exploited event on Findings and the OperatingPolicy lists vulnerabilities\n" +
 		"that were added to the KEV catalog.\n", nil
 }
 
@@ -227,10 +228,11 @@ func conditionTables(path, eventsFile string) (string, error) {
 	return body, events.check()
 }
 
-// constant is a string constant. meaning is the doc comment of the constant, and group is the doc comment of the block.
+// constant is a string constant. meaning is its doc comment, and group is the doc comment of the enclosing block.
 type constant struct{ group, name, value, meaning string }
 
-// constants returns the string constants of a file. If a value is not a literal, it is the name without the prefix Reason.
+// constants returns the string constants in a file. If a value is not a literal, the constant's name is used instead, without the Reason
+// prefix.
 func constants(path string) ([]constant, error) {
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments)
 	if err != nil {

@@ -1,20 +1,20 @@
-# The purpose of each permission of the manager, in the form "<API group>/<resource> <verbs>: <purpose>". If two roles have the same
-# permission, the name of the role precedes the API group.
-/pods get: Find the workload of a Pod that a report mentions. Metadata only.
-/replicationcontrollers get: Check whether the workload of a Finding still exists. Metadata only.
-apps/deployments get: Check whether the workload of a Finding still exists. Metadata only.
-apps/daemonsets get: Check whether the workload of a Finding still exists. Metadata only.
-apps/statefulsets get: Check whether the workload of a Finding still exists. Metadata only.
-batch/cronjobs get: Check whether the workload of a Finding still exists. Metadata only.
-apps/replicasets get,list,watch: Find the Deployment of a report, and its current revision. Metadata only.
-batch/jobs get,list,watch: Find the CronJob of a report. Metadata only.
+# The purpose of each of the manager's permissions, in the form "<API group>/<resource> <verbs>: <purpose>". If two roles have the same
+# permission, the role name precedes the API group.
+/pods get: Find the workload that owns a Pod named in a report. Metadata only.
+/replicationcontrollers get: Check whether a Finding's workload still exists. Metadata only.
+apps/deployments get: Check whether a Finding's workload still exists. Metadata only.
+apps/daemonsets get: Check whether a Finding's workload still exists. Metadata only.
+apps/statefulsets get: Check whether a Finding's workload still exists. Metadata only.
+batch/cronjobs get: Check whether a Finding's workload still exists. Metadata only.
+apps/replicasets get,list,watch: Find the Deployment that a report belongs to, and its current revision. Metadata only.
+batch/jobs get,list,watch: Find the CronJob that a report belongs to. Metadata only.
 events.k8s.io/events create,patch: Record events on custom resources and on the manager's pod.
-aquasecurity.github.io/vulnerabilityreports get,list,watch: Read reports for the provider trivy.
-aquasecurity.github.io/configauditreports get,list,watch: Read reports for the provider trivy/config.
-aquasecurity.github.io/rbacassessmentreports get,list,watch: Read reports for the provider trivy/rbac.
-aquasecurity.github.io/exposedsecretreports get,list,watch: Read reports for the provider trivy/secrets.
-openreports.io/reports create,delete,get,list,update,watch: Read reports for the provider openreports. Publish Findings, with --enable-openreports-controller.
-wgpolicyk8s.io/policyreports get,list,watch: Read reports for the provider policyreport.
+aquasecurity.github.io/vulnerabilityreports get,list,watch: Read reports for the trivy provider.
+aquasecurity.github.io/configauditreports get,list,watch: Read reports for the trivy/config provider.
+aquasecurity.github.io/rbacassessmentreports get,list,watch: Read reports for the trivy/rbac provider.
+aquasecurity.github.io/exposedsecretreports get,list,watch: Read reports for the trivy/secrets provider.
+openreports.io/reports create,delete,get,list,update,watch: Read reports for the openreports provider. Publish Findings if --enable-openreports-controller is set.
+wgpolicyk8s.io/policyreports get,list,watch: Read reports for the policyreport provider.
 apiextensions.k8s.io/customresourcedefinitions get,list,watch: Start watching reports and Pipelines when their CRDs are installed.
 candor.dev/findings create,delete,get,list,patch,watch: Create and update Findings, and delete them after --finding-retention.
 candor.dev/findings/status patch,update: Report the state of Findings and record which notifications were sent.
@@ -26,16 +26,16 @@ candor.dev/explanations create,delete,get,list,watch: Create an Explanation for 
 candor.dev/explanations/status update: Record attempts and store responses.
 candor.dev/suppressions get,list,watch: Determine which Findings are suppressed.
 candor.dev/suppressions/status update: Report the status.
-coordination.k8s.io/leases create: Create the lease for leader election.
-coordination.k8s.io/leases get,update: Acquire, renew and release the lease for leader election.
+coordination.k8s.io/leases create: Create the leader election lease.
+coordination.k8s.io/leases get,update: Acquire, renew and release the leader election lease.
 /events create,patch: Record which replica became the leader.
 /secrets get,update: Store the webhook certificate.
-admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Add the CA of the webhook certificate.
+admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Inject the CA for the webhook certificate.
 authentication.k8s.io/tokenreviews create: Authenticate clients of the metrics endpoint.
 metrics-auth-role authorization.k8s.io/subjectaccessreviews create: Authorize clients of the metrics endpoint.
-authorization.k8s.io/subjectaccessreviews create: Check the permissions of users who create a discovery, with --enforce-cross-namespace-discovery-authz.
+authorization.k8s.io/subjectaccessreviews create: Check the permissions of users who create a discovery, if --enforce-cross-namespace-discovery-authz is set.
 /namespaces get: Identify the cluster by the UID of the kube-system namespace.
-/namespaces get,list,watch: Match the labels of namespaces with TenantPolicies.
+/namespaces get,list,watch: Match namespace labels against TenantPolicies.
 fleetmanagement.grafana.com/pipelines create,delete,get,list,patch,watch: Read Pipelines, set finalizers, and update mirrors. Create and delete Pipelines for a PipelineDiscovery.
 fleetmanagement.grafana.com/pipelines/status update: Report the status.
 fleetmanagement.grafana.com/collectors create,delete,get,list,patch,watch: Read Collectors and set finalizers. Create and delete Collectors for a CollectorDiscovery.
@@ -46,7 +46,7 @@ fleetmanagement.grafana.com/pipelinediscoveries get,list,watch: Determine which 
 fleetmanagement.grafana.com/pipelinediscoveries/status update: Report the status.
 fleetmanagement.grafana.com/collectordiscoveries get,list,watch: Determine which collectors to import.
 fleetmanagement.grafana.com/collectordiscoveries/status update: Report the status.
-fleetmanagement.grafana.com/externalattributesyncs get,list,watch: Read the sources of attributes. Access to their Secrets requires a Role in the namespace.
-fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status, and store the attributes.
-fleetmanagement.grafana.com/tenantpolicies get,list,watch: Determine the limits of tenants.
+fleetmanagement.grafana.com/externalattributesyncs get,list,watch: Determine which sources to fetch attributes from. Access to their Secrets requires a Role in the namespace.
+fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status and store the attributes.
+fleetmanagement.grafana.com/tenantpolicies get,list,watch: Determine each tenant's limits.
 fleetmanagement.grafana.com/tenantpolicies/status update: Report the status.

@@ -1,9 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command licenses copies the licenses of all code in a binary: of this module, of Go, and of all dependencies. For a package in another
-// module, the command copies the licenses in the folder of the package and in all parent folders, up to the root of the module. Run the
-// command in the folder of go.mod.
+// Command licenses copies the licenses of all code in a binary: this module, Go itself and all dependencies. For a package in another
+// module, the command copies the licenses in the package's directory and in all parent directories, up to the module root. Run the command
+// in the directory that contains go.mod.
 //
 //	go run ./hack/licenses FOLDER PACKAGE
 package main
@@ -71,7 +71,7 @@ func save(folder, pkg string) error {
 	return nil
 }
 
-// list returns the packages in the binary of pkg.
+// list returns the packages in the binary built from pkg.
 func list(pkg string) ([]dependency, error) {
 	command := exec.Command("go", "list", "-deps", "-json=Dir,Standard,Module", pkg)
 	command.Stderr = os.Stderr
@@ -105,7 +105,7 @@ func saveModule(d dependency, folder string) error {
 	return copyRequired(d.Module.Path, d.Module.Dir, folder)
 }
 
-// copyRequired copies the licenses in a root folder, and returns an error if there are none.
+// copyRequired copies the licenses in a root directory and returns an error if there are none.
 func copyRequired(name, from, to string) error {
 	n, err := copyLegal(from, to)
 	if err == nil && n == 0 {
@@ -114,7 +114,7 @@ func copyRequired(name, from, to string) error {
 	return err
 }
 
-// copyLegal copies the licenses in a folder, and returns their number.
+// copyLegal copies the licenses in a directory and returns how many it copied.
 func copyLegal(from, to string) (int, error) {
 	entries, err := os.ReadDir(from)
 	if err != nil {

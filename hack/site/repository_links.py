@@ -1,7 +1,7 @@
-"""Makes the links of the repository work on the site.
+"""Makes repository links work on the site.
 
 The pages are written for GitHub, where they link to files outside docs/. README.md, CHANGELOG.md, CONTRIBUTING.md and
-SECURITY.md become pages of the site, so that mkdocs checks their links too. Links to other files lead to GitHub.
+SECURITY.md become site pages so that mkdocs checks their links too. Links to other files lead to GitHub.
 """
 
 import posixpath

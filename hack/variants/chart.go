@@ -27,7 +27,7 @@ const (
 	valuesHeading = "## Values\n"
 )
 
-// writeVersion copies the version from the Makefile to config/, to the chart and to the documentation.
+// writeVersion copies the version from the Makefile to config/, the chart and the documentation.
 func writeVersion() error {
 	makefile, err := os.ReadFile("Makefile")
 	if err != nil {
@@ -86,7 +86,7 @@ func writeChart(variables map[string][]string) error {
 	return describeValues()
 }
 
-// copyFiles copies the files that match a pattern to a file, or to a folder if the path ends with a slash.
+// copyFiles copies the files that match a pattern to a file, or to a directory if the path ends with a slash.
 func copyFiles(pattern, to string) error {
 	files, err := filepath.Glob(pattern)
 	if err != nil {
@@ -114,7 +114,7 @@ func copyFiles(pattern, to string) error {
 	return nil
 }
 
-// describeValues writes values.schema.json and the table of values in the README of the chart.
+// describeValues writes values.schema.json and the table of values in the chart's README.
 func describeValues() error {
 	content, err := os.ReadFile(chart + "values.yaml")
 	if err != nil {
@@ -149,7 +149,7 @@ func describeValues() error {
 	return writeFile(chart+"README.md", append([]byte(introduction), table.Bytes()...))
 }
 
-// describe returns the JSON schema of a map, and adds a row to the table for each value with a comment.
+// describe returns the JSON schema of a map and adds a row to the table for each value with a comment.
 func describe(values *yamlv3.Node, prefix string, table *bytes.Buffer) (map[string]any, error) {
 	properties := map[string]any{}
 	for pair := range slices.Chunk(values.Content, 2) {

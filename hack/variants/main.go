@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command variants generates config/signals and config/fleet, which install only one half of Candor. The command also generates parts of
-// the Helm chart, and copies the version from the Makefile to other files. Run the command in the root directory of the repository.
+// Command variants generates config/signals and config/fleet, which install only one half of Candor. It also generates parts of the Helm
+// chart and copies the version from the Makefile to other files. Run it from the repository root.
 package main
 
 import (
@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 )
 
-// variants contains the name and description of each variant, and the API group that it disables.
+// variants holds the name and description of each variant, and the API group that it disables.
 var variants = []struct{ Folder, Description, DisabledGroup string }{
 	{"signals", "Only Findings. The controllers and webhooks for Grafana Fleet Management are disabled.", fleetmanagementv1alpha1.GroupVersion.Group},
 	{"fleet", "Only Grafana Fleet Management. The controllers and webhooks for Findings are disabled.", candorv1alpha1.GroupVersion.Group},
@@ -109,7 +109,7 @@ func write() error {
 		if v.DisabledGroup == candorv1alpha1.GroupVersion.Group {
 			receiverPort = app.EnvName("signal-receiver-port")
 		}
-		unusedCRDs := "" // the manager does not start without the CRDs of candor.dev
+		unusedCRDs := "" // the manager does not start without the candor.dev CRDs
 		if v.DisabledGroup == fleetmanagementv1alpha1.GroupVersion.Group {
 			unusedCRDs = strings.ReplaceAll(v.DisabledGroup, ".", `\.`)
 		}

@@ -29,11 +29,10 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// maxAnnotationBytes is the maximum length of the value of an annotation in the cache. The valid values of Candor's annotations are
-// shorter.
+// maxAnnotationBytes is the maximum length of a cached annotation value. All valid values for Candor's annotations are shorter.
 const maxAnnotationBytes = 1024
 
-// cachedMetadata are the labels and annotations that controllers read. The cache omits all other labels and annotations.
+// cachedMetadata is the set of labels and annotations that controllers read. The cache omits all others.
 var cachedMetadata = sets.New(
 	candorv1alpha1.LabelState,
 	candorv1alpha1.AnnotationSignalTime,
@@ -68,7 +67,7 @@ func cacheOptions() cache.Options {
 	return options
 }
 
-// newCache returns a cache that uses package listwatch for Findings, because listwatch needs less memory than the default informers.
+// newCache returns a cache that uses package listwatch for Findings because it takes less memory than the default informers.
 func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	findings, err := listwatch.New(cfg, options.HTTPClient, candorv1alpha1.GroupVersion.WithResource("findings"),
 		listwatch.Typed[candorv1alpha1.Finding](), candorcontroller.TransformFinding)
@@ -87,7 +86,7 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 }
 
 // dropUnreadMetadata removes metadata that no controller reads, because users can add up to a megabyte of metadata to each custom resource.
-// Write cached objects only with patches: an update would also remove the metadata in the API server.
+// Always patch cached objects: an update would also remove that metadata from the API server.
 func dropUnreadMetadata(object any) (any, error) {
 	o, err := meta.Accessor(object)
 	if err != nil {
@@ -117,8 +116,8 @@ func cachedOnly(all map[string]string) map[string]string {
 	return kept
 }
 
-// reportBytes returns the maximum memory for the reports of a namespace in bytes, which is a quarter of GOMEMLIMIT. If GOMEMLIMIT is not
-// set, there is no limit.
+// reportBytes returns the memory limit in bytes for one namespace's reports: a quarter of GOMEMLIMIT. If GOMEMLIMIT is not set, there is no
+// limit.
 func reportBytes() int { return int(debug.SetMemoryLimit(-1) / 4) }
 
 func releaseDeletedReports(ctx context.Context, reports cache.Cache, kind schema.GroupVersionKind, limit *packed.Limit) error {

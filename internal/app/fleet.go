@@ -20,12 +20,13 @@ type FleetOptions struct {
 	// CredentialsFolder is the mount path of the candor-fleet Secret. Its files are read for each request, so changes do not require a
 	// restart.
 	CredentialsFolder string
-	// CAFile is the path of a PEM file with additional CA certificates.
+	// CAFile is the path to a PEM file with additional CA certificates.
 	CAFile string
-	// RPS and Burst limit the total requests of all controllers.
+	// RPS and Burst limit the combined request rate of all controllers.
 	RPS   float64
 	Burst int
-	// DriftInterval is the interval at which all pipelines are listed to find changes by other clients. Zero disables periodic lists.
+	// DriftInterval is the interval at which all pipelines are listed to detect changes made by other clients. Zero disables periodic
+	// listing.
 	DriftInterval time.Duration
 	// DriftPolicy applies to Pipelines without spec.driftPolicy.
 	DriftPolicy string
@@ -33,28 +34,28 @@ type FleetOptions struct {
 	NameScope string
 	// ClusterID identifies this cluster in ownership metadata. Defaults to the UID of the kube-system namespace.
 	ClusterID string
-	// RetiredClusterIDs are the IDs of clusters that no longer exist, separated by commas.
+	// RetiredClusterIDs is a comma-separated list of the IDs of clusters that no longer exist.
 	RetiredClusterIDs string
-	// GCOrphans enables the deletion of pipelines of this cluster whose Pipelines no longer exist.
+	// GCOrphans enables deleting pipelines that this cluster owns once their Pipeline resource no longer exists.
 	GCOrphans bool
-	// MaxPipelineBytes is the maximum size of spec.contents of a Pipeline.
+	// MaxPipelineBytes is the maximum size of a Pipeline's spec.contents.
 	MaxPipelineBytes int
 	// WebhookRemoteValidate determines whether Fleet Management validates Pipelines during admission: remoteOff, remoteWarn or
 	// remoteEnforce.
 	WebhookRemoteValidate string
 	// CollectorPollInterval is the interval at which all collectors are listed.
 	CollectorPollInterval time.Duration
-	// AttributeValueMax is the maximum length of the value of a remote attribute, in characters.
+	// AttributeValueMax is the maximum length of a remote attribute value, in characters.
 	AttributeValueMax int
 	// EnforceTenantPolicies enables the enforcement of TenantPolicies.
 	EnforceTenantPolicies bool
 	// AuthorizeDiscoveries rejects a discovery if the user cannot create Pipelines or Collectors in its target namespace.
 	AuthorizeDiscoveries bool
 
-	// Sources contains the options for the sources of ExternalAttributeSyncs.
+	// Sources contains the options for ExternalAttributeSync sources.
 	Sources SourceOptions
 
-	// Environment contains the credentials from environment variables, which are used if CredentialsFolder contains no credentials.
+	// Environment holds the credentials from environment variables, which are used if CredentialsFolder has none.
 	Environment client.Credentials
 }
 
@@ -71,22 +72,22 @@ const (
 )
 
 func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.CredentialsFolder, "fleet-credentials-folder", "/etc/candor/fleet", "Directory with the files base-url, username and password, which are read for each request. If the files do not exist, the environment variables FLEET_MANAGEMENT_BASE_URL, FLEET_MANAGEMENT_USERNAME and FLEET_MANAGEMENT_PASSWORD are used.")
+	fs.StringVar(&o.CredentialsFolder, "fleet-credentials-folder", "/etc/candor/fleet", "Directory containing the base-url, username and password files, which are read for each request. If the files do not exist, the environment variables FLEET_MANAGEMENT_BASE_URL, FLEET_MANAGEMENT_USERNAME and FLEET_MANAGEMENT_PASSWORD are used.")
 	fs.StringVar(&o.CAFile, "fleet-ca-file", "", "PEM file with additional CA certificates for the Fleet Management API.")
-	fs.Float64Var(&o.RPS, "fleet-api-rps", defaultFleetRPS, "Maximum number of requests per second to the Fleet Management API. Candor never uses more than 80% of the rate limit of the stack. 0 means the default.")
+	fs.Float64Var(&o.RPS, "fleet-api-rps", defaultFleetRPS, "Maximum number of requests per second to the Fleet Management API. Candor never uses more than 80% of the stack's rate limit. 0 means the default.")
 	fs.IntVar(&o.Burst, "fleet-api-burst", defaultFleetBurst, "Maximum burst of requests to the Fleet Management API. 0 means the default.")
-	fs.DurationVar(&o.DriftInterval, "drift-interval", 5*time.Minute, "Interval at which Candor lists all pipelines to find changes by other clients. The minimum is 1s. 0 disables periodic listing.")
-	fs.StringVar(&o.DriftPolicy, "pipeline-drift-policy", string(fleetmanagementv1alpha1.DriftCorrect), "Reaction to pipeline changes by other clients, for Pipelines without spec.driftPolicy: Correct, Warn or Ignore.")
-	fs.StringVar(&o.NameScope, "pipeline-name-scope", fleetmanagementv1alpha1.NameScopeNone, "Prefix of the names of pipelines in Fleet Management: none, namespace (NAMESPACE.) or cluster (CLUSTER-ID.NAMESPACE.).")
-	fs.StringVar(&o.ClusterID, "cluster-id", "", "ID of this cluster in the ownership metadata of pipelines. The ID must be unique among the clusters that use the same stack. Defaults to the UID of the kube-system namespace.")
-	fs.StringVar(&o.RetiredClusterIDs, "retired-cluster-ids", "", "IDs of clusters that no longer exist, separated by commas. Pipelines of retired clusters count as unmanaged, so that Pipelines of this cluster can adopt them.")
-	fs.BoolVar(&o.GCOrphans, "gc-orphans", false, "Delete pipelines of this cluster from Fleet Management if their Pipeline no longer exists.")
-	fs.IntVar(&o.MaxPipelineBytes, "max-pipeline-bytes", 512<<10, "Maximum size of spec.contents of a Pipeline in bytes, from 1 to 1048576.")
-	fs.StringVar(&o.WebhookRemoteValidate, "webhook-remote-validate", remoteOff, "Validation of new and changed Pipelines by Fleet Management during admission: off, warn (errors become warnings) or enforce (errors reject the Pipeline). If there is no response within 2s, the Pipeline is accepted with a warning.")
-	fs.DurationVar(&o.CollectorPollInterval, "collector-poll-interval", 2*time.Minute, "Interval at which all collectors are listed, at least 1s.")
-	fs.IntVar(&o.AttributeValueMax, "attribute-value-max", 150, "Maximum length of the value of a remote attribute in characters, from 1 to 1024.")
-	fs.BoolVar(&o.EnforceTenantPolicies, "enable-tenant-policy-enforcement", false, "Enforce TenantPolicies. The webhooks check requests from the subjects of TenantPolicies. The controllers check all resources in namespaces that spec.namespaceSelector selects.")
-	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", false, "Reject a discovery with another target namespace if the user has no permission to create Pipelines or Collectors there.")
+	fs.DurationVar(&o.DriftInterval, "drift-interval", 5*time.Minute, "Interval at which Candor lists all pipelines to detect changes made by other clients. The minimum is 1s. 0 disables periodic listing.")
+	fs.StringVar(&o.DriftPolicy, "pipeline-drift-policy", string(fleetmanagementv1alpha1.DriftCorrect), "Drift policy for Pipelines that do not set spec.driftPolicy: Correct, Warn or Ignore.")
+	fs.StringVar(&o.NameScope, "pipeline-name-scope", fleetmanagementv1alpha1.NameScopeNone, "Prefix for pipeline names in Fleet Management: none, namespace (NAMESPACE.) or cluster (CLUSTER-ID.NAMESPACE.).")
+	fs.StringVar(&o.ClusterID, "cluster-id", "", "ID of this cluster in pipeline ownership metadata. Must be unique among the clusters that use the same stack. Defaults to the UID of the kube-system namespace.")
+	fs.StringVar(&o.RetiredClusterIDs, "retired-cluster-ids", "", "Comma-separated IDs of clusters that no longer exist. Their pipelines are treated as unmanaged, so Pipelines in this cluster can adopt them.")
+	fs.BoolVar(&o.GCOrphans, "gc-orphans", false, "Delete this cluster's pipelines from Fleet Management if their Pipeline resource no longer exists.")
+	fs.IntVar(&o.MaxPipelineBytes, "max-pipeline-bytes", 512<<10, "Maximum size of a Pipeline's spec.contents in bytes, from 1 to 1048576.")
+	fs.StringVar(&o.WebhookRemoteValidate, "webhook-remote-validate", remoteOff, "Whether Fleet Management validates new and changed Pipelines during admission: off, warn (errors become warnings) or enforce (errors reject the Pipeline). If there is no response within 2s, the Pipeline is accepted with a warning.")
+	fs.DurationVar(&o.CollectorPollInterval, "collector-poll-interval", 2*time.Minute, "Interval at which all collectors are listed. The minimum is 1s.")
+	fs.IntVar(&o.AttributeValueMax, "attribute-value-max", 150, "Maximum length of a remote attribute value in characters, from 1 to 1024.")
+	fs.BoolVar(&o.EnforceTenantPolicies, "enable-tenant-policy-enforcement", false, "Enforce TenantPolicies. The webhooks check requests from each policy's subjects. The controllers check all resources in namespaces that match its spec.namespaceSelector.")
+	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", false, "Reject a discovery that targets another namespace unless the user has permission to create Pipelines or Collectors there.")
 	o.Sources.addFlags(fs)
 }
 
@@ -94,7 +95,6 @@ func (o *FleetOptions) retiredClusters() []string {
 	return strings.FieldsFunc(o.RetiredClusterIDs, func(r rune) bool { return r == ',' || r == ' ' })
 }
 
-// readCredentials reads the credentials from environment variables.
 func (o *FleetOptions) readCredentials(lookup func(string) (string, bool)) {
 	get := func(name string) string {
 		value, _ := lookup(name)

@@ -38,18 +38,18 @@ type fleet struct {
 	collectorCache *collectors.Cache
 	// tenancy is nil if TenantPolicies are not enforced.
 	tenancy *fleetcontroller.Tenancy
-	// self is the username of the manager. It is empty until the first webhook needs the username.
+	// self is the manager's username. It is empty until a webhook first needs it.
 	self       string
 	pipelines  *fleetcontroller.PipelineSyncer
 	collectors *fleetcontroller.CollectorSyncer
 	// limits is nil until the first controller that sends requests is added.
 	limits *fleetcontroller.StackLimits
-	// recovered contains the functions to call when Fleet Management accepts requests again.
+	// recovered holds the functions to call when Fleet Management starts accepting requests again.
 	recovered []func()
 }
 
-// newFleet creates the dependencies, including the Fleet Management client. All controllers share this client, so that its rate limit
-// applies to the sum of their requests. newFleet does not send any requests.
+// newFleet creates the shared dependencies, including the Fleet Management client. All controllers share this client so that its rate limit
+// applies to their combined requests. newFleet does not send any requests.
 func newFleet(options FleetOptions, parts Parts, reader ctrlclient.Reader) (*fleet, error) {
 	bundle, err := options.bundle()
 	if err != nil {
@@ -81,8 +81,8 @@ func newFleet(options FleetOptions, parts Parts, reader ctrlclient.Reader) (*fle
 	return f, nil
 }
 
-// externalAttributesMemory returns the maximum memory for attributes from external sources in bytes, which is an eighth of GOMEMLIMIT.
-// Without GOMEMLIMIT, the maximum is 64 MiB.
+// externalAttributesMemory returns the memory limit in bytes for attributes from external sources: an eighth of GOMEMLIMIT, or 64 MiB if
+// that is not set.
 func externalAttributesMemory() int64 {
 	const unset, share = 512 << 20, 8
 	if limit := debug.SetMemoryLimit(-1); limit < math.MaxInt64 {
@@ -91,8 +91,8 @@ func externalAttributesMemory() int64 {
 	return unset / share
 }
 
-// addLimits adds the StackLimits, which keep the request rate below the limit of the stack. Each controller that sends requests to Fleet
-// Management must call addLimits.
+// addLimits adds the StackLimits runnable, which keeps the request rate below the stack's limit. Each controller that sends requests to
+// Fleet Management must call it.
 func (f *fleet) addLimits(mgr manager.Manager) error {
 	if f.limits != nil {
 		return nil
@@ -177,7 +177,8 @@ func addCollectorDiscoveries(b *builder, workers int) error {
 	return fleetcontroller.SetupCollectorDiscoveries(b.mgr, b.controllerOptions(workers), s)
 }
 
-// addExternalSyncs adds the controller that fetches attributes. The collector controller lists the collectors, and sets the attributes.
+// addExternalSyncs adds the controller that fetches attributes. Listing collectors and setting the attributes is left to the collector
+// controller.
 func addExternalSyncs(b *builder, workers int) error {
 	o, f := b.options.Fleet.Sources, b.fleet
 	selector, err := o.selector()

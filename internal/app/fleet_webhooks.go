@@ -18,7 +18,6 @@ import (
 	fleetwebhook "github.com/candor-dev/candor/internal/webhook/fleetmanagement/v1alpha1"
 )
 
-// serveFleet registers the webhook of a controller.
 func (b *builder) serveFleet(controller string, setUp func(manager.Manager, fleetwebhook.Options) error) error {
 	o, err := b.fleetWebhook(controller)
 	if err != nil {
@@ -27,7 +26,6 @@ func (b *builder) serveFleet(controller string, setUp func(manager.Manager, flee
 	return setUp(b.mgr, o)
 }
 
-// fleetWebhook returns the options of the webhook of a controller.
 func (b *builder) fleetWebhook(controller string) (fleetwebhook.Options, error) {
 	options, f := b.options.Fleet, b.fleet
 	guard, err := options.Sources.guard()
@@ -65,15 +63,14 @@ func (b *builder) fleetWebhook(controller string) (fleetwebhook.Options, error) 
 	return o, nil
 }
 
-// isDisabled reports whether a controller or another controller that it needs is disabled.
+// isDisabled reports whether a controller or one that it depends on is disabled.
 func (b *builder) isDisabled(controller string) bool {
 	return slices.ContainsFunc(setups(), func(s setup) bool { return s.name == controller && b.options.disablingFlag(s) != "" })
 }
 
-// selfTimeout is the timeout for reading the username of the manager.
 const selfTimeout = 30 * time.Second
 
-// self returns the username of the manager, to which TenantPolicies do not apply.
+// self returns the manager's username, which is exempt from TenantPolicies.
 func self(ctx context.Context, c client.Client) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, selfTimeout)
 	defer cancel()
@@ -83,7 +80,7 @@ func self(ctx context.Context, c client.Client) (string, error) {
 		err = errors.New("the response contains no username")
 	}
 	if err != nil {
-		return "", fmt.Errorf("reading the username of the manager from the API server: %w", err)
+		return "", fmt.Errorf("reading the manager's username from the API server: %w", err)
 	}
 	return review.Status.UserInfo.Username, nil
 }

@@ -32,7 +32,7 @@ type httpsServer struct {
 	port     int
 	// maxConnections is the maximum number of connections. Additional clients have to wait.
 	maxConnections int
-	// shutdownTimeout is the time that the server waits for running requests when the manager stops.
+	// shutdownTimeout is how long the server waits for in-flight requests when the manager stops.
 	shutdownTimeout time.Duration
 	listening       atomic.Bool
 }
@@ -64,7 +64,7 @@ func (s *httpsServer) Start(ctx context.Context) error {
 	return s.serve(ctx, listener)
 }
 
-// serve accepts requests until ctx ends, and then waits for running requests.
+// serve accepts requests until ctx is done, then waits for in-flight requests to finish.
 func (s *httpsServer) serve(ctx context.Context, listener net.Listener) error {
 	s.listening.Store(true)
 	defer s.listening.Store(false)
@@ -76,16 +76,16 @@ func (s *httpsServer) serve(ctx context.Context, listener net.Listener) error {
 	})
 	if err := s.ServeTLS(netutil.LimitListener(listener, s.maxConnections), "", ""); !errors.Is(err, http.ErrServerClosed) {
 		stop()
-		return fmt.Errorf("serving the port of --%s: %w", s.portFlag, err)
+		return fmt.Errorf("serving on --%s: %w", s.portFlag, err)
 	}
 	if err := <-shutdown; err != nil {
-		logf.FromContext(ctx).Info("Some requests were not answered before the shutdown", "address", listener.Addr().String(), "error", err.Error())
+		logf.FromContext(ctx).Info("Some requests did not complete before shutdown", "address", listener.Addr().String(), "error", err.Error())
 	}
 	return nil
 }
 
-// limitConnectionsPerClient returns a value for http.Server.ConnState that limits the number of connections per IP address. The limit
-// prevents a single client from using all connections of the server.
+// limitConnectionsPerClient returns an http.Server.ConnState hook that limits the number of connections per IP address, so that a single
+// client cannot use them all up.
 func limitConnectionsPerClient(maximum int) func(net.Conn, http.ConnState) {
 	var mu sync.Mutex
 	connections := map[string]int{}

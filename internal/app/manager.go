@@ -27,31 +27,30 @@ import (
 )
 
 const (
-	// shutdownTimeout is the time that the manager waits for running reconciliations and LLM requests when it stops. It is longer than the
-	// timeout of an LLM request, and shorter than the grace period of the pod.
+	// shutdownTimeout is how long the manager waits for in-flight reconciliations and LLM requests when it stops. It is longer than the LLM
+	// request timeout and shorter than the pod's termination grace period.
 	shutdownTimeout = 270 * time.Second
-	// reconcileTimeout is the timeout of one reconciliation. It also limits reads that wait until the cache contains a write, because these
-	// reads have no timeout of their own.
+	// reconcileTimeout bounds a single reconciliation, including reads that wait for the cache to catch up with a write, which have no
+	// timeout of their own.
 	reconcileTimeout = 2 * time.Minute
-	// leaseName is the name of the Lease for leader election.
-	leaseName = "manager.candor.dev"
+	leaseName        = "manager.candor.dev"
 )
 
 // Parts contains dependencies that tests replace. The defaults are for production.
 type Parts struct {
-	// Clock is the clock of the controllers and their queues. Defaults to the real clock.
+	// Clock is used by the controllers and their queues. Defaults to the real clock.
 	Clock clock.WithTicker
-	// SinkTimeout is the timeout of a request to a sink. Defaults to DefaultSinkTimeout.
+	// SinkTimeout is the timeout for requests to sinks. Defaults to DefaultSinkTimeout.
 	SinkTimeout time.Duration
-	// Registry contains the metrics. Defaults to the registry of the metrics endpoint.
+	// Registry is where metrics are registered. Defaults to the metrics endpoint's registry.
 	Registry Registry
 	// Tracer creates spans. If it is nil, tracing is disabled.
 	Tracer trace.TracerProvider
-	// SkipNameValidation allows several managers in one process, although their controllers have the same names.
+	// SkipNameValidation allows several managers to run in one process even though their controllers have the same names.
 	SkipNameValidation bool
 }
 
-// Run runs the manager until ctx ends.
+// Run runs the manager until ctx is done.
 func Run(ctx context.Context, options Options) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
@@ -68,7 +67,7 @@ func Run(ctx context.Context, options Options) error {
 	}
 	ctrl.Log.Info("Starting Candor", "version", Version)
 	for _, name := range options.UnknownVariables {
-		ctrl.Log.Info("Ignoring an unknown environment variable with the prefix CANDOR_", "name", name)
+		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "name", name)
 	}
 	if err := mgr.Start(ctx); err != nil {
 		return fmt.Errorf("running the manager: %w", err)
@@ -83,7 +82,7 @@ func Run(ctx context.Context, options Options) error {
 // long suspension, another replica might have become the leader, but leader election only notices this after the renew deadline.
 func stopAfterSuspension(c clock.WithTicker, limit time.Duration) manager.RunnableFunc {
 	return func(ctx context.Context) error {
-		last := c.Now().Round(0) // Round removes the monotonic clock, which can stop during a suspension
+		last := c.Now().Round(0) // strip the monotonic reading: that clock can stop during a suspension
 		ticker := c.NewTicker(100 * time.Millisecond)
 		defer ticker.Stop()
 		for {
@@ -123,7 +122,7 @@ func New(ctx context.Context, cfg *rest.Config, options Options, parts Parts) (m
 	}
 	if options.LeaderElect {
 		if err := mgr.Add(stopAfterSuspension(clock.RealClock{}, options.LeaseDuration-options.RenewDeadline)); err != nil {
-			return nil, fmt.Errorf("adding the check for suspensions: %w", err)
+			return nil, fmt.Errorf("adding the suspension check: %w", err)
 		}
 	}
 	b, err := newBuilder(mgr, options, parts)
@@ -166,7 +165,7 @@ func managerOptions(options Options, parts Parts, certificate *webhookcert.Certi
 	}
 }
 
-// newClient returns a client that disables field validation in the API server. Typed objects do not need field validation, because they
+// newClient returns a client that disables field validation in the API server. Typed objects do not need field validation because they
 // cannot have unknown or duplicate fields.
 func newClient(cfg *rest.Config, options client.Options) (client.Client, error) {
 	c, err := client.New(cfg, options)

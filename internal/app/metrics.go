@@ -13,8 +13,8 @@ import (
 // Registry registers metrics.
 type Registry = prometheus.Registerer
 
-// register adds collectors to a registry, and replaces the collectors of an earlier manager in this process. If registry is nil, it uses
-// the registry of the metrics endpoint.
+// register adds collectors to a registry, replacing those registered by an earlier manager in this process. If registry is nil, it uses the
+// metrics endpoint's registry.
 func register(registry Registry, collectors []prometheus.Collector) error {
 	if registry == nil {
 		registry = metrics.Registry

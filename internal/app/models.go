@@ -32,27 +32,27 @@ type ModelOptions struct {
 	KeyFolder string
 	// CABundle is a file with additional CA certificates.
 	CABundle string
-	// AllowCIDRs and DenyCIDRs are the networks in which LLM providers are and are not allowed, separated by commas.
+	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for LLM providers.
 	AllowCIDRs, DenyCIDRs string
 
 	// keys contains the API keys from environment variables.
 	keys map[candorv1alpha1.ModelProvider]string
 }
 
-// keySources contains the key in the candor-llm Secret for each provider, and the environment variable that is used if the key is missing.
+// keySources maps each provider to its key in the candor-llm Secret and to the environment variable to fall back on.
 var keySources = map[candorv1alpha1.ModelProvider]struct{ file, variable string }{
 	candorv1alpha1.ModelProviderAnthropic: {"anthropic-api-key", "ANTHROPIC_API_KEY"},
 	candorv1alpha1.ModelProviderOpenAI:    {"openai-api-key", "OPENAI_API_KEY"},
 }
 
 func (o *ModelOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.Provider, "llm-provider", "", "API of the LLM provider if the OperatingPolicy has no model: anthropic or openai.")
+	fs.StringVar(&o.Provider, "llm-provider", "", "LLM API to use if the OperatingPolicy does not set a model: anthropic or openai.")
 	fs.StringVar(&o.Model, "llm-model", "", "Name of the model for --llm-provider.")
-	fs.StringVar(&o.BaseURL, "llm-base-url", "", "URL of the API for --llm-provider. For openai, the URL usually ends with /v1. Defaults to the public API of the provider.")
-	fs.StringVar(&o.KeyFolder, "llm-key-folder", "/etc/candor/llm", "Directory with the files anthropic-api-key and openai-api-key. If a file is missing, the environment variable ANTHROPIC_API_KEY or OPENAI_API_KEY is used.")
+	fs.StringVar(&o.BaseURL, "llm-base-url", "", "URL of the API for --llm-provider. For openai, the URL usually ends with /v1. Defaults to the provider's public API.")
+	fs.StringVar(&o.KeyFolder, "llm-key-folder", "/etc/candor/llm", "Directory containing the anthropic-api-key and openai-api-key files. If a file is missing, the ANTHROPIC_API_KEY or OPENAI_API_KEY environment variable is used.")
 	fs.StringVar(&o.CABundle, "llm-ca-bundle", "", "PEM file with additional CA certificates for LLM providers.")
-	fs.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Link-local or reserved networks in which LLM providers are allowed, separated by commas.")
-	fs.StringVar(&o.DenyCIDRs, "llm-deny-cidrs", "", "Networks in which LLM providers are not allowed, separated by commas. Takes precedence over --llm-allow-cidrs.")
+	fs.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Comma-separated list of link-local or reserved networks to allow for LLM providers.")
+	fs.StringVar(&o.DenyCIDRs, "llm-deny-cidrs", "", "Comma-separated list of networks to block for LLM providers. Takes precedence over --llm-allow-cidrs.")
 }
 
 func (o *ModelOptions) readKeys(lookup func(string) (string, bool)) {
@@ -75,7 +75,7 @@ func (o *ModelOptions) validate() error {
 	return errors.Join(err, guardErr)
 }
 
-// defaultModel returns the model that is configured with flags. Its provider is empty if --llm-provider is not set.
+// defaultModel returns the model configured by flags. Its provider is empty if --llm-provider is not set.
 func (o *ModelOptions) defaultModel() (candorv1alpha1.Model, error) {
 	model := candorv1alpha1.Model{Name: o.Model, BaseURL: o.BaseURL}
 	switch strings.ToLower(o.Provider) {
@@ -86,7 +86,7 @@ func (o *ModelOptions) defaultModel() (candorv1alpha1.Model, error) {
 	case "openai":
 		model.Provider = candorv1alpha1.ModelProviderOpenAI
 	case "ollama":
-		return model, errors.New("--llm-provider=ollama: use openai, and set --llm-base-url to the URL of Ollama followed by /v1")
+		return model, errors.New("--llm-provider=ollama: use openai, and set --llm-base-url to the Ollama URL followed by /v1")
 	default:
 		return model, fmt.Errorf("--llm-provider=%s: must be anthropic or openai", o.Provider)
 	}
@@ -100,7 +100,6 @@ func (o *ModelOptions) outbound() outbound {
 	return outbound{prefix: "llm", profile: netguard.Administrator, allow: o.AllowCIDRs, deny: o.DenyCIDRs, bundle: o.CABundle}
 }
 
-// newModels returns the clients for LLM providers.
 func (o *ModelOptions) newModels() (*candorcontroller.Models, error) {
 	defaultModel, err := o.defaultModel()
 	if err != nil {
@@ -128,19 +127,19 @@ func (o *ModelOptions) newModels() (*candorcontroller.Models, error) {
 	}, nil
 }
 
-// checkBaseURL returns an error for a URL that is never allowed. The addresses of a host name are checked when connecting.
+// checkBaseURL returns an error for a URL that is never allowed. The addresses that a host name resolves to are checked at dial time.
 func checkBaseURL(guard *netguard.Guard, baseURL string) error {
 	if baseURL == "" {
 		return nil
 	}
 	parsed, err := url.Parse(baseURL)
 	if err != nil {
-		return errors.New("invalid URL") // the original error contains the URL, which can contain a password
+		return errors.New("invalid URL") // the original error includes the URL, which may contain a password
 	}
 	return guard.CheckURL(parsed)
 }
 
-// readKey returns the current API key from the mounted Secret or, if the Secret does not contain the key, from the environment variable.
+// readKey returns the current API key from the mounted Secret, falling back to the environment variable.
 func (o *ModelOptions) readKey(provider candorv1alpha1.ModelProvider) string {
 	content, err := os.ReadFile(filepath.Join(o.KeyFolder, keySources[provider].file))
 	if err != nil {
@@ -149,7 +148,6 @@ func (o *ModelOptions) readKey(provider candorv1alpha1.ModelProvider) string {
 	return cmp.Or(strings.TrimSpace(string(content)), o.keys[provider])
 }
 
-// newExplainer returns an Explainer with the configured LLM providers.
 func newExplainer(b *builder) (*candorcontroller.Explainer, error) {
 	models, err := b.options.Models.newModels()
 	if err != nil {

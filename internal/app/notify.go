@@ -20,7 +20,7 @@ import (
 
 const (
 	flagNotificationAllow = "notification-allow-cidrs"
-	// maxClusterName is the maximum length of the cluster name, which has to fit into the title of a message.
+	// maxClusterName is the maximum length of the cluster name, which has to fit in a message title.
 	maxClusterName = 63
 )
 
@@ -28,29 +28,29 @@ const (
 type NotifyOptions struct {
 	// ClusterName is the name of the cluster in notifications.
 	ClusterName string
-	// Window is the time during which changes are collected for one message.
+	// Window is how long changes are collected before they are sent as one message.
 	Window time.Duration
-	// DigestInterval is the time between two digests. Zero disables digests.
+	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
-	// AllowCIDRs and DenyCIDRs are the networks to which notifications can and cannot be sent, separated by commas.
+	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for notification sinks.
 	AllowCIDRs, DenyCIDRs string
-	// CABundle is the path of a file with additional CA certificates.
+	// CABundle is the path to a file with additional CA certificates.
 	CABundle string
 }
 
 func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.ClusterName, "cluster-name", "", "Name of the cluster in notifications. Set this flag if several clusters notify the same channel.")
-	fs.DurationVar(&o.Window, "notification-window", 30*time.Second, "Time during which changes to Findings are collected for one notification, from 0s to 10m.")
-	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Time between two digests for a sink, at least 1m. 0 disables digests.")
-	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Private, link-local or reserved networks to which notifications can be sent, separated by commas, for example the Service CIDR of the cluster.")
-	fs.StringVar(&o.DenyCIDRs, "notification-deny-cidrs", "", "Networks to which notifications cannot be sent, separated by commas. Takes precedence over --"+flagNotificationAllow+".")
+	fs.DurationVar(&o.Window, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification, from 0s to 10m.")
+	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. 0 disables digests.")
+	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Comma-separated list of private, link-local or reserved networks that notifications can be sent to, such as the cluster's Service CIDR.")
+	fs.StringVar(&o.DenyCIDRs, "notification-deny-cidrs", "", "Comma-separated list of networks that notifications cannot be sent to. Takes precedence over --"+flagNotificationAllow+".")
 	fs.StringVar(&o.CABundle, "notification-ca-bundle", "", "PEM file with additional CA certificates for notification sinks.")
 }
 
 func (o *NotifyOptions) validate() error {
 	var errs []error
 	if len(o.ClusterName) > maxClusterName {
-		errs = append(errs, fmt.Errorf("--cluster-name=%s: must have at most %d characters", o.ClusterName, maxClusterName))
+		errs = append(errs, fmt.Errorf("--cluster-name=%s: must be at most %d characters long", o.ClusterName, maxClusterName))
 	}
 	if o.Window < 0 || o.Window > 10*time.Minute {
 		errs = append(errs, fmt.Errorf("--notification-window=%s: must be between 0s and 10m", o.Window))
@@ -62,7 +62,7 @@ func (o *NotifyOptions) validate() error {
 	return errors.Join(append(errs, err)...)
 }
 
-// sinkClient returns a client for sinks. The caller must set the fields Secrets, Clock and Timeout.
+// sinkClient returns a client for sinks. The caller must set its Secrets, Clock and Timeout fields.
 func (o *NotifyOptions) sinkClient() (*candorcontroller.SinkClient, error) {
 	out := outbound{prefix: "notification", profile: netguard.Tenant, allow: o.AllowCIDRs, deny: o.DenyCIDRs, bundle: o.CABundle}
 	guard, err := out.guard()
@@ -90,7 +90,7 @@ func addNotifications(b *builder, workers int) error {
 	}
 	return r.SetupWithManager(b.mgr, controller.TypedOptions[candorcontroller.SinkKey]{
 		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[candorcontroller.SinkKey](b.parts.Clock),
-		// Use longer delays than other controllers, because a retry can repeat a message whose delivery could not be recorded.
+		// Use longer delays than other controllers because a retry can resend a message whose delivery could not be recorded.
 		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[candorcontroller.SinkKey](5*time.Second, 5*time.Minute),
 	})
 }

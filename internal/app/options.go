@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package app parses the options of the manager, and sets up its controllers and webhooks.
+// Package app parses the manager's options and sets up its controllers and webhooks.
 package app
 
 import (
@@ -23,13 +23,13 @@ import (
 // Version is set when a release is built.
 var Version = "development"
 
-// envPrefix is the prefix of the environment variable for each flag. A Subscription of OLM can set environment variables, but no flags.
+// envPrefix is the prefix of each flag's environment variable. An OLM Subscription can set environment variables but not flags.
 const envPrefix = "CANDOR_"
 
-// flagVersion has no environment variable, because CANDOR_VERSION would look like the version of Candor.
+// flagVersion has no environment variable because CANDOR_VERSION would be mistaken for Candor's version number.
 const flagVersion = "version"
 
-// Options contains the options of the manager.
+// Options configures the manager.
 type Options struct {
 	LeaderElect             bool
 	LeaderElectionNamespace string
@@ -51,14 +51,14 @@ type Options struct {
 	WebhookService       string
 	WebhookConfiguration string
 
-	// PodNamespace, PodName and PodUID identify the manager's pod. Each of these fields can be empty.
+	// PodNamespace, PodName and PodUID identify the manager's pod. Any of them may be empty.
 	PodNamespace string
 	PodName      string
 	PodUID       string
 
-	// EvidenceGrace is the time without a report after which a Finding becomes Stale.
+	// EvidenceGrace is how long a Finding can go without a report before it becomes Stale.
 	EvidenceGrace time.Duration
-	// FindingRetention is the time after which Findings that are no longer open are deleted. Zero keeps all Findings.
+	// FindingRetention is how long Findings are kept once they are no longer open. Zero keeps them forever.
 	FindingRetention time.Duration
 
 	Models      ModelOptions
@@ -68,10 +68,10 @@ type Options struct {
 	Fleet       FleetOptions
 	Tracing     bool
 
-	// Controllers contains the options of each controller, by name.
+	// Controllers holds each controller's options, keyed by name.
 	Controllers map[string]*ControllerOptions
 
-	// UnknownVariables are environment variables with the prefix CANDOR_ that do not match a flag.
+	// UnknownVariables are environment variables with the CANDOR_ prefix that do not match a flag.
 	UnknownVariables []string
 
 	// PrintVersion prints the version instead of running the manager.
@@ -82,20 +82,20 @@ type Options struct {
 	olmFolder string
 }
 
-// ControllerOptions contains the options of one controller.
+// ControllerOptions configures a single controller.
 type ControllerOptions struct {
 	Enabled bool
 	Workers int
 }
 
-// DefaultOptions returns the defaults of all options.
+// DefaultOptions returns the default options.
 func DefaultOptions() Options {
 	options := Options{}
 	options.addFlags(flag.NewFlagSet("", flag.ContinueOnError))
 	return options
 }
 
-// Parse reads options from arguments and environment variables. Arguments take precedence. Errors contain the flag or variable, its value,
+// Parse reads options from arguments and environment variables. Arguments take precedence. Errors include the flag or variable, its value,
 // and the valid values.
 func Parse(args []string) (Options, error) {
 	return parse(args, os.Environ(), os.Stderr)
@@ -131,27 +131,27 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.BoolVar(&o.PrintVersion, flagVersion, false, "Print the version and exit.")
 	fs.BoolVar(&o.LeaderElect, "leader-elect", false, "Elect a leader among the replicas. Only the leader runs controllers.")
-	fs.StringVar(&o.LeaderElectionNamespace, "leader-election-namespace", "", "Namespace of the lease for leader election. Defaults to the namespace of the pod.")
-	fs.DurationVar(&o.LeaseDuration, "leader-election-lease-duration", 137*time.Second, "Time that standby replicas wait before they acquire a lease that is not renewed.")
-	fs.DurationVar(&o.RenewDeadline, "leader-election-renew-deadline", 107*time.Second, "Time that the leader tries to renew its lease before it exits.")
+	fs.StringVar(&o.LeaderElectionNamespace, "leader-election-namespace", "", "Namespace of the leader election lease. Defaults to the pod's namespace.")
+	fs.DurationVar(&o.LeaseDuration, "leader-election-lease-duration", 137*time.Second, "How long standby replicas wait before acquiring a lease that has not been renewed.")
+	fs.DurationVar(&o.RenewDeadline, "leader-election-renew-deadline", 107*time.Second, "How long the leader tries to renew its lease before it exits.")
 	fs.DurationVar(&o.RetryPeriod, "leader-election-retry-period", 26*time.Second, "Time between attempts to acquire or renew the lease.")
 	fs.StringVar(&o.MetricsBindAddress, "metrics-bind-address", "0", "Address of the metrics endpoint, for example :8443. 0 disables the endpoint.")
-	fs.BoolVar(&o.MetricsSecure, "metrics-secure", true, "Serve metrics over HTTPS to clients with permission to get /metrics. If false, all clients can read metrics over HTTP.")
-	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the probes /healthz and /readyz are served. 0 disables the probes.")
+	fs.BoolVar(&o.MetricsSecure, "metrics-secure", true, "Serve metrics over HTTPS to clients with permission to get /metrics. If false, any client can read metrics over HTTP.")
+	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the /healthz and /readyz probes are served. 0 disables the probes.")
 	fs.StringVar(&o.PprofBindAddress, "pprof-bind-address", "0", "Address on which pprof profiles are served at /debug/pprof, for example 127.0.0.1:6060. Clients are not authenticated. 0 disables profiling.")
-	fs.IntVar(&o.WebhookPort, "webhook-port", 9443, "Port of the admission webhooks.")
-	fs.StringVar(&o.WebhookCertPath, "webhook-cert-path", "", "Directory with the certificate of the admission webhooks. Defaults to the directory that OLM mounts, if it exists.")
+	fs.IntVar(&o.WebhookPort, "webhook-port", 9443, "Port for the admission webhooks.")
+	fs.StringVar(&o.WebhookCertPath, "webhook-cert-path", "", "Directory containing the admission webhook certificate. Defaults to the directory that OLM mounts, if it exists.")
 	fs.StringVar(&o.WebhookCertName, "webhook-cert-name", "tls.crt", "File name of the certificate in --webhook-cert-path.")
 	fs.StringVar(&o.WebhookCertKey, "webhook-cert-key", "tls.key", "File name of the private key in --webhook-cert-path.")
-	fs.StringVar(&o.WebhookCertSecret, "webhook-cert-secret", "", "Name of an existing Secret in the namespace of the pod. The manager creates a certificate for the admission webhooks, and stores it in this Secret. If empty, the manager creates no certificate.")
-	fs.StringVar(&o.WebhookService, "webhook-service", "candor-webhook-service", "Name of the Service for the admission webhooks. The manager creates the webhook certificate for the DNS name of this Service.")
-	fs.StringVar(&o.WebhookConfiguration, "webhook-configuration", "candor-validating-webhook-configuration", "ValidatingWebhookConfiguration to which the manager adds the CA of its own webhook certificate.")
+	fs.StringVar(&o.WebhookCertSecret, "webhook-cert-secret", "", "Name of an existing Secret in the pod's namespace. The manager creates a certificate for the admission webhooks and stores it in this Secret. If empty, no certificate is created.")
+	fs.StringVar(&o.WebhookService, "webhook-service", "candor-webhook-service", "Name of the Service for the admission webhooks. The manager issues the webhook certificate for this Service's DNS name.")
+	fs.StringVar(&o.WebhookConfiguration, "webhook-configuration", "candor-validating-webhook-configuration", "ValidatingWebhookConfiguration into which the manager injects the CA for its own webhook certificate.")
 	fs.StringVar(&o.PodNamespace, "pod-namespace", "", "Namespace of the manager's pod. Detected automatically in a cluster.")
-	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod. The manager records events on this pod. If empty, the manager records no events.")
-	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, for the events that the manager records on this pod.")
+	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used to record events on it. If empty, no pod events are recorded.")
+	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used to record events on it.")
 	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Serve HTTP/2 on the metrics port.")
-	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "Time without a report after which a Finding becomes Stale, from 0 to 24h.")
-	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "Time after which Findings that are no longer open are deleted, at least 1m. 0 keeps all Findings.")
+	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before it becomes Stale, from 0 to 24h.")
+	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. 0 keeps them forever.")
 	o.Models.addFlags(fs)
 	o.ExploitData.addFlags(fs)
 	o.Notify.addFlags(fs)
@@ -163,12 +163,12 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 		c := &ControllerOptions{}
 		o.Controllers[s.name] = c
 		fs.BoolVar(&c.Enabled, "enable-"+s.name+"-controller", !s.isOptional, "Run the "+s.name+" controller: "+s.does+".")
-		fs.IntVar(&c.Workers, s.workersFlag(), s.workers, "Maximum number of concurrent reconciliations of the "+s.name+" controller, from 1 to 64.")
+		fs.IntVar(&c.Workers, s.workersFlag(), s.workers, "Maximum number of concurrent reconciliations for the "+s.name+" controller, from 1 to 64.")
 	}
 	o.zap.BindFlags(fs)
 }
 
-// lookupIn returns a function like os.LookupEnv.
+// lookupIn returns a function like os.LookupEnv that reads from environ.
 func lookupIn(environ []string) func(string) (string, bool) {
 	variables := map[string]string{}
 	for _, variable := range environ {
@@ -220,7 +220,7 @@ func wanted(value flag.Value) string {
 	}
 }
 
-// unknownVariables returns the environment variables with the prefix CANDOR_ that do not match a flag.
+// unknownVariables returns the environment variables with the CANDOR_ prefix that do not match a flag.
 func unknownVariables(fs *flag.FlagSet, environ []string) []string {
 	known := map[string]bool{EnvName(flagVersion): true}
 	fs.VisitAll(func(f *flag.Flag) { known[EnvName(f.Name)] = true })
@@ -235,7 +235,7 @@ func unknownVariables(fs *flag.FlagSet, environ []string) []string {
 
 var namedFlag = regexp.MustCompile(`for (?:boolean )?(?:flag )?-([a-z0-9-]+)`)
 
-// explain adds the usage of the invalid flag to an error from the flag package.
+// explain adds the invalid flag's usage text to an error from the flag package.
 func explain(fs *flag.FlagSet, err error) error {
 	if match := namedFlag.FindStringSubmatch(err.Error()); match != nil {
 		if f := fs.Lookup(match[1]); f != nil {
@@ -245,7 +245,7 @@ func explain(fs *flag.FlagSet, err error) error {
 	return fmt.Errorf("%w; --help lists every flag", err)
 }
 
-// Validate returns the errors of all invalid options.
+// Validate returns an error that describes every invalid option.
 func (o *Options) Validate() error {
 	var errs []error
 	bad := func(name string, value any, want string) {
@@ -294,7 +294,7 @@ func (o *Options) validateControllers() error {
 // Logger returns a logger with the configured level and format.
 func (o *Options) Logger() logr.Logger { return zap.New(zap.UseFlagOptions(&o.zap)) }
 
-// Flags calls visit for every flag, in the order of their names.
+// Flags calls visit for every flag, in lexicographical order.
 func Flags(visit func(*flag.Flag)) {
 	fs := flag.NewFlagSet("candor", flag.ContinueOnError)
 	var options Options

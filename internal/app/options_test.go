@@ -16,7 +16,6 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// read parses arguments with the given environment variables.
 func read(env map[string]string, args ...string) (Options, error) {
 	var environ []string
 	for name, value := range env {
@@ -115,12 +114,12 @@ func TestFlagErrorsContainTheNameValueAndHelp(t *testing.T) {
 		"a word instead of a number": {
 			nil,
 			[]string{"--webhook-port=https"},
-			`invalid value "https" for flag -webhook-port: parse error. --webhook-port: Port of the admission webhooks. Default: 9443`,
+			`invalid value "https" for flag -webhook-port: parse error. --webhook-port: Port for the admission webhooks. Default: 9443`,
 		},
 		"a number instead of a duration": {
 			nil,
 			[]string{"--evidence-grace=2"},
-			`invalid value "2" for flag -evidence-grace: parse error. --evidence-grace: Time without a report after which a Finding becomes Stale, from 0 to 24h. Default: 2h0m0s`,
+			`invalid value "2" for flag -evidence-grace: parse error. --evidence-grace: How long a Finding can go without a report before it becomes Stale, from 0 to 24h. Default: 2h0m0s`,
 		},
 		"an invalid boolean": {
 			nil,
@@ -131,13 +130,13 @@ func TestFlagErrorsContainTheNameValueAndHelp(t *testing.T) {
 		"a flag without a value":         {nil, []string{"--webhook-port"}, `flag needs an argument: -webhook-port; --help lists every flag`},
 		"an argument that is not a flag": {nil, []string{"--leader-elect", "false"}, `unexpected argument "false": flags have the form --name=value`},
 		"an invalid variable": {
-			map[string]string{"CANDOR_WEBHOOK_PORT": "https"}, nil, `environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port of the admission webhooks.`,
+			map[string]string{"CANDOR_WEBHOOK_PORT": "https"}, nil, `environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port for the admission webhooks.`,
 		},
 		"two invalid variables": {
 			map[string]string{"CANDOR_WEBHOOK_PORT": "https", "CANDOR_LEADER_ELECT": "maybe"},
 			nil,
 			"environment variable CANDOR_LEADER_ELECT: \"maybe\" is not true or false: Elect a leader among the replicas. Only the leader runs controllers.\n" +
-				`environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port of the admission webhooks.`,
+				`environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port for the admission webhooks.`,
 		},
 		"a value out of range": {
 			map[string]string{"CANDOR_WEBHOOK_PORT": "70000"}, nil, `--webhook-port=70000: must be between 1 and 65535`,
@@ -218,8 +217,8 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 		"no poll interval for collectors":       {[]string{"--collector-poll-interval=0"}, []string{"--collector-poll-interval=0s: must be at least 1s"}},
 		"an unknown drift policy":               {[]string{"--pipeline-drift-policy=correct"}, []string{"--pipeline-drift-policy=correct: must be Correct, Warn or Ignore"}},
 		"an unknown name scope":                 {[]string{"--pipeline-name-scope=ns"}, []string{"--pipeline-name-scope=ns: must be none, namespace or cluster"}},
-		"an invalid remote validation":          {[]string{"--webhook-remote-validate=on"}, []string{"--webhook-remote-validate=on: must be off, warn or enforce"}},
-		"a valid remote validation":             {[]string{"--webhook-remote-validate=enforce"}, nil},
+		"an invalid remote validation mode":     {[]string{"--webhook-remote-validate=on"}, []string{"--webhook-remote-validate=on: must be off, warn or enforce"}},
+		"a valid remote validation mode":        {[]string{"--webhook-remote-validate=enforce"}, nil},
 		"a maximum of 0 bytes for pipelines":    {[]string{"--max-pipeline-bytes=0"}, []string{"--max-pipeline-bytes=0: must be between 1 and 1048576"}},
 		"a maximum length that the API rejects": {[]string{"--attribute-value-max=1025"}, []string{"--attribute-value-max=1025: must be between 1 and 1024"}},
 		"an invalid allowed network":            {[]string{"--external-source-allow-cidrs=10.0.0.0/8,ten"}, []string{`--external-source-allow-cidrs=10.0.0.0/8,ten: allow: "ten" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`}},
@@ -228,7 +227,7 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 		"an invalid selector":                   {[]string{"--external-source-secret-label-selector=a=b=c"}, []string{"--external-source-secret-label-selector=a=b=c: must be a label selector: found '=', expected: ',' or 'end of string'"}},
 		"a negative rate":                       {[]string{"--controller-sync-target-rate=-1"}, []string{"--controller-sync-target-rate=-1: must not be negative"}},
 		"a burst of 0":                          {[]string{"--controller-sync-target-burst=0"}, []string{"--controller-sync-target-burst=0: must be at least 1"}},
-		"workers of external syncs":             {[]string{"--controller-sync-max-concurrent=65"}, []string{"--controller-sync-max-concurrent=65: must be between 1 and 64"}},
+		"too many external sync workers":        {[]string{"--controller-sync-max-concurrent=65"}, []string{"--controller-sync-max-concurrent=65: must be between 1 and 64"}},
 		"a rate of 0":                           {[]string{"--fleet-api-rps=0", "--fleet-api-burst=-1"}, nil},
 		"several errors": {
 			append([]string{

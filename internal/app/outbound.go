@@ -15,15 +15,15 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// outbound configures connections to URLs that users choose. The names of its flags start with prefix.
+// outbound configures connections to user-supplied URLs. Its flag names start with prefix.
 type outbound struct {
 	prefix  string
 	profile netguard.Profile
 	// allow and deny are comma-separated CIDRs, and bundle is the path of a file with CA certificates.
 	allow, deny, bundle string
-	// maxRedirects is the maximum number of redirects that are followed.
+	// maxRedirects is the maximum number of redirects to follow.
 	maxRedirects int
-	// proxy returns the proxy for a request. Defaults to the proxy in the environment variables.
+	// proxy returns the proxy for a request. Defaults to the proxy configured in the environment.
 	proxy func(*http.Request) (*url.URL, error)
 }
 
@@ -58,7 +58,7 @@ func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, er
 		options.Proxy = http.ProxyFromEnvironment
 	}
 	if o.profile == netguard.Tenant {
-		// The administrator chooses the proxy, so it can be in a network that is blocked for the URLs of tenants.
+		// The administrator chooses the proxy, so it can be in a network that is blocked for tenant URLs.
 		proxyGuard, err := netguard.New(netguard.Administrator, netguard.Options{})
 		if err != nil {
 			return nil, err
@@ -72,7 +72,7 @@ func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, er
 	return client, nil
 }
 
-// listed splits a list at commas and spaces.
+// listed splits a list on commas and spaces.
 func listed(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }

@@ -17,10 +17,10 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// namespaceFile is the path of the file in which Kubernetes provides the namespace of the pod.
+// namespaceFile is where Kubernetes mounts the name of the pod's namespace.
 const namespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
-// podNamespace returns the namespace of the manager. It is empty outside a cluster if --pod-namespace is not set.
+// podNamespace returns the manager's namespace. It is empty outside a cluster if --pod-namespace is not set.
 func (o *Options) podNamespace() string {
 	if o.PodNamespace != "" {
 		return o.PodNamespace
@@ -45,7 +45,7 @@ func (b *builder) recordPodEvent(kind, reason, message string) {
 	lifecycle.RecordEvent(b.mgr.GetEventRecorder("candor"), pod, kind, reason, message)
 }
 
-// uncached returns a client without a cache. The client does not need permission to list or watch resources.
+// uncached returns a client that bypasses the cache and so does not need permission to list or watch resources.
 func (b *builder) uncached() (client.Client, error) {
 	c, err := client.New(b.mgr.GetConfig(), client.Options{HTTPClient: b.mgr.GetHTTPClient(), Scheme: b.mgr.GetScheme(), Mapper: b.mgr.GetRESTMapper()})
 	if err != nil {

@@ -21,27 +21,27 @@ const (
 	flagReceiverPort        = "signal-receiver-port"
 	flagReceiverCertificate = "signal-receiver-cert-path"
 
-	// receiverConnections is the maximum number of connections to the signal receiver. receiverClientConnections is the maximum number for one
-	// IP address, so that a compromised pod cannot use all connections and thereby block signals about itself.
+	// receiverConnections is the maximum number of connections to the signal receiver. receiverClientConnections is the maximum per IP
+	// address, so that a compromised pod cannot use up all connections to block signals about itself.
 	receiverConnections, receiverClientConnections = 512, 32
 	// receiverReadTimeout is the maximum time for a client to send a request.
 	receiverReadTimeout = 10 * time.Second
-	// receiverWriteTimeout includes the time for reading the body and for requests to the API server.
+	// receiverWriteTimeout includes the time spent reading the body and calling the API server.
 	receiverWriteTimeout = 25 * time.Second
 	receiverIdleTimeout  = 5 * time.Second
 )
 
-// ReceiverOptions contains the options of the signal receiver.
+// ReceiverOptions configures the signal receiver.
 type ReceiverOptions struct {
 	// Port is zero if the signal receiver is disabled.
 	Port int
-	// CertPath is the path of a directory with tls.crt and tls.key. If it is empty, the certificate of the webhooks is used.
+	// CertPath is the path to a directory containing tls.crt and tls.key. If it is empty, the webhook certificate is used.
 	CertPath string
 }
 
 func (o *ReceiverOptions) addFlags(fs *flag.FlagSet) {
-	fs.IntVar(&o.Port, flagReceiverPort, 0, "HTTPS port of the signal receiver, for example 9444. 0 disables the receiver.")
-	fs.StringVar(&o.CertPath, flagReceiverCertificate, "", "Directory with tls.crt and tls.key for the signal receiver. Defaults to the certificate of the admission webhooks.")
+	fs.IntVar(&o.Port, flagReceiverPort, 0, "HTTPS port for the signal receiver, for example 9444. 0 disables the receiver.")
+	fs.StringVar(&o.CertPath, flagReceiverCertificate, "", "Directory containing tls.crt and tls.key for the signal receiver. Defaults to the admission webhook certificate.")
 }
 
 func (o *Options) validateReceiver() error {
@@ -58,9 +58,9 @@ func (o *Options) validateReceiver() error {
 	}
 	if certPath != "" {
 		if info, err := os.Stat(certPath); err != nil || !info.IsDir() {
-			errs = append(errs, fmt.Errorf("--%s=%s: must be a directory with tls.crt and tls.key", flagReceiverCertificate, certPath))
+			errs = append(errs, fmt.Errorf("--%s=%s: must be a directory containing tls.crt and tls.key", flagReceiverCertificate, certPath))
 		}
-	} else if source, err := o.webhookCertificate(); err == nil && source.off() { // the validation of the webhook options reports the error
+	} else if source, err := o.webhookCertificate(); err == nil && source.off() { // Validate reports err separately
 		errs = append(errs, fmt.Errorf("--%s=%d: requires a certificate: set --%s, --webhook-cert-path or --webhook-cert-secret", flagReceiverPort, port, flagReceiverCertificate))
 	}
 	return errors.Join(errs...)
@@ -83,7 +83,7 @@ func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 			}
 		}}
 		if err := b.mgr.Add(&webhookcert.Folder{Path: certPath, Certificate: certificate}); err != nil {
-			return fmt.Errorf("adding the certificate of the signal receiver: %w", err)
+			return fmt.Errorf("adding the signal receiver's certificate: %w", err)
 		}
 	}
 	b.receiver = &candorcontroller.SignalReceiver{
@@ -96,7 +96,7 @@ func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 		return err
 	}
 	options := b.options
-	options.EnableHTTP2 = false // the limits apply to connections, and an HTTP/2 connection can contain many concurrent requests
+	options.EnableHTTP2 = false // the limits apply to connections, and an HTTP/2 connection can carry many concurrent requests
 	server.configure(receiver.NewHandler(receiver.Options{
 		Backend: b.receiver, Clock: b.parts.Clock, Metrics: metrics, Log: log,
 	}), options, certificate, log)

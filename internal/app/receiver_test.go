@@ -37,24 +37,24 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 		args []string
 		err  string
 	}{
-		"disabled by default":               {nil, ""},
-		"own certificate":                   {[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=" + directory}, ""},
-		"certificate directory of webhooks": {[]string{"--signal-receiver-port=9444", "--webhook-cert-path=" + directory}, ""},
-		"certificate Secret of webhooks":    {[]string{"--signal-receiver-port=9444", "--webhook-cert-secret=own", "--pod-namespace=candor-system"}, ""},
-		"directory of a disabled receiver":  {[]string{"--signal-receiver-cert-path=/missing"}, ""},
+		"disabled by default":              {nil, ""},
+		"own certificate":                  {[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=" + directory}, ""},
+		"webhook certificate directory":    {[]string{"--signal-receiver-port=9444", "--webhook-cert-path=" + directory}, ""},
+		"webhook certificate Secret":       {[]string{"--signal-receiver-port=9444", "--webhook-cert-secret=own", "--pod-namespace=candor-system"}, ""},
+		"missing directory while disabled": {[]string{"--signal-receiver-cert-path=/missing"}, ""},
 		"no certificate": {
 			[]string{"--signal-receiver-port=9444"},
 			"--signal-receiver-port=9444: requires a certificate: set --signal-receiver-cert-path, --webhook-cert-path or --webhook-cert-secret",
 		},
 		"missing directory": {
 			[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=/missing"},
-			"--signal-receiver-cert-path=/missing: must be a directory with tls.crt and tls.key",
+			"--signal-receiver-cert-path=/missing: must be a directory containing tls.crt and tls.key",
 		},
 		"invalid port": {
 			[]string{"--signal-receiver-port=70000", "--signal-receiver-cert-path=" + directory},
 			"--signal-receiver-port=70000: must be between 0 and 65535",
 		},
-		"port of the webhooks": {
+		"same port as the webhooks": {
 			[]string{"--signal-receiver-port=9443", "--signal-receiver-cert-path=" + directory},
 			"--signal-receiver-port=9443: must differ from --webhook-port",
 		},
@@ -70,8 +70,8 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 	}
 }
 
-// startReceiver starts the signal receiver on a free port, with a certificate from a directory. It returns the address of the receiver, and
-// a function that stops it.
+// startReceiver starts the signal receiver on a free port, with a certificate from a directory. It returns the receiver's address and a
+// function that stops it.
 func startReceiver(t *testing.T, directory string, handler http.Handler) (address string, stop func() error) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -96,7 +96,7 @@ func startReceiver(t *testing.T, directory string, handler http.Handler) (addres
 	return listener.Addr().String(), stop
 }
 
-// writeCertificate writes a certificate for a name, and its key.
+// writeCertificate writes a certificate and key for the given name.
 func writeCertificate(t *testing.T, folder, name string) {
 	t.Helper()
 	g := NewWithT(t)

@@ -43,31 +43,31 @@ type setup struct {
 	name string
 	// group is the API group of the kinds that the controller reconciles.
 	group string
-	// does describes the controller in the usage of its flag: "Run the NAME controller: DOES."
+	// does describes the controller in its flag's usage text: "Run the NAME controller: DOES."
 	does string
 	// isOptional means that the controller is disabled by default.
 	isOptional bool
 	// workers is the default number of concurrent reconciliations.
 	workers int
-	// short replaces name in the flag for the maximum number of concurrent reconciliations. Optional.
+	// short replaces name in the --controller-NAME-max-concurrent flag. Optional.
 	short string
-	// needs is the name of another controller that this controller requires. The required controller must come first in setups. Optional.
+	// needs is the name of a controller that this one depends on, which must come earlier in setups. Optional.
 	needs string
-	// reports contains the classes of reports that the controller watches. The CRDs of the reports may be missing.
+	// reports lists the classes of reports that the controller watches. Their CRDs might not be installed.
 	reports signals.Classes
 	add     func(*builder, int) error
-	// webhook registers the admission webhook for the kind. The manager serves the webhook even if the controller is disabled. Otherwise, the
-	// API server could reject all writes of the kind. Optional.
+	// webhook registers the admission webhook for the kind. The manager serves it even if the controller is disabled. Otherwise, the API
+	// server could reject all writes to resources of that kind. Optional.
 	webhook func(*builder) error
 }
 
-// workersFlag returns the name of the flag for the number of concurrent reconciliations.
+// workersFlag returns the name of the flag that sets the number of concurrent reconciliations.
 func (s setup) workersFlag() string {
 	return "controller-" + cmp.Or(s.short, s.name) + "-max-concurrent"
 }
 
-// disablingFlag returns the flag that disables a controller or another controller that it needs. It returns an empty string if the
-// controller is enabled.
+// disablingFlag returns the flag that disables a controller or one that it depends on. It returns an empty string if the controller is
+// enabled.
 func (o *Options) disablingFlag(s setup) string {
 	for _, controller := range []string{s.name, s.needs} {
 		if controller != "" && !o.Controllers[controller].Enabled {
@@ -81,24 +81,24 @@ func setups() []setup {
 	findings, fleet := candorv1alpha1.GroupVersion.Group, fleetmanagementv1alpha1.GroupVersion.Group
 	return []setup{
 		{name: "report", group: findings, does: "create and update Findings from reports", workers: 8, reports: Classes(), add: addReports},
-		{name: "finding", group: findings, does: "determine the outcome of Findings, and delete them after --finding-retention", workers: 8, add: addFindings},
-		{name: "explanation", group: findings, does: "send the requests in Explanations to the LLM, and delete unused Explanations", workers: 1, add: addExplanations},
+		{name: "finding", group: findings, does: "determine the outcome of Findings and delete them after --finding-retention", workers: 8, add: addFindings},
+		{name: "explanation", group: findings, does: "send the requests in Explanations to the LLM and delete unused Explanations", workers: 1, add: addExplanations},
 		{name: "signalpolicy", group: findings, does: "report the status of SignalPolicies", workers: 1, add: addSignalPolicies, webhook: serveSignalPolicies},
-		{name: "operatingpolicy", group: findings, does: "report the status of the OperatingPolicy, and read exploit data", workers: 1, add: addOperatingPolicies},
+		{name: "operatingpolicy", group: findings, does: "report the status of the OperatingPolicy and read exploit data", workers: 1, add: addOperatingPolicies},
 		{name: "suppression", group: findings, does: "report the status of Suppressions", workers: 1, add: addSuppressions, webhook: serveSuppressions},
 		{name: "notification", group: findings, does: "notify sinks of changes to Findings", workers: 8, add: addNotifications},
-		{name: "openreports", group: findings, does: "publish the open Findings of each namespace as an openreports.io Report", isOptional: true, workers: 1, add: addOpenReports},
+		{name: "openreports", group: findings, does: "publish each namespace's open Findings as an openreports.io Report", isOptional: true, workers: 1, add: addOpenReports},
 		{name: "pipeline", group: fleet, does: "apply Pipelines to Fleet Management", workers: 1, add: addPipelines, webhook: servePipelines},
-		{name: "collector", group: fleet, does: "set the remote attributes of collectors", workers: 4, add: addCollectors, webhook: serveCollectors},
+		{name: "collector", group: fleet, does: "set remote attributes on collectors", workers: 4, add: addCollectors, webhook: serveCollectors},
 		{name: "policy", group: fleet, does: "report the status of RemoteAttributePolicies", workers: 4, add: addPolicies, webhook: serveRemoteAttributePolicies},
 		{name: "pipeline-discovery", group: fleet, needs: "pipeline", does: "create Pipelines for pipelines that already exist in Fleet Management", workers: 1, add: addPipelineDiscoveries, webhook: servePipelineDiscoveries},
 		{name: "collector-discovery", group: fleet, short: "discovery", needs: "collector", does: "create Collectors for collectors that are registered in Fleet Management", workers: 1, add: addCollectorDiscoveries, webhook: serveCollectorDiscoveries},
-		{name: "external-sync", group: fleet, short: "sync", needs: "collector", does: "fetch attributes for collectors from the sources of ExternalAttributeSyncs", workers: 4, add: addExternalSyncs, webhook: serveExternalAttributeSyncs},
+		{name: "external-sync", group: fleet, short: "sync", needs: "collector", does: "fetch collector attributes from ExternalAttributeSync sources", workers: 4, add: addExternalSyncs, webhook: serveExternalAttributeSyncs},
 		{name: "tenant-policy", group: fleet, does: "validate TenantPolicies", workers: 1, add: addTenantPolicies, webhook: serveTenantPolicies},
 	}
 }
 
-// ControllerNames returns the names of the controllers by the API group of their kinds.
+// ControllerNames returns the controller names, keyed by API group.
 func ControllerNames() map[string][]string {
 	names := map[string][]string{}
 	for _, s := range setups() {
@@ -107,7 +107,7 @@ func ControllerNames() map[string][]string {
 	return names
 }
 
-// builder adds the controllers and webhooks to a manager. It contains the dependencies that the controllers share.
+// builder adds the controllers and webhooks to a manager. It holds the dependencies that the controllers share.
 type builder struct {
 	mgr       manager.Manager
 	options   Options
@@ -120,9 +120,9 @@ type builder struct {
 	// reports is nil if the report controller is disabled.
 	reports *candorcontroller.ReportReconciler
 	fleet   *fleet
-	// reportLimit limits the memory for the reports of each namespace.
+	// reportLimit limits the memory used by each namespace's reports.
 	reportLimit *packed.Limit
-	// providerChanged triggers the signalpolicy controller when the CRD of a provider is installed or removed.
+	// providerChanged triggers the signalpolicy controller when a provider's CRD is installed or removed.
 	providerChanged chan event.GenericEvent
 	// receiver is nil if the signal receiver is disabled.
 	receiver *candorcontroller.SignalReceiver
@@ -153,7 +153,6 @@ func newBuilder(mgr manager.Manager, options Options, parts Parts) (*builder, er
 	return b, err
 }
 
-// controllerOptions returns the options for a controller that reconciles objects.
 func (b *builder) controllerOptions(workers int) controller.Options {
 	return controller.Options{MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[reconcile.Request](b.parts.Clock)}
 }
@@ -174,7 +173,7 @@ func (b *builder) setUp(ctx context.Context) error {
 	return nil
 }
 
-// addController adds a controller, unless the controller is disabled. It always adds the webhook of the controller.
+// addController adds a controller unless it is disabled. Its webhook is added either way.
 func (b *builder) addController(s setup) error {
 	log, workers := b.mgr.GetLogger().WithName("setup"), b.options.Controllers[s.name].Workers
 	if flag := b.options.disablingFlag(s); flag == "" {
@@ -194,7 +193,7 @@ func (b *builder) addController(s setup) error {
 	return s.webhook(b)
 }
 
-// logMissingCRDs logs the missing CRDs of reports, which can be installed later.
+// logMissingCRDs logs any report CRDs that are missing. They can be installed later.
 func (b *builder) logMissingCRDs(s setup) error {
 	for _, class := range s.reports {
 		installed, err := crdgate.CRDInstalled(b.mgr.GetRESTMapper(), class.Kind)
@@ -202,7 +201,7 @@ func (b *builder) logMissingCRDs(s setup) error {
 			return fmt.Errorf("looking for %s: %w", class.Kind.Kind, err)
 		}
 		if !installed {
-			b.mgr.GetLogger().WithName("setup").Info("CRD not found. Candor reads the reports once the CRD is installed", "provider", class.Provider,
+			b.mgr.GetLogger().WithName("setup").Info("CRD not found. Candor will read the reports once it is installed", "provider", class.Provider,
 				"kind", class.Kind.Kind, "remedy", class.Install)
 		}
 	}
@@ -228,7 +227,7 @@ func addReports(b *builder, workers int) error {
 		gate := b.gate(class, r, client)
 		b.providers.Gates[class.Provider] = gate
 		if err := b.mgr.Add(gate); err != nil {
-			return fmt.Errorf("adding the gate of %s: %w", class.CRD, err)
+			return fmt.Errorf("adding the gate for %s: %w", class.CRD, err)
 		}
 	}
 	return nil

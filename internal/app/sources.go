@@ -18,7 +18,7 @@ const flagSourceSelector = "external-source-secret-label-selector"
 
 // SourceOptions contains the options for the HTTP servers and databases from which ExternalAttributeSyncs fetch attributes.
 type SourceOptions struct {
-	// AllowCIDRs and DenyCIDRs are the networks that ExternalAttributeSyncs can and cannot connect to, separated by commas.
+	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for sources.
 	AllowCIDRs, DenyCIDRs string
 	// SecretSelector is a label selector for the Secrets that can be used. If it is empty, all Secrets can be used.
 	SecretSelector string
@@ -29,11 +29,11 @@ type SourceOptions struct {
 }
 
 func (o *SourceOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.AllowCIDRs, "external-source-allow-cidrs", "", "Private networks that ExternalAttributeSyncs can connect to, separated by commas, for example 10.20.0.0/16. By default, only public addresses are allowed.")
-	fs.StringVar(&o.DenyCIDRs, "external-source-deny-cidrs", "", "Networks that ExternalAttributeSyncs cannot connect to, separated by commas. Takes precedence over --external-source-allow-cidrs.")
+	fs.StringVar(&o.AllowCIDRs, "external-source-allow-cidrs", "", "Comma-separated list of private networks that ExternalAttributeSyncs can connect to, for example 10.20.0.0/16. By default, only public addresses are allowed.")
+	fs.StringVar(&o.DenyCIDRs, "external-source-deny-cidrs", "", "Comma-separated list of networks that ExternalAttributeSyncs cannot connect to. Takes precedence over --external-source-allow-cidrs.")
 	fs.StringVar(&o.SecretSelector, flagSourceSelector, "", "Label selector for the Secrets that ExternalAttributeSyncs can use, for example fleetmanagement.grafana.com/external-source=true. If empty, all Secrets are allowed.")
 	fs.Float64Var(&o.TargetRate, "controller-sync-target-rate", 0, "Maximum number of fetches per second from one HTTP server or database, across all ExternalAttributeSyncs. 0 means no limit.")
-	fs.IntVar(&o.TargetBurst, "controller-sync-target-burst", 4, "Maximum burst of fetches from one HTTP server or database, at least 1.")
+	fs.IntVar(&o.TargetBurst, "controller-sync-target-burst", 4, "Maximum burst of fetches from one HTTP server or database. The minimum is 1.")
 }
 
 func (o *SourceOptions) validate() error {
@@ -61,7 +61,6 @@ func (o *SourceOptions) selector() (labels.Selector, error) {
 	return selector, nil
 }
 
-// guard returns a Guard that checks the addresses of sources.
 func (o *SourceOptions) guard() (*netguard.Guard, error) {
 	return outbound{prefix: "external-source", profile: netguard.Tenant, allow: o.AllowCIDRs, deny: o.DenyCIDRs}.guard()
 }

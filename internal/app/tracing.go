@@ -23,11 +23,10 @@ import (
 // flushTimeout is the timeout for sending the remaining spans during shutdown.
 const flushTimeout = 5 * time.Second
 
-// tracingVariables are the environment variables that enable tracing. OpenTelemetry itself reads the values of these variables, and the
-// variables for headers, certificates and sampling.
+// tracingVariables are the environment variables that enable tracing. OpenTelemetry itself reads their values, along with the variables for
+// headers, certificates and sampling.
 var tracingVariables = []string{"OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"}
 
-// readTracing reports whether tracing is enabled.
 func readTracing(lookup func(string) (string, bool)) bool {
 	if disabled, _ := lookup("OTEL_SDK_DISABLED"); strings.EqualFold(disabled, "true") {
 		return false
@@ -40,8 +39,7 @@ func readTracing(lookup func(string) (string, bool)) bool {
 	return false
 }
 
-// newTracing returns a TracerProvider, and a function that sends the remaining spans. If tracing is disabled, the TracerProvider and the
-// function do nothing.
+// newTracing returns a TracerProvider and a function that flushes the remaining spans. If tracing is disabled, both are no-ops.
 func newTracing(ctx context.Context, options Options) (trace.TracerProvider, func() error, error) {
 	if !options.Tracing {
 		return noop.NewTracerProvider(), func() error { return nil }, nil

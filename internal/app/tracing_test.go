@@ -13,7 +13,7 @@ import (
 	"google.golang.org/grpc"
 )
 
-// spans is an OTLP server that stores the received spans.
+// spans is an OTLP server that stores the spans it receives.
 type spans struct {
 	collectortrace.UnimplementedTraceServiceServer
 	received chan *collectortrace.ExportTraceServiceRequest

@@ -19,26 +19,25 @@ import (
 	"github.com/candor-dev/candor/internal/webhookcert"
 )
 
-// The API server does not authenticate to webhooks, so every pod that can reach the port can send requests. The limits prevent clients from
-// exhausting the memory of the manager.
+// The API server does not authenticate to webhooks, so any pod that can reach the port can send requests. These limits prevent clients from
+// exhausting the manager's memory.
 const (
-	// webhookConnections is the maximum number of connections. It is sufficient for the idle connections of five API servers.
+	// webhookConnections is the maximum number of connections. It leaves room for idle connections from five API servers.
 	webhookConnections = 256
 	// webhookConcurrency is the maximum number of requests that are decoded and validated at the same time. Most requests take
-	// milliseconds, but the largest ones need 40 MiB and 200 ms.
+	// milliseconds, but the largest take 40 MiB and 200 ms.
 	webhookConcurrency = 1
-	// webhookSmallBody is the size in bytes up to which a body does not count towards webhookLargeBodies. It is sufficient for the old and the
-	// new version of most objects.
+	// webhookSmallBody is the size in bytes up to which a body does not count towards webhookLargeBodies. It fits the old and new versions
+	// of most objects.
 	webhookSmallBody = 64 << 10
 	// webhookLargeBodies is the maximum number of bodies in memory that are larger than webhookSmallBody.
 	webhookLargeBodies = 8
-	// webhookMaxBody is the maximum size of a body. It is sufficient for the old and the new version of the largest object that etcd can
-	// store.
+	// webhookMaxBody is the maximum size of a body. It fits the old and new versions of the largest object that etcd can store.
 	webhookMaxBody = 3 << 20
-	// webhookMaxElements is the maximum number of JSON fields, objects and list items in a request. A size limit is not sufficient, because a
-	// decoded "{}" can need 100 bytes.
+	// webhookMaxElements is the maximum number of JSON fields, objects and list items in a request. A size limit alone is not enough,
+	// because a decoded "{}" can take up 100 bytes.
 	webhookMaxElements = 150_000
-	// webhookTimeout is the time that the API server waits for a response: see timeoutSeconds in config/webhook.
+	// webhookTimeout is how long the API server waits for a response: see timeoutSeconds in config/webhook.
 	webhookTimeout = 5 * time.Second
 	// webhookIdleTimeout is longer than the 90 seconds after which the API server closes an idle connection.
 	webhookIdleTimeout = 2 * time.Minute
@@ -51,13 +50,13 @@ type webhookServer struct {
 }
 
 func newWebhookServer(options Options, certificate *webhookcert.Certificate) *webhookServer {
-	options.EnableHTTP2 = false // the limits apply to connections, and an HTTP/2 connection can contain many concurrent requests
+	options.EnableHTTP2 = false // the limits apply to connections, and an HTTP/2 connection can carry many concurrent requests
 	mux := http.NewServeMux()
 	server := &httpsServer{portFlag: "webhook-port", port: options.WebhookPort, maxConnections: webhookConnections, shutdownTimeout: webhookTimeout}
 	server.configure(limitRequests(mux), options, certificate, logf.Log.WithName("webhooks"))
 	server.ReadTimeout, server.WriteTimeout, server.IdleTimeout = webhookTimeout, 2*webhookTimeout, webhookIdleTimeout
 	return &webhookServer{
-		Server: webhook.NewServer(webhook.Options{WebhookMux: mux}), // only registers the webhooks, and is never started
+		Server: webhook.NewServer(webhook.Options{WebhookMux: mux}), // used only to register webhooks; never started
 		https:  server,
 	}
 }
@@ -75,8 +74,8 @@ func (s *webhookServer) StartedChecker() healthz.Checker {
 	}
 }
 
-// limitRequests limits the size of requests and the number of concurrent calls to next. Requests beyond the limit wait, at most until the
-// API server times out. A request counts only after its body has been read, so that slow clients do not block others.
+// limitRequests limits the size of requests and the number of concurrent calls to next. Requests over the limit wait until there is
+// capacity or the API server times out. A request counts only after its body has been read, so that slow clients do not block others.
 func limitRequests(next http.Handler) http.Handler {
 	largeBodies, running := semaphore.NewWeighted(webhookLargeBodies), semaphore.NewWeighted(webhookConcurrency)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

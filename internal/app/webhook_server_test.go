@@ -52,7 +52,7 @@ func newPipelineWebhook(t *testing.T) http.Handler {
 	return webhooks.https.Handler
 }
 
-// reviewOf returns an admission request for the creation of an object.
+// reviewOf returns an admission request to create the object.
 func reviewOf(t *testing.T, object []byte) []byte {
 	t.Helper()
 	review, err := json.Marshal(admissionv1.AdmissionReview{
@@ -87,12 +87,12 @@ func TestRequestsWithoutCredentialsCannotExhaustTheMemory(t *testing.T) {
 	defer debug.SetGCPercent(debug.SetGCPercent(30)) // as in config/manager
 	handler := newPipelineWebhook(t)
 	for name, object := range map[string][]byte{
-		"Alloy within the limit of tokens": pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeAlloy, "a {\n b = ["+strings.Repeat("a,", 99_000)+"]\n}"),
-		"Alloy beyond the limit of tokens": pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeAlloy, "a {\n b = ["+strings.Repeat("a,", 260_000)+"]\n}"),
-		"YAML within the limit of values":  pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeOTel, "a: {"+strings.Repeat("a,", 99_000)+"}"),
-		"YAML beyond the limit of values":  pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeOTel, "a: {"+strings.Repeat("a,", 260_000)+"}"),
-		"list items within the limit":      []byte(`{"status":{"conditions":[{}` + strings.Repeat(",{}", 74_000) + `]}}`),
-		"list items beyond the limit":      []byte(`{"status":{"conditions":[{}` + strings.Repeat(",{}", 1_000_000) + `]}}`),
+		"Alloy within the token limit": pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeAlloy, "a {\n b = ["+strings.Repeat("a,", 99_000)+"]\n}"),
+		"Alloy beyond the token limit": pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeAlloy, "a {\n b = ["+strings.Repeat("a,", 260_000)+"]\n}"),
+		"YAML within the value limit":  pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeOTel, "a: {"+strings.Repeat("a,", 99_000)+"}"),
+		"YAML beyond the value limit":  pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeOTel, "a: {"+strings.Repeat("a,", 260_000)+"}"),
+		"list items within the limit":  []byte(`{"status":{"conditions":[{}` + strings.Repeat(",{}", 74_000) + `]}}`),
+		"list items beyond the limit":  []byte(`{"status":{"conditions":[{}` + strings.Repeat(",{}", 1_000_000) + `]}}`),
 	} {
 		t.Run(name, func(t *testing.T) {
 			body := reviewOf(t, object)
@@ -151,7 +151,6 @@ func TestAnAdmissionRequestIsValidated(t *testing.T) {
 	g.Expect(review.Response.Result.Message).To(ContainSubstring("line 1, column 10"))
 }
 
-// postTo sends a request to a handler and returns its response.
 func postTo(ctx context.Context, handler http.Handler, body io.Reader) *httptest.ResponseRecorder {
 	response := httptest.NewRecorder()
 	handler.ServeHTTP(response, httptest.NewRequestWithContext(ctx, http.MethodPost, "/", body))
@@ -226,7 +225,7 @@ func TestConnectionsBeyondTheLimitWait(t *testing.T) {
 	}
 	answered := make(chan struct{})
 	go func() {
-		_, _ = tls.Dial("tcp", address, &tls.Config{InsecureSkipVerify: true}) // fails, because the server has no certificate
+		_, _ = tls.Dial("tcp", address, &tls.Config{InsecureSkipVerify: true}) // fails because the server has no certificate
 		close(answered)
 	}()
 	g.Consistently(answered).ShouldNot(BeClosed())

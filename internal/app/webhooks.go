@@ -35,14 +35,13 @@ type certificateSource struct {
 	because string
 }
 
-// webhookCertificate returns the source of the webhook certificate.
 func (o *Options) webhookCertificate() (certificateSource, error) {
 	switch {
 	case o.WebhookCertPath != "" && o.WebhookCertSecret != "":
 		return certificateSource{}, fmt.Errorf("--webhook-cert-secret=%s: cannot be combined with --webhook-cert-path", o.WebhookCertSecret)
 	case o.WebhookCertPath != "":
 		if info, err := os.Stat(o.WebhookCertPath); err != nil || !info.IsDir() {
-			return certificateSource{}, fmt.Errorf("--webhook-cert-path=%s: must be a directory with tls.crt and tls.key", o.WebhookCertPath)
+			return certificateSource{}, fmt.Errorf("--webhook-cert-path=%s: must be a directory containing tls.crt and tls.key", o.WebhookCertPath)
 		}
 		return certificateSource{folder: o.WebhookCertPath, because: "--webhook-cert-path is set"}, nil
 	case o.WebhookCertSecret != "":
@@ -70,7 +69,7 @@ func (s certificateSource) String() string {
 	return "Secret " + s.secret.String()
 }
 
-// newCertificate returns an empty certificate for the webhooks. It uses the real clock even in tests, because the API server also validates
+// newCertificate returns an empty certificate for the webhooks. It uses the real clock even in tests because the API server also validates
 // the certificate.
 func newCertificate() *webhookcert.Certificate {
 	return &webhookcert.Certificate{Clock: clock.RealClock{}}
@@ -90,7 +89,7 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, from certificateSou
 		return err
 	}
 	if err := b.mgr.Add(keeper); err != nil {
-		return fmt.Errorf("adding the certificate of the webhooks: %w", err)
+		return fmt.Errorf("adding the webhook certificate: %w", err)
 	}
 	server := b.mgr.GetWebhookServer().StartedChecker()
 	err = b.mgr.AddReadyzCheck("webhooks", func(r *http.Request) error {
@@ -105,14 +104,14 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, from certificateSou
 	return nil
 }
 
-// withoutWebhooks returns an error for options that require webhooks, and logs a message for options that have less effect without
-// webhooks.
+// withoutWebhooks returns an error for options that require webhooks, and logs a message for options that are only partly effective without
+// them.
 func (b *builder) withoutWebhooks() error {
 	if b.options.Fleet.AuthorizeDiscoveries {
 		return errors.New("--enforce-cross-namespace-discovery-authz: requires the admission webhooks: set --webhook-cert-secret or --webhook-cert-path")
 	}
 	if b.options.Fleet.EnforceTenantPolicies {
-		b.mgr.GetLogger().WithName("setup").Info("TenantPolicies without spec.namespaceSelector are not enforced, because they require the admission webhooks",
+		b.mgr.GetLogger().WithName("setup").Info("TenantPolicies without spec.namespaceSelector are not enforced because they require the admission webhooks",
 			"remedy", "set --webhook-cert-secret or --webhook-cert-path")
 	}
 	return nil
@@ -136,13 +135,13 @@ func (b *builder) announceCertificate() func(error) {
 	return func(problem error) {
 		switch {
 		case problem != nil:
-			log.Error(problem, "Failed to load or renew the certificate of the admission webhooks, retrying")
+			log.Error(problem, "Failed to load or renew the admission webhook certificate, retrying")
 			b.recordPodEvent(corev1.EventTypeWarning, reasonWebhooksNotServed, problem.Error())
 		case failed:
-			log.Info("The certificate of the admission webhooks is valid")
-			b.recordPodEvent(corev1.EventTypeNormal, reasonWebhooksServed, "The certificate of the admission webhooks is valid.")
+			log.Info("The admission webhook certificate is valid")
+			b.recordPodEvent(corev1.EventTypeNormal, reasonWebhooksServed, "The admission webhook certificate is valid.")
 		default:
-			log.Info("Loaded the certificate of the admission webhooks")
+			log.Info("Loaded the admission webhook certificate")
 		}
 		failed = problem != nil
 	}

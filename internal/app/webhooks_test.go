@@ -34,8 +34,8 @@ func TestCertificateSource(t *testing.T) {
 		"a Secret":                     {nil, []string{"--webhook-cert-secret=own", "--pod-namespace=candor-system"}, mounted, certificateSource{secret: secret, because: "--webhook-cert-secret is set"}, ""},
 		"a Secret in variables":        {map[string]string{"CANDOR_WEBHOOK_CERT_SECRET": "own", "CANDOR_POD_NAMESPACE": "candor-system"}, nil, empty, certificateSource{secret: secret, because: "--webhook-cert-secret is set"}, ""},
 		"a Secret without a namespace": {nil, []string{"--webhook-cert-secret=own"}, empty, certificateSource{}, "--webhook-cert-secret=own: outside a cluster, set --pod-namespace to the namespace of the Secret"},
-		"a missing folder":             {nil, []string{"--webhook-cert-path=/nowhere"}, mounted, certificateSource{}, "--webhook-cert-path=/nowhere: must be a directory with tls.crt and tls.key"},
-		"a file instead of a folder":   {nil, []string{"--webhook-cert-path=" + mounted + "/tls.crt"}, empty, certificateSource{}, "--webhook-cert-path=" + mounted + "/tls.crt: must be a directory with tls.crt and tls.key"},
+		"a missing folder":             {nil, []string{"--webhook-cert-path=/nowhere"}, mounted, certificateSource{}, "--webhook-cert-path=/nowhere: must be a directory containing tls.crt and tls.key"},
+		"a file instead of a folder":   {nil, []string{"--webhook-cert-path=" + mounted + "/tls.crt"}, empty, certificateSource{}, "--webhook-cert-path=" + mounted + "/tls.crt: must be a directory containing tls.crt and tls.key"},
 		"a folder and a Secret":        {nil, []string{"--webhook-cert-path=" + mounted, "--webhook-cert-secret=own"}, empty, certificateSource{}, "--webhook-cert-secret=own: cannot be combined with --webhook-cert-path"},
 		"an empty folder":              {nil, []string{"--webhook-cert-path=" + empty}, empty, certificateSource{folder: empty, because: "--webhook-cert-path is set"}, ""},
 	} {

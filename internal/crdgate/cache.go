@@ -16,10 +16,10 @@ import (
 	"github.com/candor-dev/candor/internal/listwatch"
 )
 
-// NewCache returns a cache for one namespaced kind. It reads the metadata and the given fields of each object, such as
-// "report.artifact", and stores the result of transform. failed is called for each failed list or watch.
+// NewCache returns a cache for one namespaced kind. It reads the metadata and the given fields of each object, such as "report.artifact",
+// and stores the result of transform. failed is called for each failed list or watch.
 //
-// The cache does not use API discovery, because discovery can return kinds whose CRD was deleted. Reads do not start watches.
+// The cache does not use API discovery, which can return kinds whose CRD was deleted. Reads do not start watches.
 func NewCache(
 	c cluster.Cluster, kind schema.GroupVersionKind, fields []string, transform toolscache.TransformFunc, failed func(error),
 ) (cache.Cache, error) {
@@ -43,7 +43,7 @@ func NewCache(
 	return result, nil
 }
 
-// resourceOf returns the resource that the RESTMapper of NewCache uses for a kind.
+// resourceOf returns the resource that NewCache's RESTMapper uses for a kind.
 func resourceOf(kind schema.GroupVersionKind) schema.GroupVersionResource {
 	plural, _ := meta.UnsafeGuessKindToResource(kind)
 	return plural

@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Phase is the state of the CRD and of the watch.
+// Phase is the state of the CRD and its watch.
 type Phase int
 
 const (
@@ -32,20 +32,20 @@ const (
 	Unreachable Phase = iota
 	// Absent means that the CRD is not installed.
 	Absent
-	// Starting means that the first list is not complete yet.
+	// Starting means that the initial list has not completed yet.
 	Starting
 	// Serving means that Reader returns the cache.
 	Serving
 )
 
-// State is the phase of a gate and its last error.
+// State is a gate's phase and last error.
 type State struct {
 	Phase Phase
-	// Err is the last error, or nil if there is none. After an error in the phase Serving, the cache can be outdated.
+	// Err is the last error, or nil if there is none. After an error in the Serving phase, the cache may be stale.
 	Err error
 }
 
-// retryAfter is the time until the next attempt after an error. Without errors, only changes to the CRD trigger a check.
+// retryAfter is the retry delay after an error. Otherwise, only changes to the CRD trigger a check.
 const retryAfter = 5 * time.Second
 
 // Gate watches a CRD and, while the CRD is established, its custom resources.
@@ -53,7 +53,7 @@ type Gate struct {
 	// CRD is the name of the CRD, and Kind is the kind of its custom resources.
 	CRD  string
 	Kind schema.GroupVersionKind
-	// Metadata watches the CRD by its name so that no permission for other CRDs is required.
+	// Metadata watches the CRD by name, so it needs no permissions on other CRDs.
 	Metadata metadata.Interface
 	// Live reads the CRD without a cache, because its metadata does not contain the Established condition.
 	Live client.Reader
@@ -65,11 +65,11 @@ type Gate struct {
 	OnChange func(context.Context, State)
 	Log      logr.Logger
 
-	// ctx is the context of Start, for calls that must not be canceled with a watch.
+	// ctx is the context passed to Start, for calls that must outlive a watch.
 	ctx context.Context
 	// changed triggers a check of the CRD.
 	changed chan struct{}
-	// notifying ensures that OnChange is called in the order of the changes.
+	// notifying ensures that OnChange is called in the order in which the changes occurred.
 	notifying sync.Mutex
 	mu        sync.Mutex
 	state     State
@@ -91,7 +91,7 @@ func (g *Gate) State() State {
 	return g.state
 }
 
-// Reader returns the cache. It returns false until the first list is complete.
+// Reader returns the cache. It returns false until the initial list has completed.
 func (g *Gate) Reader() (client.Reader, bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -183,8 +183,8 @@ func (g *Gate) probe(ctx context.Context) error {
 	return nil
 }
 
-// establishedCRD returns the UID of the CRD, or an empty string if it is not installed or not established. It also returns the UID of a
-// CRD that is being deleted, because its custom resources are deleted first.
+// establishedCRD returns the CRD's UID, or an empty string if the CRD is not installed or not established. A CRD that is being deleted
+// still counts as established, because its custom resources are deleted first.
 func (g *Gate) establishedCRD(ctx context.Context) (types.UID, error) {
 	var crd apiextensionsv1.CustomResourceDefinition
 	if err := g.Live.Get(ctx, client.ObjectKey{Name: g.CRD}, &crd); apierrors.IsNotFound(err) {
@@ -233,7 +233,7 @@ func (g *Gate) run(ctx context.Context, active *activation) {
 	}
 }
 
-// watchFailed stores all errors of the first list. After the first list, it only stores errors that retries do not resolve.
+// watchFailed records every error during the initial list. After that, it records only errors that retrying cannot fix.
 func (g *Gate) watchFailed(active *activation, err error) {
 	switch phase := g.State().Phase; {
 	case phase == Starting:

@@ -33,13 +33,12 @@ type fakeCluster struct {
 	// uid is the UID of the CRD, or empty if it is not installed.
 	uid         types.UID
 	established apiextensionsv1.ConditionStatus
-	// readErr, newCacheErr and activateErr are returned when the CRD is read, and by NewCache and Activate.
+	// readErr, newCacheErr and activateErr are returned by Get, NewCache and Activate, respectively.
 	readErr, newCacheErr, activateErr error
 	states                            []State
 	caches                            []*fakeCache
 }
 
-// fakeCache is a cache that NewCache returned.
 type fakeCache struct {
 	informertest.FakeInformers
 	failed  func(error)

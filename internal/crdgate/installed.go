@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package crdgate watches custom resources whose CRD may be missing. It starts the watch when the CRD is installed, and stops the watch
-// when the CRD is deleted.
+// Package crdgate watches custom resources whose CRD may be missing. It starts the watch when the CRD is installed and stops it when the
+// CRD is deleted.
 package crdgate
 
 import (

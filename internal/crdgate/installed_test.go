@@ -17,7 +17,6 @@ import (
 
 var reports = schema.GroupVersionKind{Group: "aquasecurity.github.io", Version: "v1alpha1", Kind: "VulnerabilityReport"}
 
-// mapper returns err for each kind.
 type mapper struct {
 	meta.RESTMapper
 	err error

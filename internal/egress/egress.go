@@ -21,10 +21,9 @@ import (
 )
 
 const (
-	// maxHeader is the maximum size of all response headers, in bytes.
+	// maxHeader is the maximum total size of the response headers, in bytes.
 	maxHeader = 64 << 10
-	// maxIdle is the maximum number of idle connections.
-	maxIdle = 16
+	maxIdle   = 16
 )
 
 var (
@@ -38,22 +37,22 @@ var (
 type Options struct {
 	// Guard checks the host of each request and the IP address of each connection. Required.
 	Guard *netguard.Guard
-	// Proxy returns the proxy for a request. If it is nil, no proxy is used. Because the proxy resolves the host of the request, Guard can
-	// only check the host name and the IP address of the proxy.
+	// Proxy returns the proxy for a request. If it is nil, no proxy is used. Because the proxy resolves the request's host, Guard can only
+	// check the host name and the proxy's IP address.
 	Proxy func(*http.Request) (*url.URL, error)
 	// ProxyGuard checks connections to the proxy. Defaults to Guard.
 	ProxyGuard *netguard.Guard
 	// MaxRedirects is the maximum number of consecutive redirects that the client follows for requests without a body. Guard checks
 	// each target. Redirects from https to http are rejected, and credentials are not sent to another origin.
 	MaxRedirects int
-	// CABundle contains PEM certificates that are trusted in addition to those of the system.
+	// CABundle contains PEM certificates that are trusted in addition to the system roots.
 	CABundle []byte
 	// MaxBody is the maximum size of a response body after decompression, in bytes. Required.
 	MaxBody int64
 }
 
-// NewClient returns a client for all requests to a server. The client has no timeout. Set a deadline in the context of each request, which
-// also covers reading the body.
+// NewClient returns a client that can be shared by all requests to a server. The client has no timeout. Set a deadline on each request's
+// context; it also covers reading the body.
 func NewClient(options Options) (*http.Client, error) {
 	if options.Guard == nil {
 		return nil, errors.New("Options.Guard is required")
@@ -159,7 +158,7 @@ func describeTarget(response *http.Response) string {
 	return fmt.Sprintf(" to %.100q", address)
 }
 
-// body replaces the error of http.MaxBytesReader with ErrBodyTooLarge.
+// body replaces the error from http.MaxBytesReader with ErrBodyTooLarge.
 type body struct{ io.ReadCloser }
 
 func (b body) Read(p []byte) (int, error) {
@@ -170,7 +169,7 @@ func (b body) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// hideProxyErrors replaces the errors of proxy, because they can contain the password of the proxy.
+// hideProxyErrors replaces errors from proxy, which can include the proxy password.
 func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	if proxy == nil {
 		return nil
@@ -178,13 +177,14 @@ func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Req
 	return func(request *http.Request) (*url.URL, error) {
 		address, err := proxy(request)
 		if err != nil {
-			return nil, errors.New("the address of the proxy is not valid: check HTTPS_PROXY, HTTP_PROXY and NO_PROXY")
+			return nil, errors.New("the proxy address is invalid: check HTTPS_PROXY, HTTP_PROXY and NO_PROXY")
 		}
 		return address, nil
 	}
 }
 
-// requireProxy returns an error for requests without a proxy, because ProxyGuard would otherwise check the address of the server.
+// requireProxy returns an error for requests that would bypass the proxy, because ProxyGuard would otherwise be applied to the server's
+// address.
 func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	return func(request *http.Request) (*url.URL, error) {
 		address, err := proxy(request)
@@ -195,15 +195,15 @@ func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Reques
 	}
 }
 
-// Roots returns the CA certificates of the system and of a PEM bundle, which can contain comments. For an empty bundle, it returns nil, and
-// crypto/tls uses the certificates of the system. Errors do not contain private keys from the bundle.
+// Roots returns the system roots plus the certificates in a PEM bundle, which may include comments. If the bundle is empty, it returns nil,
+// which makes crypto/tls use the system roots. Errors never include private keys from the bundle.
 func Roots(bundle []byte) (*x509.CertPool, error) {
 	if len(bundle) == 0 {
 		return nil, nil
 	}
 	roots, err := x509.SystemCertPool()
 	if err != nil {
-		return nil, fmt.Errorf("reading the CA certificates of the system: %w", err)
+		return nil, fmt.Errorf("reading the system CA certificates: %w", err)
 	}
 	count := 0
 	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
@@ -218,12 +218,12 @@ func Roots(bundle []byte) (*x509.CertPool, error) {
 		roots.AddCert(certificate)
 	}
 	const format = "a certificate is base64 text between the lines -----BEGIN CERTIFICATE----- and -----END CERTIFICATE-----"
-	// pem.Decode skips damaged blocks, so compare the number of decoded blocks with the number of BEGIN lines.
+	// pem.Decode skips malformed blocks, so compare the number of decoded blocks with the number of BEGIN lines.
 	switch total := bytes.Count(bundle, []byte("-----BEGIN ")); {
 	case total == 0:
 		return nil, errors.New("contains no PEM certificate: " + format)
 	case count != total:
-		return nil, fmt.Errorf("%d of %d PEM blocks are damaged: %s", total-count, total, format)
+		return nil, fmt.Errorf("%d of %d PEM blocks are malformed: %s", total-count, total, format)
 	}
 	return roots, nil
 }

@@ -48,7 +48,7 @@ func newTestClient(t *testing.T, options Options) *http.Client {
 	return client
 }
 
-// serve starts a server without logs.
+// serve starts a server with logging disabled.
 func serve(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc) *httptest.Server {
 	t.Helper()
 	server := httptest.NewUnstartedServer(handler)
@@ -84,7 +84,7 @@ func post(ctx context.Context, client *http.Client, address string) (string, err
 	return string(read), err
 }
 
-// bundleOf returns the PEM certificate of a server, or nil for a server without TLS.
+// bundleOf returns a server's PEM certificate, or nil if it does not use TLS.
 func bundleOf(s *httptest.Server) []byte {
 	if s.Certificate() == nil {
 		return nil
@@ -110,9 +110,9 @@ func TestInvalidCABundlesAreRejected(t *testing.T) {
 		"two certificates with comments":  {"# first\n" + valid + "\n# second\n" + valid + "# end\n", ""},
 		"text without PEM":                {"no certificate", "contains no PEM certificate"},
 		"a newline":                       {"\n", "contains no PEM certificate"},
-		"a truncated certificate":         {valid[:len(valid)/2], "1 of 1 PEM blocks are damaged"},
-		"damaged first certificate":       {damaged + valid, "1 of 2 PEM blocks are damaged"},
-		"truncated second certificate":    {valid + valid[:len(valid)/2], "1 of 2 PEM blocks are damaged"},
+		"a truncated certificate":         {valid[:len(valid)/2], "1 of 1 PEM blocks are malformed"},
+		"damaged first certificate":       {damaged + valid, "1 of 2 PEM blocks are malformed"},
+		"truncated second certificate":    {valid + valid[:len(valid)/2], "1 of 2 PEM blocks are malformed"},
 		"a PEM block without certificate": {valid + invalid, "certificate 2 is not valid: "},
 		"a private key":                   {valid + key, `block 2 is a "PRIVATE KEY": remove everything except certificates`},
 	} {
@@ -324,7 +324,7 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		"blocked address":       {Options{}, "https://user:hunter2@169.254.169.254/?token=hunter2", "destination not allowed: 169.254.169.254 is in"},
 		"unsupported scheme":    {Options{}, "hunter2://user:hunter2@models.example/?token=hunter2", "must start with http:// or https://"},
 		"unavailable server":    {Options{}, strings.Replace(stopped.URL, "http://", "http://user:hunter2@", 1) + "/?token=hunter2", "connection refused"},
-		"invalid proxy address": {Options{Proxy: brokenProxy}, "https://models.example/", "the address of the proxy is not valid: check HTTPS_PROXY"},
+		"invalid proxy address": {Options{Proxy: brokenProxy}, "https://models.example/", "the proxy address is invalid: check HTTPS_PROXY"},
 		"unavailable proxy":     {Options{Proxy: stoppedProxy}, "https://models.example/", "connection refused"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -10,10 +10,10 @@ import (
 	"strings"
 )
 
-// harmlessHeaders are the headers that are sent to another origin. Any other header can contain credentials.
+// harmlessHeaders are the headers that may be forwarded to another origin. Any other header could carry credentials.
 var harmlessHeaders = []string{"Accept", "User-Agent", "If-None-Match", "If-Modified-Since"}
 
-// isRedirect reports whether the status of a response is 3xx, except for 304 in response to a conditional request.
+// isRedirect reports whether a response has a 3xx status, other than a 304 in response to a conditional request.
 func isRedirect(request *http.Request, response *http.Response) bool {
 	status := response.StatusCode
 	conditional := request.Header.Get("If-None-Match") != "" || request.Header.Get("If-Modified-Since") != ""
@@ -34,7 +34,7 @@ func (t *transport) nextRequest(request *http.Request, response *http.Response, 
 	case !canFollow(response.StatusCode) || err != nil:
 		return nil, reject("the redirect is not valid")
 	case followed >= t.maxRedirects:
-		return nil, reject(fmt.Sprintf("the limit of %d redirects is exceeded", t.maxRedirects))
+		return nil, reject(fmt.Sprintf("the limit of %d redirects was exceeded", t.maxRedirects))
 	case strings.EqualFold(request.URL.Scheme, "https") && !strings.EqualFold(location.Scheme, "https"):
 		return nil, reject("redirects from https to http are not allowed")
 	case request.Body != nil && request.Body != http.NoBody:

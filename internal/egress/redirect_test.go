@@ -18,8 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// get sends a request without a body, and returns the status and the body of the response. Errors do not have the prefix that
-// http.Client adds.
+// get sends a request without a body and returns the response status and body. Errors do not have the prefix that http.Client adds.
 func get(ctx context.Context, client *http.Client, method, address string, header http.Header) (string, error) {
 	request, err := http.NewRequestWithContext(ctx, method, address, http.NoBody)
 	if err != nil {
@@ -43,7 +42,7 @@ var secrets = http.Header{
 	"If-None-Match": {`"1"`}, "User-Agent": {"candor"},
 }
 
-// echo responds with the method and the names of the headers of the request.
+// echo responds with the request's method and header names.
 func echo(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.WriteString(w, r.Method)
 	for _, name := range []string{"Authorization", "Cookie", "X-Api-Key", "Accept", "If-None-Match", "User-Agent", "Referer"} {
@@ -138,7 +137,7 @@ func TestMaxRedirects(t *testing.T) {
 			response, err := get(t.Context(), client, http.MethodGet, server.URL+path, nil)
 			g.Expect(response).To(Equal(want))
 			if want == "" {
-				g.Expect(err).To(MatchError(ContainSubstring("the limit of 3 redirects is exceeded")))
+				g.Expect(err).To(MatchError(ContainSubstring("the limit of 3 redirects was exceeded")))
 				g.Expect(requests).To(Equal(4))
 				return
 			}

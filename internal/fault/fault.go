@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fault defines an error type that determines how controllers retry. Clients convert the errors of external APIs to this type.
+// Package fault defines an error type that determines how controllers retry. Clients convert errors from external APIs to this type.
 package fault
 
 import (
@@ -26,13 +26,13 @@ const (
 // Fault is an error with a reason for users and a Kind for controllers.
 type Fault struct {
 	Kind Kind
-	// Reason is the reason of the condition.
+	// Reason is used as the condition's reason.
 	Reason string
 	// After is the delay for Wait.
 	After time.Duration
 	// Unclear means that the state of the resource is unknown, for example because a server is unavailable.
 	Unclear bool
-	// Err is the cause. It must not contain secrets, because it is part of the status.
+	// Err is the cause. It must not contain secrets, because it appears in the status.
 	Err error
 }
 
@@ -42,7 +42,7 @@ func (f *Fault) Error() string { return f.Err.Error() }
 // Unwrap returns the cause.
 func (f *Fault) Unwrap() error { return f.Err }
 
-// Of returns the Fault that err contains. Other errors become a Fault with Retry and the given reason.
+// Of returns the Fault in err's chain. If there is none, it wraps err in a Retry fault with the given reason.
 func Of(err error, reason string) *Fault {
 	var f *Fault
 	if errors.As(err, &f) {
@@ -51,7 +51,7 @@ func Of(err error, reason string) *Fault {
 	return &Fault{Kind: Retry, Reason: reason, Err: err}
 }
 
-// IgnoreNotFound returns nil for a Fault with NotFound, and err otherwise.
+// IgnoreNotFound returns nil for a NotFound fault, and err otherwise.
 func IgnoreNotFound(err error) error {
 	var f *Fault
 	if errors.As(err, &f) && f.Kind == NotFound {

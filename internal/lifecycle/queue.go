@@ -8,8 +8,8 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// NewQueue returns a value for controller.Options.NewQueue that makes the delays of a controller use the given clock. Tests can then use a
-// fake clock. For the real clock, it returns nil, which selects the default queue of controller-runtime.
+// NewQueue returns a value for controller.Options.NewQueue that measures requeue delays with the given clock, so that tests can use a fake
+// one. For the real clock, it returns nil, which selects controller-runtime's default queue.
 func NewQueue[T comparable](c clock.WithTicker) func(string, workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
 	if _, isReal := c.(clock.RealClock); isReal {
 		return nil

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package lifecycle contains the steps that all reconcilers share: finalizers, conditions, events and retries.
+// Package lifecycle implements the steps that all reconcilers share: finalizers, conditions, events and retries.
 package lifecycle
 
 import (
@@ -22,14 +22,14 @@ import (
 )
 
 const (
-	// conflictWait is the time until the next attempt after a conflict.
+	// conflictWait is the retry delay after a conflict.
 	conflictWait = 100 * time.Millisecond
 	// pendingRecheck is the time until the next reconciliation after ErrPending, if nothing triggers one earlier.
 	pendingRecheck = time.Minute
 )
 
-// ErrPending is returned by Sync and Delete while another goroutine continues the work. That goroutine triggers a reconciliation when it is
-// done. Until then, the status does not change.
+// ErrPending is returned by Sync and Delete while another goroutine is still doing the work. That goroutine triggers a reconciliation when
+// it is done. Until then, the status does not change.
 var ErrPending = errors.New("the work continues in another goroutine")
 
 // Object is a custom resource with conditions in its status.
@@ -46,8 +46,8 @@ type Syncer[T Object] interface {
 	Sync(ctx context.Context, obj T) (Outcome, error)
 }
 
-// Deleter is implemented by the Syncers of kinds with resources outside the cluster. Sync must call EnsureFinalizer before it creates an
-// external resource.
+// Deleter is implemented by Syncers that manage resources outside the cluster. Sync must call EnsureFinalizer before it creates an external
+// resource.
 type Deleter[T Object] interface {
 	// Delete removes the external resources that Sync created. A NotFound fault counts as success. Delete is only called for objects with
 	// the finalizer.
@@ -57,11 +57,11 @@ type Deleter[T Object] interface {
 // Outcome is the result of a successful Sync.
 type Outcome struct {
 	Reason, Message string
-	// Status is the status of the condition, which defaults to True. False does not cause a retry.
+	// Status is the condition's status. Defaults to True. False does not cause a retry.
 	Status metav1.ConditionStatus
-	// PollAfter is the time until the next reconciliation. If PollAfter is zero, only events trigger a reconciliation.
+	// PollAfter is the time until the next reconciliation. If it is zero, only events trigger a reconciliation.
 	PollAfter time.Duration
-	// EventMessage replaces Message in the event, unless EventMessage is empty.
+	// EventMessage, if set, replaces Message in the event.
 	EventMessage string
 	// Silent means that no event is recorded.
 	Silent bool
@@ -76,13 +76,13 @@ type Reconciler[T Object] struct {
 	Client   client.Client
 	Recorder events.EventRecorder
 	Syncer   Syncer[T]
-	// Condition is the type of the condition that contains the result.
+	// Condition is the type of the condition that reports the result.
 	Condition string
 	// Summary is the type of an optional second condition with the same result. It stays True if the result is Unknown.
 	Summary string
 	// Finalizer is removed after Delete has succeeded.
 	Finalizer string
-	// Now returns the time for conditions.
+	// Now returns the current time, for condition timestamps.
 	Now func() time.Time
 }
 
@@ -104,8 +104,8 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, erro
 	return r.report(ctx, before, obj, newResult(outcome, err))
 }
 
-// EnsureFinalizer stores a finalizer. Call EnsureFinalizer immediately before the first write outside the cluster. Objects without external
-// resources can then be deleted while the manager is not running. Changes to the status of obj in memory are kept.
+// EnsureFinalizer adds a finalizer to obj and persists it. Call it immediately before the first write outside the cluster, so that objects
+// without external resources can be deleted while the manager is not running. In-memory changes to obj's status are preserved.
 func EnsureFinalizer(ctx context.Context, c client.Writer, obj client.Object, finalizer string) error {
 	if err := updateFinalizers(ctx, c, obj, finalizer, controllerutil.AddFinalizer); err != nil {
 		return fmt.Errorf("adding the finalizer: %w", err)
@@ -113,7 +113,7 @@ func EnsureFinalizer(ctx context.Context, c client.Writer, obj client.Object, fi
 	return nil
 }
 
-// RemoveFinalizer removes a finalizer from an object that no longer needs it. Changes to the status of obj in memory are kept.
+// RemoveFinalizer removes a finalizer from an object that no longer needs it. In-memory changes to obj's status are preserved.
 func RemoveFinalizer(ctx context.Context, c client.Writer, obj client.Object, finalizer string) error {
 	return updateFinalizers(ctx, c, obj, finalizer, controllerutil.RemoveFinalizer)
 }
@@ -166,7 +166,7 @@ func (r *Reconciler[T]) report(ctx context.Context, before, obj T, result result
 	return result.reconcileResult()
 }
 
-// retryConflict replaces a conflict with a short delay so that the conflict is not logged as an error.
+// retryConflict turns a conflict into a requeue after a short delay so that it is not logged as an error.
 func retryConflict(err error) (ctrl.Result, error) {
 	if apierrors.IsConflict(err) {
 		return ctrl.Result{RequeueAfter: conflictWait}, nil

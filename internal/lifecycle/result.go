@@ -23,16 +23,16 @@ const (
 	terminalRecheck = 30 * time.Minute
 	// reasonFailed is the default reason for errors.
 	reasonFailed = "Failed"
-	// noteBytes is the maximum size of an event message in the Kubernetes API.
+	// noteBytes is the maximum size of an event message that the API server accepts.
 	noteBytes = 1024
-	// messageBytes is the maximum size of a condition message in the Kubernetes API.
+	// messageBytes is the maximum size of a condition message that the API server accepts.
 	messageBytes = 32768
 )
 
 // result is the result of Sync or Delete. It determines the condition, the event and the return value of Reconcile.
 type result struct {
 	Outcome
-	// fault is nil after a success. err is the original error, which contains the fault.
+	// fault is nil on success. err is the original error, which wraps the fault.
 	fault *fault.Fault
 	err   error
 }
@@ -50,8 +50,8 @@ func newResult(o Outcome, err error) result {
 	return result{o, f, err}
 }
 
-// setConditions stores the result in obj, and reports whether the status or the reason changed. It does not update observedGeneration if
-// the error will be retried.
+// setConditions stores the result in obj and reports whether the status or the reason changed. It does not update observedGeneration if the
+// error will be retried.
 func (r result) setConditions(condition, summary string, obj Object, now time.Time) bool {
 	if summary != "" && (!r.unclear() || !isTrue(obj, summary)) {
 		SetCondition(obj, now, metav1.Condition{Type: summary, Status: r.Status, Reason: r.Reason, Message: r.Message})
@@ -114,7 +114,7 @@ func RemoveCondition(obj Object, condition string) {
 	meta.RemoveStatusCondition(obj.StatusConditions(), condition)
 }
 
-// RecordEvent records an event. It also uses the reason as the action, and truncates long messages.
+// RecordEvent records an event. The reason doubles as the action, and long messages are truncated.
 func RecordEvent(recorder events.EventRecorder, obj runtime.Object, kind, reason, message string) {
 	recorder.Eventf(obj, nil, kind, reason, reason, "%s", cut(message, noteBytes))
 }

@@ -20,7 +20,7 @@ import (
 // Decode decodes the next JSON value into an object.
 type Decode func(*jsontext.Decoder) (client.Object, error)
 
-// metadataFields contains the metadata that Unstructured always decodes.
+// metadataFields lists the metadata fields that Unstructured always decodes.
 var metadataFields = []string{
 	"metadata.name", "metadata.namespace", "metadata.uid", "metadata.resourceVersion", "metadata.creationTimestamp",
 	"metadata.labels", "metadata.annotations", "metadata.ownerReferences",
@@ -45,7 +45,7 @@ func Unstructured(kind schema.GroupVersionKind, fields []string) Decode {
 	}
 }
 
-// Typed returns a function that decodes objects of a Go type without their managed fields.
+// Typed returns a function that decodes objects into a Go type, dropping their managed fields.
 func Typed[T any, P interface {
 	*T
 	client.Object
@@ -56,7 +56,6 @@ func Typed[T any, P interface {
 	}
 }
 
-// withoutManagedFields is a JSON option that skips managed fields.
 var withoutManagedFields = json.WithUnmarshalers(json.UnmarshalFromFunc(func(d *jsontext.Decoder, _ *[]metav1.ManagedFieldsEntry) error {
 	return d.SkipValue()
 }))

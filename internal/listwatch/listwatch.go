@@ -1,9 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package listwatch lists and watches a kind for an informer with low memory usage. It reads lists in pages, and decodes and transforms
-// each object while it reads the response. By default, client-go informers start with a streaming list, which needs several times more CPU
-// and memory in the manager and the API server.
+// Package listwatch provides a memory-efficient ListerWatcher for informers. It reads lists in pages, and decodes and transforms each
+// object as the response arrives. By default, client-go informers start with a streaming list, which uses several times more CPU and memory
+// in the manager and the API server.
 package listwatch
 
 import (
@@ -28,8 +28,8 @@ import (
 	"github.com/candor-dev/candor/internal/sparse"
 )
 
-// pageSize is the maximum number of objects in the response to a list request. With 25 KB per object, a page is complete long before
-// the request timeout of the API server, which is one minute.
+// pageSize is the maximum number of objects in a list response. At 25 KB per object, a page completes well within the API server's
+// one-minute request timeout.
 const pageSize = 500
 
 // Source lists and watches a kind. It implements cache.ListerWatcher.
@@ -57,7 +57,7 @@ func New(
 	}, nil
 }
 
-// Informer returns an informer that lists and watches with s. Use it as cache.Options.NewInformer.
+// Informer returns an informer that uses s to list and watch. Use it as cache.Options.NewInformer.
 func (s *Source) Informer(_ toolscache.ListerWatcher, object runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	return toolscache.NewSharedIndexInformer(s, object, resync, indexers)
 }

@@ -31,7 +31,6 @@ func (s *Source) WatchWithContext(ctx context.Context, options metav1.ListOption
 		apierrors.NewClientErrorReporter(http.StatusInternalServerError, http.MethodGet, "ClientWatchDecoding")), nil
 }
 
-// events decodes the events of a watch.
 type events struct {
 	source  *Source
 	body    io.Closer
@@ -55,7 +54,7 @@ func (e *events) Decode() (watch.EventType, runtime.Object, error) {
 }
 
 func (e *events) next() (kind watch.EventType, object runtime.Object, err error) {
-	var undecoded jsontext.Value // the object, if it precedes the type of the event
+	var undecoded jsontext.Value // the object, if it precedes the event type
 	err = sparse.Each(e.decoder, func(name string) (err error) {
 		switch {
 		case name == "type":
@@ -89,6 +88,6 @@ func (e *events) object(kind watch.EventType, d *jsontext.Decoder) (runtime.Obje
 		status := &metav1.Status{}
 		return status, decodeValue(d, status)
 	default:
-		return nil, fmt.Errorf("the watch event has the unknown type %q", kind)
+		return nil, fmt.Errorf("the watch event has unknown type %q", kind)
 	}
 }

@@ -1,12 +1,13 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package netguard prevents server-side request forgery (SSRF). It blocks connections to addresses that users of the cluster could
-// otherwise reach through the manager: its own ports, the network of the cluster, and the metadata services of cloud providers.
+// Package netguard prevents server-side request forgery (SSRF). It blocks connections to addresses that cluster users could otherwise reach
+// through the manager: its own ports, the cluster network, and cloud metadata services.
 //
 // A Guard checks a destination twice. CheckURL and CheckHost check the address as text, to report errors early. Control checks the IP
 // address of each connection after the name is resolved. Only Control is a security boundary. Clients that follow redirects must call
-// CheckURL for each redirect. With a proxy, Control checks the address of the proxy, which resolves the destination itself.
+// CheckURL for each redirect. If a proxy is used, Control checks only the proxy's address, because the proxy resolves the destination
+// itself.
 package netguard
 
 import (
@@ -19,26 +20,26 @@ import (
 	"time"
 )
 
-// ErrDisallowed is wrapped by the errors for all blocked destinations.
+// ErrDisallowed is wrapped by every error that reports a blocked destination.
 var ErrDisallowed = errors.New("destination not allowed")
 
 // Profile determines which networks are allowed by default. It depends on the role of the user who configures the destination.
 type Profile int
 
 const (
-	// Tenant is for destinations in custom resources of tenants. Only public addresses are allowed.
+	// Tenant is for destinations in tenants' custom resources. Only public addresses are allowed.
 	Tenant Profile = iota
 	// Administrator is for destinations that a cluster administrator configures. Private networks, shared address space and loopback
 	// are also allowed. Link-local addresses, cloud metadata services and reserved networks are blocked.
 	Administrator
 )
 
-// Options configures exceptions from the profile. Deny takes precedence over Allow.
+// Options configures exceptions to the profile. Deny takes precedence over Allow.
 type Options struct {
-	// Allow contains CIDRs to allow. A CIDR only has an effect on blocked networks that contain the whole CIDR. A large CIDR therefore cannot
-	// allow a cloud metadata service by accident.
+	// Allow lists the CIDRs to allow. A CIDR overrides a blocked network only if it lies entirely within that network, so a broad CIDR
+	// cannot accidentally allow a cloud metadata service.
 	Allow []string
-	// Deny contains CIDRs to block.
+	// Deny lists the CIDRs to block.
 	Deny []string
 	// Setting is the name of the flag or field that sets Allow, for error messages. Empty if users cannot set it.
 	Setting string
@@ -51,7 +52,7 @@ type Guard struct {
 	setting     string
 }
 
-// New returns a Guard, or an error that contains each invalid CIDR.
+// New returns a Guard, or an error that lists every invalid CIDR.
 func New(profile Profile, options Options) (*Guard, error) {
 	if _, known := allowedKinds[profile]; !known {
 		return nil, fmt.Errorf("unknown profile %d", profile)
@@ -81,7 +82,7 @@ func (g *Guard) Control(network, address string, _ syscall.RawConn) error {
 	return g.checkAddress(target.Addr().WithZone("").String(), target.Addr())
 }
 
-// checkAddress returns an error if connections to addr are blocked. host is the destination in the error message.
+// checkAddress returns an error if connections to addr are blocked. host is the destination to name in the error message.
 func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 	addr = addr.WithZone("")
 	target := embeddedIPv4(addr)
@@ -98,7 +99,7 @@ func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 		return nil
 	}
 	alternative := ""
-	if network.kind != metadata { // do not encourage users to allow access to the credentials of a machine
+	if network.kind != metadata { // do not encourage users to allow access to machine credentials
 		alternative = g.orAllow("a network inside " + network.String())
 	}
 	return fmt.Errorf("%w: %s is in %s (%s): use another address%s", ErrDisallowed, host, network.Prefix, network.kind, alternative)
@@ -114,7 +115,7 @@ func (g *Guard) isException(addr netip.Addr, blocked network) bool {
 	return false
 }
 
-// orAllow returns the end of an error message that refers to the setting for allowed networks, if users can change it.
+// orAllow returns an error message suffix that suggests allowing the network, or an empty string if users have no setting for that.
 func (g *Guard) orAllow(network string) string {
 	if g.setting == "" {
 		return ""
@@ -145,7 +146,7 @@ func parseCIDRs(option string, cidrs []string, check func(netip.Prefix) error) (
 	return prefixes, errors.Join(errs...)
 }
 
-// checkAllowed returns an error for a CIDR that has no effect because it is larger than each blocked network in it.
+// checkAllowed returns an error for a CIDR that has no effect because it is larger than every blocked network that it overlaps.
 func checkAllowed(allowed netip.Prefix) error {
 	var smaller *network
 	for _, network := range blocked {

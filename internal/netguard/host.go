@@ -23,7 +23,7 @@ var knownNames = map[string]netip.Addr{
 	"metadata.tencentyun.com":    netip.MustParseAddr("169.254.0.23"),
 }
 
-// CheckURL checks the scheme and the host of a URL. Its errors do not contain other parts of the URL.
+// CheckURL checks a URL's scheme and host. Its errors never include other parts of the URL.
 func (g *Guard) CheckURL(u *url.URL) error {
 	if scheme := strings.ToLower(u.Scheme); scheme != "http" && scheme != "https" {
 		return fmt.Errorf("%w: the URL must start with http:// or https://", ErrDisallowed)
@@ -48,7 +48,7 @@ func (g *Guard) CheckHost(host string) error {
 	if strings.HasSuffix(name, ".localhost") {
 		return g.checkAddress(name, knownNames["localhost"])
 	}
-	// If Options.Allow is set, the name can belong to an allowed network. Control checks the resolved address later.
+	// If Options.Allow is set, the name may resolve to an allowed network. Control checks the resolved address later.
 	if isLocalName(name) && !allowedKinds[g.profile][private] && len(g.allow) == 0 {
 		return fmt.Errorf("%w: %s is a name in the cluster or the local network: use a public name%s", ErrDisallowed, name, g.orAllow("its network"))
 	}

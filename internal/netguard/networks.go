@@ -28,20 +28,19 @@ type network struct {
 	kind kind
 }
 
-// blocked contains the networks that are blocked, unless the profile or Options.Allow allows them. The first network that contains an
-// address determines the kind of the address. In IPv6, everything except 2000::/3 is blocked, because all public addresses are in this
-// network.
+// blocked lists the networks that are blocked unless the profile or Options.Allow allows them. The first network that contains an address
+// determines its kind. In IPv6, everything except 2000::/3 is blocked, because all public addresses are in that range.
 var blocked = []network{
 	{netip.MustParsePrefix("169.254.169.254/32"), metadata},     // nearly every cloud
-	{netip.MustParsePrefix("169.254.170.2/32"), metadata},       // AWS, credentials of ECS tasks
-	{netip.MustParsePrefix("169.254.170.23/32"), metadata},      // AWS, credentials of EKS pods
+	{netip.MustParsePrefix("169.254.170.2/32"), metadata},       // AWS, ECS task credentials
+	{netip.MustParsePrefix("169.254.170.23/32"), metadata},      // AWS, EKS pod credentials
 	{netip.MustParsePrefix("169.254.0.23/32"), metadata},        // Tencent Cloud
 	{netip.MustParsePrefix("169.254.10.10/32"), metadata},       // Tencent Cloud
 	{netip.MustParsePrefix("169.254.42.42/32"), metadata},       // Scaleway
 	{netip.MustParsePrefix("100.100.100.200/32"), metadata},     // Alibaba Cloud
 	{netip.MustParsePrefix("168.63.129.16/32"), metadata},       // Azure, although the address is public
 	{netip.MustParsePrefix("192.0.0.192/32"), metadata},         // Oracle Cloud, Classic
-	{netip.MustParsePrefix("fd00:ec2::/32"), metadata},          // AWS, all services of an instance
+	{netip.MustParsePrefix("fd00:ec2::/32"), metadata},          // AWS, all instance services
 	{netip.MustParsePrefix("fd20:ce::254/128"), metadata},       // Google Cloud
 	{netip.MustParsePrefix("fd00:c1::a9fe:a9fe/128"), metadata}, // Oracle Cloud
 	{netip.MustParsePrefix("fd00:100::100:200/128"), metadata},  // Alibaba Cloud
@@ -70,7 +69,7 @@ var blocked = []network{
 	{netip.MustParsePrefix("2001:db8::/32"), documentation},
 	{netip.MustParsePrefix("3fff::/20"), documentation},
 	{netip.MustParsePrefix("198.18.0.0/15"), benchmarking},
-	{netip.MustParsePrefix("192.88.99.0/24"), translation}, // relays of 6to4
+	{netip.MustParsePrefix("192.88.99.0/24"), translation}, // 6to4 relays
 	{netip.MustParsePrefix("64:ff9b:1::/48"), translation}, // local-use NAT64, whose IPv4 address cannot be determined
 	{netip.MustParsePrefix("2001::/32"), translation},      // Teredo
 	{netip.MustParsePrefix("2002::/16"), translation},      // 6to4
@@ -83,16 +82,16 @@ var blocked = []network{
 	{netip.MustParsePrefix("8000::/1"), reserved},
 }
 
-// allowedKinds contains the kinds of blocked networks that a profile allows.
+// allowedKinds lists the kinds of blocked networks that each profile allows.
 var allowedKinds = map[Profile]map[kind]bool{
 	Tenant:        {},
 	Administrator: {loopback: true, private: true, shared: true},
 }
 
-// embedding contains the networks whose last 32 bits are an IPv4 address: NAT64 and IPv4-compatible addresses.
+// embedding lists the networks whose last 32 bits are an IPv4 address: NAT64 and IPv4-compatible addresses.
 var embedding = []netip.Prefix{netip.MustParsePrefix("64:ff9b::/96"), netip.MustParsePrefix("::/96")}
 
-// embeddedIPv4 returns the IPv4 address in an IPv6 address, or addr without its zone if there is none.
+// embeddedIPv4 returns the IPv4 address embedded in an IPv6 address, or addr without its zone if there is none.
 func embeddedIPv4(addr netip.Addr) netip.Addr {
 	addr = addr.WithZone("").Unmap()
 	if addr.IsUnspecified() || addr.IsLoopback() {

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package plugin implements the candor plugin for kubectl, which accesses the cluster with the permissions of the user.
+// Package plugin implements the candor plugin for kubectl. It accesses the cluster with the user's permissions.
 package plugin
 
 import (
@@ -27,15 +27,15 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// pageSize is the maximum number of resources in a response. The limit is low, because a VulnerabilityReport can be as large as 1 MB.
+// pageSize is the maximum number of resources in a response. The limit is low because a VulnerabilityReport can be as large as 1 MB.
 const pageSize = 100
 
 var openFindings = client.MatchingLabels{candorv1alpha1.LabelState: "open"}
 
-// commonFlags are the connection flags that the help shows. The plugin also accepts kubectl's other connection flags.
+// commonFlags are the connection flags shown in the help text. The plugin also accepts kubectl's other connection flags.
 var commonFlags = []string{"as", "context", "kubeconfig", "namespace"}
 
-// options contains the flags and dependencies that the commands share.
+// options holds the flags and dependencies that the commands share.
 type options struct {
 	config        clientcmd.ClientConfig
 	clock         clock.PassiveClock
@@ -73,11 +73,11 @@ func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Search all namespaces")
 }
 
-// connect returns a client with the permissions of the user, and the selected namespace, which is empty for all namespaces.
+// connect returns a client that uses the user's credentials, and the selected namespace (empty for all namespaces).
 func (o *options) connect() (client.Client, string, error) {
 	config, err := o.config.ClientConfig()
 	if clientcmd.IsEmptyConfig(err) {
-		return nil, "", errors.New("there is no kubeconfig file. Set KUBECONFIG or --kubeconfig to the path of a kubeconfig file")
+		return nil, "", errors.New("no kubeconfig file found. Specify one with KUBECONFIG or --kubeconfig")
 	} else if err != nil {
 		return nil, "", err
 	}
@@ -121,12 +121,12 @@ func getFinding(ctx context.Context, c client.Client, namespace, name string) (*
 	var f candorv1alpha1.Finding
 	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &f)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("namespace %s has no Finding %s. To find the namespace of the Finding, run: kubectl get findings -A", namespace, name)
+		return nil, fmt.Errorf("namespace %s has no Finding %s. To search all namespaces, run: kubectl get findings -A", namespace, name)
 	}
 	return &f, explainError(err)
 }
 
-// eachItem lists resources in pages, and calls visit for each resource. The list determines the type of the resources, and stays empty.
+// eachItem lists resources page by page and calls visit for each one. list only determines the resource type; it is not populated.
 func eachItem[T client.Object](ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption) error {
 	p := pager.New(func(ctx context.Context, page metav1.ListOptions) (runtime.Object, error) {
 		items := list.DeepCopyObject().(client.ObjectList)
@@ -150,7 +150,7 @@ func explainError(err error) error {
 	case meta.IsNoMatchError(err):
 		return fmt.Errorf("the Candor CRDs are not installed in this cluster. Select another cluster with --context, or install Candor: https://candor-dev.github.io/candor/operations/install/")
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%w. Select a namespace that you have access to with -n, or ask an administrator for the view ClusterRole, or for the edit ClusterRole to create Suppressions", err)
+		return fmt.Errorf("%w. Use -n to select a namespace that you have access to, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
 	default:
 		return err
 	}
@@ -163,7 +163,8 @@ func describeNamespace(namespace string) string {
 	return "namespace " + namespace
 }
 
-// suggestNextStep returns the next step after a search without results: search all namespaces, or hint if all namespaces were searched.
+// suggestNextStep returns advice for a search that found nothing. It suggests searching all namespaces, or returns hint if the search
+// already covered them.
 func suggestNextStep(namespace, hint string) string {
 	if namespace == "" {
 		return hint

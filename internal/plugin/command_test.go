@@ -83,7 +83,7 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	g.Expect(run("top", "-A")).To(HaveSuffix("\nKnown exploits may be missing. The OperatingPolicy is missing or not readable.\n"))
 	g.Expect(run("top", "-n=team-a", "-o=json")).To(ContainSubstring(`"finding": "web"`))
 	g.Eventually(func() string { return run("top", "-n=team-a", "--as=dev") }).Should(ContainSubstring("Deployment/web"))
-	g.Expect(run("top", "-A", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("forbidden"), ContainSubstring("Select a namespace that you have access to with -n")))
+	g.Expect(run("top", "-A", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("forbidden"), ContainSubstring("Use -n to select a namespace that you have access to")))
 
 	g.Expect(run("cve", xz, "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`team-a +Deployment/web +app +CRITICAL +xz`)))
 	g.Expect(run("cve", xz, "-n=team-a", "--as=dev")).To(And(
@@ -93,7 +93,7 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 
 	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no +No SignalPolicy in this namespace has sinks\.`)))
 	g.Expect(run("why", "web", "-n=team-a", "--as=dev")).To(ContainSubstring("you do not have permission to read Events, Suppressions, the OperatingPolicy."))
-	g.Expect(run("why", "web")).To(Equal("error: namespace default has no Finding web. To find the namespace of the Finding, run: kubectl get findings -A"))
+	g.Expect(run("why", "web")).To(Equal("error: namespace default has no Finding web. To search all namespaces, run: kubectl get findings -A"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
 
 	suppress := []string{"suppress", "web", "-n=team-a", "--reason=accepted", "--until=90d"}
@@ -104,5 +104,5 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
 	g.Expect(run(suppress...)).To(MatchRegexp(`^suppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
-	g.Expect(run(suppress...)).To(MatchRegexp(`^error: the Suppression web-[0-9a-f]{8} already exists\. If the Suppression has expired, first run: kubectl delete suppression web-[0-9a-f]{8} -n team-a$`))
+	g.Expect(run(suppress...)).To(MatchRegexp(`^error: the Suppression web-[0-9a-f]{8} already exists\. If it has expired, first run: kubectl delete suppression web-[0-9a-f]{8} -n team-a$`))
 }

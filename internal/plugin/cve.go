@@ -27,8 +27,8 @@ import (
 
 func (o *options) newCVECommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "cve ID", Short: "Show which workloads contain a vulnerability", Args: cobra.ExactArgs(1), ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show which workloads contain a vulnerability, and the installed and fixed versions of each vulnerable package.
+		Use: "cve ID", Short: "Show which workloads are affected by a vulnerability", Args: cobra.ExactArgs(1), ValidArgsFunction: cobra.NoFileCompletions,
+		Long: `Show which workloads are affected by a vulnerability, and the installed and fixed versions of each vulnerable package.
 
 The command searches Trivy Operator's VulnerabilityReports, which also contain vulnerabilities that no SignalPolicy selects, and the open
 Findings, which list up to 25 vulnerabilities each.`,
@@ -62,7 +62,7 @@ Findings, which list up to 25 vulnerabilities each.`,
 	return cmd
 }
 
-// searchCluster searches all reports and Findings that the user can read. The warnings are the reasons why the result may be incomplete.
+// searchCluster searches all reports and Findings that the user can read. The warnings explain why the result may be incomplete.
 func searchCluster(ctx context.Context, c client.Client, namespace string, search *Search) (warnings []string, err error) {
 	in := client.InNamespace(namespace)
 	for _, kind := range []string{"ReplicaSet", "Job"} {
@@ -110,7 +110,7 @@ func searchCluster(ctx context.Context, c client.Client, namespace string, searc
 	return warnings, nil
 }
 
-// Occurrence is a vulnerable package in a container of a workload.
+// Occurrence is a vulnerable package in one of a workload's containers.
 type Occurrence struct {
 	Namespace string `json:"namespace"`
 	Workload  string `json:"workload"`
@@ -122,18 +122,18 @@ type Occurrence struct {
 	Fixed string `json:"fixedVersion,omitempty"`
 }
 
-// container identifies a container in all revisions of a workload.
+// container identifies a container across all revisions of a workload.
 type container struct{ namespace, workload, name string }
 
 // Search finds the occurrences of one vulnerability in reports and Findings.
 type Search struct {
 	id    string
 	class signals.Class
-	// owners contains the controllers of ReplicaSets and Jobs. The keys have the format NAMESPACE/KIND/NAME.
+	// owners maps ReplicaSets and Jobs, as NAMESPACE/KIND/NAME, to their controllers.
 	owners map[string]owner
-	// reported contains, for each container, the result of the newest revision that has a report.
+	// reported holds, for each container, the result for the newest revision that has a report.
 	reported map[container]revision
-	// shown contains occurrences in Findings.
+	// shown holds the occurrences listed in Findings.
 	shown []Occurrence
 }
 
@@ -148,7 +148,7 @@ type revision struct {
 	occurrences []Occurrence
 }
 
-// NewSearch returns a Search for the ID of a vulnerability, such as CVE-2024-3094.
+// NewSearch returns a Search for a vulnerability ID, such as CVE-2024-3094.
 func NewSearch(id string) *Search {
 	return &Search{id: id, class: trivy.Vulnerabilities(), owners: map[string]owner{}, reported: map[container]revision{}}
 }
@@ -160,7 +160,7 @@ func (s *Search) AddOwned(kind string, o metav1.Object) {
 	}
 }
 
-// AddReport adds a VulnerabilityReport, and returns false if the report cannot be read.
+// AddReport adds a VulnerabilityReport. It returns false if the report cannot be read.
 func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 	subjects, err := s.class.Subjects(report)
 	if err != nil || len(subjects) != 1 {
@@ -195,7 +195,7 @@ func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 	return true
 }
 
-// AddFinding adds an open Finding. Findings of the trivy provider are ignored if AddReport has added a report about the same container.
+// AddFinding adds an open Finding. Findings from the trivy provider are ignored if AddReport has added a report about the same container.
 // AddFinding returns false if the Finding may contain the vulnerability without listing it.
 func (s *Search) AddFinding(f *candorv1alpha1.Finding) bool {
 	source, evidence := f.Spec.Source, f.Spec.Evidence

@@ -27,7 +27,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	var reason, category, until, dryRun string
 	cmd := &cobra.Command{
 		Use: "suppress FINDING --reason=REASON", Short: "Suppress a Finding until its content changes", Args: cobra.ExactArgs(1), ValidArgsFunction: o.completeFinding,
-		Long: "Create a Suppression for the current content of a Finding. The Suppression ends when the content changes, for example because of a new vulnerability.",
+		Long: "Create a Suppression for a Finding's current content. The Suppression ends when the content changes, for example because of a new vulnerability.",
 		Example: "  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='Only reachable from the test network' --until=2027-03-31\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -56,7 +56,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 				return fmt.Errorf("--dry-run=%s: must be none, client or server", dryRun)
 			}
 			if apierrors.IsAlreadyExists(err) {
-				return fmt.Errorf("the Suppression %[1]s already exists. If the Suppression has expired, first run: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
+				return fmt.Errorf("the Suppression %[1]s already exists. If it has expired, first run: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
 			} else if err != nil {
 				return explainError(err)
 			}
@@ -76,8 +76,8 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringVar(&reason, "reason", "", "Reason for the decision, which is shown on the Finding.")
 	flags.StringVar(&until, "until", "", "Last day of the Suppression, such as 2027-03-31, or a number of days, such as 90d. By default, the Suppression does not expire.")
-	flags.StringVar(&category, "category", "", "Result of triage: "+strings.Join(categories, ", "))
-	flags.StringVar(&dryRun, "dry-run", "none", "none, client or server. With client, the Suppression is not sent to the API server. With server, the Suppression is validated, but not stored. To store the Suppression in Git, use client with -o yaml.")
+	flags.StringVar(&category, "category", "", "Triage result: "+strings.Join(categories, ", "))
+	flags.StringVar(&dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, it is validated but not stored. To generate a manifest for Git, use client with -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")
 	_ = cmd.RegisterFlagCompletionFunc("category", cobra.FixedCompletions(categories, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
@@ -85,8 +85,8 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	return cmd
 }
 
-// NewSuppression returns a Suppression for the current content of a Finding. The name of the Suppression contains a part of the
-// fingerprint, so that changed content of the same Finding can also be suppressed. See parseUntil for the format of until.
+// NewSuppression returns a Suppression for a Finding's current content. Its name includes part of the fingerprint so that the Finding can
+// be suppressed again after its content changes. See parseUntil for the format of until.
 func NewSuppression(f *candorv1alpha1.Finding, reason, category, until string, now time.Time) (*candorv1alpha1.Suppression, error) {
 	if strings.TrimSpace(reason) == "" {
 		return nil, errors.New("set --reason to explain the decision")

@@ -83,16 +83,16 @@ type Problem struct {
 	Finding   string                  `json:"finding"`
 	Workload  string                  `json:"workload"`
 	Severity  candorv1alpha1.Severity `json:"severity"`
-	// Reason explains the position in the list.
+	// Reason explains the Problem's rank.
 	Reason string `json:"reason"`
-	// Exploited contains the IDs of vulnerabilities with known exploits.
+	// Exploited lists the IDs of vulnerabilities with known exploits.
 	Exploited      []string    `json:"exploited,omitempty"`
 	EPSSPercentile int32       `json:"epssPercentile,omitempty"`
 	IsOverdue      bool        `json:"overdue"`
 	DueTime        metav1.Time `json:"dueTime,omitzero"`
 	// Fixable is the number of entries with a fixed version.
 	Fixable int32 `json:"fixable"`
-	// OtherWorkloads contains the other workloads whose Findings have the same content, as NAMESPACE/KIND/NAME.
+	// OtherWorkloads lists the other workloads whose Findings have the same content, as NAMESPACE/KIND/NAME.
 	OtherWorkloads []string `json:"otherWorkloads,omitempty"`
 
 	finding *candorv1alpha1.Finding
@@ -126,7 +126,7 @@ func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
 	return problems
 }
 
-// contentKey returns a key that is the same for Findings of one provider with the same entries.
+// contentKey returns a key that is the same for Findings that have the same provider and entries.
 func contentKey(f *candorv1alpha1.Finding) string {
 	if f.Spec.Evidence == nil || f.Spec.Evidence.Digest == "" {
 		return f.Namespace + "/" + f.Name

@@ -37,7 +37,7 @@ const (
 func (o *options) newWhyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "why FINDING", Short: "Show what happened to a Finding, and why", Args: cobra.ExactArgs(1), ValidArgsFunction: o.completeFinding,
-		Long:    "Show when a Finding was detected, whether notifications were sent, whether the Finding was explained or suppressed, and the reasons.",
+		Long:    "Show when a Finding was detected, whether notifications were sent, and whether it was explained or suppressed, with the reason for each step.",
 		Example: "  kubectl candor why web-nginx-trivy-fa8dd5a24c3a -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := o.connect()
@@ -57,7 +57,7 @@ func (o *options) newWhyCommand() *cobra.Command {
 				return printJSON(cmd.OutOrStdout(), map[string]any{"items": steps})
 			}
 			if len(unreadable) > 0 {
-				cmd.PrintErrf("Warning: some reasons may be missing, because you do not have permission to read %s.\n", strings.Join(unreadable, ", "))
+				cmd.PrintErrf("Warning: some reasons may be missing because you do not have permission to read %s.\n", strings.Join(unreadable, ", "))
 			}
 			return printSteps(cmd.OutOrStdout(), f, steps)
 		},
@@ -66,8 +66,8 @@ func (o *options) newWhyCommand() *cobra.Command {
 	return cmd
 }
 
-// readHistory reads the resources that explain the state of a Finding. The second result lists the resources that the user has no
-// permission to read.
+// readHistory reads the resources that explain the state of a Finding. The second result lists the resources that the user is not allowed
+// to read.
 func readHistory(ctx context.Context, c client.Client, f *candorv1alpha1.Finding) (*History, []string, error) {
 	var (
 		policies        candorv1alpha1.SignalPolicyList
@@ -109,7 +109,7 @@ func readHistory(ctx context.Context, c client.Client, f *candorv1alpha1.Finding
 	return history, unreadable, nil
 }
 
-// History contains a Finding and the resources that explain its state, except for resources that the user cannot read.
+// History holds a Finding and the resources that explain its state, except those that the user cannot read.
 type History struct {
 	Finding         *candorv1alpha1.Finding
 	Policies        []candorv1alpha1.SignalPolicy
@@ -133,7 +133,7 @@ const (
 	unknown = "unknown"
 )
 
-// Steps returns the history of the Finding, with a reason for each step.
+// Steps returns the Finding's history, with a reason for each step.
 func (h *History) Steps(now time.Time) []Step {
 	return slices.Concat(
 		[]Step{h.seen(now), h.exploited()}, h.notified(), []Step{h.explained(), h.suppressed(now), h.due(now)}, h.events(now),
@@ -175,7 +175,7 @@ func (h *History) exploited() Step {
 	return Step{"Exploited", no, "No known exploits."}
 }
 
-// explainMissingExploitData returns the reason why known exploits may be missing from Findings, or an empty string if the data is current.
+// explainMissingExploitData explains why known exploits may be missing from Findings, or returns an empty string if the data is current.
 func explainMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
 	if operatingPolicy == nil {
 		return "The OperatingPolicy is missing or not readable."
@@ -183,7 +183,7 @@ func explainMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) 
 	available := meta.FindStatusCondition(operatingPolicy.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable)
 	switch {
 	case operatingPolicy.Spec.ExploitData == nil || operatingPolicy.Spec.ExploitData.KEV == nil:
-		return "The OperatingPolicy contains no source in spec.exploitData.kev."
+		return "The OperatingPolicy has no source in spec.exploitData.kev."
 	case available == nil:
 		return "Candor has not read the exploit data yet."
 	case available.Status != metav1.ConditionTrue:
@@ -217,7 +217,7 @@ func (h *History) notified() []Step {
 func (h *History) explained() Step {
 	explained := h.condition(candorv1alpha1.ConditionExplained)
 	if explained == nil {
-		return Step{"Explained", no, "No model is configured. Set spec.model of the OperatingPolicy."}
+		return Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}
 	}
 	if explained.Status == metav1.ConditionTrue {
 		reason := explained.Message
@@ -297,11 +297,11 @@ func (h *History) due(now time.Time) Step {
 	case meta.IsStatusConditionTrue(h.Finding.Status.Conditions, candorv1alpha1.ConditionSuppressed):
 		return Step{"Due", no, "Suppressed Findings have no deadline."}
 	default:
-		return Step{"Due", no, fmt.Sprintf("No SignalPolicy that selects this Finding has a deadline for the severity %s in spec.deadlines.", h.Finding.Status.Severity)}
+		return Step{"Due", no, fmt.Sprintf("No SignalPolicy that selects this Finding has a deadline for severity %s in spec.deadlines.", h.Finding.Status.Severity)}
 	}
 }
 
-// events returns the latest events of the Finding, oldest first.
+// events returns the Finding's latest events, oldest first.
 func (h *History) events(now time.Time) []Step {
 	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
 	var steps []Step

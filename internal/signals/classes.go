@@ -3,10 +3,10 @@
 
 package signals
 
-// Classes contains all types of reports that Candor can read.
+// Classes lists the report types that Candor can read.
 type Classes []Class
 
-// Providers returns the names of the providers of all classes.
+// Providers returns the provider name of each class.
 func (c Classes) Providers() []string {
 	names := make([]string, len(c))
 	for i := range c {
@@ -18,7 +18,7 @@ func (c Classes) Providers() []string {
 // Known returns all valid names for spec.providers.
 func (c Classes) Known() []string { return append(c.Providers(), ProviderWebhook) }
 
-// ByProvider returns the class of a provider, or false if no class has this provider.
+// ByProvider returns a provider's class, or false if the provider is unknown.
 func (c Classes) ByProvider(provider string) (Class, bool) {
 	for i := range c {
 		if c[i].Provider == provider {

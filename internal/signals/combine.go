@@ -22,8 +22,8 @@ func SortEntries(entries []Entry) []Entry {
 	})
 }
 
-// CombineReports merges the entries of all reports about one workload into a single report. In messages, the name of the workload replaces
-// the names of its pods and ReplicaSets so that a rollout does not change the result.
+// CombineReports merges the entries of all reports about one workload into a single report. In messages, the workload's name replaces the
+// names of its pods and ReplicaSets so that a rollout does not change the result.
 func CombineReports(id Identity, reports []Report) Report {
 	sum := Report{Subject: Subject{Namespace: id.Namespace, Kind: id.Kind, Name: id.Name, Container: id.Container}}
 	for _, report := range reports {

@@ -1,5 +1,5 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package signals computes the identity, the evidence and the fingerprint of a Finding, without access to the cluster.
+// Package signals computes a Finding's identity, evidence and fingerprint. It does not access the cluster.
 package signals

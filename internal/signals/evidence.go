@@ -16,11 +16,11 @@ import (
 const (
 	// topEntries is the maximum number of entries in a Finding.
 	topEntries = 25
-	// specBytes is the maximum size of a spec as JSON, which keeps a Finding with its status below 16 KiB.
+	// specBytes is the maximum JSON-encoded size of a spec. It keeps a Finding, including its status, below 16 KiB.
 	specBytes = 6<<10 + 512
 	// messageBytes is the maximum length of a message in a Finding.
 	messageBytes = 256
-	// summaryBytes is the maximum size of the summary of a received signal as JSON.
+	// summaryBytes is the maximum JSON-encoded size of a received signal's summary.
 	summaryBytes = 2 << 10
 )
 
@@ -32,7 +32,7 @@ type Evidence struct {
 	Worst Rank
 }
 
-// Digest returns a hash of the entries without their messages, because messages can change between two scans of the same content.
+// Digest returns a hash of the entries, excluding their messages, which can change between two scans of the same content.
 func (e Evidence) Digest() string {
 	h := sha256.New()
 	for _, entry := range e.Entries {
@@ -61,8 +61,8 @@ func (e Evidence) Fixable() int32 {
 	return n
 }
 
-// top returns the most severe entries: at most topEntries entries, with at most room bytes of JSON. In messages, top replaces original with
-// renamed. For example, the name of the workload replaces the name of its ReplicaSet.
+// top returns the most severe entries, up to topEntries entries and room bytes of JSON. It replaces original with renamed in their
+// messages, for example a ReplicaSet's name with its workload's name.
 func (e Evidence) top(original, renamed string, room int) []candorv1alpha1.Entry {
 	shown := make([]candorv1alpha1.Entry, 0, min(topEntries, len(e.Entries)))
 	room -= len(`,"top":[]`)
@@ -78,7 +78,7 @@ func (e Evidence) top(original, renamed string, room int) []candorv1alpha1.Entry
 	return shown
 }
 
-// HashTopEntries returns a hash of the entries in a Finding without their messages, because new versions of a scanner can reword messages.
+// HashTopEntries returns a hash of a Finding's entries, excluding their messages, which a new scanner version may reword.
 func HashTopEntries(top []candorv1alpha1.Entry) string {
 	h := sha256.New()
 	for _, e := range top {
@@ -87,7 +87,7 @@ func HashTopEntries(top []candorv1alpha1.Entry) string {
 	return hex.EncodeToString(h.Sum(nil))[:16]
 }
 
-// TruncateEntry returns an entry in the format of a Finding, with truncated values.
+// TruncateEntry converts an entry to its API type, truncating long values.
 func TruncateEntry(entry Entry) candorv1alpha1.Entry {
 	return candorv1alpha1.Entry{
 		ID: Truncate(entry.ID, 64), Severity: entry.Rank.String(), Package: Truncate(entry.Package, 128),
@@ -108,8 +108,8 @@ func Truncate(text string, limit int) string {
 	return text[:end] + mark
 }
 
-// TruncateJSON truncates text so that its JSON encoding, in which some characters need six bytes, has at most limit bytes. The limit must
-// be at least 32.
+// TruncateJSON truncates text so that its JSON encoding, in which some characters take six bytes, is at most limit bytes long. The limit
+// must be at least 32.
 func TruncateJSON(text string, limit int) string {
 	for {
 		content, _ := json.Marshal(text)

@@ -13,7 +13,7 @@ import (
 // Identity identifies a Finding across scans and rollouts. Kind and Name refer to the workload.
 type Identity struct {
 	Provider, Namespace, Kind, Name, Container string
-	// Ref contains the SignalPolicy and the ID of a received signal, as POLICY/ID. For reports, Ref is empty.
+	// Ref identifies a received signal by its SignalPolicy and ID, as POLICY/ID. It is empty for reports.
 	Ref string
 }
 
@@ -23,11 +23,11 @@ func IdentityOf(f *candorv1alpha1.Finding) Identity {
 	return Identity{Provider: s.Provider, Namespace: f.Namespace, Kind: s.Kind, Name: s.Name, Container: s.Container, Ref: refOf(s)}
 }
 
-// maxFindingName is the maximum length of a Finding's name. Label values have the same limit, so the name can be the value of a label.
+// maxFindingName is the maximum length of a Finding's name. Label values have the same limit, so the name can be used as one.
 const maxFindingName = 63
 
-// FindingName returns the name of the Finding for this identity. The result starts with the names of the workload and the container, so
-// that Findings are sorted by workload, and ends with a hash of the identity.
+// FindingName returns the name of the Finding for this identity. It starts with the workload and container names, so that Findings sort by
+// workload, and ends with a hash of the identity.
 func (i Identity) FindingName() string {
 	fields := []string{i.Provider, i.Namespace, i.Kind, i.Name, i.Container}
 	if i.Ref != "" {
@@ -45,7 +45,7 @@ func (i Identity) FindingName() string {
 	return strings.TrimPrefix(readable+suffix, "-")
 }
 
-// invalidInName matches the characters that FindingName replaces with a hyphen, such as the colons in the names of Roles.
+// invalidInName matches the characters that FindingName replaces with a hyphen, such as the colons in Role names.
 var invalidInName = regexp.MustCompile(`[^a-z0-9]+`)
 
 // String returns the identity for log messages.

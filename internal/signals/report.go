@@ -14,7 +14,7 @@ import (
 
 // Class describes how to read a type of report that another tool writes.
 type Class struct {
-	// Provider is the name in spec.providers of a SignalPolicy.
+	// Provider is the name used in a SignalPolicy's spec.providers.
 	Provider string
 	// Kind is the kind of the reports.
 	Kind schema.GroupVersionKind
@@ -22,7 +22,7 @@ type Class struct {
 	CRD string
 	// Install describes how to install a tool that writes these reports.
 	Install string
-	// One and Many are the singular and plural names of an entry, such as vulnerability and vulnerabilities.
+	// One and Many are the singular and plural nouns for an entry, such as "vulnerability" and "vulnerabilities".
 	One, Many string
 	// NoFix means that entries have no fixed versions, so ignoreUnfixed does not apply.
 	NoFix bool
@@ -31,30 +31,30 @@ type Class struct {
 	IsCombined bool
 	// Fields are the paths that Compact reads in addition to the metadata, such as "report.artifact". Other fields are not decoded.
 	Fields []string
-	// Compact reduces a report to the data that Subjects and Translate need. Compact must accept its own output.
+	// Compact reduces a report to the data that Subjects and Translate need. It must accept its own output.
 	Compact func(object any) (any, error)
-	// Subjects returns the resources that a compacted report is about. If the report is partially or fully unusable, Subjects returns a *Drop
-	// and the known subjects.
+	// Subjects returns the resources that a compacted report is about. If the report is partially or fully unusable, it returns a *Drop
+	// along with any subjects that it could identify.
 	Subjects func(*unstructured.Unstructured) ([]Subject, error)
 	// Translate returns the results for one subject of a compacted report. Errors are of type *Drop.
 	Translate func(*unstructured.Unstructured, Subject) (Report, error)
 }
 
-// Subject is a resource that a report refers to, such as a ReplicaSet of a Deployment.
+// Subject is a resource that a report refers to, such as a Deployment's ReplicaSet.
 type Subject struct {
 	Namespace, Kind, Name, Container string
 }
 
-// Report contains the results of a report for one subject.
+// Report holds a report's results for one subject.
 type Report struct {
 	Subject Subject
 	// Name is the name of the report itself.
 	Name string
 	// Superseded means that a newer revision of the workload has its own report.
 	Superseded bool
-	// Updated is the time of the scan, or zero if the time is unknown.
+	// Updated is the time of the scan, or zero if unknown.
 	Updated time.Time
-	// Summary is optional, and defaults to a summary of the entries.
+	// Summary is optional and defaults to a summary of the entries.
 	Summary string
 	// Artifact is the image that was scanned.
 	Artifact candorv1alpha1.Artifact
@@ -62,7 +62,7 @@ type Report struct {
 	Entries []Entry
 }
 
-// Entry is one vulnerability of one package, one secret in one file, or one failed check.
+// Entry is one vulnerability in one package, one secret in one file, or one failed check.
 type Entry struct {
 	Rank Rank
 	ID   string
@@ -72,8 +72,8 @@ type Entry struct {
 	Source string
 	// Message is not part of any hash, because it can contain names that change with each rollout.
 	Message string
-	// Exploit is set if the vulnerability is in the KEV catalog. EPSSPercentile is 0 if the percentile is unknown or below 90. Hashes do not
-	// include exploit data, because exploit data can change every day.
+	// Exploit is set if the vulnerability is in the KEV catalog. EPSSPercentile is 0 if the percentile is unknown or below 90. Hashes do
+	// not include exploit data, which can change every day.
 	Exploit        *candorv1alpha1.ExploitedVulnerability
 	EPSSPercentile uint8
 }
@@ -84,13 +84,13 @@ const (
 	DropMalformed = "malformed"
 	// DropNoResourceName means that the report does not name a resource.
 	DropNoResourceName = "no_resource_name"
-	// DropScanJob means that the report refers to a Job of the scanner itself.
+	// DropScanJob means that the report refers to one of the scanner's own Jobs.
 	DropScanJob = "scan_job"
 	// DropOtherNamespace means that the report refers to a resource in another namespace.
 	DropOtherNamespace = "other_namespace"
 	// DropTooManyResources means that the report refers to more than 1,000 resources.
 	DropTooManyResources = "too_many_resources"
-	// DropNamespaceLimit means that the reports of the namespace exceed the memory limit for a namespace.
+	// DropNamespaceLimit means that the namespace's reports exceed the per-namespace memory limit.
 	DropNamespaceLimit = "namespace_limit"
 	// DropOwnReport means that Candor wrote the results.
 	DropOwnReport = "own_report"

@@ -14,12 +14,12 @@ import (
 // Vulnerabilities is the provider for Trivy Operator's VulnerabilityReports.
 const Vulnerabilities = "trivy"
 
-// ExposedSecrets is the provider whose entries contain the location of secrets, which must not be sent to an LLM.
+// ExposedSecrets is the provider whose entries give the locations of secrets. These locations must not be sent to an LLM.
 const ExposedSecrets = "trivy/secrets"
 
-// Signal describes a problem, regardless of the format of the report.
+// Signal describes a problem, regardless of the report format.
 type Signal struct {
-	// Provider is the name in spec.providers of a SignalPolicy.
+	// Provider is the name used in a SignalPolicy's spec.providers.
 	Provider string
 	// Severity is the highest severity of the selected entries.
 	Severity candorv1alpha1.Severity
@@ -41,7 +41,7 @@ func NeedsExplanation(f *candorv1alpha1.Finding) bool {
 	return f.Status.Fingerprint != f.Status.EnrichedFingerprint
 }
 
-// Of returns the signal of a Finding.
+// Of returns the signal that a Finding represents.
 func Of(f *candorv1alpha1.Finding) Signal {
 	return Signal{
 		Provider:  f.Spec.Source.Provider,

@@ -128,7 +128,7 @@ func TestNeedsExplanation(t *testing.T) {
 	}
 }
 
-// ingest updates the spec and the fingerprint of a Finding from a report, as the report controller and the finding controller do.
+// ingest updates a Finding's spec and fingerprint from a report, as the report and finding controllers do.
 func ingest(f *candorv1alpha1.Finding, id Identity, report string, entries []Entry) {
 	f.Spec = Spec(vulnerabilities, id, Report{Subject: Subject{Kind: "ReplicaSet", Name: report}, Name: report}, Evidence{Entries: entries, Worst: entries[0].Rank})
 	f.Status.Fingerprint = Fingerprint(Of(f))
@@ -136,7 +136,7 @@ func ingest(f *candorv1alpha1.Finding, id Identity, report string, entries []Ent
 
 func enrich(f *candorv1alpha1.Finding) { f.Status.EnrichedFingerprint = f.Status.Fingerprint }
 
-// FuzzFingerprintDependsOnEveryField removes NUL bytes, because names cannot contain NUL bytes and providers remove them from other text.
+// FuzzFingerprintDependsOnEveryField removes NUL bytes, because names cannot contain them and providers remove them from other text.
 func FuzzFingerprintDependsOnEveryField(f *testing.F) {
 	f.Add("trivy", "team-a", "Deployment", "web", "CRITICAL", "1 CRITICAL vulnerability", uint8(0), uint8(1))
 	f.Add("trivy", "", "", "web", "", "", uint8(3), uint8(3))

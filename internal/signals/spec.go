@@ -15,7 +15,7 @@ import (
 // namedIDs is the maximum number of IDs in a summary.
 const namedIDs = 3
 
-// Spec returns the spec of a Finding for the evidence of a report.
+// Spec builds a Finding's spec from a report's evidence.
 func Spec(class Class, id Identity, report Report, evidence Evidence) candorv1alpha1.FindingSpec {
 	refName := report.Name
 	if report.Subject.Kind != id.Kind || report.Subject.Name != id.Name {
@@ -39,13 +39,12 @@ func Spec(class Class, id Identity, report Report, evidence Evidence) candorv1al
 	return spec
 }
 
-// jsonBytes returns the size of a spec as JSON.
 func jsonBytes(spec candorv1alpha1.FindingSpec) int {
 	text, _ := json.Marshal(spec)
 	return len(text)
 }
 
-// summary describes the evidence. The same evidence must always have the same summary, because the summary is part of the fingerprint.
+// summary describes the evidence. The same evidence must always produce the same summary, because the summary is part of the fingerprint.
 func summary(class Class, repository, container string, evidence Evidence, hash string) string {
 	var b strings.Builder
 	noun := class.Many

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/validate/content"
 )
 
-// Maximum lengths of the kind and the name of a resource, in bytes.
+// Maximum lengths of a resource's kind and name, in bytes.
 const (
 	MaxKind = 63
 	MaxName = 253
@@ -20,14 +20,14 @@ const (
 
 var kindPattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]*$`)
 
-// ValidObject reports whether the kind and the name of a resource are valid. Reports and owner references can contain any text, and the
-// name becomes part of request paths.
+// ValidObject reports whether a resource's kind and name are valid. Reports and owner references can contain any text, and the name becomes
+// part of request paths.
 func ValidObject(kind, name string) bool {
 	return len(kind) <= MaxKind && kindPattern.MatchString(kind) && name != "" && len(name) <= MaxName &&
 		len(content.IsPathSegmentName(name)) == 0 && Clean(name, MaxName) == name
 }
 
-// Clean returns text as one line without control or formatting characters, with at most limit bytes.
+// Clean returns text as one line without control or formatting characters, truncated to limit bytes.
 func Clean(text string, limit int) string {
 	mapped := strings.Map(func(r rune) rune {
 		switch {

@@ -11,13 +11,13 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// ProviderWebhook is the provider of signals, which other tools send over HTTP instead of writing reports.
+// ProviderWebhook is the provider for signals, which other tools send over HTTP instead of writing reports.
 const ProviderWebhook = "webhook"
 
-// webhookRefKind is the prefix of spec.source.refKind for a signal, before the name of the SignalPolicy.
+// webhookRefKind is the prefix of spec.source.refKind for a signal. The SignalPolicy's name follows it.
 const webhookRefKind = "WebhookEvent/"
 
-// WebhookIdentity returns the identity of a signal, including the SignalPolicy and the ID of the signal.
+// WebhookIdentity returns a signal's identity, which includes its SignalPolicy and ID.
 func WebhookIdentity(namespace, policy, id, kind, name, container string) Identity {
 	return Identity{Provider: ProviderWebhook, Namespace: namespace, Kind: kind, Name: name, Container: container, Ref: policy + "/" + id}
 }
@@ -28,7 +28,7 @@ func (i Identity) Policy() string {
 	return policy
 }
 
-// signalID returns the ID of the signal, or an empty string for a report.
+// signalID returns the signal's ID, or an empty string for a report.
 func (i Identity) signalID() string {
 	_, id, _ := strings.Cut(i.Ref, "/")
 	return id
@@ -42,7 +42,7 @@ func refOf(s candorv1alpha1.Source) string {
 	return strings.TrimPrefix(s.RefKind, webhookRefKind) + "/" + s.RefName
 }
 
-// WebhookSpec returns the spec of the Finding for a signal, with a generated summary if summary is empty.
+// WebhookSpec returns the spec of the Finding for a signal. If summary is empty, one is generated.
 func WebhookSpec(id Identity, rank Rank, summary string) candorv1alpha1.FindingSpec {
 	class := Class{Provider: ProviderWebhook, Kind: schema.GroupVersionKind{Kind: webhookRefKind + id.Policy()}, One: "signal", Many: "signals", NoFix: true}
 	evidence := WebhookEvidence(id, rank)
@@ -54,7 +54,7 @@ func WebhookSpec(id Identity, rank Rank, summary string) candorv1alpha1.FindingS
 	return Spec(class, id, report, evidence)
 }
 
-// WebhookEvidence returns the evidence of a signal: one entry without a message.
+// WebhookEvidence returns the evidence for a signal: one entry without a message.
 func WebhookEvidence(id Identity, rank Rank) Evidence {
 	return Evidence{Entries: []Entry{{Rank: rank, ID: id.signalID()}}, Worst: rank}
 }

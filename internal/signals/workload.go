@@ -25,7 +25,7 @@ var WorkloadKinds = map[string]schema.GroupVersionKind{
 	"Pod":                   corev1.SchemeGroupVersion.WithKind("Pod"),
 }
 
-// RevisionAnnotations are the annotations that contain the revision number of a ReplicaSet.
+// RevisionAnnotations are the annotations that hold a ReplicaSet's revision number.
 var RevisionAnnotations = []string{"deployment.kubernetes.io/revision", "rollout.argoproj.io/revision"}
 
 // RevisionNumber returns the revision number of a ReplicaSet, or zero for other objects.

@@ -14,7 +14,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 )
 
-// Fields is a tree of selected fields. If a field has no children in the tree, its complete value is selected.
+// Fields is a tree of selected fields. If a field has no children in the tree, its entire value is selected.
 type Fields map[string]Fields
 
 // Of returns the Fields for paths such as "report.artifact". In a list, a path applies to each item. If one path is a prefix of another,
@@ -33,7 +33,7 @@ func (f Fields) add(path []string) {
 	case len(path) == 1:
 		f[path[0]] = nil
 	case exists && children == nil:
-		// A shorter path already selects the complete value.
+		// A shorter path already selects the entire value.
 	default:
 		if !exists {
 			children = Fields{}
@@ -60,7 +60,7 @@ func (f Fields) Decode(d *jsontext.Decoder) (any, error) {
 	}
 }
 
-// Each calls read for each field of the next value, which must be an object. read must read or skip the value of the field.
+// Each calls read for each field of the next value, which must be an object. read must consume or skip the field's value.
 func Each(d *jsontext.Decoder, read func(name string) error) error {
 	if err := enter(d, '{'); err != nil {
 		return err
@@ -78,7 +78,7 @@ func Each(d *jsontext.Decoder, read func(name string) error) error {
 	return err
 }
 
-// EachItem calls read for each item of the next value, which must be a list. read must read or skip the item.
+// EachItem calls read for each item of the next value, which must be a list. read must consume or skip the item.
 func EachItem(d *jsontext.Decoder, read func() error) error {
 	if err := enter(d, '['); err != nil {
 		return err

@@ -56,7 +56,7 @@ func TestInvalidJSONIsAnError(t *testing.T) {
 	g.Expect(EachItem(NewDecoder(strings.NewReader(`{}`)), nil)).To(MatchError(ContainSubstring(`expected [ at "", got {`)))
 }
 
-// FuzzDecode compares Decode with the Kubernetes decoder for texts that both decoders accept.
+// FuzzDecode compares Decode with the Kubernetes decoder on inputs that both accept.
 func FuzzDecode(f *testing.F) {
 	f.Add(`{"a":[1,2.5,{"b":null}],"c":"\u00e9"}`)
 	f.Add(`[[],{},"",0,-0,1e400]`)

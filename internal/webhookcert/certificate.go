@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package webhookcert provides the serving certificate of the admission webhooks. The certificate is either read from a directory, where
-// for example cert-manager renews it, or created and renewed by the manager.
+// Package webhookcert provides the serving certificate for the admission webhooks. The certificate is either read from a directory, where a
+// tool such as cert-manager renews it, or created and renewed by the manager.
 package webhookcert
 
 import (
@@ -23,11 +23,11 @@ const (
 
 var errNoCertificate = errors.New("the webhooks have no certificate yet")
 
-// Certificate contains the certificate of the webhook server and the last error.
+// Certificate holds the webhook server's certificate and the last error.
 type Certificate struct {
 	Clock clock.PassiveClock
-	// OnChange is called when the error changes, and with nil when a certificate is available for the first time or after an error. It
-	// must not call methods of the Certificate.
+	// OnChange is called when the error changes, and with nil when a certificate first becomes available or an error clears. It must not
+	// call the Certificate's methods.
 	OnChange func(err error)
 
 	mu      sync.Mutex
@@ -56,7 +56,7 @@ func (c *Certificate) Check(*http.Request) error {
 	case c.current == nil:
 		return c.err
 	case c.Clock.Now().After(c.current.Leaf.NotAfter):
-		return errors.Join(fmt.Errorf("the certificate of the webhooks expired at %s", c.current.Leaf.NotAfter.Format(time.RFC3339)), c.err)
+		return errors.Join(fmt.Errorf("the webhook certificate expired at %s", c.current.Leaf.NotAfter.Format(time.RFC3339)), c.err)
 	default:
 		return nil
 	}

@@ -68,7 +68,7 @@ func TestCheckReportsCertificateProblems(t *testing.T) {
 	g.Expect(c.Get(nil)).To(BeIdenticalTo(valid))
 
 	clock.SetTime(start.Add(time.Hour + time.Second))
-	g.Expect(c.Check(nil)).To(MatchError("the certificate of the webhooks expired at 2026-11-30T13:00:00Z\nthe file is damaged"))
+	g.Expect(c.Check(nil)).To(MatchError("the webhook certificate expired at 2026-11-30T13:00:00Z\nthe file is damaged"))
 }
 
 func TestProblemsAndRecoveryAreReportedOnce(t *testing.T) {

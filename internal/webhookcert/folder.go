@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/certwatcher"
 )
 
-// folderRetry is the interval between attempts to read a directory without a valid certificate.
+// folderRetry is the interval between attempts to read a directory that has no valid certificate.
 const folderRetry = 2 * time.Second
 
 // Folder reads the certificate from a directory and reloads it when the files change.
@@ -35,7 +35,7 @@ func (f *Folder) Start(ctx context.Context) error {
 	return nil
 }
 
-// watch loads the certificate after each change until ctx is canceled. It returns earlier if the directory cannot be read.
+// watch loads the certificate after each change until ctx is canceled. It returns early if the directory cannot be read.
 func (f *Folder) watch(ctx context.Context) {
 	cert, key := cmp.Or(f.CertFile, certFile), cmp.Or(f.KeyFile, keyFile)
 	watcher, err := certwatcher.New(filepath.Join(f.Path, cert), filepath.Join(f.Path, key))
@@ -44,6 +44,6 @@ func (f *Folder) watch(ctx context.Context) {
 		err = watcher.Start(ctx)
 	}
 	if err != nil {
-		f.Certificate.setError(fmt.Errorf("the directory %s must contain the PEM files %s and %s of the same key pair: %w", f.Path, cert, key, err))
+		f.Certificate.setError(fmt.Errorf("the directory %s must contain the PEM files %s and %s from the same key pair: %w", f.Path, cert, key, err))
 	}
 }

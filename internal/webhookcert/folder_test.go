@@ -15,7 +15,7 @@ import (
 	"github.com/open-policy-agent/cert-controller/pkg/rotator"
 )
 
-// newPEM returns a certificate of another CA for a DNS name.
+// newPEM returns a certificate for a DNS name, issued by an unrelated CA.
 func newPEM(t *testing.T, name string) (cert, key []byte) {
 	t.Helper()
 	generator := &rotator.CertRotator{CAName: "other-ca", DNSName: name, ExtKeyUsages: &[]x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}}
@@ -26,8 +26,8 @@ func newPEM(t *testing.T, name string) (cert, key []byte) {
 	return cert, key
 }
 
-// mount writes files to a directory like the kubelet: the files are symbolic links through ..data, which mount replaces atomically before
-// it deletes the previous files.
+// mount writes files to a directory as the kubelet does: the files are symbolic links through ..data, which mount replaces atomically
+// before it deletes the previous files.
 func mount(t *testing.T, folder, version string, files map[string][]byte) {
 	t.Helper()
 	g := NewWithT(t)
@@ -66,7 +66,7 @@ func TestDirectoryIsReloaded(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() { done <- (&Folder{Path: folder, Certificate: c}).Start(ctx) }()
-	prefix := "the directory " + folder + " must contain the PEM files tls.crt and tls.key of the same key pair: "
+	prefix := "the directory " + folder + " must contain the PEM files tls.crt and tls.key from the same key pair: "
 
 	g.Eventually(recorded.all).Should(HaveExactElements(prefix + "open " + folder + "/tls.crt: no such file or directory"))
 	g.Expect(c.Check(nil)).To(MatchError(ContainSubstring("no such file")))

@@ -29,13 +29,13 @@ const (
 
 	caLifetime          = 10 * 365 * 24 * time.Hour
 	certificateLifetime = 365 * 24 * time.Hour
-	// renewBefore is the minimum remaining lifetime of a certificate.
+	// renewBefore is how long before expiry a certificate is renewed.
 	renewBefore = 90 * 24 * time.Hour
-	// maxClockSkew is the maximum time by which the clock of the API server can be behind.
+	// maxClockSkew is how far the API server's clock may lag behind the manager's.
 	maxClockSkew = time.Hour
 
-	// checkInterval is the time between two checks of the Secret and the ValidatingWebhookConfiguration. Another replica may have renewed the
-	// certificate, and an upgrade may have removed the CA bundle.
+	// checkInterval is the time between checks of the Secret and the ValidatingWebhookConfiguration. Another replica may have renewed the
+	// certificate, or an upgrade may have removed the CA bundle.
 	checkInterval = 5 * time.Second
 )
 
@@ -44,11 +44,11 @@ var serverAuth = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 // Own creates and renews a CA and a serving certificate. It stores both in a Secret, which all replicas share, and writes the CA bundle to
 // the ValidatingWebhookConfiguration. Any replica can renew the certificate. The Secret's resourceVersion prevents concurrent writes.
 type Own struct {
-	// Client must not use a cache, because the manager has no permission to list Secrets.
+	// Client must not use a cache, because the manager does not have permission to list Secrets.
 	Client client.Client
 	// Secret is the key of an existing Secret, whose data can be empty.
 	Secret client.ObjectKey
-	// Service is the name of the webhook Service, which is in the namespace of the Secret.
+	// Service is the name of the webhook Service, which is in the same namespace as the Secret.
 	Service string
 	// Configuration is the name of the ValidatingWebhookConfiguration.
 	Configuration string
@@ -71,7 +71,8 @@ func (o *Own) Start(ctx context.Context) error {
 	return nil
 }
 
-// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It only updates objects that differ.
+// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It only updates objects that are out of
+// date.
 func (o *Own) reconcile(ctx context.Context) error {
 	var secret corev1.Secret
 	if err := o.Client.Get(ctx, o.Secret, &secret); err != nil {
@@ -82,7 +83,7 @@ func (o *Own) reconcile(ctx context.Context) error {
 	}
 	certificate, err := tls.X509KeyPair(secret.Data[certFile], secret.Data[keyFile])
 	if err != nil {
-		return fmt.Errorf("loading the certificate of Secret %s: %w", o.Secret, err)
+		return fmt.Errorf("loading the certificate from Secret %s: %w", o.Secret, err)
 	}
 	if err := o.updateCABundle(ctx, secret.Data[caFile]); err != nil {
 		return err
@@ -91,8 +92,7 @@ func (o *Own) reconcile(ctx context.Context) error {
 	return nil
 }
 
-// renew creates a new certificate if the one in the Secret is not valid or expires soon. It also replaces the CA if the CA is not valid or
-// expires soon.
+// renew issues a new certificate if the one in the Secret is invalid or expires soon. It replaces the CA under the same conditions.
 func (o *Own) renew(ctx context.Context, secret *corev1.Secret) error {
 	generator, now, data := o.newGenerator(), o.Clock.Now(), secret.Data
 	if isValid(now, data[caFile], data[certFile], data[keyFile], generator.DNSName, generator.ExtKeyUsages) {
@@ -101,12 +101,12 @@ func (o *Own) renew(ctx context.Context, secret *corev1.Secret) error {
 	ca, err := parseCA(data)
 	if err != nil || !isValid(now, data[caFile], data[caFile], data[caKeyFile], caName, nil) {
 		if ca, err = generator.CreateCACert(now.Add(-maxClockSkew), now.Add(caLifetime)); err != nil {
-			return fmt.Errorf("creating the CA of the webhooks: %w", err)
+			return fmt.Errorf("creating the webhook CA: %w", err)
 		}
 	}
 	cert, key, err := generator.CreateCertPEM(ca, now.Add(-maxClockSkew), now.Add(certificateLifetime))
 	if err != nil {
-		return fmt.Errorf("creating the certificate of the webhooks: %w", err)
+		return fmt.Errorf("creating the webhook certificate: %w", err)
 	}
 	secret.Data = map[string][]byte{caFile: ca.CertPEM, caKeyFile: ca.KeyPEM, certFile: cert, keyFile: key}
 	if err := o.Client.Update(ctx, secret); err != nil {
@@ -115,7 +115,7 @@ func (o *Own) renew(ctx context.Context, secret *corev1.Secret) error {
 	return nil
 }
 
-// isValid reports whether a certificate is valid now and until renewBefore has passed.
+// isValid reports whether a certificate is valid now and will remain valid for at least renewBefore.
 func isValid(now time.Time, ca, cert, key []byte, name string, usages *[]x509.ExtKeyUsage) bool {
 	validNow, _ := rotator.ValidCert(ca, cert, key, name, usages, now)
 	validLater, _ := rotator.ValidCert(ca, cert, key, name, usages, now.Add(renewBefore))
@@ -128,7 +128,6 @@ func (o *Own) newGenerator() *rotator.CertRotator {
 	}
 }
 
-// parseCA returns the CA in the data of the Secret.
 func parseCA(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {
 	pair, err := tls.X509KeyPair(data[caFile], data[caKeyFile])
 	if err != nil {
@@ -136,12 +135,12 @@ func parseCA(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {
 	}
 	key, ok := pair.PrivateKey.(*rsa.PrivateKey)
 	if !ok {
-		return nil, errors.New("the key of the CA is not an RSA key")
+		return nil, errors.New("the CA key is not an RSA key")
 	}
 	return &rotator.KeyPairArtifacts{Cert: pair.Leaf, Key: key, CertPEM: data[caFile], KeyPEM: data[caKeyFile]}, nil
 }
 
-// updateCABundle writes the CA to each webhook of the ValidatingWebhookConfiguration.
+// updateCABundle writes the CA to each webhook in the ValidatingWebhookConfiguration.
 func (o *Own) updateCABundle(ctx context.Context, ca []byte) error {
 	var configuration admissionregistrationv1.ValidatingWebhookConfiguration
 	if err := o.Client.Get(ctx, client.ObjectKey{Name: o.Configuration}, &configuration); err != nil {
@@ -162,13 +161,13 @@ func (o *Own) updateCABundle(ctx context.Context, ca []byte) error {
 	return nil
 }
 
-// addSolution adds the next step to errors that retries do not resolve.
+// addSolution adds the next step to errors that retrying cannot fix.
 func addSolution(err error) error {
 	switch {
 	case apierrors.IsNotFound(err):
-		return fmt.Errorf("%w: apply the manifests or the Helm chart of Candor again to create the resource", err)
+		return fmt.Errorf("%w: reapply Candor's manifests or Helm chart to create the resource", err)
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%w: apply the manifests or the Helm chart of Candor again to grant the permission", err)
+		return fmt.Errorf("%w: reapply Candor's manifests or Helm chart to grant the permission", err)
 	default:
 		return err
 	}

@@ -24,12 +24,12 @@ import (
 
 const dnsName = "candor-webhook-service.candor-system.svc"
 
-// fakeCluster is a cluster with the Secret and the ValidatingWebhookConfiguration of config/default.
+// fakeCluster is a cluster with the Secret and the ValidatingWebhookConfiguration from config/default.
 type fakeCluster struct {
 	client.WithWatch
 	clock  *clocktesting.FakePassiveClock
 	writes atomic.Int32
-	// errors contains the error for a verb and a kind, such as "update Secret".
+	// errors maps a verb and kind, such as "update Secret", to the error to return.
 	errors map[string]error
 }
 
@@ -75,7 +75,7 @@ func (cluster *fakeCluster) newReplica() *Own {
 	}
 }
 
-// verifiedCertificate returns the certificate of a replica after verifying it with the CA bundle of each webhook.
+// verifiedCertificate returns a replica's certificate after verifying it against each webhook's CA bundle.
 func (cluster *fakeCluster) verifiedCertificate(t *testing.T, o *Own) *x509.Certificate {
 	t.Helper()
 	g := NewWithT(t)
@@ -196,11 +196,11 @@ func TestErrorsContainASolution(t *testing.T) {
 		err  error
 		want string
 	}{
-		"missing Secret":                                                  {"get Secret", apierrors.NewNotFound(secrets, "own"), `reading Secret candor-system/own: secrets "own" not found: apply the manifests or the Helm chart of Candor again to create the resource`},
-		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", nil), `reading Secret candor-system/own: secrets "own" is forbidden: <nil>: apply the manifests or the Helm chart of Candor again to grant the permission`},
-		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", nil), `updating Secret candor-system/own: secrets "own" is forbidden: <nil>: apply the manifests or the Helm chart of Candor again to grant the permission`},
-		"missing ValidatingWebhookConfiguration":                          {"get ValidatingWebhookConfiguration", apierrors.NewNotFound(configurations, "candor"), `reading ValidatingWebhookConfiguration candor: validatingwebhookconfigurations "candor" not found: apply the manifests or the Helm chart of Candor again to create the resource`},
-		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", nil), `updating ValidatingWebhookConfiguration candor: validatingwebhookconfigurations "candor" is forbidden: <nil>: apply the manifests or the Helm chart of Candor again to grant the permission`},
+		"missing Secret":                                                  {"get Secret", apierrors.NewNotFound(secrets, "own"), `reading Secret candor-system/own: secrets "own" not found: reapply Candor's manifests or Helm chart to create the resource`},
+		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", nil), `reading Secret candor-system/own: secrets "own" is forbidden: <nil>: reapply Candor's manifests or Helm chart to grant the permission`},
+		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", nil), `updating Secret candor-system/own: secrets "own" is forbidden: <nil>: reapply Candor's manifests or Helm chart to grant the permission`},
+		"missing ValidatingWebhookConfiguration":                          {"get ValidatingWebhookConfiguration", apierrors.NewNotFound(configurations, "candor"), `reading ValidatingWebhookConfiguration candor: validatingwebhookconfigurations "candor" not found: reapply Candor's manifests or Helm chart to create the resource`},
+		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", nil), `updating ValidatingWebhookConfiguration candor: validatingwebhookconfigurations "candor" is forbidden: <nil>: reapply Candor's manifests or Helm chart to grant the permission`},
 		"unavailable API server":                                          {"get Secret", apierrors.NewServiceUnavailable("stopping"), `reading Secret candor-system/own: stopping`},
 	} {
 		t.Run(name, func(t *testing.T) {

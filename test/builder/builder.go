@@ -111,7 +111,7 @@ func Check(id, severity string, success bool, message string) map[string]any {
 	}
 }
 
-// VulnerabilityReport returns a report about a container, in the format of Trivy Operator.
+// VulnerabilityReport returns a report about a container, in Trivy Operator's format.
 func VulnerabilityReport(namespace, kind, name, container string, entries []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	report := Report("VulnerabilityReport", namespace, kind, name, map[string]any{
 		"artifact":        map[string]any{"repository": "library/nginx", "tag": "1.27", "digest": "sha256:" + strings.Repeat("a", 64)},
@@ -200,8 +200,7 @@ func Superseded(report *unstructured.Unstructured) {
 	report.SetAnnotations(map[string]string{"trivy-operator.aquasecurity.github.io/report-ttl": "0s"})
 }
 
-// HashNamed replaces the object's name in the labels of a report with a hash, as Trivy Operator does for names that are not valid label
-// values.
+// HashNamed replaces the object's name in a report's labels with a hash, as Trivy Operator does for names that are not valid label values.
 func HashNamed(report *unstructured.Unstructured) {
 	labels, annotations := report.GetLabels(), report.GetAnnotations()
 	annotations["trivy-operator.resource.name"] = labels["trivy-operator.resource.name"]
@@ -212,7 +211,7 @@ func HashNamed(report *unstructured.Unstructured) {
 	report.SetName("replicaset-7d9f8c6b5")
 }
 
-// Tag changes the tag and the digest of the image in a report.
+// Tag changes the image tag and digest in a report.
 func Tag(tag string) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		set(report, tag, "report", "artifact", "tag")
@@ -220,7 +219,7 @@ func Tag(tag string) func(*unstructured.Unstructured) {
 	}
 }
 
-// UpdatedAt changes the time of the scan in a report.
+// UpdatedAt changes the scan time in a report.
 func UpdatedAt(at time.Time) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		set(report, at.UTC().Format(time.RFC3339), "report", "updateTimestamp")

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// OpenReport returns a Report (openreports.io) with results. Kyverno uses the UID of the resource as the name of the report.
+// OpenReport returns a Report (openreports.io) with results. Kyverno names each report after the resource's UID.
 func OpenReport(namespace, name string, results []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	return ruleReport("openreports.io/v1alpha1", "Report", namespace, name, results, change)
 }
@@ -41,8 +41,8 @@ func Scope(kind, name string) func(*unstructured.Unstructured) {
 	}
 }
 
-// Result returns the result of a rule. outcome is pass, fail, warn, error or skip. Without objects, the result applies to the scope of the
-// report. Use Object to create the objects.
+// Result returns the result of a rule. outcome is pass, fail, warn, error or skip. If no objects are given, the result applies to the
+// report's scope. Use Object to create the objects.
 func Result(source, policy, rule, outcome, severity string, objects ...any) map[string]any {
 	result := map[string]any{
 		"source": source, "policy": policy, "rule": rule, "result": outcome, "scored": true, "category": "Best Practices",
@@ -64,8 +64,7 @@ func Object(namespace, kind, name string) map[string]any {
 	return map[string]any{"apiVersion": apiVersions[kind], "kind": kind, "name": name, "namespace": namespace}
 }
 
-// Pod returns a pod with one container. owner is the controller of the pod and has the given kind. If owner is nil, the pod has no
-// controller.
+// Pod returns a pod with one container. owner is the pod's controller and has the given kind. If owner is nil, the pod has no controller.
 func Pod(namespace, name string, owner metav1.Object, kind string) *corev1.Pod {
 	pod := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},

@@ -18,11 +18,11 @@ import (
 
 const (
 	listFormat = `{{.ImportPath}} {{join .Imports " "}}`
-	keptLines  = 20 // number of output lines in the error of a failed command
+	keptLines  = 20 // number of output lines included in the error when a command fails
 	interrupt  = 10 * time.Second
 )
 
-// build compiles the binaries into dir, one after the other, so that the second build can reuse the packages of the first build.
+// build compiles the binaries into dir, one after the other, so that the second build can reuse the packages compiled by the first.
 func build(ctx context.Context, p pins, dir string, m *meter) error {
 	began := time.Now()
 	module, err := writeModule(p)
@@ -60,7 +60,7 @@ func build(ctx context.Context, p pins, dir string, m *meter) error {
 	return nil
 }
 
-// writeModule writes go.mod and go.sum to a temporary folder, because the checkout can be read-only.
+// writeModule writes go.mod and go.sum to a temporary directory because the checkout may be read-only.
 func writeModule(p pins) (string, error) {
 	dir, err := os.MkdirTemp("", "candor-controlplane-")
 	if err != nil {
@@ -76,13 +76,13 @@ func writeModule(p pins) (string, error) {
 
 func ignoreLines(string) bool { return false }
 
-// goCommand runs the go command in dir, and passes each line of standard error to seen. If the command fails, the returned error contains
+// goCommand runs the go command in dir and passes each line of standard error to seen. If the command fails, the returned error contains
 // the last lines for which seen returned false.
 func goCommand(ctx context.Context, dir string, stdout io.Writer, seen func(line string) bool, args ...string) error {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Stdout = dir, stdout
-	// The caller's GOFLAGS and workspace must not change the binaries. With an empty GOFLAGS, the go command would use the value that was set
-	// with go env -w.
+	// The caller's GOFLAGS and workspace must not change the binaries. If GOFLAGS were empty, the go command would use the value set with
+	// go env -w.
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=-mod=readonly", "PWD="+dir)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay = interrupt

@@ -17,16 +17,16 @@ const (
 	building = ".building-"
 )
 
-// cache contains a folder for each complete build. Only one process can build at a time. Builds run in a temporary folder, which is renamed
-// when the build is complete.
+// cache contains a directory for each complete build. Only one process can build at a time. Builds run in a temporary directory, which is
+// renamed when the build is complete.
 type cache struct {
 	root    string
-	files   []string // executables that a folder must contain
+	files   []string // executables that a directory must contain
 	waiting func()   // called once if another process is building
 }
 
-// cacheRoot returns the root folder of the cache. Unlike os.UserCacheDir, cacheRoot returns the same path on all operating systems, so that
-// the documentation and CI can refer to the path.
+// cacheRoot returns the cache's root directory. Unlike os.UserCacheDir, cacheRoot returns the same path on all operating systems, so that
+// the documentation and CI can refer to it.
 func cacheRoot(getenv func(string) string) (string, error) {
 	base := getenv("XDG_CACHE_HOME")
 	if !filepath.IsAbs(base) {
@@ -39,13 +39,13 @@ func cacheRoot(getenv func(string) string) (string, error) {
 	return filepath.Join(base, "candor", "controlplane"), nil
 }
 
-// find returns the path of a folder, and whether the folder is complete.
+// find returns the path of a directory, and whether it is complete.
 func (c cache) find(name string) (string, bool) {
 	dir := filepath.Join(c.root, name)
 	return dir, c.isComplete(dir)
 }
 
-// ensure returns the path of a folder. If the folder is not complete, ensure calls build with an empty folder.
+// ensure returns the path of a directory. If the directory is not complete, ensure calls build with an empty directory.
 func (c cache) ensure(ctx context.Context, name string, build func(dir string) error) (string, error) {
 	dir, found := c.find(name)
 	if found {
@@ -65,8 +65,8 @@ func (c cache) ensure(ctx context.Context, name string, build func(dir string) e
 	return dir, c.fill(dir, build)
 }
 
-// fill builds in a temporary folder and renames it to dir. The caller must hold the lock, because fill deletes the temporary folders of all
-// other builds.
+// fill builds in a temporary directory and renames it to dir. The caller must hold the lock because fill deletes the temporary directories
+// of all other builds.
 func (c cache) fill(dir string, build func(dir string) error) error {
 	unfinished, _ := filepath.Glob(filepath.Join(c.root, building+"*"))
 	for _, old := range unfinished {
@@ -89,7 +89,7 @@ func (c cache) fill(dir string, build func(dir string) error) error {
 	return os.Rename(work, dir)
 }
 
-// seal records the size of each file, so that damaged folders are detected and built again.
+// seal records the size of each file so that damaged directories are detected and rebuilt.
 func (c cache) seal(dir string) error {
 	content, err := c.inventory(dir)
 	if err != nil {

@@ -22,7 +22,7 @@ import (
 	"time"
 )
 
-// answerTimeout is short, because some networks drop the packets of a download instead of rejecting them.
+// answerTimeout is short because some networks silently drop packets instead of rejecting them.
 const answerTimeout = 10 * time.Second
 
 // errUnavailable means that the archive could not be downloaded. Archives with the wrong content cause other errors.
@@ -31,8 +31,8 @@ var errUnavailable = errors.New("no prebuilt control plane")
 // archive is a prebuilt control plane in a .tar.gz file.
 type archive struct{ name, url, sha512 string }
 
-// prebuilt returns the archive for a platform. The checksums are from envtest-releases.yaml in kubernetes-sigs/controller-tools. The minor
-// version of Kubernetes must be the same as in go.mod, which defines the version for builds from source.
+// prebuilt returns the archive for a platform. The checksums are from envtest-releases.yaml in kubernetes-sigs/controller-tools. The
+// Kubernetes minor version must match the one in go.mod, which defines the version used to build from source.
 func prebuilt(platform string) archive {
 	const release = "envtest-v1.35.0"
 	name := release + "-" + platform
@@ -48,8 +48,8 @@ func prebuilt(platform string) archive {
 	}
 }
 
-// download extracts files from the archive into dir. download returns errUnavailable if the archive cannot be downloaded, and another error
-// if the checksum is wrong.
+// download extracts files from the archive into dir. It returns errUnavailable if the archive cannot be downloaded, and another error if
+// the checksum is wrong.
 func (a archive) download(ctx context.Context, dir string, files []string) error {
 	if a.sha512 == "" {
 		return fmt.Errorf("%w for this platform", errUnavailable)

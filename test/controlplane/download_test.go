@@ -17,7 +17,7 @@ import (
 	"testing"
 )
 
-// release returns a .tar.gz file with the same layout as a release of envtest.
+// release returns a .tar.gz file with the same layout as an envtest release.
 func release(t *testing.T) []byte {
 	t.Helper()
 	var content bytes.Buffer
@@ -42,7 +42,7 @@ func release(t *testing.T) []byte {
 	return content.Bytes()
 }
 
-// newSources returns sources with a local server for the archive. The archive and the build contain different etcd files, so that tests can
+// newSources returns sources with a local server for the archive. The archive and the build contain different etcd files so that tests can
 // check which source was used.
 func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	t.Helper()
@@ -67,7 +67,7 @@ func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	}, log, requests
 }
 
-// findEtcd returns the content of the etcd file in the folder that s.find returns.
+// findEtcd returns the content of the etcd file in the directory that s.find returns.
 func findEtcd(t *testing.T, s sources, source string) string {
 	t.Helper()
 	dir, err := s.find(t.Context(), source)

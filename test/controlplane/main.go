@@ -1,14 +1,14 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command controlplane downloads etcd and kube-apiserver, or builds them from source, and prints the folder that contains them:
+// Command controlplane downloads etcd and kube-apiserver, or builds them from source, and prints the directory that contains them:
 //
 //	export KUBEBUILDER_ASSETS=$(go run -C test/controlplane .)
 //
-// The command caches the binaries. If the binaries are not in the cache, the command downloads them, or builds them from source if the
-// download is not available. CANDOR_CONTROLPLANE=download disables the build, and CANDOR_CONTROLPLANE=build disables the download.
+// The command caches the binaries. On a cache miss, it downloads them, or builds them from source if the download is not available.
+// CANDOR_CONTROLPLANE=download disables the build, and CANDOR_CONTROLPLANE=build disables the download.
 //
-// The command imports only the standard library, so that go run compiles it quickly. Only the path of the folder is printed to standard
+// The command imports only the standard library so that go run compiles it quickly. Only the path of the directory is printed to standard
 // output.
 package main
 
@@ -60,12 +60,12 @@ func findControlPlane(ctx context.Context) (string, error) {
 type sources struct {
 	cache       cache
 	archive     archive
-	buildFolder string // name of the cache folder for the result of build
+	buildFolder string // name of the cache directory for the build output
 	build       func(dir string) error
 	log         io.Writer
 }
 
-// find returns the folder of a control plane. source is download or build. If source is empty, find builds only if the download is not
+// find returns the directory of a control plane. source is download or build. If source is empty, find builds only if the download is not
 // available.
 func (s sources) find(ctx context.Context, source string) (string, error) {
 	switch source {

@@ -13,13 +13,13 @@ import (
 
 const barWidth = 24
 
-// meter prints the progress of a build. On a terminal, the meter updates a single line. In a log, the meter prints a line for every ten
-// percent. The updated line is short, because a terminal cannot update a wrapped line.
+// meter prints the progress of a build. On a terminal, it redraws a single line. In a log, it prints a line every ten percent. The line is
+// kept short because a terminal cannot redraw a wrapped line.
 type meter struct {
 	out      io.Writer
 	terminal bool
 	title    string
-	shown    string // current text of the updated line
+	shown    string // current text of the progress line
 	step     int    // last printed progress in tens of percent
 }
 
@@ -57,7 +57,7 @@ func (m *meter) show(what string, percent int) {
 	}
 }
 
-// end clears the updated line, so that other output starts on an empty line.
+// end clears the progress line so that other output starts on an empty line.
 func (m *meter) end() {
 	if m.terminal && m.shown != "" {
 		fmt.Fprint(m.out, "\r\x1b[K")

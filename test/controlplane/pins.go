@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// go.mod and go.sum are embedded, so that the command works in any directory.
+// go.mod and go.sum are embedded so that the command works in any directory.
 var (
 	//go:embed go.mod
 	goMod string
@@ -21,13 +21,13 @@ var (
 	goSum string
 )
 
-// binary is one program of the control plane.
+// binary is a control plane component.
 type binary struct {
 	name, pkg, module string
 	version           string // version of the module in go.mod
 }
 
-// pins contains all inputs that determine the binaries.
+// pins holds all inputs that determine the binaries.
 type pins struct {
 	binaries  []binary
 	mod, sum  string
@@ -67,7 +67,7 @@ func (p pins) title() string {
 	return "Control plane (" + strings.Join(parts, ", ") + ")"
 }
 
-// folder returns the name of the build's folder, which consists of the versions and a hash of all inputs.
+// folder returns the name of the build's directory, which consists of the versions and a hash of all inputs.
 func (p pins) folder() string {
 	sum := sha256.Sum256([]byte(strings.Join([]string{p.mod, p.sum, p.toolchain, p.os, p.arch, p.linkerFlags()}, "\n")))
 	var parts []string
@@ -77,8 +77,8 @@ func (p pins) folder() string {
 	return strings.Join(append(parts, hex.EncodeToString(sum[:4])), "-")
 }
 
-// linkerFlags returns flags that set the version of kube-apiserver. Some clients reject the default version, v0.0.0-master. For etcd, the
-// linker ignores the flags, because etcd does not have the variables.
+// linkerFlags returns flags that set the version of kube-apiserver. Some clients reject the default version, v0.0.0-master. The linker
+// ignores the flags for etcd, which does not have these variables.
 func (p pins) linkerFlags() string {
 	const version = "k8s.io/component-base/version."
 	for _, b := range p.binaries {

@@ -23,7 +23,7 @@ func newTracker(listing string) *tracker {
 	return t
 }
 
-// saw marks a package and its imports as done. saw returns false if the line is not the name of a package.
+// saw marks a package and its imports as done. It returns false if the line is not a package name.
 func (t *tracker) saw(line string) bool {
 	if _, known := t.imports[line]; !known {
 		return false
@@ -43,7 +43,7 @@ func (t *tracker) finish(pkg string) {
 	}
 }
 
-// percent returns at most 99, because the linker still runs after the last package.
+// percent returns at most 99 because the linker still runs after the last package.
 func (t *tracker) percent() int {
 	if len(t.imports) == 0 {
 		return 0

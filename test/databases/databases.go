@@ -1,12 +1,12 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package databases starts PostgreSQL and MariaDB for tests. On Debian, the programs are in the packages postgresql, mariadb-server-core
-// and mariadb-client-core.
+// Package databases starts PostgreSQL and MariaDB for tests. On Debian, the programs are in the postgresql, mariadb-server-core and
+// mariadb-client-core packages.
 //
-// All tests in a package share a database, which listens on a random port of the loopback interface, stores its data in a temporary folder,
-// and is stopped after the tests. To use existing databases, set CANDOR_POSTGRES_DSN and CANDOR_MARIADB_DSN. The user in each DSN needs
-// permission to create tables and users. If neither the program nor the variable exists, tests are skipped, except in CI, where they fail.
+// All tests in a package share a database, which listens on a random loopback port, stores its data in a temporary directory, and is
+// stopped after the tests. To use existing databases, set CANDOR_POSTGRES_DSN and CANDOR_MARIADB_DSN. The user in each DSN needs permission
+// to create tables and users. If neither the program nor the variable exists, tests are skipped, except in CI, where they fail.
 package databases
 
 import (
@@ -47,7 +47,7 @@ func Postgres(t testing.TB) string { return postgres.use(t) }
 // MariaDB returns the DSN of a MariaDB server. TestMain must call Run.
 func MariaDB(t testing.TB) string { return mariadb.use(t) }
 
-// Run runs the tests, and then stops the databases that the tests started. TestMain must call Run.
+// Run runs the tests, and then stops the databases that they started. TestMain must call Run.
 func Run(m *testing.M) int {
 	defer postgres.stop()
 	defer mariadb.stop()

@@ -20,7 +20,7 @@ import (
 	"syscall"
 )
 
-// server is a database process with its folder and port.
+// server is a database process with its directory and port.
 type server struct {
 	folder string
 	port   int
@@ -60,7 +60,6 @@ func newServer() (*server, error) {
 	return s, s.chown(s.folder)
 }
 
-// chown changes the owner of a file to the user that runs the process.
 func (s *server) chown(path string) error {
 	if s.identity == nil {
 		return nil
@@ -68,7 +67,7 @@ func (s *server) chown(path string) error {
 	return os.Chown(path, int(s.identity.Uid), int(s.identity.Gid))
 }
 
-// write creates a file in the server's folder and returns its path.
+// write creates a file in the server's directory and returns its path.
 func (s *server) write(name, content string) (string, error) {
 	path := filepath.Join(s.folder, name)
 	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
@@ -85,7 +84,7 @@ func (s *server) command(ctx context.Context, program string, args ...string) *e
 	return command
 }
 
-// run runs a program and waits until it has finished.
+// run runs a program and waits for it to finish.
 func (s *server) run(ctx context.Context, program string, args ...string) error {
 	if output, err := s.command(ctx, program, args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w: %s", filepath.Base(program), err, output)
@@ -93,7 +92,7 @@ func (s *server) run(ctx context.Context, program string, args ...string) error 
 	return nil
 }
 
-// start starts a program, and waits until a line of its output contains ready.
+// start starts a program and waits until a line of its output contains ready.
 func (s *server) start(ctx context.Context, ready, program string, args ...string) error {
 	command := s.command(context.WithoutCancel(ctx), program, args...)
 	endWithParent(command.SysProcAttr)
@@ -105,7 +104,7 @@ func (s *server) start(ctx context.Context, ready, program string, args ...strin
 	s.ended = make(chan struct{})
 	go func() {
 		defer close(s.ended)
-		// Keep the thread, because the kernel kills the program when the thread that started it ends.
+		// Lock the thread because the kernel kills the program when the thread that started it ends.
 		runtime.LockOSThread()
 		err := command.Start()
 		started <- err
@@ -143,7 +142,7 @@ func waitForLine(output io.Reader, text string) error {
 	return errors.New("the program exited before it was ready: " + strings.Join(lines, "\n"))
 }
 
-// stop stops the process and deletes its folder.
+// stop stops the process and deletes its directory.
 func (s *server) stop() {
 	if s.process != nil {
 		_ = s.process.Signal(syscall.SIGQUIT)
@@ -152,7 +151,7 @@ func (s *server) stop() {
 	_ = os.RemoveAll(s.folder)
 }
 
-// find returns the path of a program. find searches PATH and the given folders, which can contain wildcards.
+// find returns the path of a program. It searches PATH and the given directories, which can contain wildcards.
 func find(program string, folders ...string) (string, error) {
 	if path, err := exec.LookPath(program); err == nil {
 		return path, nil

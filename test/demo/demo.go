@@ -28,7 +28,7 @@ import (
 const (
 	modelName = "claude-haiku-4-5"
 	secretKey = "demo-key-0123456789"
-	// timeout is the maximum duration of each call of waitFor.
+	// timeout is the maximum duration of each call to waitFor.
 	timeout = time.Minute
 )
 
@@ -41,7 +41,7 @@ type demo struct {
 	started  time.Time
 	requests *kube.Counter
 	llm      *llmserver.Server
-	// llmCalls is the number of LLM requests at the last call of printCost.
+	// llmCalls is the number of LLM requests at the last call to printCost.
 	llmCalls int
 	fleet    *fleetserver.Server
 	slack    *sinkserver.Server
@@ -50,7 +50,6 @@ type demo struct {
 	stopped  chan error
 }
 
-// step prints the title of the next step.
 func (d *demo) step(text string) {
 	d.steps++
 	d.title(fmt.Sprintf("%d. %s", d.steps, text))
@@ -58,7 +57,7 @@ func (d *demo) step(text string) {
 
 func (d *demo) path(name string) string { return filepath.Join(d.home, name) }
 
-// start starts the manager, together with local servers that replace the LLM provider, Slack and Grafana Fleet Management.
+// start starts the manager, together with local servers that stand in for the LLM provider, Slack and Grafana Fleet Management.
 func (d *demo) start(ctx context.Context, tour string) error {
 	log, err := os.Create(d.path("manager.log"))
 	if err != nil {
@@ -140,7 +139,6 @@ func (d *demo) withLog(err error) error {
 	return fmt.Errorf("%w\nLast lines of the manager's log:\n%s", err, strings.Join(lines[max(0, len(lines)-15):], "\n"))
 }
 
-// waitFor polls until a condition is true.
 func (d *demo) waitFor(ctx context.Context, what string, condition func(context.Context) (bool, error)) error {
 	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, timeout, true, condition)
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
@@ -156,7 +154,7 @@ func (d *demo) findings(ctx context.Context) ([]candorv1alpha1.Finding, error) {
 	return list.Items, err
 }
 
-// printCost prints the number of writes of Findings and the number of LLM requests since the last call.
+// printCost prints the number of Finding writes and LLM requests since the last call.
 func (d *demo) printCost() {
 	writes := 0
 	for _, r := range d.requests.Requests() {

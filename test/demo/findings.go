@@ -102,7 +102,7 @@ func (d *demo) showPriorities(ctx context.Context) error {
 	return plugin.PrintProblems(d.out, plugin.RankProblems(findings, time.Now()))
 }
 
-// fix rolls out a revision of the Deployment web without vulnerabilities, and waits until the Finding is resolved.
+// fix rolls out a revision of the "web" Deployment that has no vulnerabilities, and waits until the Finding is resolved.
 func (d *demo) fix(ctx context.Context, team string, revision int) error {
 	if err := d.rollOut(ctx, team, "web", revision, []any{}); err != nil {
 		return err
@@ -147,7 +147,7 @@ func (d *demo) settle(ctx context.Context) error {
 	}
 }
 
-// rollOut creates a revision of a Deployment and the VulnerabilityReport for the revision.
+// rollOut creates a revision of a Deployment and its VulnerabilityReport.
 func (d *demo) rollOut(ctx context.Context, team, name string, revision int, entries []any) error {
 	deployment := builder.Deployment(team, name)
 	if err := d.cluster.Client.Create(ctx, deployment); client.IgnoreAlreadyExists(err) != nil {

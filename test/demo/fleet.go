@@ -28,7 +28,7 @@ const (
 	collectors     = 30
 )
 
-// startFleet starts a local server that replaces Grafana Fleet Management, with registered collectors.
+// startFleet starts a fake Grafana Fleet Management server with registered collectors.
 func startFleet() *fleetserver.Server {
 	server := fleetserver.New(fleetserver.Options{Username: "123456", Password: secretKey})
 	server.PutCollectors(collectors, func(i int) *collectorv1.Collector {
@@ -40,7 +40,7 @@ func startFleet() *fleetserver.Server {
 	return server
 }
 
-// showFleet shows a Pipeline and remote attributes for 30 collectors, on a local replacement for Grafana Fleet Management.
+// showFleet shows a Pipeline and remote attributes for 30 collectors, using a fake Grafana Fleet Management server.
 func (d *demo) showFleet(ctx context.Context) error {
 	if err := d.cluster.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: fleetNamespace}}); err != nil {
 		return err

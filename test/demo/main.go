@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command demo shows Candor on a local API server, without a cluster. To run the demo, use make demo.
+// Command demo shows Candor on a local API server, without a cluster. Run it with make demo.
 package main
 
 import (
@@ -87,7 +87,7 @@ func run(ctx context.Context, tour string, started time.Time, controlPlaneOnly, 
 	return nil
 }
 
-// isTerminal reports whether a file is a terminal. For /dev/null, which is also a character device, isTerminal returns false.
+// isTerminal reports whether a file is a terminal. It returns false for /dev/null, which is also a character device.
 func isTerminal(file *os.File) bool {
 	info, err := file.Stat()
 	if err != nil || info.Mode()&os.ModeCharDevice == 0 {

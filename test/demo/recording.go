@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// recording is an io.Writer that records each line with its time.
+// recording is an io.Writer that records each line with a timestamp.
 type recording struct {
 	started time.Time
 	lines   []recordedLine

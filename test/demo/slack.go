@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
-// showBudget shows a Finding that is not explained because the budget for LLM requests is exhausted.
+// showBudget shows a Finding that is not explained because the LLM budget is exhausted.
 func (d *demo) showBudget(ctx context.Context) error {
 	d.step("The only LLM request that the OperatingPolicy allows per day was sent in step 1, so a new Finding is not explained.")
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
@@ -66,7 +66,7 @@ func (d *demo) showNotifications(ctx context.Context) error {
 	return errors.Join(d.fix(ctx, "team-b", 3), d.printSlack(ctx, 2))
 }
 
-// startSlack starts a local server that replaces Slack, and allows the manager to send notifications to it.
+// startSlack starts a fake Slack server and allows the manager to send notifications to it.
 func (d *demo) startSlack(o *app.NotifyOptions) error {
 	d.slack = sinkserver.Start(sinkserver.Options{})
 	o.ClusterName, o.Window, o.AllowCIDRs, o.CABundle = "demo", time.Second, "127.0.0.0/8", d.path("slack-ca.pem")

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package docs reads the code blocks of the documentation, so that tests can run them.
+// Package docs reads the code blocks in the documentation so that tests can run them.
 package docs
 
 import (
@@ -18,7 +18,7 @@ type Block struct {
 	Text string
 }
 
-// ReadBlocks returns the code blocks of a Markdown file. Each block must specify its language, because tests select blocks by language.
+// ReadBlocks returns the code blocks in a Markdown file. Each block must specify its language because tests select blocks by language.
 func ReadBlocks(file string) ([]Block, error) {
 	content, err := os.ReadFile(file)
 	if err != nil {

@@ -28,7 +28,7 @@ import (
 
 const (
 	root = "../.."
-	// exampleNamespace is the namespace for manifests that do not specify a namespace.
+	// exampleNamespace is the namespace for manifests that do not specify one.
 	exampleNamespace = "team-a"
 )
 
@@ -47,9 +47,9 @@ type example struct {
 	object *unstructured.Unstructured
 }
 
-// TestExamplesKeepEarlierResources follows the pages of the documentation in order: it applies each manifest, and runs the commands that
-// delete resources. An example can add fields to a resource of an earlier page, but must not remove fields. A page can delete only
-// resources that the same page created.
+// TestExamplesKeepEarlierResources follows the documentation pages in order: it applies each manifest and runs the commands that delete
+// resources. An example can add fields to a resource from an earlier page, but must not remove any. A page can delete only resources that
+// it created.
 func TestExamplesKeepEarlierResources(t *testing.T) {
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		t.Skip("needs an API server: run make test")
@@ -104,7 +104,7 @@ func TestExamplesForOllamaLimitTheLengthOfResponses(t *testing.T) {
 	}
 }
 
-// pagesInOrder returns the README and the pages of docs/ in the order of the site's navigation.
+// pagesInOrder returns the README and the pages in docs/ in the order of the site's navigation.
 func pagesInOrder(t *testing.T) []string {
 	t.Helper()
 	site, err := os.ReadFile(filepath.Join(root, "mkdocs.yml"))
@@ -112,7 +112,7 @@ func pagesInOrder(t *testing.T) []string {
 	_, navigation, _ := strings.Cut(string(site), "\nnav:\n")
 	pages := []string{"README.md"}
 	for _, name := range page.FindAllString(navigation, -1) {
-		if !strings.HasPrefix(name, "project/") { // pages in the root directory of the repository, which have no examples
+		if !strings.HasPrefix(name, "project/") { // pages in the repository root, which have no examples
 			pages = append(pages, filepath.Join("docs", name))
 		}
 	}
@@ -153,7 +153,6 @@ func examplesIn(t *testing.T, file string, blocks []string) []*unstructured.Unst
 	return objects
 }
 
-// codeBlocks returns the text of the code blocks of a page.
 func codeBlocks(t *testing.T, file string) []string {
 	t.Helper()
 	blocks, err := ReadBlocks(filepath.Join(root, file))
@@ -165,7 +164,7 @@ func codeBlocks(t *testing.T, file string) []string {
 	return texts
 }
 
-// prepare creates the namespace of an object. prepare returns false if the kind belongs to another product, such as OLM.
+// prepare creates an object's namespace. It returns false if the kind belongs to another product, such as OLM.
 func prepare(t *testing.T, c client.Client, object *unstructured.Unstructured) bool {
 	t.Helper()
 	g := NewWithT(t)
@@ -202,7 +201,7 @@ func get(t *testing.T, c client.Client, object *unstructured.Unstructured) *unst
 	return stored
 }
 
-// contentOf returns the fields of an object without its metadata and status.
+// contentOf returns an object's fields without its metadata and status.
 func contentOf(object *unstructured.Unstructured) map[string]any {
 	content := maps.Clone(object.Object)
 	delete(content, "metadata")

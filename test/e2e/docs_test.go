@@ -24,7 +24,7 @@ import (
 	"github.com/candor-dev/candor/test/docs"
 )
 
-// docsPlan is the content of testdata/docs.yaml, which describes the fields.
+// docsPlan is the content of testdata/docs.yaml, where the fields are documented.
 type docsPlan struct {
 	Prelude, Setup, Cleanup string
 	OtherPages, Skip        []string
@@ -96,7 +96,7 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 	})
 })
 
-// readScript returns the commands of all code blocks in the files.
+// readScript returns the commands from all code blocks in the files.
 func readScript(files ...string) string {
 	GinkgoHelper()
 	var script strings.Builder
@@ -113,7 +113,7 @@ func readScript(files ...string) string {
 // shellCommand matches a line together with its here document or its continuation lines.
 var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
 
-// withoutCommands removes the commands that contain one of the texts.
+// withoutCommands removes the commands that contain any of the given strings.
 func withoutCommands(script string, texts []string) string {
 	return shellCommand.ReplaceAllStringFunc(script, func(command string) string {
 		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(command, text) }) {
@@ -138,7 +138,7 @@ func (p docsPage) adapt(script string) string {
 	return script + p.After
 }
 
-// documented returns the code blocks under a heading of a page in docs/operations.
+// documented returns the code blocks under a heading on a page in docs/operations.
 func documented(page, heading string) []string {
 	GinkgoHelper()
 	blocks, err := docs.ReadBlocks("../../docs/operations/" + page + ".md")

@@ -6,14 +6,14 @@
 // Package e2e installs Candor on a real cluster with config/default, Helm and OLM. `make e2e` runs the tests, which use the following
 // environment variables:
 //
-//	KUBECONFIG     the cluster. The user of the context must be an administrator. The cluster must not contain Candor or, for the tests
-//	               with OLM, the CRD VulnerabilityReport.
-//	E2E_IMG        the image of the manager
-//	E2E_FLEET_IMG  the image of fakefleet. If unset, the tests for Fleet Management and notifications are skipped.
+//	KUBECONFIG     the cluster. The context's user must be an administrator. The cluster must not contain Candor or, for the tests
+//	               with OLM, the VulnerabilityReport CRD.
+//	E2E_IMG        the manager image
+//	E2E_FLEET_IMG  the fakefleet image. If unset, the tests for Fleet Management and notifications are skipped.
 //	E2E_LOAD       a Bash command that loads an image that the nodes cannot pull. $1 is the image, and $2 is the path of
 //	               its binary: bin/manager or bin/fakefleet.
-//	E2E_CATALOG    a Bash command that creates a CatalogSource in the namespace olm for a file-based catalog. $1 is the name of the
-//	               CatalogSource, and $2 is the folder with the catalog. If unset, the tests for OLM are skipped.
+//	E2E_CATALOG    a Bash command that creates a CatalogSource in the olm namespace for a file-based catalog. $1 is the name of the
+//	               CatalogSource, and $2 is the catalog directory. If unset, the OLM tests are skipped.
 //	E2E_SCORECARD  flags for operator-sdk scorecard, such as "--skip-cleanup=false". If unset, the scorecard does not run.
 //	               E2E_SCORECARD_IMG is the image with our own scorecard tests.
 //	E2E_KEEP       if set, the tests do not clean up
@@ -107,7 +107,7 @@ func exists(ctx context.Context, file string) bool {
 	return kubectl(ctx, "get", "--ignore-not-found", "-o", "name", "-f", file) != ""
 }
 
-// installReports installs the VulnerabilityReport CRD without removing it later.
+// installReports installs the VulnerabilityReport CRD and leaves it installed.
 func installReports(ctx context.Context) {
 	GinkgoHelper()
 	kubectl(ctx, "apply", "--server-side", "-f", reports)
@@ -119,7 +119,7 @@ func deleteLater(file string) {
 	cleanup(func(ctx SpecContext) { kubectl(ctx, "delete", "--ignore-not-found", "--timeout=3m", "-f", file) })
 }
 
-// apply applies a file, and deletes its resources during cleanup.
+// apply applies a file and deletes its resources during cleanup.
 func apply(ctx context.Context, file string) {
 	GinkgoHelper()
 	deleteLater(file)
@@ -156,13 +156,13 @@ func kubectl(ctx context.Context, args ...string) string {
 
 func kubectlName() string { return cmp.Or(os.Getenv("KUBECTL"), "kubectl") }
 
-// run runs a command in the root of the module and returns its output.
+// run runs a command in the module root and returns its output.
 func run(ctx context.Context, name string, args ...string) string {
 	GinkgoHelper()
 	return runWithInput(ctx, "", name, args...)
 }
 
-// runWithInput is like run, but also passes input to the standard input of the command.
+// runWithInput is like run, but also passes input to the command's standard input.
 func runWithInput(ctx context.Context, input, name string, args ...string) string {
 	GinkgoHelper()
 	cmd := exec.CommandContext(ctx, name, args...)

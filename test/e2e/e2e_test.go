@@ -121,7 +121,7 @@ var _ = Describe("Candor from config/default", Ordered, func() {
 	// +kubebuilder:scaffold:e2e-webhooks-checks
 })
 
-// showOnFailure prints the pods and the log of the manager if the spec has failed.
+// showOnFailure prints the pods and the manager's logs if the spec has failed.
 func showOnFailure(ctx SpecContext) {
 	if CurrentSpecReport().Failed() {
 		GinkgoWriter.Println(kubectl(ctx, "-n", system, "get", "pods", "-o", "wide"))
@@ -139,7 +139,7 @@ func newNamespace(ctx context.Context) string {
 	return namespace.Name
 }
 
-// deploy creates a Deployment without replicas, because the tests do not need running pods, and returns its ReplicaSet.
+// deploy creates a Deployment and returns its ReplicaSet. It has zero replicas because the tests do not need running pods.
 func deploy(ctx context.Context, namespace, name string) *appsv1.ReplicaSet {
 	GinkgoHelper()
 	d := builder.Deployment(namespace, name)
@@ -174,7 +174,7 @@ func haveOutcome(outcome candorv1alpha1.Outcome) OmegaMatcher {
 	return HaveField("Status.VerificationOutcome", outcome)
 }
 
-// managerPod waits until the manager has exactly one pod, including terminating pods, and returns the pod.
+// managerPod waits until the manager has exactly one pod, counting terminating ones, and returns it.
 func managerPod(ctx context.Context) *corev1.Pod {
 	GinkgoHelper()
 	var list corev1.PodList
@@ -187,8 +187,7 @@ func managerPod(ctx context.Context) *corev1.Pod {
 
 const unknownProvider = `unknown provider "nobody"`
 
-// warnings creates a SignalPolicy with an unknown provider as a dry run, and returns the output of kubectl, including the webhook's
-// warning.
+// warnings creates a SignalPolicy with an unknown provider as a dry run and returns the output of kubectl, including the webhook's warning.
 func warnings(ctx context.Context, namespace string) (string, error) {
 	cmd := exec.CommandContext(ctx, kubectlName(), "-n", namespace, "create", "--dry-run=server", "-f", "-")
 	cmd.Stdin = strings.NewReader(`{"apiVersion":"candor.dev/v1alpha1","kind":"SignalPolicy","metadata":{"name":"odd"},"spec":{"providers":["nobody"]}}`)
@@ -203,8 +202,8 @@ func newAccount(ctx context.Context, namespace, name string) string {
 	return kubectl(ctx, "-n", namespace, "create", "token", name)
 }
 
-// forwardMetrics forwards a local port to the metrics Service, and returns the local URL. The proxy of the API server cannot be used,
-// because it does not forward tokens.
+// forwardMetrics forwards a local port to the metrics Service and returns the local URL. The API server's proxy cannot be used, because it
+// does not forward tokens.
 func forwardMetrics() string {
 	GinkgoHelper()
 	return forward("service/candor-controller-manager-metrics-service", "https")

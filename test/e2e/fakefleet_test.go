@@ -27,8 +27,8 @@ const (
 	fleetPassword = "first-token"
 )
 
-// fakeFleet is an instance of test/e2e/fakefleet that runs in a namespace. Pods connect to the Service fakefleet, and the tests connect
-// through the proxy of the API server.
+// fakeFleet is an instance of test/e2e/fakefleet that runs in a namespace. Pods connect to the fakefleet Service, and the tests connect
+// through the API server's proxy.
 type fakeFleet struct {
 	namespace string
 	ca        []byte
@@ -86,7 +86,6 @@ func (f fakeFleet) pipeline(ctx context.Context, name string) *pipelinev1.Pipeli
 	return &pipelinev1.Pipeline{}
 }
 
-// attributes returns the remote attributes of a collector.
 func (f fakeFleet) attributes(ctx context.Context, id string) map[string]string {
 	GinkgoHelper()
 	var list collectorv1.Collectors
@@ -99,7 +98,7 @@ func (f fakeFleet) attributes(ctx context.Context, id string) map[string]string 
 	return nil
 }
 
-// put creates or replaces a pipeline or collector, to simulate a change in Grafana or the registration of a collector.
+// put creates or replaces a pipeline or collector, to simulate a change in Grafana or a collector registering.
 func (f fakeFleet) put(ctx context.Context, where string, message proto.Message) {
 	GinkgoHelper()
 	content, err := protojson.Marshal(message)
@@ -107,7 +106,6 @@ func (f fakeFleet) put(ctx context.Context, where string, message proto.Message)
 	f.take(ctx, where, content)
 }
 
-// setPassword changes the password that fakefleet accepts.
 func (f fakeFleet) setPassword(ctx context.Context, password string) {
 	GinkgoHelper()
 	content, err := json.Marshal(map[string]string{"username": fleetUser, "password": password})

@@ -154,8 +154,8 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	})
 })
 
-// poster returns a function that sends a signal to the default SignalPolicy, signed with a key. The function verifies the certificate of
-// the manager, and returns the status and, for accepted signals, the body of the response.
+// poster returns a function that sends a signal to the default SignalPolicy, signed with a key. The function verifies the manager's
+// certificate and returns the status and, for accepted signals, the response body.
 func poster(ctx context.Context, namespace string) func(body, key string) string {
 	GinkgoHelper()
 	var own corev1.Secret

@@ -28,7 +28,7 @@ import (
 const (
 	previous = "0.0.9"
 	current  = "0.1.0"
-	// packages is the folder for the bundles and catalogs.
+	// packages is the directory for the bundles and catalogs.
 	packages = "dist/e2e"
 )
 
@@ -205,7 +205,7 @@ func serve(ctx context.Context, versions ...string) {
 	run(ctx, "bash", "-euo", "pipefail", "-c", os.Getenv("E2E_CATALOG"), "bash", "candor-e2e", absolute)
 }
 
-// csv returns a field of a ClusterServiceVersion, or an empty string if the ClusterServiceVersion does not exist.
+// csv returns a field of a ClusterServiceVersion, or an empty string if it does not exist.
 func csv(ctx context.Context, version, path string) string {
 	GinkgoHelper()
 	return kubectl(ctx, "-n", system, "get", "clusterserviceversion", "candor.v"+version, "--ignore-not-found", "-o", "jsonpath="+path)
@@ -216,7 +216,7 @@ func succeeded(ctx context.Context, version string) {
 	Eventually(csv).WithContext(ctx).WithArguments(version, "{.status.phase}").WithTimeout(5 * time.Minute).Should(Equal("Succeeded"))
 }
 
-// answer returns the output of kubectl auth can-i. The exit code is ignored, because the command fails if the answer is no.
+// answer returns the output of kubectl auth can-i. The exit code is ignored because the command fails if the answer is no.
 func answer(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	return run(ctx, "bash", append([]string{"-c", `"$0" "$@" || true`, kubectlName()}, args...)...)

@@ -19,7 +19,6 @@ const root = "../.."
 // instruction is an instruction in a Dockerfile, such as COPY.
 type instruction struct{ name, rest string }
 
-// stage contains the instructions of a build stage.
 type stage []instruction
 
 func (s stage) all(name string) []string {
@@ -68,7 +67,7 @@ func text(t *testing.T, file string) string {
 	return string(content)
 }
 
-// match returns the text in a file that matches the group of a regular expression.
+// match returns the text in a file that matches a regular expression's capture group.
 func match(t *testing.T, file, expression string) string {
 	t.Helper()
 	found := regexp.MustCompile(expression).FindStringSubmatch(text(t, file))

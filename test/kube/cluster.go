@@ -33,15 +33,15 @@ import (
 const (
 	assetsVariable = "KUBEBUILDER_ASSETS"
 	fieldOwner     = client.FieldOwner("candor-test")
-	timeout        = 90 * time.Second // the defaults of envtest, 10 and 20 seconds, are too short on a busy machine
+	timeout        = 90 * time.Second // envtest's defaults of 10 and 20 seconds are too short on a busy machine
 )
 
 // Options configures Start.
 type Options struct {
 	// Scheme is the scheme of Cluster.Client. Defaults to the built-in kinds.
 	Scheme *runtime.Scheme
-	// CRDs contains paths of files or directories with CRDs. Defaults to config/crd/bases. An empty slice means no CRDs. Do not add CRDs of
-	// other projects, because the manager must work without them.
+	// CRDs lists files or directories that contain CRDs. Defaults to config/crd/bases. An empty slice means no CRDs. Do not add third-party
+	// CRDs, because the manager must work without them.
 	CRDs []string
 }
 
@@ -114,7 +114,7 @@ func (c *Cluster) Kubeconfig(path string) error {
 	return os.Chmod(path, 0o600) // WriteFile does not change the mode of an existing file
 }
 
-// apply creates or updates an object, so that the Install methods can be called repeatedly.
+// apply creates or updates an object so that the Install methods can be called repeatedly.
 func (c *Cluster) apply(ctx context.Context, object *unstructured.Unstructured) error {
 	err := c.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), fieldOwner, client.ForceOwnership)
 	if err != nil {

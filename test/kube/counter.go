@@ -11,8 +11,8 @@ import (
 	"sync"
 )
 
-// Counter counts the requests of clients to the API server. To count the requests of a client, call config.Wrap(counter.Wrap). Retries
-// count as separate requests.
+// Counter counts client requests to the API server. To count a client's requests, call config.Wrap(counter.Wrap). Retries count as separate
+// requests.
 type Counter struct {
 	mu       sync.Mutex
 	requests []*Request
@@ -45,7 +45,7 @@ func (c *Counter) Requests() []Request {
 	return requests
 }
 
-// Active returns the number of requests without a response. A watch has a response as soon as it is established.
+// Active returns the number of requests awaiting a response. A watch counts as answered as soon as it is established.
 func (c *Counter) Active() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -76,7 +76,7 @@ func (c *Counter) sent(r *Request) {
 	c.active++
 }
 
-// answered records the HTTP status of a request, which is 0 if the client received no response.
+// answered records a request's HTTP status, which is 0 if the client received no response.
 func (c *Counter) answered(r *Request, status int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -84,7 +84,7 @@ func (c *Counter) answered(r *Request, status int) {
 	c.active--
 }
 
-// Counts contains the number of requests by Request.Key, without entries for zero requests.
+// Counts holds the number of requests by Request.Key. Zero counts are omitted.
 type Counts map[string]int
 
 // Total returns the sum of all counts.
@@ -135,5 +135,5 @@ func (t *countingTransport) RoundTrip(req *http.Request) (*http.Response, error)
 	return response, err
 }
 
-// WrappedRoundTripper returns the wrapped transport, so that client-go can close its connections.
+// WrappedRoundTripper returns the wrapped transport so that client-go can close its connections.
 func (t *countingTransport) WrappedRoundTripper() http.RoundTripper { return t.next }

@@ -30,19 +30,19 @@ const (
 //go:embed testdata/trivy-crds/*.yaml testdata/openreports-crds/*.yaml
 var crdFiles embed.FS
 
-// InstallTrivyCRDs installs CRDs of Trivy Operator, and waits until the API server serves them. names contains plural names, such as
-// "vulnerabilityreports". If names is empty, InstallTrivyCRDs installs all CRDs of Trivy Operator.
+// InstallTrivyCRDs installs Trivy Operator CRDs and waits until the API server serves them. names contains plural names, such as
+// "vulnerabilityreports". If names is empty, InstallTrivyCRDs installs all of them.
 func (c *Cluster) InstallTrivyCRDs(ctx context.Context, names ...string) error {
 	return eachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
 }
 
-// RemoveTrivyCRDs deletes CRDs of Trivy Operator with their custom resources, and waits until the API server no longer serves them.
+// RemoveTrivyCRDs deletes Trivy Operator CRDs along with their custom resources and waits until the API server no longer serves them.
 func (c *Cluster) RemoveTrivyCRDs(ctx context.Context, names ...string) error {
 	return eachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.remove(ctx, crd) })
 }
 
-// InstallOpenReportsCRDs installs CRDs of report formats, and waits until the API server serves them. names can contain "reports" for
-// OpenReports and "policyreports" for PolicyReports. If names is empty, InstallOpenReportsCRDs installs both CRDs.
+// InstallOpenReportsCRDs installs the report CRDs and waits until the API server serves them. names can contain "reports" for OpenReports
+// and "policyreports" for PolicyReports. If names is empty, InstallOpenReportsCRDs installs both CRDs.
 func (c *Cluster) InstallOpenReportsCRDs(ctx context.Context, names ...string) error {
 	return eachCRD(openReportsCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
 }
@@ -141,8 +141,8 @@ func (c *Cluster) waitForCRD(ctx context.Context, crd *unstructured.Unstructured
 	return nil
 }
 
-// waitForObjects waits until the API server serves the custom resources of a CRD, or no longer serves them. The API server applies a change
-// to a CRD with a delay.
+// waitForObjects waits until the API server serves a CRD's custom resources, or no longer serves them. The API server takes a moment to
+// pick up CRD changes.
 func (c *Cluster) waitForObjects(ctx context.Context, crd *unstructured.Unstructured, served bool) error {
 	kind := schema.GroupVersionKind{Version: versionOf(crd)}
 	kind.Group, _, _ = unstructured.NestedString(crd.Object, "spec", "group")

@@ -30,8 +30,8 @@ func assetsFolder(folder string) (string, error) {
 	return folder, nil
 }
 
-// moduleRoot returns the root directory of the module. moduleRoot searches from the working directory upwards, because -trimpath removes
-// the paths of source files.
+// moduleRoot returns the module's root directory. It searches upwards from the working directory because -trimpath removes source file
+// paths.
 func moduleRoot() (string, error) {
 	start, err := os.Getwd()
 	if err != nil {

@@ -11,15 +11,14 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// WatchForbidden returns a logger that forwards all messages to next, and a log with all lines that contain "forbidden". A line with
-// "forbidden" means that the manager lacks a permission. Also pass the logger to klog.SetLogger, because client-go logs failed watches with
-// klog.
+// WatchForbidden returns a logger that forwards all messages to next, and a log that collects the lines that contain "forbidden". Such a
+// line means that the manager lacks a permission. Also pass the logger to klog.SetLogger because client-go logs failed watches with klog.
 func WatchForbidden(next logr.Logger) (logr.Logger, *ForbiddenLog) {
 	log := &ForbiddenLog{}
 	return logr.New(&forbiddenSink{next: next.GetSink(), log: log}), log
 }
 
-// ForbiddenLog contains the log lines with "forbidden".
+// ForbiddenLog holds the log lines that contain "forbidden".
 type ForbiddenLog struct {
 	mu    sync.Mutex
 	lines []string

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// kustomization contains the fields that affect permissions, and fields that can be ignored.
+// kustomization holds the fields that affect permissions, and fields that can be ignored.
 type kustomization struct {
 	Resources  []string `json:"resources"`
 	Namespace  string   `json:"namespace"`
@@ -30,7 +30,7 @@ type kustomization struct {
 	CommonAnnotations json.RawMessage `json:"commonAnnotations"`
 }
 
-// readKustomization reads the kustomization of a directory. If strict is set, unknown fields are an error, because they could affect
+// readKustomization reads a directory's kustomization. If strict is set, unknown fields are an error, because they could affect
 // permissions.
 func readKustomization(dir string, strict bool) (kustomization, error) {
 	path := filepath.Join(dir, "kustomization.yaml")
@@ -53,7 +53,7 @@ func readKustomization(dir string, strict bool) (kustomization, error) {
 	return k, nil
 }
 
-// readObjects returns the resources in the kustomization of a directory.
+// readObjects returns the resources in a directory's kustomization.
 func readObjects(dir string) ([]*unstructured.Unstructured, error) {
 	k, err := readKustomization(dir, true)
 	if err != nil {
@@ -88,7 +88,7 @@ func parseObjects(content []byte) ([]*unstructured.Unstructured, error) {
 		if err := yaml.Unmarshal(document, &object.Object); err != nil {
 			return nil, err
 		}
-		if len(object.Object) > 0 { // a document can contain only comments
+		if len(object.Object) > 0 { // a document may contain only comments
 			objects = append(objects, object)
 		}
 	}

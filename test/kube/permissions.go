@@ -23,7 +23,7 @@ const (
 	permissionPoll = 20 * time.Millisecond
 )
 
-// waitForPermissions waits until the manager has one permission of each bound role, because the API server applies new roles with a delay.
+// waitForPermissions waits until the manager has one permission from each bound role because new roles take a moment to become effective.
 func waitForPermissions(ctx context.Context, manager *rest.Config, r permissions) error {
 	samples, err := samplePermissions(r.objects)
 	if err != nil {
@@ -38,7 +38,7 @@ func waitForPermissions(ctx context.Context, manager *rest.Config, r permissions
 		var last error
 		err := wait.PollUntilContextTimeout(ctx, permissionPoll, timeout, true, func(ctx context.Context) (bool, error) {
 			response, err := clients.AuthorizationV1().SelfSubjectAccessReviews().Create(ctx, review, metav1.CreateOptions{})
-			last = err // shortly after its start, the API server rejects access reviews
+			last = err // shortly after startup, the API server rejects access reviews
 			return err == nil && response.Status.Allowed, nil
 		})
 		if err != nil {

@@ -23,7 +23,7 @@ const (
 	tokenLifetime      = 24 * time.Hour
 )
 
-// permissions contains the resources of config/rbac with the names and the namespace of config/default.
+// permissions holds the resources in config/rbac, with the name prefix and namespace from config/default applied.
 type permissions struct {
 	namespace string
 	account   string
@@ -65,8 +65,8 @@ func readPermissions(root string) (permissions, error) {
 	return r, nil
 }
 
-// setPrefixAndNamespace changes the objects like namePrefix and namespace in a kustomization. References to objects outside the list, such
-// as built-in roles, are not changed.
+// setPrefixAndNamespace changes the objects as namePrefix and namespace would in a kustomization. References to objects outside the list,
+// such as built-in roles, are not changed.
 func setPrefixAndNamespace(objects []*unstructured.Unstructured, prefix, namespace string) error {
 	included := map[string]bool{}
 	for _, object := range objects {
@@ -108,8 +108,8 @@ func updateReferences(object *unstructured.Unstructured, included map[string]boo
 	return unstructured.SetNestedSlice(object.Object, subjects, "subjects")
 }
 
-// InstallManagerRBAC creates the namespace, the ServiceAccount, the roles and the bindings of the manager from config/rbac.
-// InstallManagerRBAC returns when the permissions are effective.
+// InstallManagerRBAC creates the manager's namespace, ServiceAccount, roles and bindings from config/rbac. It returns once the permissions
+// have taken effect.
 func (c *Cluster) InstallManagerRBAC(ctx context.Context) error {
 	r, err := readPermissions(c.root)
 	if err != nil {
@@ -130,7 +130,7 @@ func (c *Cluster) InstallManagerRBAC(ctx context.Context) error {
 	return waitForPermissions(ctx, config, r)
 }
 
-// ManagerConfig returns a configuration with a token of the manager's ServiceAccount. Call InstallManagerRBAC first.
+// ManagerConfig returns a configuration with a token for the manager's ServiceAccount. Call InstallManagerRBAC first.
 func (c *Cluster) ManagerConfig(ctx context.Context) (*rest.Config, error) {
 	r, err := readPermissions(c.root)
 	if err != nil {
@@ -145,12 +145,12 @@ func (c *Cluster) ManagerConfig(ctx context.Context) (*rest.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("creating a token for ServiceAccount %s/%s: %w", r.namespace, r.account, err)
 	}
-	config := rest.AnonymousClientConfig(c.Config) // removes the certificate of the administrator
+	config := rest.AnonymousClientConfig(c.Config) // removes the administrator's certificate
 	config.BearerToken, config.QPS = token.Status.Token, -1
 	return config, nil
 }
 
-// ManagerKubeconfig writes a kubeconfig with the credentials of ManagerConfig, for a manager in a separate process.
+// ManagerKubeconfig writes a kubeconfig with the credentials from ManagerConfig, for a manager in a separate process.
 func (c *Cluster) ManagerKubeconfig(ctx context.Context, path string) error {
 	manager, err := c.ManagerConfig(ctx)
 	if err != nil {

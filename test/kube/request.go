@@ -28,7 +28,7 @@ func (r Request) String() string {
 	return fmt.Sprintf("%s %s (%d)", r.Key(), strings.Trim(r.Namespace+"/"+r.Name, "/"), r.Status)
 }
 
-// Reads reports whether the request is read-only. Creating an access review or a token review is also read-only.
+// Reads reports whether the request is read-only. Creating an access review or a token review also counts as read-only.
 func (r Request) Reads() bool {
 	return slices.Contains([]string{"get", "list", "watch", "head", "options"}, r.Verb) ||
 		r.Verb == "create" && (r.Group == "authorization.k8s.io" || r.Group == "authentication.k8s.io")

@@ -10,9 +10,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// InstallWebhooks installs the webhook configurations in a manifest, so that the API server calls a webhook server on the local machine.
-// InstallWebhooks returns the address on which the webhook server must listen, and the directory with tls.crt and tls.key. Until the
-// webhook server runs, all matching requests fail. The names of the configurations do not get the prefix of config/default.
+// InstallWebhooks installs the webhook configurations in a manifest so that the API server calls a webhook server on the local machine. It
+// returns the address on which the webhook server must listen, and the directory with tls.crt and tls.key. Until the webhook server is
+// running, all matching requests fail. The name prefix from config/default is not applied.
 func (c *Cluster) InstallWebhooks(ctx context.Context, manifestPath string) (certDir, host string, port int, err error) {
 	if err := ctx.Err(); err != nil {
 		return "", "", 0, err

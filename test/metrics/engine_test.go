@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package metrics tests the dashboard in config/grafana and the alerts in config/prometheus. The tests evaluate all queries over the
-// metrics of a running manager, and check with promtool when alerts fire.
+// Package metrics tests the dashboard in config/grafana and the alerts in config/prometheus. The tests evaluate all queries against the
+// metrics of a running manager, and use promtool to check when alerts fire.
 package metrics
 
 import (
@@ -28,11 +28,11 @@ var (
 	engine = promql.NewEngine(promql.EngineOpts{MaxSamples: 1_000_000, Timeout: time.Minute, LookbackDelta: 5 * time.Minute, Parser: promQL})
 )
 
-// memory is an in-memory storage for the Prometheus engine.
+// memory is in-memory storage for the Prometheus engine.
 type memory []promql.Series
 
-// load adds series in the notation of Prometheus unit tests, such as `candor_llm_paused 0x4 1x30`. The first sample is at
-// the Unix time 0, and each further sample is one step later.
+// load adds series in Prometheus unit test notation, such as `candor_llm_paused 0x4 1x30`. The first sample is at Unix time 0, and each
+// subsequent sample is one step later.
 func (m *memory) load(t *testing.T, descriptions ...string) {
 	t.Helper()
 	for _, d := range descriptions {
@@ -102,7 +102,7 @@ func (s *seriesSet) At() storage.Series                { return s.series[s.next-
 func (s *seriesSet) Err() error                        { return nil }
 func (s *seriesSet) Warnings() annotations.Annotations { return nil }
 
-// format returns a sorted line for each sample, with its labels and its value.
+// format returns one line per sample with its labels and value, in sorted order.
 func format(vector promql.Vector) []string {
 	lines := []string{}
 	for _, sample := range vector {

@@ -20,10 +20,10 @@ const (
 	rulesFile     = "../../config/prometheus/rules.yaml"
 )
 
-// query is an expression with the name of its alert or panel, and the legend of the panel.
+// query is an expression with its alert or panel name and the panel's legend.
 type query struct{ source, expr, legend string }
 
-// panel contains the fields of a panel that tests check.
+// panel holds the fields of a panel that tests check.
 type panel struct {
 	ID                       int
 	Type, Title, Description string
@@ -37,7 +37,7 @@ type panel struct {
 	}
 }
 
-// dashboard contains the fields of the dashboard that tests check.
+// dashboard holds the fields of the dashboard that tests check.
 type dashboard struct {
 	UID, Title string
 	Panels     []panel
@@ -74,7 +74,7 @@ func (d dashboard) queries() []query {
 	return all
 }
 
-// ruleGroups returns the spec of the PrometheusRule, which is a valid rule file for Prometheus.
+// ruleGroups returns the PrometheusRule's spec, which is a valid Prometheus rule file.
 func ruleGroups(t *testing.T) []byte {
 	t.Helper()
 	g := NewWithT(t)
@@ -91,7 +91,7 @@ func ruleGroups(t *testing.T) []byte {
 	return groups
 }
 
-// loadRules parses the rules with the parser of Prometheus.
+// loadRules parses the rules with the Prometheus parser.
 func loadRules(t *testing.T) []rulefmt.Rule {
 	t.Helper()
 	groups, errs := rulefmt.Parse(ruleGroups(t), false, model.UTF8Validation, promQL)

@@ -84,7 +84,7 @@ func manageFleet(ctx context.Context, g Gomega, c client.Client, fleet *fleetser
 	}).WithTimeout(time.Minute).Should(ConsistOf("Synced", "DeleteFailed", "Synced", "NotRegistered", "Synced", "Synced", "Synced"))
 }
 
-// syncOf returns an ExternalAttributeSync that reads from the server of startInventory.
+// syncOf returns an ExternalAttributeSync that reads from the server started by startInventory.
 func syncOf(meta metav1.ObjectMeta, address string) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	return &fleetmanagementv1alpha1.ExternalAttributeSync{ObjectMeta: meta, Spec: fleetmanagementv1alpha1.ExternalAttributeSyncSpec{
 		Source:   fleetmanagementv1alpha1.ExternalSource{Kind: fleetmanagementv1alpha1.SourceHTTP, HTTP: &fleetmanagementv1alpha1.HTTPSource{URL: address}},

@@ -35,7 +35,7 @@ const (
 	modelKey  = "key-of-the-test-0123456789"
 )
 
-// families contains the exported metrics by name.
+// families holds the exported metrics by name.
 type families map[string]*dto.MetricFamily
 
 // collectMetrics runs two managers on a real API server, and returns the metrics of the leader and of the standby replica. Many metrics
@@ -117,7 +117,7 @@ func createReports(ctx context.Context, g Gomega, c client.Client, server *llmse
 	}
 }
 
-// await waits until the leader exports all of the metrics.
+// await waits until the leader exports all the named metrics.
 func await(g Gomega, names ...string) {
 	g.Eventually(func() (missing []string) {
 		all := gather(g, metrics.Registry)

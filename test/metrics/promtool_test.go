@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// promtool runs promtool, and fails the test if promtool returns an error.
+// promtool runs promtool and fails the test if it returns an error.
 func promtool(t *testing.T, arguments ...string) {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), needs.Program(t, "promtool"), arguments...).CombinedOutput()

@@ -23,10 +23,10 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// targetLabels contains the labels that Prometheus Operator adds.
+// targetLabels holds the labels that Prometheus Operator adds.
 var targetLabels = []string{"namespace", "job", "pod", "container", "service", "endpoint", "instance"}
 
-// values contains valid label values that can be missing from the collected metrics.
+// values contains valid label values that may be missing from the collected metrics.
 var values = map[string][]string{
 	"severity": {
 		string(candorv1alpha1.SeverityLow), string(candorv1alpha1.SeverityMedium), string(candorv1alpha1.SeverityHigh),
@@ -52,7 +52,8 @@ var values = map[string][]string{
 // placeholder matches a label in a legend.
 var placeholder = regexp.MustCompile(`\{\{(\w+)\}\}`)
 
-// TestQueries checks that the metrics and labels in all queries exist, and that panels show the same data with a standby replica.
+// TestQueries checks that the metrics and labels in all queries exist, and that panels show the same data when a standby replica is
+// running.
 func TestQueries(t *testing.T) {
 	leader, standby := collectMetrics(t)
 	panels := loadDashboard(t).queries()
@@ -79,7 +80,7 @@ func TestQueries(t *testing.T) {
 	}
 }
 
-// check fails if a query contains a metric, a label or a label value that does not exist.
+// check fails if a query refers to a metric, label or label value that does not exist.
 func (f families) check(t *testing.T, expr string) {
 	t.Helper()
 	g := NewWithT(t)
@@ -124,7 +125,7 @@ func matchedValues(m *labels.Matcher) []string {
 
 var part = regexp.MustCompile(`_(bucket|sum|count)$`)
 
-// labels returns the labels of a metric with their values, or nil if the metric does not exist.
+// labels returns a metric's labels with their values, or nil if the metric does not exist.
 func (f families) labels(name string) map[string][]string {
 	family, ok := f[name]
 	if !ok {

@@ -16,7 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// withTarget adds the target labels of a replica to series.
+// withTarget adds a replica's target labels to series.
 func withTarget(pod string, descriptions ...string) []string {
 	target := fmt.Sprintf(`namespace="candor-system", job="candor", pod=%q`, pod)
 	filled := make([]string, 0, len(descriptions))
@@ -26,7 +26,7 @@ func withTarget(pod string, descriptions ...string) []string {
 	return filled
 }
 
-// healthy returns the series of a leader without problems, and additional series.
+// healthy returns the series of a healthy leader, plus any additional series.
 func healthy(more ...string) []string {
 	return withTarget("candor-0", append([]string{
 		`leader_election_master_status{} 1x400`,
@@ -144,7 +144,7 @@ func replaceSeries(series []string, changes ...string) []string {
 	return series
 }
 
-// scenario contains the series in Prometheus, and the alerts that fire at the given time.
+// scenario holds the series in Prometheus, and the alerts that fire at the given time.
 type scenario struct {
 	series []string
 	at     time.Duration

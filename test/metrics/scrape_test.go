@@ -15,7 +15,7 @@ import (
 
 const samples = 90
 
-// scraped returns the series of a replica. Gauges are constant, and counters increase by their collected value with each scrape.
+// scraped returns a replica's series. Gauges are constant, and counters increase by their collected value with each scrape.
 func (f families) scraped(pod string) memory {
 	var m memory
 	for name, family := range f {

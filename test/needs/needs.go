@@ -11,8 +11,7 @@ import (
 	"testing"
 )
 
-// Program returns the path of the first program that is installed. If no program is installed, the test is skipped, except in CI, where the
-// test fails.
+// Program returns the path of the first program that is installed. If none is installed, the test is skipped, except in CI, where it fails.
 func Program(t testing.TB, names ...string) string {
 	t.Helper()
 	for _, name := range names {

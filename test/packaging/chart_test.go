@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package packaging tests the Helm chart in charts/candor and the release script. The package is in a separate module, so that the manager
+// Package packaging tests the Helm chart in charts/candor and the release script. The package is in a separate module so that the manager
 // does not depend on Helm.
 package packaging
 
@@ -36,7 +36,7 @@ const (
 
 type values = map[string]any
 
-// objects contains the objects in a manifest by kind and name.
+// objects holds the objects in a manifest by kind and name.
 type objects map[string]map[string]any
 
 func (o objects) deployment() map[string]any { return o["Deployment candor-controller-manager"] }
@@ -89,7 +89,7 @@ func split(t *testing.T, manifest string) objects {
 	return all
 }
 
-// kustomize builds folders in config/.
+// kustomize builds directories in config/.
 func kustomize(t *testing.T, folders ...string) objects {
 	t.Helper()
 	all := objects{}
@@ -182,8 +182,8 @@ func TestSignalsOrFleetMustBeEnabled(t *testing.T) {
 	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Set signals.enabled or fleet.enabled to true.")))
 }
 
-// The files in testdata/values contain values for the charts of other projects. According to the README of charts/candor, users can
-// keep these values when they migrate.
+// The files in testdata/values contain values for other projects' charts. According to the README in charts/candor, users can keep these
+// values when they migrate.
 func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 	read := func(t *testing.T, file string) objects {
 		text, err := os.ReadFile("testdata/values/" + file)
@@ -221,7 +221,7 @@ func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 	})
 }
 
-// environment returns the environment variables of the manager that do not refer to other resources.
+// environment returns the manager's environment variables that do not refer to other resources.
 func environment(rendered objects) map[string]string {
 	containers, _, _ := unstructured.NestedSlice(rendered.deployment(), "spec", "template", "spec", "containers")
 	variables := map[string]string{}

@@ -60,7 +60,7 @@ func (c cluster) install(name, dir string) {
 	c.Expect(err).NotTo(HaveOccurred())
 }
 
-// upgrade runs helm upgrade with the flags in the README of the chart.
+// upgrade runs helm upgrade with the flags in the chart's README.
 func (c cluster) upgrade(name, text string) {
 	c.t.Helper()
 	upgrade := action.NewUpgrade(c.helm)
@@ -70,7 +70,7 @@ func (c cluster) upgrade(name, text string) {
 	c.Expect(err).NotTo(HaveOccurred())
 }
 
-// get returns an object, or nil if the object does not exist.
+// get returns an object, or nil if it does not exist.
 func (c cluster) get(apiVersion, kind, name string) *unstructured.Unstructured {
 	c.t.Helper()
 	object := &unstructured.Unstructured{}

@@ -1,9 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command candor-scorecard runs our own tests for Operator SDK's scorecard, and prints a TestStatus. The arguments are names of tests. By
-// default, the command runs all tests. The bundle is in /bundle, or in the folder in BUNDLE_DIR. As the scorecard requires, the exit code
-// is 0 even if a test fails.
+// Command candor-scorecard runs our own tests for Operator SDK's scorecard and prints a TestStatus. The arguments are test names. By
+// default, the command runs all tests. The bundle is in /bundle, or in the directory named by BUNDLE_DIR. As the scorecard requires, the
+// exit code is 0 even if a test fails.
 package main
 
 import (

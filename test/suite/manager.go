@@ -22,8 +22,8 @@ func NewClock() *clocktesting.FakeClock {
 	return clocktesting.NewFakeClock(time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC))
 }
 
-// NewRunningClock returns a clock that advances in real time until ctx ends. Specs can also call Step. The controllers use this clock for
-// their queues, so that short delays, for example after a conflict, end without a call of Step.
+// NewRunningClock returns a clock that advances in real time until ctx is done. Specs can also call Step. The controllers use this clock
+// for their queues, so that short delays, for example after a conflict, elapse without a call to Step.
 func NewRunningClock(ctx context.Context) *clocktesting.FakeClock {
 	const tick = 50 * time.Millisecond
 	c := NewClock()
@@ -42,7 +42,7 @@ func NewRunningClock(ctx context.Context) *clocktesting.FakeClock {
 	return c
 }
 
-// NewOptions returns the default options, but disables the health probes.
+// NewOptions returns the default options with the health probes disabled.
 func NewOptions() app.Options {
 	options := app.DefaultOptions()
 	options.HealthProbeBindAddress = "0"
@@ -63,18 +63,18 @@ func EnableOnly(options app.Options, controllers ...string) {
 
 // Manager is a manager that runs in the test process.
 type Manager struct {
-	// Registry contains the metrics of the manager.
+	// Registry holds the manager's metrics.
 	Registry *prometheus.Registry
-	// Cache contains the resources that the manager watches.
+	// Cache holds the resources that the manager watches.
 	Cache client.Reader
 	// Cancel stops the manager without waiting.
 	Cancel context.CancelFunc
-	// Ended receives the error of the manager, or nil, when the manager ends.
+	// Ended receives the manager's error, or nil, when it exits.
 	Ended <-chan error
 }
 
-// StartManager starts a manager with the permissions of its ServiceAccount and a new registry for metrics. The wrappers can change the
-// requests of the manager to the API server. Nil wrappers are ignored.
+// StartManager starts a manager with the permissions of its ServiceAccount and a new metrics registry. The wrappers can change the
+// manager's requests to the API server. Nil wrappers are ignored.
 func (c *Cluster) StartManager(ctx context.Context, options app.Options, parts app.Parts, wrappers ...func(http.RoundTripper) http.RoundTripper) *Manager {
 	GinkgoHelper()
 	config, err := c.ManagerConfig(ctx)
@@ -100,7 +100,7 @@ func (c *Cluster) StartManager(ctx context.Context, options app.Options, parts a
 	return &Manager{Registry: registry, Cache: mgr.GetCache(), Cancel: cancel, Ended: ended}
 }
 
-// Stop stops the manager, waits until it has ended, and fails the spec if the manager returned an error. If m is nil, Stop does nothing.
+// Stop stops the manager, waits for it to exit, and fails the spec if it returned an error. If m is nil, Stop does nothing.
 func (m *Manager) Stop() {
 	GinkgoHelper()
 	if m == nil {
@@ -116,7 +116,7 @@ type RoundTrip func(*http.Request) (*http.Response, error)
 // RoundTrip implements http.RoundTripper.
 func (f RoundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
-// Sum returns the sum of all series of a metric that have the given labels, passed as alternating names and values. Sum returns -1 if the
+// Sum returns the sum of all series of a metric that have the given labels, passed as alternating names and values. It returns -1 if the
 // metrics cannot be read.
 func Sum(metrics prometheus.Gatherer, name string, labels ...string) float64 {
 	families, err := metrics.Gather()

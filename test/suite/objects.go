@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Create creates objects, and fails the spec if an error occurs.
+// Create creates objects and fails the spec if an error occurs.
 func (c *Cluster) Create(ctx context.Context, objects ...client.Object) {
 	GinkgoHelper()
 	for _, o := range objects {
@@ -27,14 +27,14 @@ func (c *Cluster) Create(ctx context.Context, objects ...client.Object) {
 }
 
 // CreateNamespace creates a namespace. The namespace cannot be deleted, because there is no namespace controller. Use DeleteAll to delete
-// the resources in the namespace.
+// its resources.
 func (c *Cluster) CreateNamespace(ctx context.Context, name string) {
 	GinkgoHelper()
 	c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
 }
 
-// DeleteAll deletes all objects of the kinds in a namespace, or in the whole cluster if namespace is empty. DeleteAll also removes the
-// finalizers of the objects, and ignores kinds that are not installed.
+// DeleteAll deletes all objects of the given kinds in a namespace, or in the whole cluster if namespace is empty. It also removes their
+// finalizers and ignores kinds that are not installed.
 func (c *Cluster) DeleteAll(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) {
 	GinkgoHelper()
 	in := client.InNamespace(namespace)
@@ -64,7 +64,7 @@ func (c *Cluster) removeFinalizers(ctx context.Context, kind schema.GroupVersion
 	Expect(client.IgnoreNotFound(c.Client.Patch(ctx, o, patch))).To(Succeed())
 }
 
-// Events returns the events of a namespace.
+// Events returns the events in a namespace.
 func (c *Cluster) Events(ctx context.Context, namespace string) []eventsv1.Event {
 	GinkgoHelper()
 	var list eventsv1.EventList

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package suite contains the setup of the integration tests: one control plane for all specs of a suite, and managers that use the
-// permissions of their ServiceAccount.
+// Package suite sets up the integration tests: one control plane for all specs in a suite, and managers that use the permissions of their
+// ServiceAccount.
 //
 //	func TestControllers(t *testing.T) { suite.Run(t, "Controllers of candor.dev") }
 //
@@ -10,7 +10,7 @@
 //
 //	var _ = BeforeSuite(func(ctx SpecContext) { cluster = suite.Start(ctx) })
 //
-// Call the functions of this package in Ginkgo nodes, because the functions fail the spec instead of returning an error.
+// Call this package's functions from Ginkgo nodes because they fail the spec instead of returning an error.
 package suite
 
 import (
@@ -27,7 +27,7 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// Run runs the specs of a package. By default, Run skips the specs with the label "long".
+// Run runs a package's specs. By default, Run skips the specs with the label "long".
 func Run(t *testing.T, description string) {
 	t.Helper()
 	RegisterFailHandler(Fail)
@@ -39,14 +39,14 @@ func Run(t *testing.T, description string) {
 	RunSpecs(t, description, configuration, reporter)
 }
 
-// Cluster is the control plane of a suite.
+// Cluster is a suite's control plane.
 type Cluster struct {
 	*kube.Cluster
 
 	forbidden *kube.ForbiddenLog
 }
 
-// Start starts a control plane with the CRDs and the RBAC of the manager. The control plane is stopped when the suite ends.
+// Start starts a control plane with the CRDs and the manager's RBAC resources. The control plane is stopped when the suite ends.
 func Start(ctx context.Context) *Cluster {
 	GinkgoHelper()
 	logger, forbidden := kube.WatchForbidden(GinkgoLogr)
@@ -59,8 +59,8 @@ func Start(ctx context.Context) *Cluster {
 	return &Cluster{Cluster: started, forbidden: forbidden}
 }
 
-// Forbidden returns a function that returns all log lines with "forbidden" since the call of Forbidden. A line with "forbidden" means that
-// the manager lacks a permission.
+// Forbidden returns a function that returns every line containing "forbidden" that has been logged since Forbidden was called. Such a line
+// means that the manager lacks a permission.
 func (c *Cluster) Forbidden() func() []string {
 	before := len(c.forbidden.Lines())
 	return func() []string { return c.forbidden.Lines()[before:] }

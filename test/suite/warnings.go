@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// WarningClient is a client that records the warnings of the API server.
+// WarningClient is a client that records warnings from the API server.
 type WarningClient struct {
 	client.Client
 	mu       sync.Mutex
@@ -38,7 +38,7 @@ func (w *WarningClient) HandleWarningHeader(_ int, _, text string) {
 	w.warnings = append(w.warnings, text)
 }
 
-// NewWarnings returns the warnings since the last call.
+// NewWarnings returns the warnings received since the last call.
 func (w *WarningClient) NewWarnings() []string {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -6,16 +6,16 @@ package v1alpha1
 // Condition types. True is the normal status, except for ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
 // LLMPaused, Expired, Suppressed and Overdue.
 const (
-	// ConditionReady is True when Candor can apply the complete spec. Used on SignalPolicy, OperatingPolicy and Suppression. For an
-	// Explanation, the condition is True when the LLM has returned at least one hypothesis. For a sink, the condition is True when all due
-	// notifications have been delivered.
+	// ConditionReady is True when Candor can apply the entire spec. Used on SignalPolicy, OperatingPolicy and Suppression. On an
+	// Explanation, it is True when the LLM has returned at least one hypothesis. On a sink, it is True when all due notifications have been
+	// delivered.
 	ConditionReady = "Ready"
-	// ConditionProviderAvailable is True when Candor watches the reports of all selected providers. Used on SignalPolicy.
+	// ConditionProviderAvailable is True when Candor is watching reports from all selected providers. Used on SignalPolicy.
 	ConditionProviderAvailable = "ProviderAvailable"
 	// ConditionNotifying is True when all sinks are ready, and absent if the SignalPolicy has no sinks. Used on SignalPolicy.
 	ConditionNotifying = "Notifying"
-	// ConditionReceiving is True when the signal receiver accepts signals for the policy, and absent if the policy does not use
-	// the receiver. Used on SignalPolicy.
+	// ConditionReceiving is True when the signal receiver is accepting signals for the policy, and absent if the policy does not use the
+	// receiver. Used on SignalPolicy.
 	ConditionReceiving = "Receiving"
 	// ConditionReceiverFull is True when new signals are rejected because the SignalPolicy has too many Findings, and absent otherwise. Used
 	// on SignalPolicy.
@@ -23,9 +23,9 @@ const (
 	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect, and absent otherwise. Used on
 	// SignalPolicy and OperatingPolicy.
 	ConditionFieldsWithoutEffect = "FieldsWithoutEffect"
-	// ConditionBudgetExhausted is True when a budget delays explanations. Used on SignalPolicy and OperatingPolicy.
+	// ConditionBudgetExhausted is True when an exhausted budget is delaying explanations. Used on SignalPolicy and OperatingPolicy.
 	ConditionBudgetExhausted = "BudgetExhausted"
-	// ConditionLLMPaused is True while Candor pauses requests to the LLM provider after failures, and absent otherwise. Used on
+	// ConditionLLMPaused is True while requests to the LLM provider are paused after failures, and absent otherwise. Used on
 	// OperatingPolicy.
 	ConditionLLMPaused = "LLMPaused"
 	// ConditionExploitDataAvailable is True when Candor has current data from all sources in spec.exploitData, and absent if no
@@ -33,45 +33,45 @@ const (
 	ConditionExploitDataAvailable = "ExploitDataAvailable"
 	// ConditionExpired is True when the Suppression has expired. Used on Suppression.
 	ConditionExpired = "Expired"
-	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The outcome is the reason of the condition. Used on
+	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The condition's reason is the outcome. Used on
 	// Finding.
 	ConditionVerified = "Verified"
 	// ConditionSuppressed is True when Suppressions match the Finding or all of its entries. Used on Finding.
 	ConditionSuppressed = "Suppressed"
-	// ConditionExplained is True when the hypotheses explain the current content of the Finding, and absent if no model is configured. Used on
+	// ConditionExplained is True when the hypotheses explain the Finding's current content, and absent if no model is configured. Used on
 	// Finding.
 	ConditionExplained = "Explained"
 	// ConditionOverdue is True when status.dueTime has passed, and absent if the Finding has no deadline. Used on Finding.
 	ConditionOverdue = "Overdue"
 )
 
-// ReasonFailed means that an error occurred for which there is no more specific reason. For an Explanation, and for the Explained
-// condition, Failed means that the LLM returned no valid response and that Candor does not retry the request.
+// ReasonFailed means that an error occurred for which there is no more specific reason. On an Explanation or in the Explained condition, it
+// means that the LLM returned no valid response and Candor will not retry.
 const ReasonFailed = "Failed"
 
-// ReasonNoEffect means that the fields listed in the message of the FieldsWithoutEffect condition have no effect.
+// ReasonNoEffect means that the fields listed in the FieldsWithoutEffect condition's message have no effect.
 const ReasonNoEffect = "NoEffect"
 
 // Reasons for the Ready and ProviderAvailable conditions of a SignalPolicy.
 const (
 	// ReasonActive means that the SignalPolicy, OperatingPolicy or Suppression is in effect.
 	ReasonActive = "Active"
-	// ReasonUnknownProvider means that the SignalPolicy selects an unknown provider. The other selected providers work.
+	// ReasonUnknownProvider means that the SignalPolicy selects an unknown provider. The other selected providers are not affected.
 	ReasonUnknownProvider = "UnknownProvider"
-	// ReasonProviderUnavailable means that the reports of a provider cannot be watched, usually because its CRD is not
-	// installed.
+	// ReasonProviderUnavailable means that a provider's reports cannot be watched, usually because its CRD is not installed.
 	ReasonProviderUnavailable = "ProviderUnavailable"
-	// ReasonProviderUnreachable means that Candor could not check whether a provider is available, because a request to the API server failed.
+	// ReasonProviderUnreachable means that Candor could not check whether a provider is available because a request to the API server
+	// failed.
 	ReasonProviderUnreachable = "ProviderUnreachable"
-	// ReasonProviderStarting means that Candor is listing the reports of a provider.
+	// ReasonProviderStarting means that Candor is still listing a provider's reports.
 	ReasonProviderStarting = "ProviderStarting"
-	// ReasonAvailable means that Candor watches the reports of all selected providers.
+	// ReasonAvailable means that Candor is watching reports from all selected providers.
 	ReasonAvailable = "Available"
 )
 
-// Reasons for the Ready condition of a Suppression, in addition to Active. The status of the condition is True for all reasons.
+// Reasons for the Ready condition of a Suppression, in addition to Active. The condition is True regardless of the reason.
 const (
-	// ReasonNoMatch means that the Suppression matches no Finding.
+	// ReasonNoMatch means that the Suppression does not match any Findings.
 	ReasonNoMatch = "NoMatch"
 	// ReasonExpired means that the Suppression has expired.
 	ReasonExpired = "Expired"
@@ -85,24 +85,24 @@ const (
 	ReasonSummaryPending = "SummaryPending"
 	// ReasonDeliveryFailed means that a notification could not be delivered. Candor retries the delivery.
 	ReasonDeliveryFailed = "DeliveryFailed"
-	// ReasonSinkMisconfigured means that no notification can be sent until the SignalPolicy, a Secret or a Role is fixed.
+	// ReasonSinkMisconfigured means that notifications cannot be sent until the SignalPolicy, a Secret or a Role is fixed.
 	ReasonSinkMisconfigured = "SinkMisconfigured"
 )
 
 // Reasons for the Receiving and ReceiverFull conditions of a SignalPolicy.
 const (
-	// ReasonListening means that the signal receiver accepts signals at the path shown in the condition message.
+	// ReasonListening means that the signal receiver is accepting signals at the path shown in the condition message.
 	ReasonListening = "Listening"
-	// ReasonNotConfigured means that the policy selects the webhook provider without spec.webhookReceiver.
+	// ReasonNotConfigured means that the policy selects the webhook provider but does not set spec.webhookReceiver.
 	ReasonNotConfigured = "NotConfigured"
-	// ReasonProviderNotNamed means that the policy has spec.webhookReceiver, but does not select the webhook provider.
+	// ReasonProviderNotNamed means that the policy sets spec.webhookReceiver but does not select the webhook provider.
 	ReasonProviderNotNamed = "ProviderNotNamed"
-	// ReasonSecretUnreadable means that the Secret of spec.webhookReceiver is missing, invalid or not readable.
+	// ReasonSecretUnreadable means that the Secret referenced by spec.webhookReceiver is missing, invalid or unreadable.
 	ReasonSecretUnreadable = "SecretUnreadable"
-	// ReasonReceiverOff means that the signal receiver is disabled, because --signal-receiver-port is 0.
+	// ReasonReceiverOff means that the signal receiver is disabled because --signal-receiver-port is 0.
 	ReasonReceiverOff = "ReceiverOff"
-	// ReasonMaxFindings means that the number of open Findings has reached spec.webhookReceiver.maxFindings, or that the number of all
-	// Findings has reached ten times this limit.
+	// ReasonMaxFindings means that the number of open Findings has reached spec.webhookReceiver.maxFindings, or the total number of
+	// Findings has reached ten times that limit.
 	ReasonMaxFindings = "MaxFindings"
 )
 
@@ -120,7 +120,7 @@ const (
 	OutcomeResolved Outcome = "Resolved"
 	// OutcomeWorkloadGone means that the workload was deleted.
 	OutcomeWorkloadGone Outcome = "WorkloadGone"
-	// OutcomeStale means that there was no valid report within --evidence-grace, or no signal within spec.webhookReceiver.staleAfterHours.
+	// OutcomeStale means that no valid report arrived within --evidence-grace, or no signal within spec.webhookReceiver.staleAfterHours.
 	OutcomeStale Outcome = "Stale"
 	// OutcomeOutOfPolicy means that no SignalPolicy selects the problem anymore.
 	OutcomeOutOfPolicy Outcome = "OutOfPolicy"
@@ -128,7 +128,7 @@ const (
 
 // Reasons for the Verified condition of a Finding, in addition to the outcomes.
 const (
-	// ReasonNotManaged means that Candor did not create the Finding, and therefore never updates its spec. Delete the Finding.
+	// ReasonNotManaged means that Candor did not create the Finding and never updates its spec. Delete the Finding.
 	ReasonNotManaged = "NotManaged"
 )
 
@@ -139,17 +139,16 @@ const (
 	ReasonSuppressed = "Suppressed"
 	// ReasonNotSuppressed means that no Suppression has ever matched the whole Finding.
 	ReasonNotSuppressed = "NotSuppressed"
-	// ReasonSuppressionEnded means that a Suppression was deleted, expired, or no longer matches the content of the Finding.
+	// ReasonSuppressionEnded means that a Suppression has expired, was deleted or no longer matches the Finding's content.
 	ReasonSuppressionEnded = "SuppressionEnded"
 )
 
 // Reasons for the Explained condition of a Finding, in addition to Suppressed and Failed.
 const (
-	// ReasonExplained means that an LLM explained the current content of the Finding. Explained is also the reason for the Ready condition of
-	// a successful Explanation.
+	// ReasonExplained means that an LLM explained the Finding's current content. Explained is also the reason for the Ready condition of a
+	// successful Explanation.
 	ReasonExplained = "Explained"
-	// ReasonPending means that no response has been received yet. The status of the Explanation and of the policies shows the
-	// cause.
+	// ReasonPending means that no response has been received yet. To find out why, check the status of the Explanation and the policies.
 	ReasonPending = "Pending"
 	// ReasonDisabled means that a SignalPolicy in the namespace disables explanations.
 	ReasonDisabled = "Disabled"
@@ -165,19 +164,19 @@ const (
 
 // Reasons for the LLMPaused condition of the OperatingPolicy.
 const (
-	// ReasonRateLimited means that the LLM provider limits the request rate.
+	// ReasonRateLimited means that the LLM provider is rate limiting requests.
 	ReasonRateLimited = "RateLimited"
-	// ReasonQuotaExhausted means that the account at the LLM provider has no credit or quota left.
+	// ReasonQuotaExhausted means that the LLM provider account has no credit or quota left.
 	ReasonQuotaExhausted = "QuotaExhausted"
 	// ReasonAuthFailed means that the LLM provider rejected the API key.
 	ReasonAuthFailed = "AuthFailed"
-	// ReasonModelNotFound means that the LLM provider does not have the model.
+	// ReasonModelNotFound means that the LLM provider does not offer the model.
 	ReasonModelNotFound = "ModelNotFound"
 	// ReasonUnavailable means that the LLM provider is overloaded or returned an internal error.
 	ReasonUnavailable = "Unavailable"
 	// ReasonTimeout means that the response did not arrive within spec.model.timeoutSeconds.
 	ReasonTimeout = "Timeout"
-	// ReasonUnreachable means that the connection to the LLM endpoint failed, or that its address is blocked.
+	// ReasonUnreachable means that the connection to the LLM endpoint failed, or its address is blocked.
 	ReasonUnreachable = "Unreachable"
 )
 
@@ -193,15 +192,14 @@ const (
 
 // Reasons for the ExploitDataAvailable condition of the OperatingPolicy.
 const (
-	// ReasonCurrent means that the data of all sources is current.
+	// ReasonCurrent means that the data from all sources is current.
 	ReasonCurrent = "Current"
-	// ReasonOutdated means that the KEV catalog is older than 30 days, or that the EPSS scores are older than 7 days. Findings keep their
-	// known exploits, but do not show new exploits.
+	// ReasonOutdated means that the KEV catalog is older than 30 days, or the EPSS scores are older than 7 days. Findings keep their known
+	// exploits but do not show new ones.
 	ReasonOutdated = "Outdated"
-	// ReasonDownloadFailed means that a source could not be read. Candor retries the download, and uses the previous data until
-	// the download succeeds.
+	// ReasonDownloadFailed means that a source could not be read. Candor retries the download and uses the previous data in the meantime.
 	ReasonDownloadFailed = "DownloadFailed"
-	// ReasonInvalidData means that the content of a source is invalid or incomplete. Candor uses the previous data.
+	// ReasonInvalidData means that a source returned invalid or incomplete data. Candor uses the previous data.
 	ReasonInvalidData = "InvalidData"
 )
 
@@ -209,7 +207,7 @@ const (
 const (
 	// ReasonLimitReached means that explanations are delayed until the budget resets.
 	ReasonLimitReached = "LimitReached"
-	// ReasonWithinBudget means that no explanation is delayed by a budget.
+	// ReasonWithinBudget means that no budget is delaying explanations.
 	ReasonWithinBudget = "WithinBudget"
 )
 
@@ -219,6 +217,6 @@ const (
 	ReasonAudit = "Audit"
 	// ReasonNoKey means that the API key for the model is missing.
 	ReasonNoKey = "NoKey"
-	// ReasonModelInvalid means that the base URL of the model is invalid or blocked.
+	// ReasonModelInvalid means that the model's base URL is invalid or blocked.
 	ReasonModelInvalid = "ModelInvalid"
 )

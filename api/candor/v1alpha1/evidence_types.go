@@ -15,12 +15,12 @@ type Artifact struct {
 	// +kubebuilder:validation:MaxLength=256
 	Repository string `json:"repository,omitempty"`
 
-	// tag is the tag of the image. This field is unset for images that are referenced by digest.
+	// tag is the image tag. This field is unset for images that are referenced by digest.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Tag string `json:"tag,omitempty"`
 
-	// digest is the digest of the image, if the scanner reported it.
+	// digest is the image digest, if the scanner reported it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=160
 	Digest string `json:"digest,omitempty"`
@@ -81,7 +81,7 @@ type Entry struct {
 	// +kubebuilder:validation:MaxLength=64
 	FixedVersion string `json:"fixedVersion,omitempty"`
 
-	// message describes the failed check, the type of the secret, or the received signal. This field is unset for vulnerabilities.
+	// message describes the failed check, the type of secret, or the received signal. This field is unset for vulnerabilities.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Message string `json:"message,omitempty"`
@@ -110,9 +110,9 @@ type ExploitedVulnerability struct {
 	Ransomware bool `json:"ransomware,omitempty"`
 }
 
-// Evidence contains the reported entries that the SignalPolicies of the namespace select.
+// Evidence contains the reported entries selected by the namespace's SignalPolicies.
 type Evidence struct {
-	// digest is the SHA-256 digest of all entries, excluding their messages, in hexadecimal.
+	// digest is the hex-encoded SHA-256 digest of all entries, excluding their messages.
 	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest"`
@@ -127,29 +127,29 @@ type Evidence struct {
 	// +kubebuilder:validation:Minimum=0
 	Fixable int32 `json:"fixable,omitempty"`
 
-	// bySeverity contains the number of entries for each severity.
+	// bySeverity counts the entries by severity.
 	// +optional
 	BySeverity SeverityCounts `json:"bySeverity,omitzero"`
 
-	// suppressed is the number of entries that Suppressions match. Suppressed entries are included in total and digest.
+	// suppressed is the number of entries matched by Suppressions. Suppressed entries are included in total and digest.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Suppressed int32 `json:"suppressed,omitempty"`
 
-	// unsuppressedSeverity is the highest severity of the entries that are not suppressed. This field is unset if no entry or
-	// every entry is suppressed.
+	// unsuppressedSeverity is the highest severity of the unsuppressed entries. This field is set only if some, but not all, entries are
+	// suppressed.
 	// +optional
 	UnsuppressedSeverity Severity `json:"unsuppressedSeverity,omitempty"`
 
-	// suppressedBy contains the names of up to 5 Suppressions that match entries.
+	// suppressedBy lists the names of up to 5 Suppressions that match entries.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=253
 	SuppressedBy []string `json:"suppressedBy,omitempty"`
 
-	// exploited contains up to 10 unsuppressed vulnerabilities with known exploits, sorted by dateAdded, newest first. If this list is empty,
-	// exploits may still exist: the ExploitDataAvailable condition of the OperatingPolicy shows whether Candor has current data.
+	// exploited lists up to 10 unsuppressed vulnerabilities with known exploits, sorted by dateAdded, newest first. An empty list does not
+	// rule out exploits. The OperatingPolicy's ExploitDataAvailable condition shows whether Candor has current data.
 	// +optional
 	// +listType=map
 	// +listMapKey=id
@@ -164,7 +164,7 @@ type Evidence struct {
 	// +kubebuilder:validation:Maximum=100
 	EPSSPercentile int32 `json:"epssPercentile,omitempty"`
 
-	// top contains the 25 most severe entries, or fewer if the entries are large.
+	// top lists the 25 most severe entries, or fewer if the entries are large.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=25

@@ -5,8 +5,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// AnnotationRetry requests another LLM response each time the annotation is set to a new value. On an Explanation, the new response applies
-// to all Findings that use the Explanation. On a Finding, Candor creates a separate Explanation.
+// AnnotationRetry requests another LLM response each time it is set to a new value. On an Explanation, the new response applies to all
+// Findings that use it. On a Finding, Candor creates a separate Explanation.
 const AnnotationRetry = "candor.dev/retry"
 
 // ExplanationSpec is a request to an LLM.
@@ -18,7 +18,7 @@ type ExplanationSpec struct {
 	// +kubebuilder:validation:MaxLength=128
 	Subject string `json:"subject,omitempty"`
 
-	// namespace is the namespace whose Findings can use this explanation. If unset, Findings in all namespaces can use this explanation.
+	// namespace is the namespace whose Findings can use this explanation. If unset, Findings in any namespace can use it.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Namespace"
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
@@ -45,8 +45,7 @@ type ExplanationSpec struct {
 	// +kubebuilder:validation:MaxLength=16
 	PromptVersion string `json:"promptVersion,omitempty"`
 
-	// request is the exact body of the HTTP request, in JSON. The body contains everything that Candor sends to the LLM provider,
-	// except the API key.
+	// request is the exact JSON body of the HTTP request. It contains everything that Candor sends to the LLM provider, except the API key.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Request"
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -71,14 +70,14 @@ type ExplanationAttempt struct {
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
 
-	// tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM provider
-	// reported no usage, tokens is the maximum number of tokens that the request can use.
+	// tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM provider reported no usage,
+	// it is the maximum that the request can use.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Tokens int64 `json:"tokens"`
 
-	// cost is the price of the tokens, in the currency of the model prices in the OperatingPolicy. This field is unset if no
-	// prices are configured.
+	// cost is the price of the tokens, in the currency of the OperatingPolicy's model prices. This field is unset if no prices are
+	// configured.
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
@@ -122,8 +121,8 @@ type ExplanationStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Findings int32 `json:"findings,omitempty"`
 
-	// lastUsedTime is the time when the last Finding stopped using this explanation. This field is unset while Findings use the explanation.
-	// Candor deletes the Explanation within 31 days after this time.
+	// lastUsedTime is the time when the last Finding stopped using this explanation. This field is unset while the explanation is in use.
+	// Candor deletes the Explanation within 31 days of this time.
 	// +optional
 	LastUsedTime metav1.Time `json:"lastUsedTime,omitzero"`
 
@@ -133,13 +132,12 @@ type ExplanationStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Tokens int64 `json:"tokens,omitempty"`
 
-	// cost is the total cost of the requests in status.attempts, in the currency of the model prices in the OperatingPolicy.
+	// cost is the total cost of the requests in status.attempts, in the currency of the OperatingPolicy's model prices.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Cost"
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// attempts are the requests that count towards the budgets, oldest first. Requests that are known not to have been billed are
-	// not listed.
+	// attempts are the requests that count towards the budgets, oldest first. Requests known not to have been billed are omitted.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -151,9 +149,8 @@ type ExplanationStatus struct {
 	LastRetry string `json:"lastRetry,omitempty"`
 }
 
-// Explanation is a request to an LLM and its response. By default, all Findings with the same content share one Explanation, so
-// Candor sends only one request for them. If spec.mode of the OperatingPolicy is Audit, Candor creates Explanations but sends
-// no requests.
+// Explanation is a request to an LLM and its response. By default, all Findings with the same content share one Explanation, so Candor
+// sends only one request for them. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no requests.
 //
 // To see exactly what is sent, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
 // +kubebuilder:object:root=true
@@ -172,7 +169,7 @@ type ExplanationStatus struct {
 type Explanation struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -195,7 +192,7 @@ type ExplanationList struct {
 	Items           []Explanation `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, so that a reconciler can change them.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (e *Explanation) StatusConditions() *[]metav1.Condition { return &e.Status.Conditions }
 
 // ObservedGeneration returns nil, since the spec is immutable.

@@ -5,14 +5,14 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// LabelState is the label that contains the state of a Finding: open, ended, stale or excluded.
+// LabelState is the label that holds a Finding's state: open, ended, stale or excluded.
 const LabelState = "candor.dev/state"
 
-// AnnotationSignalTime contains the time when the signal for a Finding of the webhook provider was last received, in RFC 3339
-// format. To reduce writes, Candor does not update the annotation each time a signal is repeated.
+// AnnotationSignalTime records when a Finding's signal was last received, in RFC 3339 format. It is set only on Findings from the webhook
+// provider. To reduce writes, Candor does not update it for every repeated signal.
 const AnnotationSignalTime = "candor.dev/signal-time"
 
-// Source identifies the resource that has the problem, and the report that describes the problem.
+// Source identifies the resource that has the problem and the report that describes it.
 // +kubebuilder:validation:XValidation:rule="self.provider == oldSelf.provider && self.kind == oldSelf.kind && self.name == oldSelf.name && has(self.container) == has(oldSelf.container) && (!has(self.container) || self.container == oldSelf.container)",message="provider, kind, name and container are immutable"
 type Source struct {
 	// provider is the name that SignalPolicies use for the type of report, such as trivy.
@@ -21,13 +21,13 @@ type Source struct {
 	// +kubebuilder:validation:MaxLength=63
 	Provider string `json:"provider,omitempty"`
 
-	// kind is the kind of the workload, or of another audited resource.
+	// kind is the kind of the workload or other audited resource.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind,omitempty"`
 
-	// name is the name of the workload, or of another audited resource.
+	// name is the name of the workload or other audited resource.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -38,14 +38,13 @@ type Source struct {
 	// +kubebuilder:validation:MaxLength=253
 	Container string `json:"container,omitempty"`
 
-	// refKind is the kind of the report. For the webhook provider, refKind is WebhookEvent/ followed by the name of the
-	// SignalPolicy.
+	// refKind is the kind of the report. For the webhook provider, it is WebhookEvent/ followed by the name of the SignalPolicy.
 	// +required
 	// +kubebuilder:validation:MaxLength=266
 	RefKind string `json:"refKind"`
 
-	// refName is the name of the report, or the name of the workload if the name of the report changes with each rollout.
-	// For the webhook provider, refName is the ID of the signal.
+	// refName is the name of the report, or the name of the workload if the report's name changes with each rollout. For the webhook
+	// provider, it is the signal ID.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	RefName string `json:"refName"`
@@ -87,7 +86,7 @@ type FindingSpec struct {
 // +kubebuilder:validation:MaxLength=64
 type NotifiedState string
 
-// Hypothesis is a likely but unverified cause according to an LLM.
+// Hypothesis is a likely but unverified cause suggested by an LLM.
 type Hypothesis struct {
 	// cause describes the likely cause and how to fix it.
 	// +required
@@ -95,7 +94,7 @@ type Hypothesis struct {
 	// +kubebuilder:validation:MaxLength=300
 	Cause string `json:"cause,omitempty"`
 
-	// confidence is the certainty of the LLM as a percentage.
+	// confidence is the LLM's confidence in the hypothesis, as a percentage.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
@@ -120,13 +119,13 @@ type Action string
 const (
 	// ActionNone means that no action is needed, or that the LLM recommended an unknown action.
 	ActionNone Action = "None"
-	// ActionNotify means that the owners of the workload should decide.
+	// ActionNotify means that the workload's owners should decide what to do.
 	ActionNotify Action = "Notify"
 	// ActionProposePullRequest means that a change to a file under version control can fix the problem.
 	ActionProposePullRequest Action = "ProposePullRequest"
 )
 
-// FindingExplanation identifies the Explanation for the current content of a Finding.
+// FindingExplanation identifies the Explanation for a Finding's current content.
 type FindingExplanation struct {
 	// name is the name of the Explanation.
 	// +required
@@ -134,8 +133,8 @@ type FindingExplanation struct {
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name,omitempty"`
 
-	// inputsHash is a hash of the fingerprint, the sharing mode, the prompt version and the model settings. When this hash
-	// changes, Candor determines the name of the Explanation again.
+	// inputsHash is a hash of the fingerprint, the sharing mode, the prompt version and the model settings. When this hash changes, Candor
+	// recomputes the Explanation's name.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
@@ -152,7 +151,7 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// severity is the highest severity of the entries that are not suppressed, or of all entries if all of them are suppressed.
+	// severity is the highest severity of the unsuppressed entries, or of all entries if all of them are suppressed.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Severity"
 	// +optional
 	Severity Severity `json:"severity,omitempty"`
@@ -168,7 +167,7 @@ type FindingStatus struct {
 	// +optional
 	PreviousOutcome Outcome `json:"previousOutcome,omitempty"`
 
-	// timesRecurred is the number of times that the problem returned after it was resolved or its workload was deleted.
+	// timesRecurred is the number of times the problem has returned after it was resolved or its workload was deleted.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Times recurred"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -179,13 +178,13 @@ type FindingStatus struct {
 	// +optional
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
-	// deadlineStartTime is the time from which the deadline is calculated, if this time differs from firstSeenTime. The start time is reset
-	// when the problem recurs or becomes more severe, and is postponed by the time during which the Finding is suppressed.
+	// deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. It is reset when the problem
+	// recurs or becomes more severe, and is pushed back by any time the Finding spends suppressed.
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 
-	// dueTime is the time by which the problem should be resolved, according to spec.deadlines of the SignalPolicies. This field
-	// is unset if there is no deadline, or if the Finding is suppressed or no longer open.
+	// dueTime is the time by which the problem should be resolved, according to spec.deadlines in the SignalPolicies. This field is unset
+	// if there is no deadline, or if the Finding is suppressed or no longer open.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Due"
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`
@@ -195,21 +194,19 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`
 
-	// lastChangeTime is the time when the outcome, the severity, the suppression, the known exploits or the state of the deadline
-	// last changed.
+	// lastChangeTime is the time when the Finding's outcome, severity, suppression, known exploits or deadline state last changed.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Last change"
 	// +optional
 	LastChangeTime metav1.Time `json:"lastChangeTime,omitzero"`
 
-	// fingerprint identifies the current content of the Finding. To suppress this content, copy the fingerprint to a
-	// Suppression.
+	// fingerprint identifies the Finding's current content. To suppress this content, copy the fingerprint to a Suppression.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Fingerprint"
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Fingerprint string `json:"fingerprint,omitempty"`
 
-	// enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If enrichedFingerprint differs from
-	// fingerprint, the hypotheses are outdated.
+	// enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If it differs from fingerprint, the hypotheses are
+	// outdated.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	EnrichedFingerprint string `json:"enrichedFingerprint,omitempty"`
@@ -221,24 +218,22 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxItems=3
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
 
-	// explanation identifies the Explanation for the current content of the Finding.
+	// explanation identifies the Explanation for the Finding's current content.
 	// +optional
 	Explanation *FindingExplanation `json:"explanation,omitempty"`
 
-	// previousState is the state before lastChangeTime. Candor uses the previous state for sinks that are missing from
-	// notifiedStates.
+	// previousState is the state before lastChangeTime. Candor uses it for sinks that are missing from notifiedStates.
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`
 
-	// notifiedStates contains the last state that each sink was notified about. The keys have the form POLICY/SINK.
+	// notifiedStates records the last state that each sink was notified about. The keys have the form POLICY/SINK.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	NotifiedStates map[string]NotifiedState `json:"notifiedStates,omitempty"`
 }
 
-// Finding is a problem in one container of a workload, or in another resource, that a scanner or another tool reported.
-// The name of a Finding stays the same when the workload is scanned again or rolled out. Candor creates and updates Findings,
-// and reverts changes to their spec.
+// Finding is a problem that a scanner or other tool has reported in a workload's container or in another resource. Its name stays the same
+// when the workload is rescanned or rolled out. Candor creates and updates Findings, and reverts changes to their spec.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fnd,categories=candor
@@ -260,7 +255,7 @@ type FindingStatus struct {
 type Finding struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -281,7 +276,7 @@ type FindingList struct {
 	Items           []Finding `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, so that a reconciler can change them.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (f *Finding) StatusConditions() *[]metav1.Condition { return &f.Status.Conditions }
 
 // ObservedGeneration returns nil, since Candor itself writes the spec.

@@ -13,7 +13,7 @@ type SinkType string
 const (
 	// SinkWebhook sends JSON documents.
 	SinkWebhook SinkType = "Webhook"
-	// SinkSlack sends messages to an incoming webhook of Slack or a compatible service.
+	// SinkSlack sends messages to a Slack incoming webhook or a compatible service.
 	SinkSlack SinkType = "Slack"
 	// SinkAlertmanager sends alerts to version 2 of the Alertmanager API.
 	SinkAlertmanager SinkType = "Alertmanager"
@@ -21,7 +21,7 @@ const (
 	SinkCloudEvents SinkType = "CloudEvents"
 )
 
-// EventType is the type of an event that Candor sends notifications about.
+// EventType is a type of event that Candor sends notifications about.
 // +kubebuilder:validation:Enum=Created;Escalated;Recurred;Resolved;SuppressionEnded;Exploited;DueSoon;Overdue;BudgetExhausted;Digest
 type EventType string
 
@@ -41,18 +41,18 @@ const (
 	EventExploited EventType = "Exploited"
 	// EventDueSoon means that less than a fifth of the allowed time remains before the deadline of an open Finding.
 	EventDueSoon EventType = "DueSoon"
-	// EventOverdue means that the deadline of an open Finding has passed.
+	// EventOverdue means that an open Finding is past its deadline.
 	EventOverdue EventType = "Overdue"
-	// EventBudgetExhausted means that the LLM budget of the namespace or of the cluster is exhausted.
+	// EventBudgetExhausted means that the namespace's or the cluster's LLM budget is exhausted.
 	EventBudgetExhausted EventType = "BudgetExhausted"
-	// EventDigest is a regular summary of the changes to Findings and of the LLM usage.
+	// EventDigest is a periodic summary of LLM usage and changes to Findings.
 	EventDigest EventType = "Digest"
 )
 
-// SinkOfWebhook is the name of the sink that spec.webhook defines.
+// SinkOfWebhook is the name of the sink defined by spec.webhook.
 const SinkOfWebhook = "webhook"
 
-// Sink is a receiver of notifications.
+// Sink is a destination for notifications.
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.urlSecretRef)",message="set exactly one of url and urlSecretRef; use urlSecretRef if the URL contains a secret"
 type Sink struct {
 	// name identifies the sink within the SignalPolicy.
@@ -82,11 +82,11 @@ type Sink struct {
 	// +optional
 	SigningKeySecretRef *SecretKeyReference `json:"signingKeySecretRef,omitempty"`
 
-	// minSeverity is the minimum severity of the Findings that the sink is notified about. Defaults to spec.minSeverity of the SignalPolicy.
+	// minSeverity is the minimum severity of the Findings that the sink is notified about. Defaults to the SignalPolicy's spec.minSeverity.
 	// +optional
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
-	// events contains the types of events to send. If empty, all events are sent.
+	// events lists the types of events to send. If empty, all events are sent.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -95,7 +95,7 @@ type Sink struct {
 
 // SinkStatus is the current state of a notification sink.
 type SinkStatus struct {
-	// name is the name of the sink. The sink that spec.webhook defines is named webhook.
+	// name is the name of the sink. The sink defined by spec.webhook is named webhook.
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`

@@ -16,7 +16,7 @@ type Mode string
 const (
 	// ModeActive sends requests to the LLM within the budgets.
 	ModeActive Mode = "Active"
-	// ModeAudit creates Explanations that contain the requests, but does not send them.
+	// ModeAudit creates Explanations but does not send their requests.
 	ModeAudit Mode = "Audit"
 )
 
@@ -58,7 +58,7 @@ const (
 	TokenLimitMaxTokens TokenLimitParameter = "MaxTokens"
 )
 
-// OperatingPolicySpec contains the settings for the whole cluster.
+// OperatingPolicySpec contains the cluster-wide settings.
 // +kubebuilder:validation:XValidation:rule="!(has(self.budget) && has(self.budget.maxCost) || has(self.defaultNamespaceBudget) && has(self.defaultNamespaceBudget.maxCost)) || has(self.model) && has(self.model.prices)",message="maxCost requires prices: set spec.model.prices or remove maxCost"
 // +kubebuilder:validation:XValidation:rule="!has(self.budget) || !has(self.budget.windowSeconds) || self.budget.windowSeconds <= 2678400",message="budget.windowSeconds must be at most 2678400 (31 days)"
 // +kubebuilder:validation:XValidation:rule="!has(self.defaultNamespaceBudget) || !has(self.defaultNamespaceBudget.windowSeconds) || self.defaultNamespaceBudget.windowSeconds <= 2678400",message="defaultNamespaceBudget.windowSeconds must be at most 2678400 (31 days)"
@@ -76,14 +76,13 @@ type OperatingPolicySpec struct {
 	// +optional
 	Model *Model `json:"model,omitempty"`
 
-	// budget limits the LLM usage of the whole cluster. Omitted limits default to 200 requests and 1,000,000 tokens in 24
-	// hours.
+	// budget limits LLM usage across the cluster. Omitted limits default to 200 requests and 1,000,000 tokens per 24 hours.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Cluster budget"
 	// +optional
 	Budget *Budget `json:"budget,omitempty"`
 
-	// defaultNamespaceBudget is the budget of namespaces whose SignalPolicies set no budget. Omitted limits default to 50 requests and 250,000
-	// tokens in 24 hours. SignalPolicies can set higher limits. To enforce a limit, use spec.budget.
+	// defaultNamespaceBudget is the budget for namespaces whose SignalPolicies do not set one. Omitted limits default to 50 requests and
+	// 250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a hard limit, use spec.budget.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Default namespace budget"
 	// +optional
 	DefaultNamespaceBudget *Budget `json:"defaultNamespaceBudget,omitempty"`
@@ -105,10 +104,10 @@ type OperatingPolicySpec struct {
 	PullRequestRateLimit *PullRequestBudget `json:"pullRequestRateLimit,omitempty"`
 }
 
-// ExploitData contains the sources of data about exploited vulnerabilities. Candor reads the sources once a day.
+// ExploitData configures the sources of data about exploited vulnerabilities. Candor reads them once a day.
 type ExploitData struct {
-	// kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must contain dateReleased,
-	// and the fields cveID and dateAdded for each item in vulnerabilities.
+	// kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include
+	// dateReleased, and each item in vulnerabilities must have cveID and dateAdded.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="KEV catalog"
 	// +optional
 	KEV *DataSource `json:"kev,omitempty"`
@@ -149,21 +148,21 @@ type SuppressionLimits struct {
 
 // Model is an LLM and its endpoint. Candor reads the API key from the candor-llm Secret in its own namespace.
 type Model struct {
-	// provider is the API of the LLM provider: Anthropic or OpenAI. For Ollama, vLLM and other OpenAI-compatible servers, use
-	// OpenAI and set baseURL.
+	// provider is the LLM API to use: Anthropic or OpenAI. For Ollama, vLLM and other OpenAI-compatible servers, use OpenAI and set
+	// baseURL.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM provider",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Anthropic","urn:alm:descriptor:com.tectonic.ui:select:OpenAI"}
 	// +required
 	Provider ModelProvider `json:"provider,omitempty"`
 
-	// name is the name of the model in the API of the provider.
+	// name is the model's name in the provider's API.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Name"
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	Name string `json:"name,omitempty"`
 
-	// baseURL is the URL of the API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the public API of
-	// the provider. Link-local addresses and redirects are rejected.
+	// baseURL is the URL of the API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the provider's public API.
+	// Link-local addresses and redirects are rejected.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Base URL"
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
@@ -178,7 +177,7 @@ type Model struct {
 	// +kubebuilder:validation:Maximum=16384
 	MaxOutputTokens int32 `json:"maxOutputTokens,omitempty"`
 
-	// timeoutSeconds is the timeout of a request in seconds. Defaults to 60.
+	// timeoutSeconds is the request timeout in seconds. Defaults to 60.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Timeout in seconds",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=60
@@ -200,20 +199,20 @@ type Model struct {
 	// +kubebuilder:default=JSONSchema
 	StructuredOutput StructuredOutput `json:"structuredOutput,omitempty"`
 
-	// tokenLimitParameter is the request parameter that contains maxOutputTokens: MaxCompletionTokens for
-	// max_completion_tokens, or MaxTokens for max_tokens, which Ollama and older servers require. Defaults to
-	// MaxCompletionTokens. This field has no effect for Anthropic.
+	// tokenLimitParameter is the request parameter used to send maxOutputTokens: MaxCompletionTokens for max_completion_tokens, or
+	// MaxTokens for max_tokens, which Ollama and older servers require. Defaults to MaxCompletionTokens. This field has no effect for
+	// Anthropic.
 	// +optional
 	// +kubebuilder:default=MaxCompletionTokens
 	TokenLimitParameter TokenLimitParameter `json:"tokenLimitParameter,omitempty"`
 
-	// prices are the prices of the model. If unset, Candor does not calculate costs.
+	// prices are the model's token prices. If unset, Candor does not calculate costs.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Prices"
 	// +optional
 	Prices *Prices `json:"prices,omitempty"`
 }
 
-// Prices are the prices of a model, in any currency.
+// Prices are a model's token prices, in any currency.
 type Prices struct {
 	// inputPerMillionTokens is the price of one million input tokens, such as "3.00".
 	// +required
@@ -224,7 +223,7 @@ type Prices struct {
 	OutputPerMillionTokens Amount `json:"outputPerMillionTokens"`
 }
 
-// AffectedWorkloads counts the workloads in the cluster that contain a vulnerability.
+// AffectedWorkloads counts the workloads in the cluster that are affected by a vulnerability.
 type AffectedWorkloads struct {
 	// id is the ID of the vulnerability.
 	// +required
@@ -251,13 +250,13 @@ type OperatingPolicyStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	ObservedMode string `json:"observedMode,omitempty"`
 
-	// budget contains the LLM usage of the whole cluster, and the time when the budget resets.
+	// budget shows the cluster's LLM usage and when the budget resets.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Cluster budget"
 	// +optional
 	Budget *BudgetStatus `json:"budget,omitempty"`
 
-	// exploitedVulnerabilities contains up to 100 vulnerabilities with known exploits in open, unsuppressed Findings. The most recently
-	// exploited vulnerabilities come first.
+	// exploitedVulnerabilities lists up to 100 vulnerabilities with known exploits in open, unsuppressed Findings.
+	// The most recent additions to the KEV catalog come first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Exploited vulnerabilities"
 	// +optional
 	// +listType=map
@@ -265,7 +264,7 @@ type OperatingPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=100
 	ExploitedVulnerabilities []AffectedWorkloads `json:"exploitedVulnerabilities,omitempty"`
 
-	// conditions contains Ready, and can contain BudgetExhausted, LLMPaused, ExploitDataAvailable and FieldsWithoutEffect.
+	// conditions contains Ready, and may also contain BudgetExhausted, LLMPaused, ExploitDataAvailable and FieldsWithoutEffect.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -274,8 +273,8 @@ type OperatingPolicyStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// OperatingPolicy contains the settings for the whole cluster: the LLM, its budgets, exploit data, and limits for Suppressions.
-// A cluster can have only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
+// OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
+// only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:scope=Cluster,path=operatingpolicies,shortName=oppol,categories=candor
@@ -292,11 +291,11 @@ type OperatingPolicyStatus struct {
 type OperatingPolicy struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec contains the settings for the whole cluster.
+	// spec contains the cluster-wide settings.
 	// +optional
 	Spec OperatingPolicySpec `json:"spec,omitzero"`
 
@@ -313,8 +312,8 @@ type OperatingPolicyList struct {
 	Items           []OperatingPolicy `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, so that a reconciler can change them.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (p *OperatingPolicy) StatusConditions() *[]metav1.Condition { return &p.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, so that a reconciler can change it.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (p *OperatingPolicy) ObservedGeneration() *int64 { return &p.Status.ObservedGeneration }

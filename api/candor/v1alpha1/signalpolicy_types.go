@@ -14,8 +14,7 @@ const UnknownSeverityIgnore UnknownSeverity = "Ignore"
 
 // SignalPolicySpec selects the problems that become Findings, and configures explanations and notifications for them.
 type SignalPolicySpec struct {
-	// providers contains the types of reports to read, such as trivy, trivy/config or webhook. The Ready condition reports
-	// unknown names.
+	// providers lists the types of reports to read, such as trivy, trivy/config or webhook. The Ready condition reports unknown names.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Providers"
 	// +required
 	// +listType=atomic
@@ -25,27 +24,26 @@ type SignalPolicySpec struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	Providers []string `json:"providers,omitempty"`
 
-	// minSeverity is the minimum severity of entries that become part of a Finding. Defaults to HIGH.
+	// minSeverity is the minimum severity an entry must have to be included in a Finding. Defaults to HIGH.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Minimum severity",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	// +kubebuilder:default=HIGH
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
-	// exploitedMinSeverity is the minimum severity of vulnerabilities with known exploits. To include exploited vulnerabilities
-	// that are less severe, set this field to a lower severity than minSeverity. This field requires spec.exploitData.kev of the
-	// OperatingPolicy. Defaults to minSeverity.
+	// exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include less severe vulnerabilities when
+	// they have known exploits, set it lower than minSeverity. This field requires spec.exploitData.kev in the OperatingPolicy. Defaults to
+	// minSeverity.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Minimum severity of exploited vulnerabilities",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	ExploitedMinSeverity Severity `json:"exploitedMinSeverity,omitempty"`
 
-	// unknownSeverity is the severity that Candor assumes for entries without a severity. Defaults to Ignore, which excludes entries without a
-	// severity.
+	// unknownSeverity is the severity that Candor assumes for entries without a severity. Defaults to Ignore, which excludes those entries.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Unknown severity",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Ignore","urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	// +kubebuilder:default=Ignore
 	UnknownSeverity UnknownSeverity `json:"unknownSeverity,omitempty"`
 
-	// ignoreUnfixed excludes vulnerabilities for which no fixed version is available. This field has no effect on failed checks and secrets.
+	// ignoreUnfixed excludes vulnerabilities for which no fixed version is available. This field has no effect on failed checks or secrets.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Ignore unfixed vulnerabilities",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	IgnoreUnfixed bool `json:"ignoreUnfixed,omitempty"`
@@ -56,13 +54,13 @@ type SignalPolicySpec struct {
 	// +optional
 	Deadlines *Deadlines `json:"deadlines,omitempty"`
 
-	// explanations configures explanations by an LLM. Explanations require a model in the OperatingPolicy.
+	// explanations configures LLM explanations. Explanations require a model in the OperatingPolicy.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Explanations"
 	// +optional
 	Explanations *ExplanationPolicy `json:"explanations,omitempty"`
 
-	// budget limits the LLM usage of the namespace. If several SignalPolicies in the namespace set a budget, all of these budgets
-	// apply. Omitted fields, and namespaces without a budget, use defaultNamespaceBudget of the OperatingPolicy.
+	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. The
+	// OperatingPolicy's defaultNamespaceBudget applies to omitted fields and to namespaces without a budget.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM budget"
 	// +optional
 	Budget *Budget `json:"budget,omitempty"`
@@ -72,7 +70,7 @@ type SignalPolicySpec struct {
 	// +optional
 	Webhook *Webhook `json:"webhook,omitempty"`
 
-	// sinks contains the receivers of notifications.
+	// sinks lists the destinations for notifications.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Notification sinks"
 	// +optional
 	// +listType=map
@@ -96,35 +94,35 @@ type SignalPolicySpec struct {
 	PullRequestBudget *PullRequestBudget `json:"pullRequestBudget,omitempty"`
 }
 
-// Deadlines defines the number of days within which Findings should be resolved, by severity. Days are counted from the time when the
-// problem is detected, recurs or becomes more severe. Time during which a Finding is suppressed does not count.
+// Deadlines defines the number of days within which Findings should be resolved, by severity. Days are counted from when the problem is
+// detected, recurs or becomes more severe. Time during which a Finding is suppressed does not count.
 type Deadlines struct {
-	// criticalDays is the deadline in days for Findings with severity CRITICAL. If unset, critical Findings have no deadline.
+	// criticalDays is the deadline in days for Findings with severity CRITICAL. If unset, these Findings have no deadline.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3650
 	CriticalDays int32 `json:"criticalDays,omitempty"`
 
-	// highDays is the deadline in days for Findings with severity HIGH. If unset, high Findings have no deadline.
+	// highDays is the deadline in days for Findings with severity HIGH. If unset, these Findings have no deadline.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3650
 	HighDays int32 `json:"highDays,omitempty"`
 
-	// mediumDays is the deadline in days for Findings with severity MEDIUM. If unset, medium Findings have no deadline.
+	// mediumDays is the deadline in days for Findings with severity MEDIUM. If unset, these Findings have no deadline.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3650
 	MediumDays int32 `json:"mediumDays,omitempty"`
 
-	// lowDays is the deadline in days for Findings with severity LOW. If unset, low Findings have no deadline.
+	// lowDays is the deadline in days for Findings with severity LOW. If unset, these Findings have no deadline.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3650
 	LowDays int32 `json:"lowDays,omitempty"`
 
-	// exploitedDays is the deadline in days for Findings that contain a vulnerability with known exploits. Days before the vulnerability was
-	// added to the KEV catalog do not count. If the deadline for the severity of a Finding is earlier, the earlier deadline applies.
+	// exploitedDays is the deadline in days for Findings that contain a vulnerability with known exploits. Days before the vulnerability
+	// was added to the KEV catalog do not count. If the deadline for the Finding's severity is earlier, it applies instead.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3650
@@ -139,7 +137,7 @@ type ExplanationMode string
 const (
 	// ExplanationModeActive sends requests to the LLM.
 	ExplanationModeActive ExplanationMode = "Active"
-	// ExplanationModeAudit creates Explanations that contain the requests, but does not send them.
+	// ExplanationModeAudit creates Explanations but does not send their requests.
 	ExplanationModeAudit ExplanationMode = "Audit"
 	// ExplanationModeDisabled creates no Explanations.
 	ExplanationModeDisabled ExplanationMode = "Disabled"
@@ -155,13 +153,12 @@ const (
 	SharingCluster Sharing = "Cluster"
 	// SharingNamespace shares explanations within the namespace.
 	SharingNamespace Sharing = "Namespace"
-	// SharingNone requests a separate explanation for each Finding. The request also contains the kind and the container of the
-	// workload.
+	// SharingNone requests a separate explanation for each Finding. The request also includes the workload kind and container name.
 	SharingNone Sharing = "None"
 )
 
-// ExplanationPolicy configures explanations by an LLM. If several SignalPolicies in a namespace select a provider, the most
-// restrictive settings apply.
+// ExplanationPolicy configures LLM explanations. If several SignalPolicies in a namespace select the same provider, the most restrictive
+// settings apply.
 type ExplanationPolicy struct {
 	// mode controls requests to the LLM: Active sends them, Audit only shows them in Explanations, and Disabled does neither.
 	// Defaults to Active.
@@ -170,16 +167,16 @@ type ExplanationPolicy struct {
 	// +kubebuilder:default=Active
 	Mode ExplanationMode `json:"mode,omitempty"`
 
-	// sharing defines which Findings with identical content can use the same explanation: Cluster for Findings in all namespaces,
-	// Namespace for Findings in the same namespace, or None. Shared requests do not contain names of workloads, containers or
-	// namespaces. Defaults to Cluster.
+	// sharing defines which Findings with identical content can use the same explanation: Cluster for Findings in all namespaces, Namespace
+	// for Findings in the same namespace, or None. Shared requests do not include workload, container or namespace names. Defaults to
+	// Cluster.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Sharing",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Cluster","urn:alm:descriptor:com.tectonic.ui:select:Namespace","urn:alm:descriptor:com.tectonic.ui:select:None"}
 	// +optional
 	// +kubebuilder:default=Cluster
 	Sharing Sharing `json:"sharing,omitempty"`
 }
 
-// Budget limits the LLM usage within a sliding time window.
+// Budget limits LLM usage within a sliding time window.
 type Budget struct {
 	// maxCalls is the maximum number of requests to the LLM.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum requests",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
@@ -193,13 +190,13 @@ type Budget struct {
 	// +kubebuilder:validation:Minimum=0
 	MaxTokens *int64 `json:"maxTokens,omitempty"`
 
-	// maxCost is the maximum cost, in the currency of spec.model.prices of the OperatingPolicy. This limit has no effect without prices.
+	// maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit has no effect without prices.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum cost"
 	// +optional
 	MaxCost *Amount `json:"maxCost,omitempty"`
 
-	// windowSeconds is the length of the time window in seconds. Defaults to 86400, which is 24 hours. The maximum is 2678400, which is 31
-	// days. Larger values in a SignalPolicy have the same effect as the maximum.
+	// windowSeconds is the length of the time window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+	// values in a SignalPolicy are capped at the maximum.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Window in seconds",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:validation:Minimum=60
@@ -216,8 +213,8 @@ type Webhook struct {
 
 // WebhookReceiver configures the signal receiver for a SignalPolicy.
 type WebhookReceiver struct {
-	// secretRef refers to the Secret for authentication. Senders sign signals with the value of the "secret" key, or send the value of the
-	// "token" key. The Secret must contain at least one of the two keys, and each value must be at least 16 bytes long.
+	// secretRef refers to the Secret used to authenticate senders. Senders sign signals with the value of the "secret" key, or send the
+	// value of the "token" key. The Secret must contain at least one of the two keys, and each value must be at least 16 bytes long.
 	// +required
 	SecretRef SecretReference `json:"secretRef"`
 
@@ -229,8 +226,7 @@ type WebhookReceiver struct {
 	// +kubebuilder:validation:Maximum=100000
 	MaxFindings int32 `json:"maxFindings,omitempty"`
 
-	// staleAfterHours is the number of hours after which a Finding becomes Stale if its signal is not repeated. Defaults to 168,
-	// which is 7 days.
+	// staleAfterHours is the number of hours after which a Finding becomes Stale if its signal is not repeated. Defaults to 168 (7 days).
 	// +optional
 	// +kubebuilder:default=168
 	// +kubebuilder:validation:Minimum=1
@@ -255,7 +251,7 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
 
-	// yamlPath is the path of the value in the file, with dots as separators.
+	// yamlPath is the dot-separated path to the value in the file.
 	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	YAMLPath string `json:"yamlPath"`
@@ -266,7 +262,7 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:MaxLength=253
 	BaseBranch string `json:"baseBranch,omitempty"`
 
-	// secretRef refers to the Secret whose key "token" contains the access token.
+	// secretRef refers to the Secret whose "token" key holds the access token.
 	// +required
 	SecretRef SecretReference `json:"secretRef"`
 }
@@ -285,7 +281,7 @@ type PullRequestBudget struct {
 	WindowSeconds int32 `json:"windowSeconds,omitempty"`
 }
 
-// BudgetStatus is the LLM usage within the time window of a budget.
+// BudgetStatus is the LLM usage within a budget's time window.
 type BudgetStatus struct {
 	// calls is the number of requests in the window.
 	// +optional
@@ -311,7 +307,7 @@ type BudgetStatus struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// resetTime is the time when the oldest request leaves the window, and its share of the budget becomes available again.
+	// resetTime is the time when the oldest request leaves the window and its share of the budget becomes available again.
 	// +optional
 	ResetTime *metav1.Time `json:"resetTime,omitempty"`
 }
@@ -323,7 +319,7 @@ type SignalPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// findings is the number of Findings that the SignalPolicy selects, including Findings that are no longer open.
+	// findings is the number of Findings that the SignalPolicy selects, including those that are no longer open.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Findings"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -341,13 +337,13 @@ type SignalPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OverdueFindings int32 `json:"overdueFindings,omitempty"`
 
-	// pendingExplanations is the number of Explanations that open Findings of this SignalPolicy are waiting for.
+	// pendingExplanations is the number of Explanations that this SignalPolicy's open Findings are waiting for.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Pending Explanations"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	PendingExplanations int32 `json:"pendingExplanations,omitempty"`
 
-	// budget is the LLM usage of the namespace. This field is unset if no model is configured.
+	// budget is the namespace's LLM usage. This field is unset if no model is configured.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="LLM budget"
 	// +optional
 	Budget *BudgetStatus `json:"budget,omitempty"`
@@ -359,7 +355,7 @@ type SignalPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=9
 	Sinks []SinkStatus `json:"sinks,omitempty"`
 
-	// conditions contains Ready and ProviderAvailable, and can contain Notifying, Receiving, ReceiverFull, BudgetExhausted and
+	// conditions contains Ready and ProviderAvailable, and may also contain Notifying, Receiving, ReceiverFull, BudgetExhausted and
 	// FieldsWithoutEffect.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
@@ -369,8 +365,8 @@ type SignalPolicyStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// SignalPolicy selects the problems in its namespace that become Findings, and configures explanations and notifications for
-// them. If several SignalPolicies select a provider, the most inclusive filters apply.
+// SignalPolicy selects the problems in its namespace that become Findings, and configures explanations and notifications for them. If
+// several SignalPolicies select the same provider, the most inclusive filters apply.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=sigpol,categories=candor
@@ -389,7 +385,7 @@ type SignalPolicyStatus struct {
 type SignalPolicy struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -410,8 +406,8 @@ type SignalPolicyList struct {
 	Items           []SignalPolicy `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, so that a reconciler can change them.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (p *SignalPolicy) StatusConditions() *[]metav1.Condition { return &p.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, so that a reconciler can change it.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (p *SignalPolicy) ObservedGeneration() *int64 { return &p.Status.ObservedGeneration }

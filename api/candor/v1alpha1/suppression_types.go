@@ -34,7 +34,7 @@ type WorkloadReference struct {
 	Name string `json:"name,omitempty"`
 }
 
-// SuppressionSpec selects Findings, or entries of Findings. All selectors that are set must match.
+// SuppressionSpec selects Findings or individual entries in them. All selectors that are set must match.
 // +kubebuilder:validation:XValidation:rule="self.reason.trim().size() > 0",message="reason must not be blank"
 // +kubebuilder:validation:XValidation:rule="has(self.fingerprint) || has(self.vulnerabilityIDs) || has(self.packages) || has(self.imageRepositories) || has(self.workload)",message="set at least one of fingerprint, vulnerabilityIDs, packages, imageRepositories and workload"
 type SuppressionSpec struct {
@@ -66,8 +66,8 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Packages []string `json:"packages,omitempty"`
 
-	// imageRepositories selects entries by image, with or without the registry, such as library/nginx. For example,
-	// quay.io/prometheus/* selects all repositories below quay.io/prometheus.
+	// imageRepositories selects entries by image, with or without the registry, such as library/nginx. A pattern such as
+	// quay.io/prometheus/* selects all repositories under that path.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Image repositories"
 	// +optional
 	// +listType=set
@@ -77,7 +77,7 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:items:MaxLength=512
 	ImageRepositories []string `json:"imageRepositories,omitempty"`
 
-	// workload selects the Findings of a workload.
+	// workload selects a workload's Findings.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Workload"
 	// +optional
 	Workload *WorkloadReference `json:"workload,omitempty"`
@@ -87,7 +87,7 @@ type SuppressionSpec struct {
 	// +optional
 	Category SuppressionCategory `json:"category,omitempty"`
 
-	// reason explains the decision. The Suppressed condition of a suppressed Finding contains the reason.
+	// reason explains the decision. It appears in the Suppressed condition of each suppressed Finding.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Reason",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -108,7 +108,7 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// findings is the number of Findings that are suppressed completely or partially.
+	// findings is the number of Findings that are fully or partially suppressed.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Findings"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -134,8 +134,8 @@ type SuppressionStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// Suppression suppresses Findings in its namespace, or individual entries of Findings, such as a vulnerability. Suppressed Findings cause
-// no notifications, and have no deadline.
+// Suppression suppresses Findings in its namespace, or individual entries in them, such as a vulnerability. Suppressed Findings trigger no
+// notifications and have no deadline.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=suppr,categories=candor
@@ -150,11 +150,11 @@ type SuppressionStatus struct {
 type Suppression struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec selects Findings, or entries of Findings.
+	// spec selects Findings or individual entries in them.
 	// +required
 	Spec SuppressionSpec `json:"spec,omitzero"`
 
@@ -171,8 +171,8 @@ type SuppressionList struct {
 	Items           []Suppression `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, so that a reconciler can change them.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (s *Suppression) StatusConditions() *[]metav1.Condition { return &s.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, so that a reconciler can change it.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (s *Suppression) ObservedGeneration() *int64 { return &s.Status.ObservedGeneration }

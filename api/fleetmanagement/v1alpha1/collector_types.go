@@ -26,7 +26,7 @@ const (
 	ReleaseRemove  ReleasePolicy = "Remove"
 )
 
-// OwnerKind is the kind of a resource that sets remote attributes. More values may be added in the future.
+// OwnerKind is the kind of resource that sets remote attributes. More values may be added in the future.
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=64
 type OwnerKind string
@@ -58,9 +58,8 @@ type CollectorSpec struct {
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 
-	// remoteAttributes are attributes that Candor sets on the collector. Attributes of a Collector take precedence over attributes of a
-	// RemoteAttributePolicy. A key can have up to 100 characters. The maximum length of a value is set by --attribute-value-max, which
-	// defaults to 150 characters.
+	// remoteAttributes are attributes that Candor sets on the collector. They take precedence over attributes from a RemoteAttributePolicy.
+	// Keys can be up to 100 characters long. The maximum value length is set by --attribute-value-max, which defaults to 150 characters.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Remote attributes"
 	// +optional
 	// +kubebuilder:validation:MaxProperties=100
@@ -93,7 +92,7 @@ type AttributeOwner struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Key string `json:"key,omitempty"`
 
-	// ownerKind is the kind of the resource that sets the attribute.
+	// ownerKind is the kind of resource that sets the attribute.
 	// +required
 	OwnerKind OwnerKind `json:"ownerKind,omitempty"`
 
@@ -151,7 +150,7 @@ type CollectorStatus struct {
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 
-	// collectorType is the type of the collector: Alloy, OpenTelemetryCollector or Unspecified.
+	// collectorType is the collector type: Alloy, OpenTelemetryCollector or Unspecified.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Type"
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -169,12 +168,12 @@ type CollectorStatus struct {
 	// +optional
 	MarkedInactiveAt *metav1.Time `json:"markedInactiveAt,omitempty"`
 
-	// localAttributes are the attributes that the collector reports, up to 256.
+	// localAttributes are the attributes that the collector reports. At most 256 are listed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	LocalAttributes map[string]string `json:"localAttributes,omitempty"`
 
-	// otherRemoteAttributes are the remote attributes that other clients have set, up to 256.
+	// otherRemoteAttributes are the remote attributes that other clients have set. At most 256 are listed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	OtherRemoteAttributes map[string]string `json:"otherRemoteAttributes,omitempty"`
@@ -191,7 +190,7 @@ type CollectorStatus struct {
 	// +kubebuilder:validation:MaxItems=256
 	AttributeOwners []AttributeOwner `json:"attributeOwners,omitempty"`
 
-	// conditions contains Ready and Synced, and AttributesInvalid if some attributes cannot be set.
+	// conditions contains Ready and Synced, plus AttributesInvalid if some attributes cannot be set.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -200,7 +199,7 @@ type CollectorStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// Collector sets the remote attributes of a collector in Grafana Fleet Management, and shows the state of the collector.
+// Collector sets remote attributes on a collector in Grafana Fleet Management and reports its state.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmcol,categories=fleet-management
@@ -215,7 +214,7 @@ type CollectorStatus struct {
 type Collector struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -236,8 +235,8 @@ type CollectorList struct {
 	Items           []Collector `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, for the controller to change.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (c *Collector) StatusConditions() *[]metav1.Condition { return &c.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, for the controller to change.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (c *Collector) ObservedGeneration() *int64 { return &c.Status.ObservedGeneration }

@@ -15,7 +15,7 @@ const ConflictHandlingSkip ConflictHandling = "Skip"
 // CollectorDiscoverySelector selects collectors in Fleet Management. An empty selector selects all collectors.
 type CollectorDiscoverySelector struct {
 	// matchers select collectors by their local and remote attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value.
-	// Regular expressions must match the complete value. Missing attributes are treated as empty. A collector must match all matchers.
+	// Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must match all matchers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -23,7 +23,7 @@ type CollectorDiscoverySelector struct {
 	// +kubebuilder:validation:items:MaxLength=200
 	Matchers []string `json:"matchers,omitempty"`
 
-	// collectorIDs select collectors by ID, in addition to the collectors that match the matchers.
+	// collectorIDs select collectors by ID, in addition to those selected by matchers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
@@ -35,16 +35,16 @@ type CollectorDiscoverySelector struct {
 
 // CollectorDiscoveryPolicy defines how a discovery handles removed collectors and conflicts.
 type CollectorDiscoveryPolicy struct {
-	// onCollectorRemoved defines what happens to a Collector if its collector was removed from Fleet Management. Keep marks the
-	// Collector as stale. Delete deletes the Collector, unless a user has edited its spec. Collectors are also kept if their collector is
-	// inactive or no longer matches the selector. Defaults to Keep.
+	// onCollectorRemoved defines what happens to a Collector when its collector is removed from Fleet Management. Keep marks the Collector
+	// as stale. Delete deletes it, unless a user has edited its spec. Collectors are also kept if their collector is inactive or no longer
+	// matches the selector. Defaults to Keep.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On collector removed",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Keep","urn:alm:descriptor:com.tectonic.ui:select:Delete"}
 	// +optional
 	// +kubebuilder:default=Keep
 	OnCollectorRemoved RemovalPolicy `json:"onCollectorRemoved,omitempty"`
 
-	// onConflict defines what happens if another Collector already has the required name. Skip keeps the other Collector and adds the
-	// conflict to the status.
+	// onConflict defines what happens if another Collector already has the required name. Skip keeps the other Collector and reports the
+	// conflict in the status.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On conflict",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Skip"}
 	// +optional
 	// +kubebuilder:default=Skip
@@ -66,8 +66,8 @@ type CollectorDiscoverySpec struct {
 	// +optional
 	Selector CollectorDiscoverySelector `json:"selector,omitempty"`
 
-	// targetNamespace is the namespace in which Candor creates Collectors. This field is immutable. Defaults to the namespace of the
-	// CollectorDiscovery.
+	// targetNamespace is the namespace in which Candor creates Collectors. This field is immutable. Defaults to the CollectorDiscovery's
+	// namespace.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Target namespace",xDescriptors={"urn:alm:descriptor:io.kubernetes:Namespace"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
@@ -86,8 +86,8 @@ type CollectorDiscoverySpec struct {
 	Policy CollectorDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of this discovery's Collectors that can be deleted or marked as stale at once without
-	// approval. Removals of up to five Collectors need no approval, unless the value is 0 or Fleet Management returns no collectors. With 100,
-	// no removal needs approval. Defaults to 20.
+	// approval. Removals of up to five Collectors need no approval, unless the value is 0 or Fleet Management returns no collectors. If set
+	// to 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -141,7 +141,7 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	CollectorsManaged int32 `json:"collectorsManaged"`
 
-	// staleCollectors contains the IDs of removed collectors whose Collector is marked as stale, up to 100 in alphabetical order.
+	// staleCollectors lists the IDs of up to 100 removed collectors whose Collector is marked as stale, in alphabetical order.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -153,12 +153,12 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	StaleTotal int32 `json:"staleTotal,omitempty"`
 
-	// outOfScope is the number of Collectors of this discovery whose collector is inactive or no longer matches the selector.
+	// outOfScope is the number of this discovery's Collectors whose collector is inactive or no longer matches the selector.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists collectors for which Candor cannot create a Collector, up to 100 in alphabetical order.
+	// conflicts lists up to 100 collectors for which Candor cannot create a Collector, in alphabetical order.
 	// +optional
 	// +listType=map
 	// +listMapKey=collectorID
@@ -170,7 +170,7 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ConflictsTotal int32 `json:"conflictsTotal"`
 
-	// conditions contains Ready, Synced and TruncatedConflicts, and RemovalSuspended while a removal needs approval.
+	// conditions contains Ready, Synced and TruncatedConflicts, plus RemovalSuspended while a removal is awaiting approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -179,8 +179,8 @@ type CollectorDiscoveryStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// CollectorDiscovery creates Collectors for existing collectors in Fleet Management. If you delete the CollectorDiscovery, the created
-// Collectors are kept.
+// CollectorDiscovery creates Collectors for existing collectors in Fleet Management. If you delete the CollectorDiscovery, the Collectors
+// it created are kept.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmcd,categories=fleet-management
@@ -196,7 +196,7 @@ type CollectorDiscoveryStatus struct {
 type CollectorDiscovery struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -218,8 +218,8 @@ type CollectorDiscoveryList struct {
 	Items           []CollectorDiscovery `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, for the controller to change.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (d *CollectorDiscovery) StatusConditions() *[]metav1.Condition { return &d.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, for the controller to change.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (d *CollectorDiscovery) ObservedGeneration() *int64 { return &d.Status.ObservedGeneration }

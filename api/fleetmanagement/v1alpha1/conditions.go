@@ -6,33 +6,35 @@ package v1alpha1
 // Condition types. True is the normal status, except for Paused, Drifted, AttributesInvalid, Truncated, TruncatedConflicts,
 // RemovalSuspended and Stalled.
 const (
-	// ConditionReady is True when the resource is applied without errors, and remains True while Fleet Management is temporarily unavailable.
-	// Used on all resources.
+	// ConditionReady is True when the resource has been applied without errors, and remains True while Fleet Management is temporarily
+	// unavailable. Used on all resources.
 	ConditionReady = "Ready"
 	// ConditionSynced is True when the last synchronization with Fleet Management succeeded. Used on all resources except TenantPolicy.
 	ConditionSynced = "Synced"
-	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline run it and no collector rejects it. The condition
-	// is absent while the pipeline is disabled. Used on Pipeline.
+	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and none rejects it. The
+	// condition is absent while the pipeline is disabled. Used on Pipeline.
 	ConditionApplied = "Applied"
-	// ConditionPaused is True while spec.paused stops changes, and absent otherwise. Used on Pipeline.
+	// ConditionPaused is True while spec.paused is blocking changes, and absent otherwise. Used on Pipeline.
 	ConditionPaused = "Paused"
 	// ConditionDrifted is True while Candor reports, but does not correct, another client's change to the pipeline in Fleet Management. The
 	// condition is absent otherwise. Used on Pipeline.
 	ConditionDrifted = "Drifted"
-	// ConditionValidated is True when Fleet Management accepted the pipeline in a dry run, and absent without a dry run. Used on Pipeline.
+	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run, and absent unless a dry run is requested.
+	// Used on Pipeline.
 	ConditionValidated = "Validated"
 	// ConditionAttributesInvalid is True while Candor can set only some of the attributes, and absent otherwise. Used on Collector.
 	ConditionAttributesInvalid = "AttributesInvalid"
-	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is incomplete because of its size.
-	// Used on RemoteAttributePolicy and ExternalAttributeSync.
+	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is truncated because it is too large. Used on
+	// RemoteAttributePolicy and ExternalAttributeSync.
 	ConditionTruncated = "Truncated"
-	// ConditionTruncatedConflicts is True when status.conflicts is incomplete because of its size. Used on PipelineDiscovery and
+	// ConditionTruncatedConflicts is True when status.conflicts is truncated because it is too large. Used on PipelineDiscovery and
 	// CollectorDiscovery.
 	ConditionTruncatedConflicts = "TruncatedConflicts"
-	// ConditionRemovalSuspended is True while the removal of many resources needs approval, and absent otherwise. Used on PipelineDiscovery
-	// and CollectorDiscovery.
+	// ConditionRemovalSuspended is True while a mass removal of resources is awaiting approval, and absent otherwise. Used on
+	// PipelineDiscovery and CollectorDiscovery.
 	ConditionRemovalSuspended = "RemovalSuspended"
-	// ConditionStalled is True while the removal of many attributes needs approval, and absent otherwise. Used on ExternalAttributeSync.
+	// ConditionStalled is True while a mass removal of attributes is awaiting approval, and absent otherwise. Used on
+	// ExternalAttributeSync.
 	ConditionStalled = "Stalled"
 	// ConditionValid is True when the policy is valid. Used on TenantPolicy.
 	ConditionValid = "Valid"
@@ -46,29 +48,28 @@ const (
 	ReasonReadOnly = "ReadOnly"
 	// ReasonSyncFailed means that a request to Fleet Management failed. Candor retries the request.
 	ReasonSyncFailed = "SyncFailed"
-	// ReasonValidationError means that the spec or an annotation is invalid, or Fleet Management rejected the spec. The message
-	// contains the cause.
+	// ReasonValidationError means that the spec or an annotation is invalid, or Fleet Management rejected the spec. The message gives the
+	// cause.
 	ReasonValidationError = "ValidationError"
-	// ReasonDeleteFailed means that Candor cannot delete the pipeline or release the attributes in Fleet Management yet. Candor
-	// retries the request.
+	// ReasonDeleteFailed means that Candor has not yet been able to delete the pipeline or release the attributes in Fleet Management.
+	// Candor retries the request.
 	ReasonDeleteFailed = "DeleteFailed"
-	// ReasonRateLimited means that Fleet Management limits the number of requests, and that Candor waits before the next request.
+	// ReasonRateLimited means that Fleet Management is rate limiting requests. Candor waits before sending the next one.
 	ReasonRateLimited = "RateLimited"
-	// ReasonAuthFailed means that Fleet Management rejected the credentials, or that the credentials lack a permission. Candor retries every
-	// minute, and when the credentials change.
+	// ReasonAuthFailed means that Fleet Management rejected the credentials, or they lack a permission. Candor retries every minute and
+	// whenever the credentials change.
 	ReasonAuthFailed = "AuthFailed"
 	// ReasonNoCredentials means that no credentials are configured.
 	ReasonNoCredentials = "NoCredentials"
-	// ReasonBaseURLWrong means that the configured URL is not the Fleet Management API.
+	// ReasonBaseURLWrong means that the configured URL does not point to the Fleet Management API.
 	ReasonBaseURLWrong = "BaseURLWrong"
 	// ReasonPaused means that no changes are made because spec.paused is true.
 	ReasonPaused = "Paused"
 	// ReasonDryRun means that the dry-run annotation prevents changes.
 	ReasonDryRun = "DryRun"
-	// ReasonNameInUse means that another pipeline already has this name, and that Candor cannot adopt the other pipeline. The message
-	// contains the cause.
+	// ReasonNameInUse means that another pipeline already has this name and Candor cannot adopt it. The message gives the cause.
 	ReasonNameInUse = "NameInUse"
-	// ReasonManagedElsewhere means that the pipeline matches the spec, but is managed by a Pipeline in another cluster.
+	// ReasonManagedElsewhere means that the pipeline matches the spec but is managed by a Pipeline in another cluster.
 	ReasonManagedElsewhere = "ManagedElsewhere"
 	// ReasonMirrorEdited means that a user edited a mirror. Candor does not apply the change to Fleet Management.
 	ReasonMirrorEdited = "MirrorEdited"
@@ -76,7 +77,7 @@ const (
 	ReasonNotRegistered = "NotRegistered"
 	// ReasonDuplicateCollectorID means that another Collector in the cluster has the same spec.id.
 	ReasonDuplicateCollectorID = "DuplicateCollectorID"
-	// ReasonAttributeConflict means that another client set an attribute, and spec.conflictPolicy is Fail.
+	// ReasonAttributeConflict means that another client has set an attribute to a different value and spec.conflictPolicy is Fail.
 	ReasonAttributeConflict = "AttributeConflict"
 )
 
@@ -92,17 +93,17 @@ const (
 
 // Reasons for the Applied condition of a Pipeline, in addition to NoMatch.
 const (
-	// ReasonApplied means that the collectors run the pipeline.
+	// ReasonApplied means that the collectors are running the pipeline.
 	ReasonApplied = "Applied"
 	// ReasonApplying means that collectors have not loaded the pipeline yet. By default, collectors poll for a new configuration every minute.
 	ReasonApplying = "Applying"
-	// ReasonCollectorsFailed means that collectors reject the pipeline. The errors are in status.collectors.errors.
+	// ReasonCollectorsFailed means that collectors are rejecting the pipeline. The errors are in status.collectors.errors.
 	ReasonCollectorsFailed = "CollectorsFailed"
-	// ReasonErrorsUnattributed means that collectors reject their configuration with an error that does not name the pipeline. The
-	// cause can be another pipeline.
+	// ReasonErrorsUnattributed means that collectors are rejecting their configuration with an error that does not name the pipeline.
+	// Another pipeline may be the cause.
 	ReasonErrorsUnattributed = "ErrorsUnattributed"
-	// ReasonStateNotReported means that no collector reports whether it runs the pipeline. Collector states require version 2 of the Fleet
-	// Management API, and Alloy 1.12 or later.
+	// ReasonStateNotReported means that no collector reports whether it is running the pipeline. State reporting requires version 2 of the
+	// Fleet Management API and Alloy 1.12 or later.
 	ReasonStateNotReported = "StateNotReported"
 )
 
@@ -114,7 +115,7 @@ const (
 	ReasonAttributesRefused = "AttributesRefused"
 	// ReasonMatched means that the selector matches at least one collector.
 	ReasonMatched = "Matched"
-	// ReasonNoMatch means that the selector matches no collector, or no record applies to a selected collector.
+	// ReasonNoMatch means that the selector matches no collectors, or no record applies to a selected collector.
 	ReasonNoMatch = "NoMatch"
 	// ReasonListFailed means that Candor could not read the Collectors or TenantPolicies. Candor retries the request.
 	ReasonListFailed = "ListFailed"
@@ -136,14 +137,14 @@ const (
 	// ReasonUpsertFailed means that Candor could not create some resources, for example because the target namespace does not exist. Candor
 	// retries the request.
 	ReasonUpsertFailed = "UpsertFailed"
-	// ReasonStaleProcessingFailed means that Candor could not update or delete the resources of removed pipelines or collectors. Candor
+	// ReasonStaleProcessingFailed means that Candor could not update or delete the resources for removed pipelines or collectors. Candor
 	// retries the request.
 	ReasonStaleProcessingFailed = "StaleProcessingFailed"
-	// ReasonRemovalSuspended means that the removal of many resources needs approval.
+	// ReasonRemovalSuspended means that a mass removal of resources is awaiting approval.
 	ReasonRemovalSuspended = "RemovalSuspended"
-	// ReasonConflictListTruncated means that the list in status.conflicts of a PipelineDiscovery is incomplete because of its size.
+	// ReasonConflictListTruncated means that a PipelineDiscovery has too many conflicts to list them all in status.conflicts.
 	ReasonConflictListTruncated = "ConflictListTruncated"
-	// ReasonConflictsTruncated means that the list in status.conflicts of a CollectorDiscovery is incomplete because of its size.
+	// ReasonConflictsTruncated means that a CollectorDiscovery has too many conflicts to list them all in status.conflicts.
 	ReasonConflictsTruncated = "ConflictsTruncated"
 	// ReasonNoConflictsTruncated means that the list in status.conflicts is complete.
 	ReasonNoConflictsTruncated = "NoConflictsTruncated"
@@ -154,24 +155,24 @@ const (
 	// ReasonSourceFailed means that the source did not respond, or its response is invalid. Candor retries the request and keeps
 	// the existing attributes.
 	ReasonSourceFailed = "SourceFailed"
-	// ReasonSecretUnreadable means that Candor cannot read the Secret with the credentials.
+	// ReasonSecretUnreadable means that Candor cannot read the Secret that holds the credentials.
 	ReasonSecretUnreadable = "SecretUnreadable"
-	// ReasonStalled means that the removal of many attributes needs approval. Candor keeps the existing attributes.
+	// ReasonStalled means that a mass removal of attributes is awaiting approval. Candor keeps the existing attributes.
 	ReasonStalled = "Stalled"
 	// ReasonInvalidSchedule means that the schedule or its time zone is invalid.
 	ReasonInvalidSchedule = "InvalidSchedule"
 	// ReasonDuplicateRecords means that several records have the same collector ID, and spec.onDuplicate is Fail.
 	ReasonDuplicateRecords = "DuplicateRecords"
-	// ReasonOwnedKeysTruncated means that the attributes do not fit into status.ownedKeys.
+	// ReasonOwnedKeysTruncated means that the attributes do not fit in status.ownedKeys.
 	ReasonOwnedKeysTruncated = "OwnedKeysTruncated"
 )
 
 // Reasons for the conditions of a TenantPolicy, and of resources that a TenantPolicy does not allow.
 const (
-	// ReasonParseError means that the policy is invalid. Until the policy is fixed, Candor rejects requests from its subjects, and does not
-	// apply resources in its namespaces.
+	// ReasonParseError means that the policy is invalid. Until it is fixed, Candor rejects requests from its subjects and does not apply
+	// resources in its namespaces.
 	ReasonParseError = "ParseError"
-	// ReasonNotEnforced means that the policy is valid, but has no effect without the --enable-tenant-policy-enforcement flag.
+	// ReasonNotEnforced means that the policy is valid but has no effect without the --enable-tenant-policy-enforcement flag.
 	ReasonNotEnforced = "NotEnforced"
 	// ReasonTenantForbidden means that a TenantPolicy does not allow the spec in this namespace.
 	ReasonTenantForbidden = "TenantForbidden"
@@ -189,18 +190,17 @@ const (
 	EventRecreated = "Recreated"
 	// EventRenamed reports that the pipeline was renamed.
 	EventRenamed = "Renamed"
-	// EventMirrorUpdated reports that Candor updated the spec of a mirror.
+	// EventMirrorUpdated reports that Candor updated a mirror's spec.
 	EventMirrorUpdated = "MirrorUpdated"
 	// EventDriftCorrected reports that Candor restored fields that another client had changed.
 	EventDriftCorrected = "DriftCorrected"
-	// EventDeleted reports that Candor deleted the pipeline, or released the attributes of the collector.
+	// EventDeleted reports that Candor deleted the pipeline or released the collector's attributes.
 	EventDeleted = "Deleted"
-	// EventRemoteNotOwned reports that the Pipeline was deleted, and that Candor kept the pipeline because the Pipeline did not manage
-	// it.
+	// EventRemoteNotOwned reports that the Pipeline was deleted but Candor kept the pipeline because the Pipeline did not manage it.
 	EventRemoteNotOwned = "RemoteNotOwned"
 	// EventResumed reports that the Pipeline is no longer paused.
 	EventResumed = "Resumed"
-	// EventOrphaned reports that the Pipeline was deleted, and that Candor kept the pipeline because of spec.deletionPolicy.
+	// EventOrphaned reports that the Pipeline was deleted but Candor kept the pipeline because of spec.deletionPolicy.
 	EventOrphaned = "Orphaned"
 	// EventAttributesUpdated reports the number of changed attributes.
 	EventAttributesUpdated = "AttributesUpdated"
@@ -218,8 +218,8 @@ const (
 	EventPipelineConflict = "PipelineConflict"
 	// EventConflict reports a collector for which Candor cannot create a Collector.
 	EventConflict = "Conflict"
-	// EventPipelineRebound reports that a pipeline was deleted and recreated with the same name, and that its Pipeline now refers to
-	// the new pipeline.
+	// EventPipelineRebound reports that a pipeline was deleted and recreated with the same name. Its Pipeline now refers to the new
+	// pipeline.
 	EventPipelineRebound = "PipelineRebound"
 	// EventPriorityTie reports that several resources with equal priority set different values for the same attribute.
 	EventPriorityTie = "PriorityTie"

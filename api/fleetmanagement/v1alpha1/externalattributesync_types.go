@@ -38,7 +38,7 @@ const (
 
 // HTTPSource is an HTTP server that returns JSON.
 type HTTPSource struct {
-	// url is the URL of the records. Credentials require https. Do not put credentials in the URL; use secretRef.
+	// url is the URL to fetch the records from. It must use HTTPS if secretRef is set. Do not put credentials in the URL; use secretRef.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="URL",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -60,7 +60,7 @@ type HTTPSource struct {
 	// +kubebuilder:validation:Pattern=`^([^.]+(\.[^.]+)*)?$`
 	RecordsPath string `json:"recordsPath,omitempty"`
 
-	// caCertificates contains PEM certificates of additional certificate authorities that Candor trusts for this server.
+	// caCertificates contains additional PEM-encoded CA certificates that Candor trusts for this server.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65536
 	CACertificates string `json:"caCertificates,omitempty"`
@@ -70,7 +70,7 @@ type HTTPSource struct {
 // +kubebuilder:validation:XValidation:rule="has(self.driver) && self.driver in ['postgres', 'mysql']",message="driver must be postgres or mysql"
 // +kubebuilder:validation:XValidation:rule="has(self.query) && self.query.matches('\\\\S')",message="query must be set"
 type SQLSource struct {
-	// driver is the type of the database: postgres or mysql. Use mysql for MariaDB.
+	// driver is the database type: postgres or mysql. Use mysql for MariaDB.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Driver",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:postgres","urn:alm:descriptor:com.tectonic.ui:select:mysql"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
@@ -104,7 +104,7 @@ type SecretReference struct {
 // +kubebuilder:validation:XValidation:rule="self.kind != 'SQL' || has(self.secretRef)",message="secretRef must be set if kind is SQL"
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.http) || self.http.url.matches('^[hH][tT][tT][pP][sS]:')",message="url must start with https:// if secretRef is set"
 type ExternalSource struct {
-	// kind is the type of the source: HTTP or SQL. The field http is required for HTTP, and the field sql for SQL.
+	// kind is the source type: HTTP or SQL. The corresponding field, http or sql, must be set.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Source kind",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:HTTP","urn:alm:descriptor:com.tectonic.ui:select:SQL"}
 	// +required
 	Kind SourceKind `json:"kind,omitempty"`
@@ -117,8 +117,8 @@ type ExternalSource struct {
 	// +optional
 	SQL *SQLSource `json:"sql,omitempty"`
 
-	// secretRef refers to the Secret with the credentials. For HTTP, the Secret contains the key "bearer-token", or the keys "username" and
-	// "password". For SQL, the Secret contains the key "dsn". A Role in the namespace must allow Candor to get the Secret.
+	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or "username"
+	// and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Secret with the credentials"
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.name) && size(self.name) > 0",message="secretRef.name must be set"
@@ -155,15 +155,15 @@ type AttributeMapping struct {
 	RequiredKeys []string `json:"requiredKeys,omitempty"`
 }
 
-// ExternalAttributeSyncSpec defines a source of attributes and the collectors that get them.
+// ExternalAttributeSyncSpec defines a source of attributes and the collectors to set them on.
 type ExternalAttributeSyncSpec struct {
 	// source is the server or database that contains the records.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Source"
 	// +required
 	Source ExternalSource `json:"source,omitzero"`
 
-	// schedule defines when Candor fetches the records: an interval, for example 10m, or a cron expression with five fields. Intervals of
-	// less than 30s count as 30s.
+	// schedule defines when Candor fetches the records: an interval, for example 10m, or a five-field cron expression. Intervals shorter
+	// than 30s are rounded up to 30s.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Schedule",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -183,12 +183,12 @@ type ExternalAttributeSyncSpec struct {
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// selector selects the Collectors in the namespace that can get attributes.
+	// selector selects the Collectors in the namespace that can receive attributes.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Selector"
 	// +required
 	Selector PolicySelector `json:"selector"`
 
-	// mapping defines how records become attributes. Mapped attributes take precedence over attributes of a Collector or
+	// mapping defines how records become attributes. Mapped attributes take precedence over those from a Collector or
 	// RemoteAttributePolicy.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mapping"
 	// +required
@@ -206,9 +206,9 @@ type ExternalAttributeSyncSpec struct {
 	// +optional
 	AllowEmptyResults bool `json:"allowEmptyResults,omitempty"`
 
-	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to the
-	// percentage of collectors that would lose all their attributes. Removals from fewer than five collectors need no approval, unless the
-	// value is 0 or no attributes would remain. With 100, no removal needs approval. Defaults to 25.
+	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
+	// the percentage of collectors that would lose all their attributes. Removals from fewer than five collectors need no approval, unless
+	// the value is 0 or no attributes would remain. If set to 100, approval is never required. Defaults to 25.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=25
@@ -261,7 +261,7 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	RecordsSeen int32 `json:"recordsSeen"`
 
-	// recordsApplied is the number of collectors that get attributes.
+	// recordsApplied is the number of collectors that receive attributes.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Records applied"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -272,7 +272,7 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	AttributesApplied int32 `json:"attributesApplied,omitempty"`
 
-	// duplicates is the number of records in the last successful fetch whose collector ID was already in another record.
+	// duplicates is the number of records in the last successful fetch that repeat an earlier record's collector ID.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Duplicates int32 `json:"duplicates,omitempty"`
@@ -291,12 +291,12 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:MaxItems=5
 	Sample []OwnedKeys `json:"sample,omitempty"`
 
-	// handledFetchNow is the last value of the fetch-now annotation that caused a fetch.
+	// handledFetchNow is the last value of the fetch-now annotation that triggered a fetch.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	HandledFetchNow string `json:"handledFetchNow,omitempty"`
 
-	// conditions contains Ready, Synced and Truncated, and Stalled while a removal needs approval.
+	// conditions contains Ready, Synced and Truncated, plus Stalled while a removal is awaiting approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -321,16 +321,16 @@ type ExternalAttributeSyncStatus struct {
 type ExternalAttributeSync struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec defines a source of attributes and the collectors that get them.
+	// spec defines a source of attributes and the collectors to set them on.
 	// +required
 	Spec ExternalAttributeSyncSpec `json:"spec,omitzero"`
 
-	// status is the result of the last fetch. Users who can write the status can set the attributes of collectors, because Candor restores the
-	// attributes from the status after a restart.
+	// status is the result of the last fetch. Users who can write the status can set attributes on collectors, because Candor restores them
+	// from the status after a restart.
 	// +optional
 	Status ExternalAttributeSyncStatus `json:"status,omitempty"`
 }
@@ -343,8 +343,8 @@ type ExternalAttributeSyncList struct {
 	Items           []ExternalAttributeSync `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, for the controller to change.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (s *ExternalAttributeSync) StatusConditions() *[]metav1.Condition { return &s.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, for the controller to change.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (s *ExternalAttributeSync) ObservedGeneration() *int64 { return &s.Status.ObservedGeneration }

@@ -3,13 +3,13 @@
 
 package v1alpha1
 
-// Finalizers of resources whose pipeline or attributes can exist in Fleet Management.
+// Finalizers for resources that may have a pipeline or attributes in Fleet Management.
 const (
 	PipelineFinalizer  = "pipeline.fleetmanagement.grafana.com/finalizer"
 	CollectorFinalizer = "collector.fleetmanagement.grafana.com/finalizer"
 )
 
-// AnnotationRetry requests a reconciliation of any resource of this API group each time the annotation is set to a new value.
+// AnnotationRetry triggers a reconciliation each time it is set to a new value. It works on any resource in this API group.
 const AnnotationRetry = "fleetmanagement.grafana.com/retry"
 
 // Annotations that users or a discovery set on a Pipeline.
@@ -31,7 +31,7 @@ const (
 	AnnotationSkipRemoteDelete = "fleetmanagement.grafana.com/skip-remote-delete"
 )
 
-// Labels and annotations that a discovery sets on the resources it creates. Discoveries set no owner references, because the created
+// Labels and annotations that a discovery sets on the resources it creates. Discoveries set no owner references because the created
 // resources are kept when a discovery is deleted.
 const (
 	LabelPipelineDiscoveryName      = "fleetmanagement.grafana.com/pipeline-discovery-name"
@@ -53,12 +53,12 @@ const (
 
 // Annotations that users set on a discovery or an ExternalAttributeSync.
 const (
-	// AnnotationApproveRemoval approves a mass removal. The value is the approval token in the message of the condition. Each token is valid
-	// for only one removal.
+	// AnnotationApproveRemoval approves a mass removal. The value is the approval token from the condition message. Each token is valid for
+	// only one removal.
 	AnnotationApproveRemoval = "fleetmanagement.grafana.com/approve-removal"
-	// AnnotationFetchNow starts a fetch each time the annotation is set to a new value.
+	// AnnotationFetchNow triggers a fetch each time it is set to a new value.
 	AnnotationFetchNow = "fleetmanagement.grafana.com/fetch-now"
-	// DryRunRedacted is a value of AnnotationDryRun on an ExternalAttributeSync. Unlike "true", this value hides the attribute values in
+	// DryRunRedacted is a value of AnnotationDryRun on an ExternalAttributeSync. Unlike "true", it hides the attribute values in
 	// status.sample.
 	DryRunRedacted = "redacted"
 )

@@ -5,7 +5,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ConfigType is the language of the contents of a pipeline.
+// ConfigType is the language of a pipeline's contents.
 // +kubebuilder:validation:Enum=Alloy;OpenTelemetryCollector
 type ConfigType string
 
@@ -24,7 +24,7 @@ const (
 	SourceGit       SourceType = "Git"
 	SourceTerraform SourceType = "Terraform"
 	SourceGrafana   SourceType = "Grafana"
-	// SourceKubernetes is not sent, because Fleet Management does not support this type.
+	// SourceKubernetes is not sent because Fleet Management does not support this type.
 	SourceKubernetes  SourceType = "Kubernetes"
 	SourceUnspecified SourceType = "Unspecified"
 )
@@ -63,13 +63,13 @@ const (
 
 // PipelineSource is the source that a pipeline comes from.
 type PipelineSource struct {
-	// type is the kind of source: Git, Terraform or Grafana. Pipelines with the type Grafana are mirrors, which Candor never writes to
-	// Fleet Management. Kubernetes has no effect.
+	// type is the kind of source: Git, Terraform or Grafana. Pipelines of type Grafana are mirrors, which Candor never writes to Fleet
+	// Management. The value Kubernetes has no effect.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
-	// namespace groups the pipelines of one source, for example all pipelines of a repository. Tools that synchronize a source delete the
-	// pipelines in its namespace that the source does not contain.
+	// namespace groups pipelines from the same source, for example all pipelines in a repository. Tools that synchronize a source delete
+	// any pipelines in its namespace that are missing from the source.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Namespace string `json:"namespace,omitempty"`
@@ -78,14 +78,14 @@ type PipelineSource struct {
 // PipelineSpec contains a configuration and selects the collectors that receive it.
 // +kubebuilder:validation:XValidation:rule="(has(self.configType) && self.configType == 'OpenTelemetryCollector') || !self.contents.substring(0, size(self.contents) < 4096 ? size(self.contents) : 4096).matches('^(\\\\s|#[^\\\\n]*\\\\n)*(receivers|processors|exporters|connectors|extensions|service)\\\\s*:')",message="contents must not be YAML if configType is Alloy: set configType to OpenTelemetryCollector"
 type PipelineSpec struct {
-	// name is the name of the pipeline in Fleet Management, which must be unique in the stack. If you change this field, Candor renames the
-	// existing pipeline. Defaults to the name of the Pipeline.
+	// name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
+	// the existing pipeline. Defaults to the name of the Pipeline.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Name",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// contents is the configuration, in the language that configType defines.
+	// contents is the configuration, in the language specified by configType.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Contents",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -93,9 +93,9 @@ type PipelineSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="contents must not be blank"
 	Contents string `json:"contents,omitempty"`
 
-	// matchers select the collectors that receive the configuration, by their attributes. Each matcher has a key, an operator (=, !=, =~ or
-	// !~) and a value. A collector must match all matchers. Without matchers, all collectors of the type in configType receive the
-	// configuration.
+	// matchers use attributes to select the collectors that receive the configuration. Each matcher has a key, an operator (=, !=, =~ or
+	// !~) and a value. A collector must match all matchers. Without matchers, all collectors of the type specified by configType receive
+	// the configuration.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Matchers"
 	// +optional
 	// +listType=atomic
@@ -122,14 +122,14 @@ type PipelineSpec struct {
 	// +kubebuilder:validation:XValidation:rule="(has(self.type) && self.type != 'Unspecified') || !has(self.__namespace__) || size(self.__namespace__) == 0",message="namespace must be empty if type is not set: set type, or remove namespace"
 	Source *PipelineSource `json:"source,omitempty"`
 
-	// paused stops Candor from creating and updating the pipeline. If the Pipeline is deleted, deletionPolicy still applies.
+	// paused stops Candor from creating or updating the pipeline. If the Pipeline is deleted, deletionPolicy still applies.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Paused",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor adopts no pipeline. With
-	// IfIdentical, Candor adopts an unmanaged pipeline that matches the spec. With IfUnmanaged, Candor adopts any unmanaged pipeline, and
-	// overwrites differences from the spec. Pipelines that another Pipeline manages are never adopted. Defaults to IfIdentical.
+	// adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. Never disables adoption. IfIdentical adopts an
+	// unmanaged pipeline only if it matches the spec. IfUnmanaged adopts any unmanaged pipeline and updates it to match the spec. A
+	// pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Adoption policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Never","urn:alm:descriptor:com.tectonic.ui:select:IfIdentical","urn:alm:descriptor:com.tectonic.ui:select:IfUnmanaged"}
 	// +optional
 	// +kubebuilder:default=IfIdentical
@@ -150,11 +150,11 @@ type PipelineSpec struct {
 
 // PipelineDrift describes the last change by another client that Candor corrected or will correct.
 type PipelineDrift struct {
-	// detectedTime is the time when Candor found the change.
+	// detectedTime is the time when Candor detected the change.
 	// +optional
 	DetectedTime metav1.Time `json:"detectedTime,omitzero"`
 
-	// fields contains the names of the changed fields, or "pipeline" if the pipeline was deleted.
+	// fields lists the names of the changed fields, or "pipeline" if the pipeline was deleted.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -166,7 +166,7 @@ type PipelineDrift struct {
 	// +kubebuilder:validation:Minimum=0
 	UndoneCorrections int32 `json:"undoneCorrections,omitempty"`
 
-	// retryTime is the time of the next correction. This field is set while Candor pauses corrections because another client keeps reverting
+	// retryTime is the time of the next correction. This field is set while corrections are paused because another client keeps reverting
 	// them.
 	// +optional
 	RetryTime *metav1.Time `json:"retryTime,omitempty"`
@@ -179,7 +179,7 @@ type ObservedSource struct {
 	// +kubebuilder:validation:MaxLength=64
 	Type string `json:"type,omitempty"`
 
-	// namespace groups the pipelines of one source.
+	// namespace groups pipelines from the same source.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Namespace string `json:"namespace,omitempty"`
@@ -192,8 +192,8 @@ type PipelineCollectors struct {
 	// +kubebuilder:validation:Minimum=0
 	Matched int32 `json:"matched"`
 
-	// applied is the number of matched collectors that run their current configuration. This field is unset if no matched collector reports a
-	// state, which requires version 2 of the Fleet Management API, and Alloy 1.12 or later.
+	// applied is the number of matched collectors that are running their current configuration. This field is unset if no matched collector
+	// reports a state. State reporting requires version 2 of the Fleet Management API and Alloy 1.12 or later.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Applied *int32 `json:"applied,omitempty"`
@@ -213,7 +213,7 @@ type PipelineCollectors struct {
 	// +kubebuilder:validation:Minimum=0
 	Unattributed *int32 `json:"unattributed,omitempty"`
 
-	// errors contains up to 3 errors that name this pipeline, most frequent first.
+	// errors lists up to 3 errors that name this pipeline, most frequent first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
@@ -245,8 +245,8 @@ type PipelineStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// stack identifies the Fleet Management stack that the status describes. If the credentials change to another stack, Candor applies the
-	// Pipeline there as if it were new.
+	// stack identifies the Fleet Management stack that the status describes. If the credentials are changed to point to another stack,
+	// Candor applies the Pipeline there as if it were new.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Stack string `json:"stack,omitempty"`
@@ -287,12 +287,12 @@ type PipelineStatus struct {
 	// +optional
 	Drift *PipelineDrift `json:"drift,omitempty"`
 
-	// collectors counts the collectors that receive the pipeline. The counts can be off by up to 1% of the collectors, because Candor does not
-	// record small changes.
+	// collectors counts the collectors that receive the pipeline. The counts can be off by up to 1% of the collectors because Candor does
+	// not record small changes.
 	// +optional
 	Collectors *PipelineCollectors `json:"collectors,omitempty"`
 
-	// conditions contains Ready and Synced, and can contain Applied, Paused, Drifted and Validated.
+	// conditions contains Ready and Synced, and may also contain Applied, Paused, Drifted and Validated.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -301,7 +301,7 @@ type PipelineStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// Pipeline is a configuration pipeline of Grafana Fleet Management: a configuration and the collectors that receive it.
+// Pipeline is a configuration pipeline in Grafana Fleet Management: a configuration and the collectors that receive it.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmp,categories=fleet-management
@@ -321,7 +321,7 @@ type PipelineStatus struct {
 type Pipeline struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -342,8 +342,8 @@ type PipelineList struct {
 	Items           []Pipeline `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, for the controller to change.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (p *Pipeline) StatusConditions() *[]metav1.Condition { return &p.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, for the controller to change.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (p *Pipeline) ObservedGeneration() *int64 { return &p.Status.ObservedGeneration }

@@ -15,7 +15,7 @@ const (
 	ImportReadOnly ImportMode = "ReadOnly"
 )
 
-// RemovalPolicy defines what happens to a resource if its pipeline or collector was removed from Fleet Management.
+// RemovalPolicy defines what happens to a resource when its pipeline or collector is removed from Fleet Management.
 // +kubebuilder:validation:Enum=Keep;Delete
 type RemovalPolicy string
 
@@ -36,7 +36,7 @@ const (
 	ConflictNotOwned ConflictReason = "NotOwnedByDiscovery"
 	// ConflictOwnedByOther means that another discovery created the resource with this name.
 	ConflictOwnedByOther ConflictReason = "OwnedByOtherDiscovery"
-	// ConflictName means that Candor cannot create a valid name, or that the name belongs to another pipeline or collector.
+	// ConflictName means that Candor cannot derive a valid name, or that the name belongs to another pipeline or collector.
 	ConflictName ConflictReason = "NameSanitizationFailed"
 )
 
@@ -54,9 +54,9 @@ type PipelineDiscoverySelector struct {
 
 // PipelineDiscoveryPolicy defines how a discovery handles removed pipelines.
 type PipelineDiscoveryPolicy struct {
-	// onPipelineRemoved defines what happens to a Pipeline if its pipeline was deleted in Fleet Management. Keep marks the Pipeline as
-	// stale. If the Pipeline manages its pipeline and the drift policy is Correct, Candor recreates the pipeline instead. Delete deletes the
-	// Pipeline. Pipelines whose pipeline no longer matches the selector are kept. Defaults to Keep.
+	// onPipelineRemoved defines what happens to a Pipeline when its pipeline is deleted in Fleet Management. Keep marks the Pipeline as
+	// stale. If the Pipeline manages its pipeline and the drift policy is Correct, Candor recreates the pipeline instead. Delete deletes
+	// the Pipeline. Pipelines whose pipeline no longer matches the selector are kept. Defaults to Keep.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On pipeline removed",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Keep","urn:alm:descriptor:com.tectonic.ui:select:Delete"}
 	// +optional
 	// +kubebuilder:default=Keep
@@ -78,15 +78,15 @@ type PipelineDiscoverySpec struct {
 	// +optional
 	Selector PipelineDiscoverySelector `json:"selector,omitempty"`
 
-	// targetNamespace is the namespace in which Candor creates Pipelines. This field is immutable. Defaults to the namespace of the
-	// PipelineDiscovery.
+	// targetNamespace is the namespace in which Candor creates Pipelines. This field is immutable. Defaults to the PipelineDiscovery's
+	// namespace.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Target namespace",xDescriptors={"urn:alm:descriptor:io.kubernetes:Namespace"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$`
 	TargetNamespace string `json:"targetNamespace,omitempty"`
 
-	// importMode defines whether the new Pipelines only show the pipelines in Fleet Management (ReadOnly), or also manage them (Adopt).
+	// importMode defines whether the new Pipelines only mirror the pipelines in Fleet Management (ReadOnly) or also manage them (Adopt).
 	// Defaults to ReadOnly.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Import mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:ReadOnly","urn:alm:descriptor:com.tectonic.ui:select:Adopt"}
 	// +optional
@@ -100,8 +100,8 @@ type PipelineDiscoverySpec struct {
 	Policy PipelineDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of this discovery's Pipelines that can be deleted or marked as stale at once without
-	// approval. Removals of up to five Pipelines need no approval, unless the value is 0 or Fleet Management returns no pipelines. With 100,
-	// no removal needs approval. Defaults to 20.
+	// approval. Removals of up to five Pipelines need no approval, unless the value is 0 or Fleet Management returns no pipelines. If set
+	// to 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -155,7 +155,7 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	PipelinesManaged int32 `json:"pipelinesManaged"`
 
-	// stalePipelines contains the IDs of removed pipelines whose Pipeline is marked as stale, up to 100 in alphabetical order.
+	// stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline is marked as stale, in alphabetical order.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -167,12 +167,12 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	StaleTotal int32 `json:"staleTotal,omitempty"`
 
-	// outOfScope is the number of Pipelines of this discovery whose pipeline no longer matches the selector.
+	// outOfScope is the number of this discovery's Pipelines whose pipeline no longer matches the selector.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists pipelines for which Candor cannot create a Pipeline, up to 100 in alphabetical order.
+	// conflicts lists up to 100 pipelines for which Candor cannot create a Pipeline, in alphabetical order.
 	// +optional
 	// +listType=map
 	// +listMapKey=pipelineID
@@ -184,7 +184,7 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ConflictsTotal int32 `json:"conflictsTotal"`
 
-	// conditions contains Ready, Synced and TruncatedConflicts, and RemovalSuspended while a removal needs approval.
+	// conditions contains Ready, Synced and TruncatedConflicts, plus RemovalSuspended while a removal is awaiting approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -193,8 +193,8 @@ type PipelineDiscoveryStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// PipelineDiscovery creates Pipelines for existing pipelines in Fleet Management. If you delete the PipelineDiscovery, the created
-// Pipelines are kept.
+// PipelineDiscovery creates Pipelines for existing pipelines in Fleet Management. If you delete the PipelineDiscovery, the Pipelines it
+// created are kept.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmpd,categories=fleet-management
@@ -211,7 +211,7 @@ type PipelineDiscoveryStatus struct {
 type PipelineDiscovery struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -233,8 +233,8 @@ type PipelineDiscoveryList struct {
 	Items           []PipelineDiscovery `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, for the controller to change.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (d *PipelineDiscovery) StatusConditions() *[]metav1.Condition { return &d.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, for the controller to change.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (d *PipelineDiscovery) ObservedGeneration() *int64 { return &d.Status.ObservedGeneration }

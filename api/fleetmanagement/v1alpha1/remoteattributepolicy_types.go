@@ -5,16 +5,16 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// RemoteAttributePolicySpec defines attributes and the collectors that get them.
+// RemoteAttributePolicySpec defines attributes and the collectors to set them on.
 type RemoteAttributePolicySpec struct {
-	// selector selects Collectors in the namespace of the policy.
+	// selector selects Collectors in the policy's namespace.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Selector"
 	// +required
 	Selector PolicySelector `json:"selector"`
 
-	// attributes are the remote attributes that Candor sets on the selected collectors. Attributes of a Collector or ExternalAttributeSync
-	// take precedence. A key can have up to 100 characters. The maximum length of a value is set by --attribute-value-max, which defaults to
-	// 150 characters.
+	// attributes are the remote attributes that Candor sets on the selected collectors. Attributes from a Collector or
+	// ExternalAttributeSync take precedence. Keys can be up to 100 characters long. The maximum value length is set by
+	// --attribute-value-max, which defaults to 150 characters.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Attributes"
 	// +required
 	// +kubebuilder:validation:MinProperties=1
@@ -25,8 +25,8 @@ type RemoteAttributePolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must have at most 1024 characters"
 	Attributes map[string]string `json:"attributes,omitempty"`
 
-	// priority decides which policy applies if several policies set the same attribute. The highest priority wins. With equal
-	// priorities, the first policy in alphabetical order wins. Defaults to 0.
+	// priority determines which policy applies if several policies set the same attribute. The highest priority wins. In a tie, the first
+	// policy in alphabetical order wins. Defaults to 0.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Priority",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=0
@@ -62,7 +62,7 @@ type RemoteAttributePolicyStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// RemoteAttributePolicy sets remote attributes on many collectors.
+// RemoteAttributePolicy sets remote attributes on all collectors that match a selector.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmrap,categories=fleet-management
@@ -75,11 +75,11 @@ type RemoteAttributePolicyStatus struct {
 type RemoteAttributePolicy struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec defines attributes and the collectors that get them.
+	// spec defines attributes and the collectors to set them on.
 	// +required
 	Spec RemoteAttributePolicySpec `json:"spec,omitzero"`
 
@@ -96,8 +96,8 @@ type RemoteAttributePolicyList struct {
 	Items           []RemoteAttributePolicy `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, for the controller to change.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (p *RemoteAttributePolicy) StatusConditions() *[]metav1.Condition { return &p.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, for the controller to change.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (p *RemoteAttributePolicy) ObservedGeneration() *int64 { return &p.Status.ObservedGeneration }

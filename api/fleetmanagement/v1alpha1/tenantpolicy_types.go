@@ -17,7 +17,7 @@ type AllowedAttribute struct {
 	// +kubebuilder:validation:XValidation:rule="!self.startsWith('collector.')",message="key must not start with \"collector.\", which is reserved for Fleet Management"
 	Key string `json:"key,omitempty"`
 
-	// valuePattern is a regular expression (RE2) that must match the complete value. If unset, all values are allowed.
+	// valuePattern is a regular expression (RE2) that must match the entire value. If unset, all values are allowed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	ValuePattern string `json:"valuePattern,omitempty"`
@@ -25,7 +25,7 @@ type AllowedAttribute struct {
 
 // TenantPolicySpec defines tenants and their limits.
 type TenantPolicySpec struct {
-	// subjects are the users, groups and service accounts that the policy applies to, in the format of a RoleBinding.
+	// subjects are the users, groups and service accounts that the policy applies to, in the same format as in a RoleBinding.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Subjects"
 	// +required
 	// +listType=atomic
@@ -36,8 +36,8 @@ type TenantPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(s, (s.kind == 'ServiceAccount') == (has(s.__namespace__) && size(s.__namespace__) > 0))",message="namespace must be set for a ServiceAccount, and must not be set for a User or Group"
 	Subjects []rbacv1.Subject `json:"subjects,omitempty"`
 
-	// requiredMatchers is a list of matchers. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync and CollectorDiscovery of the tenant
-	// must contain at least one of the required matchers. If several policies apply, their lists are combined.
+	// requiredMatchers is a list of matchers. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync and CollectorDiscovery that
+	// belongs to the tenant must include at least one of them. If several policies apply, their lists are combined.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Required matchers"
 	// +required
 	// +listType=atomic
@@ -48,8 +48,7 @@ type TenantPolicySpec struct {
 	RequiredMatchers []string `json:"requiredMatchers,omitempty"`
 
 	// namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-	// selected namespaces, regardless of the user who created them. If unset, the policy applies to requests from the subjects in all
-	// namespaces.
+	// selected namespaces, regardless of who created them. If unset, the policy applies to requests from the subjects in all namespaces.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Namespace selector"
 	// +optional
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`
@@ -115,7 +114,7 @@ type TenantPolicyStatus struct {
 type TenantPolicy struct {
 	metav1.TypeMeta `json:",inline"`
 
-	// metadata is the standard metadata of the resource.
+	// metadata is the standard object metadata.
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
@@ -136,8 +135,8 @@ type TenantPolicyList struct {
 	Items           []TenantPolicy `json:"items"`
 }
 
-// StatusConditions returns a pointer to the conditions, for the controller to change.
+// StatusConditions returns a pointer to the conditions so that a reconciler can change them.
 func (p *TenantPolicy) StatusConditions() *[]metav1.Condition { return &p.Status.Conditions }
 
-// ObservedGeneration returns a pointer to the observed generation, for the controller to change.
+// ObservedGeneration returns a pointer to the observed generation so that a reconciler can change it.
 func (p *TenantPolicy) ObservedGeneration() *int64 { return &p.Status.ObservedGeneration }

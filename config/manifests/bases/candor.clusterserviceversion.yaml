@@ -1139,9 +1139,9 @@ spec:
       version: v1alpha1
   description: |
     Scanners such as Trivy Operator write new reports on every rescan and rollout. Candor turns these reports into one Finding
-    per container or resource, and tracks each Finding until it is fixed. An LLM can explain Findings, within a budget that you set.
+    per container or resource and tracks each Finding until it is fixed. An LLM can explain Findings within a budget that you set.
 
-    Candor can also manage Grafana Fleet Management with custom resources. You can use each part without the other.
+    Candor can also manage Grafana Fleet Management with custom resources. You can use either part on its own.
 
     ## Features
 
@@ -1156,8 +1156,8 @@ spec:
 
     ## Get started
 
-    Candor watches the namespaces that have a SignalPolicy. Create one in the namespace of an application, not in the namespace
-    of the operator:
+    Candor watches the namespaces that have a SignalPolicy. Create one in your application's namespace, not the
+    operator's:
 
     ```
     apiVersion: candor.dev/v1alpha1
@@ -1180,10 +1180,10 @@ spec:
 
     ## Permissions
 
-    Candor does not change workloads. It has no cluster-wide access to Secrets, and can read a Secret only if a Role allows it.
+    Candor does not change workloads. It has no cluster-wide access to Secrets and can read a Secret only if a Role allows it.
     The [permissions reference](https://github.com/candor-dev/candor/blob/main/docs/reference/rbac.md) explains each permission.
 
-    Grafana Fleet Management is off by default, because OLM gives users with the `edit` role permission to create resources that
+    Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
     change a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#enable-fleet-management) in the
     Subscription.
   displayName: Candor

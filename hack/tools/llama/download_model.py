@@ -1,6 +1,6 @@
-"""Downloads SmolLM2-135M-Instruct and writes it to the given path in GGUF, the format of llama.cpp, with 8 bits per weight.
+"""Downloads SmolLM2-135M-Instruct and writes it to the given path in llama.cpp's GGUF format, with 8 bits per weight.
 
-The converter of llama.cpp is not part of the conda package, and requires PyTorch.
+llama.cpp's own converter is not part of the conda package, and requires PyTorch.
 """
 
 import json

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/explanation"
 )
 
-// Indexes of the manager's cache.
+// Indexes on the manager's cache.
 const (
 	// indexFingerprint finds Findings by the fingerprint of their spec, which can be newer than status.fingerprint.
 	indexFingerprint = "fingerprint"
@@ -27,7 +27,7 @@ const (
 	indexSuppressedBy = "suppressedBy"
 	// indexExplanation finds Findings by the name of their Explanation.
 	indexExplanation = "explanation"
-	// indexReceiverPolicy finds Findings of the webhook provider by the name of the SignalPolicy that received the signal.
+	// indexReceiverPolicy finds Findings from the webhook provider by the name of the SignalPolicy that received the signal.
 	indexReceiverPolicy = "receiverPolicy"
 	// indexController finds ReplicaSets and Jobs by the kind and name of their controller.
 	indexController = "controller"
@@ -83,11 +83,11 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// placeholderPrefix is the prefix of the ID of the entry that replaces evidence.top in cached Findings.
+// placeholderPrefix prefixes the ID of the entry that replaces evidence.top in cached Findings.
 const placeholderPrefix = "cached/"
 
-// TransformFinding reduces the memory usage of a cached Finding. It replaces the entries in evidence.top with a placeholder that contains a
-// hash of the entries, which is sufficient to detect changes.
+// TransformFinding reduces a cached Finding's memory usage. It replaces the entries in evidence.top with a placeholder that holds their
+// hash, which is enough to detect changes.
 func TransformFinding(object any) (any, error) {
 	f, ok := object.(*candorv1alpha1.Finding)
 	if !ok {
@@ -108,8 +108,8 @@ func isPlaceholder(entries []candorv1alpha1.Entry) bool {
 	return len(entries) == 1 && strings.HasPrefix(entries[0].ID, placeholderPrefix)
 }
 
-// reusePlaceholder replaces the entries in new evidence with the placeholder of the cached Finding if the entries are equal. Patches then
-// omit unchanged entries.
+// reusePlaceholder replaces the entries in new evidence with the cached Finding's placeholder if they have not changed. Patches then omit
+// unchanged entries.
 func reusePlaceholder(cached *candorv1alpha1.Finding, evidence *candorv1alpha1.Evidence) {
 	placeholder := placeholderFor(evidence.Top)
 	if cached.Spec.Evidence != nil && slices.Equal(placeholder, cached.Spec.Evidence.Top) {
@@ -117,8 +117,8 @@ func reusePlaceholder(cached *candorv1alpha1.Finding, evidence *candorv1alpha1.E
 	}
 }
 
-// TransformExplanation replaces the request of a cached Explanation with its size. The explanation controller gets the full request from
-// the response to a status update.
+// TransformExplanation replaces a cached Explanation's request with its size. The explanation controller gets the full request from the
+// response to a status update.
 func TransformExplanation(object any) (any, error) {
 	if e, ok := object.(*candorv1alpha1.Explanation); ok {
 		e.ManagedFields = nil

@@ -36,7 +36,7 @@ import (
 const (
 	managerNamespace = "candor-system"
 	managerAccount   = "candor-controller-manager"
-	// The names have no prefix, because the tests use the manifests without kustomize.
+	// The names have no prefix, because the tests apply the manifests without kustomize.
 	certificateSecret    = "webhook-own-cert"
 	webhookConfiguration = "validating-webhook-configuration"
 	webhookService       = "webhook-service"
@@ -145,7 +145,7 @@ func useManager(ctx context.Context, change func(*app.Options)) func() string {
 	}
 }
 
-// installWebhookService installs config/webhook with a Service for a local port.
+// installWebhookService installs config/webhook with a Service that points to a local port.
 func installWebhookService(ctx context.Context, port int) {
 	GinkgoHelper()
 	var webhooks admissionregistrationv1.ValidatingWebhookConfiguration
@@ -161,7 +161,7 @@ func installWebhookService(ctx context.Context, port int) {
 	})
 }
 
-// installOwnCertificate installs manifests from config/own-certificate for the ServiceAccount of the manager.
+// installOwnCertificate installs manifests from config/own-certificate for the manager's ServiceAccount.
 func installOwnCertificate(ctx context.Context, files ...string) {
 	GinkgoHelper()
 	for _, file := range files {
@@ -184,14 +184,14 @@ func readManifest(path string, into any) {
 	Expect(yaml.Unmarshal(content, into)).To(Succeed())
 }
 
-// create creates a resource, and deletes it at the end of the spec.
+// create creates a resource and deletes it at the end of the spec.
 func create(ctx context.Context, o client.Object) {
 	GinkgoHelper()
 	Expect(cluster.Client.Create(ctx, o)).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) { Expect(cluster.Client.Delete(ctx, o)).To(Succeed()) })
 }
 
-// expectWarning waits until a client gets the warning of the webhook for SignalPolicies.
+// expectWarning waits until a client gets a warning from the SignalPolicy webhook.
 func expectWarning(ctx context.Context, namespace string) {
 	GinkgoHelper()
 	client := cluster.NewWarningClient()
@@ -209,7 +209,7 @@ func freePort() int {
 	return listener.Addr().(*net.TCPAddr).Port
 }
 
-// commonName returns a function that reads the common name of the certificate of a server.
+// commonName returns a function that reads the common name from a server's certificate.
 func commonName(port int) func() string {
 	return func() string {
 		conn, err := tls.Dial("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)), &tls.Config{InsecureSkipVerify: true})

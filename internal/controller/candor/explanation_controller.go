@@ -36,25 +36,25 @@ import (
 const (
 	// maxCallSlots is the maximum value of spec.model.maxConcurrent in the OperatingPolicy.
 	maxCallSlots = 32
-	// collectDelay is the time during which new requests are collected so that the most urgent request is sent first.
+	// collectDelay is how long new requests are collected so that the most urgent request is sent first.
 	collectDelay = 2 * time.Second
 	// maxSendDelay is the maximum time between recording an attempt and sending its request. A longer delay means that the process was
 	// suspended and that another replica might have become the leader.
 	maxSendDelay = 10 * time.Second
-	// storeTimeout is the time for which the controller tries to store a response. A leader exits earlier if it cannot renew its lease.
+	// storeTimeout is how long the controller keeps trying to store a response. A leader that cannot renew its lease exits sooner.
 	storeTimeout = 2 * time.Minute
-	// keyCheckInterval is the time between checks of the API key. Changes to the mounted Secret do not trigger events.
+	// keyCheckInterval is the time between API key checks. Changes to the mounted Secret do not trigger events.
 	keyCheckInterval = 30 * time.Second
 )
 
-// CallSlot identifies one of the concurrent LLM requests. The first slot is 0. The work queue of the explanation controller contains slots
-// instead of Explanations: after an event, each free slot looks for the most urgent request.
+// CallSlot identifies one of the concurrent LLM requests. The first slot is 0. The explanation controller's work queue holds slots instead
+// of Explanations: after an event, each free slot looks for the most urgent request.
 type CallSlot int32
 
-// ExplanationReconciler sends the requests in Explanations to the LLM within the budgets. Requests for more severe Findings are sent first.
-// It writes Explanation.status, and the LLMPaused condition of the OperatingPolicy.
+// ExplanationReconciler sends pending Explanation requests to the LLM as the budgets allow, starting with the most severe Findings. It
+// writes Explanation.status and the OperatingPolicy's LLMPaused condition.
 type ExplanationReconciler struct {
-	// Client must read its own writes. Otherwise, two slots could use the same part of a budget.
+	// Client must read its own writes. Otherwise, two slots could spend the same budget twice.
 	Client client.Client
 	// APIReader reads from the API server instead of the cache.
 	APIReader client.Reader
@@ -87,7 +87,7 @@ func (r *ExplanationReconciler) Reconcile(ctx context.Context, slot CallSlot) (c
 		return ctrl.Result{RequeueAfter: recheckAfter}, err
 	}
 
-	// From now on, the LLM provider may bill the request. Therefore, wait for the response and store it even if the manager shuts down.
+	// From here on, the LLM provider may bill for the request, so wait for the response and store it even if the manager shuts down.
 	ctx = context.WithoutCancel(ctx)
 	if isSent, err := r.sendRequest(ctx, request); err != nil {
 		return ctrl.Result{}, err
@@ -97,7 +97,7 @@ func (r *ExplanationReconciler) Reconcile(ctx context.Context, slot CallSlot) (c
 	return ctrl.Result{RequeueAfter: time.Millisecond}, nil // the slot is free for the next request
 }
 
-// reserveRequest selects the next request, and records an attempt with its maximum cost. If no request can be sent, reserveRequest returns
+// reserveRequest selects the next request and records an attempt with its maximum cost. If no request can be sent, reserveRequest returns
 // the time until the next check.
 func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.Request, time.Duration, error) {
 	r.mu.Lock()
@@ -125,7 +125,7 @@ func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlo
 	}
 	budgets := explanation.NewBudgets(operatingPolicy, policies.Items, explanations.Items, now)
 	request, recheck := explanation.Next(explanations.Items, findings.Items, budgets, model)
-	if request == nil && r.pause.Err != nil { // there is no request that could test the LLM provider
+	if request == nil && r.pause.Err != nil { // no request is available to probe the LLM provider
 		r.pause = llm.Pause{}
 		return nil, untilTime(recheck, now), r.updatePauseCondition(ctx, r.pause)
 	} else if request == nil {
@@ -139,8 +139,8 @@ func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlo
 	return request, 0, nil
 }
 
-// sendRequest sends a request whose attempt was recorded, and stores the response or the error. It returns false if the request was not
-// sent.
+// sendRequest sends a request whose attempt has been recorded, and stores the response or the error. It returns false if the request was
+// not sent.
 func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explanation.Request) (bool, error) {
 	log := logf.FromContext(ctx).WithValues("explanation", request.Explanation.Name)
 	attempts := request.Explanation.Status.Attempts
@@ -164,7 +164,7 @@ func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explan
 }
 
 // confirmRequest returns the current model, or an error if the request is no longer needed or allowed. It reads the Finding and the
-// policies from the API server, because the cache can be outdated.
+// policies from the API server because the cache can be outdated.
 func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *explanation.Request, startTime time.Time) (*candorv1alpha1.Model, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.APIReader)
 	if err != nil {
@@ -184,14 +184,14 @@ func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *exp
 		return nil, errors.New("the OperatingPolicy no longer allows LLM requests")
 	case !explanation.IsRequested(&f, policies.Items, model) || explanationName(&f) != request.Explanation.Name:
 		return nil, errors.New("the Finding no longer needs this explanation")
-	case r.Clock.Now().Round(0).Sub(startTime) > maxSendDelay: // Round removes the monotonic clock, which can stop during a suspension
+	case r.Clock.Now().Round(0).Sub(startTime) > maxSendDelay: // Round removes the monotonic clock, which can stop while the process is suspended
 		return nil, errors.New("the process was suspended")
 	}
 	return model, nil
 }
 
-// updateStatus changes the status of an Explanation. It retries after all errors except NotFound, because a lost response would cause
-// another billed request.
+// updateStatus changes an Explanation's status. It retries on any error except NotFound because a lost response would cause another billed
+// request.
 func (r *ExplanationReconciler) updateStatus(ctx context.Context, e *candorv1alpha1.Explanation, change func(*candorv1alpha1.Explanation)) error {
 	var lastErr error
 	err := wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, storeTimeout, true, func(ctx context.Context) (bool, error) {
@@ -208,8 +208,8 @@ func (r *ExplanationReconciler) updateStatus(ctx context.Context, e *candorv1alp
 	return nil
 }
 
-// updatePause starts, extends or ends the pause of LLM requests after a response or an error, and sets the LLMPaused condition of the
-// OperatingPolicy.
+// updatePause starts, extends or ends the pause on LLM requests after a response or an error, and sets the OperatingPolicy's LLMPaused
+// condition.
 func (r *ExplanationReconciler) updatePause(ctx context.Context, id modelID, requestErr *llm.Error) error {
 	r.mu.Lock()
 	if id == r.pausedModel { // otherwise, the model or its API key has changed since the request was sent

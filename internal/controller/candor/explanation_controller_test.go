@@ -46,9 +46,9 @@ type explanationTest struct {
 	clock     *clocktesting.FakeClock
 	server    *llmserver.Server
 	apiKey    string
-	// onUpdate is called before each status update of an Explanation. If it returns an error, the update fails.
+	// onUpdate is called before each Explanation status update. If it returns an error, the update fails.
 	onUpdate func(*candorv1alpha1.Explanation) error
-	// afterUpdate is called after each status update of an Explanation.
+	// afterUpdate is called after each Explanation status update.
 	afterUpdate func()
 }
 
@@ -129,7 +129,7 @@ func (e *explanationTest) addFinding(namespace, name string, severity candorv1al
 	return f
 }
 
-// explain updates the explanation of a Finding in the same way as the finding controller.
+// explain updates a Finding's explanation in the same way as the finding controller.
 func (e *explanationTest) explain(f *candorv1alpha1.Finding) {
 	e.Helper()
 	f.Status.Fingerprint = signals.Fingerprint(signals.Of(f))
@@ -137,7 +137,7 @@ func (e *explanationTest) explain(f *candorv1alpha1.Finding) {
 	e.Expect(e.Client.Status().Update(e.Context(), f)).To(Succeed())
 }
 
-// explained returns the reason of the Explained condition after the finding controller has processed the latest changes.
+// explained returns the Explained condition's reason after the finding controller has processed the latest changes.
 func (e *explanationTest) explained(f *candorv1alpha1.Finding) string {
 	e.Helper()
 	e.Expect(e.Client.Get(e.Context(), client.ObjectKeyFromObject(f), f)).To(Succeed())
@@ -148,7 +148,7 @@ func (e *explanationTest) explained(f *candorv1alpha1.Finding) string {
 	return ""
 }
 
-// reconcile reconciles a slot several times, and returns the last delay.
+// reconcile reconciles a slot several times and returns the last delay.
 func (e *explanationTest) reconcile(slot CallSlot, times int) time.Duration {
 	e.Helper()
 	var delay time.Duration
@@ -247,7 +247,7 @@ func TestModeAuditStopsTheNextOfAThousandRequests(t *testing.T) {
 		e.addFinding("a", fmt.Sprintf("web-%d", i), candorv1alpha1.SeverityHigh, fmt.Sprintf("CVE-%d", i))
 	}
 	e.reconcile(0, 1)
-	// Change the OperatingPolicy after the next request was selected and before it is sent.
+	// Change the OperatingPolicy after the next request is selected but before it is sent.
 	e.afterUpdate = func() {
 		e.afterUpdate = nil
 		e.setOperatingPolicy(func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit })

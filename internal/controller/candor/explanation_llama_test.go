@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/test/llama"
 )
 
-// The model is too small to follow Candor's instructions. Therefore, llama.cpp replaces Candor's prompt with one of the templates. The
-// model repeats an example, or writes a story until it reaches the token limit.
+// The model is too small to follow Candor's instructions, so llama.cpp replaces the prompt with one of these templates. The model repeats
+// an example, or writes a story until it reaches the token limit.
 const (
 	hypothesesTemplate = `Example: {"hypotheses":[{"cause":"An old package","confidence":80,"rationale":"It is old","recommendedAction":"Notify"}]}` + "\nExample: "
 	otherTemplate      = `Example: {"answer":"It is old"}` + "\nExample: "

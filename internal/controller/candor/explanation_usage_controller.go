@@ -26,7 +26,7 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=delete
 
 // ExplanationUsageReconciler counts the Findings that use an Explanation, and deletes Explanations that are no longer used. It also applies
-// the candor.dev/retry annotation, and marks an Explanation as failed if its LLM requests were interrupted too often.
+// the candor.dev/retry annotation and marks an Explanation as failed if its LLM requests were interrupted too many times.
 type ExplanationUsageReconciler struct {
 	Client client.Client
 	Clock  clock.PassiveClock

@@ -88,7 +88,7 @@ var _ = Describe("Explanation controller", func() {
 
 		Expect(teams[0].writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
 		for i := range 6 {
-			teams[0].scan(ctx, "web-0", builder.Vulnerabilities(3+i%2, "HIGH")) // a rollout and a rollback in turn
+			teams[0].scan(ctx, "web-0", builder.Vulnerabilities(3+i%2, "HIGH")) // alternate between rollout and rollback
 			settleExplanations(ctx)
 			Eventually(explained(ctx, teams[0], "web-0")).Should(Equal("True/Explained"))
 		}

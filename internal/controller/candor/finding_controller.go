@@ -39,13 +39,13 @@ import (
 // maxReasonBytes is the maximum number of bytes of a Suppression's reason that are copied to its Findings.
 const maxReasonBytes = 256
 
-// FindingReconciler writes the status of Findings, except for notifiedStates. After the retention time, it deletes Findings that are no
-// longer open.
+// FindingReconciler writes the status of Findings, except for notifiedStates. It deletes Findings that are no longer open once the
+// retention period has passed.
 type FindingReconciler struct {
 	Client   client.Client
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock
-	// Retention is the time after which Findings that are no longer open are deleted. Zero keeps all Findings.
+	// Retention is how long Findings are kept once they are no longer open. Zero keeps them forever.
 	Retention time.Duration
 	Metrics   *Metrics
 	Explainer *Explainer
@@ -122,8 +122,8 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 	return outcome, nil
 }
 
-// updateDeadline sets deadlineStartTime, dueTime and the Overdue condition. It returns the time of the next check, and whether the status
-// or the reason of the condition changed.
+// updateDeadline sets deadlineStartTime, dueTime and the Overdue condition. It returns the time of the next check, and whether the
+// condition's status or reason changed.
 func (r *FindingReconciler) updateDeadline(ctx context.Context, f *candorv1alpha1.Finding, previous *candorv1alpha1.FindingStatus) (time.Time, bool, error) {
 	now := r.Clock.Now()
 	start := deadline.NextStartTime(previous, &f.Status, now)
@@ -154,8 +154,8 @@ func (r *FindingReconciler) updateDeadline(ctx context.Context, f *candorv1alpha
 	return check, lifecycle.SetCondition(f, now, condition), nil
 }
 
-// updateSuppressed sets the Suppressed condition. It returns the time when the Suppression expires, and whether the suppression of the
-// Finding has just started or ended.
+// updateSuppressed sets the Suppressed condition. It returns the time when the Suppression expires, and whether suppression has just
+// started or ended.
 func (r *FindingReconciler) updateSuppressed(ctx context.Context, f *candorv1alpha1.Finding) (time.Time, bool, error) {
 	suppressions, maxAge, err := listSuppressions(ctx, r.Client, f.Namespace)
 	if err != nil {
@@ -173,14 +173,14 @@ func (r *FindingReconciler) updateSuppressed(ctx context.Context, f *candorv1alp
 	} else {
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionFalse, candorv1alpha1.ReasonNotSuppressed, "No Suppression matches the whole Finding."
 		if last != nil && last.Reason != candorv1alpha1.ReasonNotSuppressed {
-			condition.Reason, condition.Message = candorv1alpha1.ReasonSuppressionEnded, "The Suppression was deleted, expired, or no longer matches the Finding."
+			condition.Reason, condition.Message = candorv1alpha1.ReasonSuppressionEnded, "The Suppression was deleted, has expired, or no longer matches the Finding."
 		}
 	}
 	changed := lifecycle.SetCondition(f, r.Clock.Now(), condition)
 	return expiration, changed && (last != nil || condition.Status == metav1.ConditionTrue), nil
 }
 
-// delete deletes a Finding after its retention time, unless the Finding changed in the meantime.
+// delete deletes a Finding after its retention period, unless it has changed in the meantime.
 func (r *FindingReconciler) delete(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.Outcome, error) {
 	err := r.Client.Delete(ctx, f, client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion})
 	if apierrors.IsConflict(err) {
@@ -204,7 +204,7 @@ func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcom
 	}
 	if !isManaged {
 		o.Reason, o.Silent = candorv1alpha1.ReasonNotManaged, true
-		o.Message = fmt.Sprintf("Candor does not manage this Finding, because its name is not %s. Delete this Finding.", signals.IdentityOf(f).FindingName())
+		o.Message = fmt.Sprintf("Candor does not manage this Finding because its name is not %s. Delete it.", signals.IdentityOf(f).FindingName())
 	}
 	return o
 }
@@ -234,7 +234,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 		return fmt.Sprintf("No SignalPolicy in this namespace selects this problem. Check that spec.providers contains %s, and check spec.minSeverity and spec.ignoreUnfixed.", source.Provider)
 	default:
 		if isSignal {
-			return "The signal was not repeated within spec.webhookReceiver.staleAfterHours. Check that the sender of the signal is running."
+			return "The signal was not repeated within spec.webhookReceiver.staleAfterHours. Check that the sender is running."
 		}
 		return fmt.Sprintf("No usable %s for %s %s within --evidence-grace. Check that the %s is running.", report, source.Kind, source.Name, reporter)
 	}
@@ -272,7 +272,7 @@ func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client
 	return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{}, client.InNamespace(s.Namespace), findingSelector(s))
 }
 
-// findingSelector returns the index and the value for listing the Findings that a Suppression can select.
+// findingSelector returns the index and value used to list the Findings that a Suppression can select.
 func findingSelector(s *candorv1alpha1.Suppression) client.MatchingFields {
 	if s.Spec.Workload != nil {
 		return client.MatchingFields{indexWorkload: objectRef{s.Spec.Workload.Kind, s.Spec.Workload.Name}.indexKey()}

@@ -40,7 +40,7 @@ type Explainer struct {
 }
 
 // updateExplanation sets the Explained condition, the hypotheses and the reference to the Explanation. It creates the Explanation if the
-// current content of the Finding is not explained yet, the Finding is open and not suppressed, and explanations are not disabled.
+// Finding's current content has not been explained yet, the Finding is open and not suppressed, and explanations are not disabled.
 func (x *Explainer) updateExplanation(ctx context.Context, f *candorv1alpha1.Finding) error {
 	operatingPolicy, err := getOperatingPolicy(ctx, x.Client)
 	if err != nil {
@@ -141,7 +141,7 @@ func (x *Explainer) createExplanation(ctx context.Context, cached *candorv1alpha
 	return e, nil
 }
 
-// watch adds watches for the resources that the explanation of a Finding depends on.
+// watch adds watches for the resources that a Finding's explanation depends on.
 func (x *Explainer) watch(b *builder.Builder) *builder.Builder {
 	responded := predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
@@ -150,8 +150,8 @@ func (x *Explainer) watch(b *builder.Builder) *builder.Builder {
 			return explanation.IsPending(before) != explanation.IsPending(after) || !equality.Semantic.DeepEqual(before.Status.Hypotheses, after.Status.Hypotheses)
 		},
 	}
-	// If the response arrives before the Finding refers to the Explanation, the update of the Explanation does not enqueue the Finding.
-	// Therefore, reconcile the Finding again when the reference is stored.
+	// If the response arrives before the Finding refers to the Explanation, the Explanation's update does not enqueue the Finding.
+	// Reconcile the Finding again once the reference is stored.
 	return b.
 		Watches(&candorv1alpha1.Finding{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(explanationReferenceChanged)).
 		Watches(&candorv1alpha1.Explanation{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
@@ -159,7 +159,7 @@ func (x *Explainer) watch(b *builder.Builder) *builder.Builder {
 		}), builder.WithPredicates(responded))
 }
 
-// explanationReferenceChanged selects updates of Findings that change the name of the Explanation.
+// explanationReferenceChanged selects Finding updates that change the Explanation's name.
 var explanationReferenceChanged = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	UpdateFunc: func(e event.UpdateEvent) bool {

@@ -31,7 +31,7 @@ var resolutionBuckets = []float64{86400, 259200, 604800, 1209600, 2592000, 51840
 // scrapeTimeout is the timeout for reading the cache during a scrape.
 const scrapeTimeout = 5 * time.Second
 
-// Metrics contains the metrics of the controllers in this package. No label contains the name of a resource or a namespace.
+// Metrics holds the metrics for the controllers in this package. No label contains a resource or namespace name.
 type Metrics struct {
 	reportsIngested, reportsDropped, transitions *prometheus.CounterVec
 	resolutionTime                               *prometheus.HistogramVec
@@ -42,7 +42,7 @@ type Metrics struct {
 	explanations                                 *explanationsCollector
 }
 
-// NewMetrics returns the metrics of the controllers. Each scrape counts the Findings in the given cache.
+// NewMetrics returns the controllers' metrics. Each scrape counts the Findings in the given cache.
 func NewMetrics(cache client.Reader) *Metrics {
 	counter := func(name, help string, labels ...string) *prometheus.CounterVec {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, labels)
@@ -53,11 +53,11 @@ func NewMetrics(cache client.Reader) *Metrics {
 		reportsDropped: counter("candor_reports_dropped_total", "Number of reports that were fully or partially ignored, by reason.", "provider", "reason"),
 		transitions:    counter("candor_verification_transitions_total", "Number of Finding outcome changes, by new outcome and severity.", "outcome", "severity"),
 		resolutionTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "candor_finding_resolution_seconds", Help: "Time until a Finding was resolved, excluding the time during which it was suppressed, by severity. Measured from status.deadlineStartTime if it is set, and from status.firstSeenTime otherwise.",
+			Name: "candor_finding_resolution_seconds", Help: "Time until a Finding was resolved, excluding time spent suppressed, by severity. Measured from status.deadlineStartTime if it is set, and from status.firstSeenTime otherwise.",
 			Buckets: resolutionBuckets,
 		}, []string{"severity"}),
 		providerUp: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "candor_provider_up", Help: "1 if the reports of the provider are being watched, 0 otherwise.",
+			Name: "candor_provider_up", Help: "1 if the provider's reports are being watched, 0 otherwise.",
 		}, []string{"provider"}),
 		findings: &findingsCollector{
 			cache:      cache,
@@ -66,14 +66,14 @@ func NewMetrics(cache client.Reader) *Metrics {
 			exploited:  prometheus.NewDesc("candor_findings_exploited", "Number of open Findings that are not suppressed and have known exploits, by severity.", []string{"severity"}, nil),
 			overdue:    prometheus.NewDesc("candor_findings_overdue", "Number of open Findings whose deadline has passed, by severity.", []string{"severity"}, nil),
 		},
-		notifications: counter("candor_notifications_total", "Number of events sent to notification sinks, by outcome: delivered or failed. Failed events are sent again.",
+		notifications: counter("candor_notifications_total", "Number of events sent to notification sinks, by outcome: delivered or failed. Failed events are retried.",
 			"sink_type", "event", "outcome"),
 		sinks: &sinksCollector{cache: cache, count: prometheus.NewDesc(
 			"candor_notification_sinks", "Number of notification sinks, by the reason of their Ready condition.", []string{"sink_type", "reason"}, nil)},
 		explanations: &explanationsCollector{
 			cache:           cache,
 			byStatus:        prometheus.NewDesc("candor_explanations", "Number of Explanations by status: Pending, InProgress, Explained or Failed.", []string{"status"}, nil),
-			budgetRemaining: prometheus.NewDesc("candor_budget_remaining", "Remaining LLM budget of the cluster, by unit: calls or tokens.", []string{"unit"}, nil),
+			budgetRemaining: prometheus.NewDesc("candor_budget_remaining", "Remaining cluster-wide LLM budget, by unit: calls or tokens.", []string{"unit"}, nil),
 			paused:          prometheus.NewDesc("candor_llm_paused", "1 while requests to the LLM provider are paused after failures, 0 otherwise.", nil, nil),
 		},
 	}
@@ -101,7 +101,7 @@ func (m *Metrics) countDroppedReport(provider, reason string) {
 	m.reportsDropped.WithLabelValues(provider, reason).Inc()
 }
 
-// countTransition counts a change of the outcome. openFor is the result of deadline.OpenFor.
+// countTransition counts a change of outcome. openFor is the result of deadline.OpenFor.
 func (m *Metrics) countTransition(f *candorv1alpha1.Finding, openFor time.Duration) {
 	m.transitions.WithLabelValues(string(f.Status.VerificationOutcome), string(f.Spec.Severity)).Inc()
 	if f.Status.VerificationOutcome == candorv1alpha1.OutcomeResolved {
@@ -109,7 +109,7 @@ func (m *Metrics) countTransition(f *candorv1alpha1.Finding, openFor time.Durati
 	}
 }
 
-// countNotification counts the events of a message to a sink, or the message itself if it contains no events.
+// countNotification counts the events in a message to a sink, or the message itself if it contains no events.
 func (m *Metrics) countNotification(message notify.Message, err error) {
 	outcome := "delivered"
 	if err != nil {
@@ -207,7 +207,7 @@ func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 	ch <- prometheus.MustNewConstMetric(c.suppressed, prometheus.GaugeValue, float64(suppressed))
 }
 
-// explanationsCollector counts the cached Explanations, and reads the LLM budget and the pause from the status of the OperatingPolicy.
+// explanationsCollector counts the cached Explanations, and reads the LLM budget and pause state from the OperatingPolicy's status.
 type explanationsCollector struct {
 	cache                             client.Reader
 	byStatus, budgetRemaining, paused *prometheus.Desc

@@ -19,11 +19,11 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=operatingpolicies,verbs=get;list;watch
 
-// Models returns the LLM that is configured in the OperatingPolicy or with flags, and creates clients for it.
+// Models resolves the LLM that is configured in the OperatingPolicy or with flags, and creates clients for it.
 type Models struct {
 	// Default is the model that is configured with flags. Its provider is empty if --llm-provider is not set.
 	Default candorv1alpha1.Model
-	// NewBackend returns a client for the API of a provider.
+	// NewBackend returns a client for a provider's API.
 	NewBackend func(provider candorv1alpha1.ModelProvider, baseURL string) llm.Backend
 	// CheckURL returns an error if requests to a base URL are not allowed.
 	CheckURL func(baseURL string) error
@@ -31,7 +31,7 @@ type Models struct {
 	APIKey func(provider candorv1alpha1.ModelProvider) string
 }
 
-// Get returns the configured model with all defaults, or nil if no model is configured. The OperatingPolicy can be nil.
+// Get returns the configured model with defaults applied, or nil if no model is configured. The OperatingPolicy can be nil.
 func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1alpha1.Model {
 	spec := m.Default
 	if operatingPolicy != nil && operatingPolicy.Spec.Model != nil {
@@ -40,7 +40,7 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	if spec.Provider == "" {
 		return nil
 	}
-	// The defaults of the CRD do not apply to a model that is configured with flags.
+	// CRD defaults do not apply to a model that is configured with flags.
 	spec.MaxOutputTokens = cmp.Or(spec.MaxOutputTokens, 1024)
 	spec.TimeoutSeconds = cmp.Or(spec.TimeoutSeconds, 60)
 	spec.MaxConcurrent = cmp.Or(spec.MaxConcurrent, 2)
@@ -49,14 +49,14 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	return &spec
 }
 
-// FindProblem returns the reason and the message for the Ready condition if no requests can be sent to a model. The reason is empty if
-// requests can be sent.
+// FindProblem returns the reason and message for the Ready condition if no requests can be sent to a model. The reason is empty if requests
+// can be sent.
 func (m *Models) FindProblem(model *candorv1alpha1.Model) (reason, message string) {
 	if err := m.CheckURL(model.BaseURL); err != nil {
 		return candorv1alpha1.ReasonModelInvalid, fmt.Sprintf("spec.model.baseURL: %v.", err)
 	}
 	if model.Provider == candorv1alpha1.ModelProviderAnthropic && m.APIKey(model.Provider) == "" {
-		return candorv1alpha1.ReasonNoKey, "The API key is missing. Add anthropic-api-key to the candor-llm Secret in the namespace of the manager."
+		return candorv1alpha1.ReasonNoKey, "The API key is missing. Add anthropic-api-key to the candor-llm Secret in the manager's namespace."
 	}
 	return "", ""
 }

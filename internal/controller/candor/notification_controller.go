@@ -42,22 +42,22 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update
 
 const (
-	// recordTimeout is the maximum time for sending a message and recording its delivery. A shutdown of the manager does not interrupt these
-	// steps.
+	// recordTimeout is the maximum time for sending a message and recording its delivery. Shutting down the manager does not interrupt
+	// these steps.
 	recordTimeout = time.Minute
-	// maxSendingTime is the maximum time between creating and sending a message. Because this time is shorter than the default lease duration
-	// of 137 seconds, a process does not send messages after it was suspended and another leader took over.
+	// maxSendingTime is the maximum time between creating and sending a message. Because this is shorter than the default lease duration of
+	// 137 seconds, a process that was suspended cannot send messages after another replica has become the leader.
 	maxSendingTime = 2 * time.Minute
-	// maxDelayForOthers is the maximum retry delay after a sink rejected a message, and for Alertmanager sinks.
+	// maxDelayForOthers caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
 	maxDelayForOthers = 5 * time.Minute
 )
 
-// SinkKey identifies a sink of a SignalPolicy. The work queue contains sinks so that a slow sink does not delay others.
+// SinkKey identifies one of a SignalPolicy's sinks. The work queue holds sinks so that a slow sink does not delay others.
 type SinkKey struct{ Namespace, Policy, Sink string }
 
 // NotificationReconciler notifies sinks about changes to Findings. It compares the state of each Finding with the last state that the sink
-// was notified about, and sends the differences. It writes status.notifiedStates of Findings, and status.sinks and the Notifying condition
-// of SignalPolicies.
+// was notified about, and sends the differences. It writes status.notifiedStates on Findings, and status.sinks and the Notifying condition
+// on SignalPolicies.
 type NotificationReconciler struct {
 	// Client must read its own writes. Otherwise, a notification could be sent twice.
 	Client    client.Client
@@ -66,11 +66,11 @@ type NotificationReconciler struct {
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	Metrics   *Metrics
-	// Cluster is the name of the cluster in messages.
+	// Cluster is the cluster name shown in messages.
 	Cluster string
-	// GroupingDelay is the time during which changes are collected for one message.
+	// GroupingDelay is how long changes are collected for one message.
 	GroupingDelay time.Duration
-	// DigestInterval is the time between two digests. Zero disables digests.
+	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
 }
 
@@ -113,7 +113,7 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 			// A rejected message must not delay other notifications, and alerts expire if they are not sent again.
 			wait = min(wait, maxDelayForOthers)
 		}
-		// The next change to a Finding replaces its previousState. Therefore, store the last state that the sink was notified about.
+		// The next change to a Finding replaces its previousState, so store the last state that the sink was notified about.
 		for _, message := range messages {
 			if err := r.storeNotifiedStates(ctx, key, message.Events); err != nil {
 				return ctrl.Result{}, err
@@ -149,11 +149,11 @@ func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to De
 	return rejection
 }
 
-// deliverMessage sends a message, and records the delivery in the status of the sink and in the Findings.
+// deliverMessage sends a message, and records the delivery in the sink's status and on the Findings.
 func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey, to Destination, message notify.Message, status *candorv1alpha1.SinkStatus) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
-	if r.Clock.Now().Round(0).Sub(message.Time) > maxSendingTime { // Round removes the monotonic clock, which can stop during a suspension
+	if r.Clock.Now().Round(0).Sub(message.Time) > maxSendingTime { // Round removes the monotonic clock, which can stop while the process is suspended
 		return fmt.Errorf("the messages for sink %s are older than %s and must be recreated", key.Sink, maxSendingTime)
 	}
 	if !message.IsEmpty() {
@@ -167,8 +167,8 @@ func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey
 	return r.storeNotifiedStates(ctx, key, message.Events)
 }
 
-// storeNotifiedStates records in the Findings which states the sink was notified about. It also deletes the states of sinks that no longer
-// exist.
+// storeNotifiedStates records on each Finding the state that the sink was notified about. It also deletes the states of sinks that no
+// longer exist.
 func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key SinkKey, events []notify.Event) error {
 	if len(events) == 0 {
 		return nil
@@ -202,14 +202,14 @@ func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key Si
 		// A merge patch for individual keys does not conflict with writes by the finding controller.
 		patched := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: f.Name}}
 		if err := r.Client.Status().Patch(ctx, patched, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {
-			errs = append(errs, fmt.Errorf("recording the notification of Finding %s/%s: %w", f.Namespace, f.Name, err))
+			errs = append(errs, fmt.Errorf("recording the notification for Finding %s/%s: %w", f.Namespace, f.Name, err))
 		}
 	}
 	return errors.Join(errs...)
 }
 
-// updatePolicy stores the status of a sink, and summarizes all sinks in the Notifying condition. It removes the status of sinks that no
-// longer exist.
+// updatePolicy stores a sink's status and summarizes all sinks in the Notifying condition. It removes the status of sinks that no longer
+// exist.
 func (r *NotificationReconciler) updatePolicy(ctx context.Context, p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkStatus) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
@@ -270,8 +270,7 @@ func (r *NotificationReconciler) SetupWithManager(mgr manager.Manager, options c
 	return nil
 }
 
-// sinkKeys returns the keys of all sinks of a SignalPolicy, including sinks that were removed from the spec, so that their status is
-// deleted.
+// sinkKeys returns the keys of all sinks in a SignalPolicy, including those removed from the spec, so that their status is deleted.
 func sinkKeys(_ context.Context, p *candorv1alpha1.SignalPolicy) []SinkKey {
 	var keys []SinkKey
 	for _, sink := range notify.SinksOf(p) {
@@ -283,8 +282,8 @@ func sinkKeys(_ context.Context, p *candorv1alpha1.SignalPolicy) []SinkKey {
 	return keys
 }
 
-// enqueueSinks enqueues the sinks of the namespace when the state of a Finding changes. The delay is GroupingDelay, which allows one
-// message to contain several changes. Failing sinks are not enqueued, because they are retried anyway.
+// enqueueSinks enqueues the namespace's sinks when the state of a Finding changes. It delays them by GroupingDelay so that one message can
+// carry several changes. Failing sinks are not enqueued, because they are retried anyway.
 func (r *NotificationReconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.Finding], queue workqueue.TypedRateLimitingInterface[SinkKey]) {
 	before, after := &e.ObjectOld.Status, &e.ObjectNew.Status
 	if before.VerificationOutcome == after.VerificationOutcome && notify.StateOf(before) == notify.StateOf(after) {
@@ -293,7 +292,7 @@ func (r *NotificationReconciler) enqueueSinks(ctx context.Context, e event.Typed
 	var policies candorv1alpha1.SignalPolicyList
 	err := r.Client.List(ctx, &policies, client.InNamespace(e.ObjectNew.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to list the SignalPolicies of a namespace", "namespace", e.ObjectNew.Namespace)
+		logf.FromContext(ctx).Error(err, "Failed to list the SignalPolicies in a namespace", "namespace", e.ObjectNew.Namespace)
 	}
 	for i := range policies.Items {
 		p := &policies.Items[i]

@@ -39,12 +39,11 @@ type notificationTest struct {
 	server *sinkserver.Server
 	// writes is the number of writes to Findings.
 	writes int
-	// failAfter is the number of writes after which all later writes fail, as if the manager was killed. If it is negative, no write
-	// fails.
+	// failAfter is the number of writes after which all others fail, as if the manager had been killed. If it is negative, no write fails.
 	failAfter int
 }
 
-// newNotificationTest creates a SignalPolicy with the sink "hook", and Findings with severity HIGH that are named f0, f1 and so on.
+// newNotificationTest creates a SignalPolicy with a sink named "hook", and HIGH severity Findings named f0, f1 and so on.
 func newNotificationTest(t *testing.T, findings int) *notificationTest {
 	t.Helper()
 	n := &notificationTest{
@@ -103,7 +102,7 @@ func (n *notificationTest) createFinding(name string) {
 	})
 }
 
-// change changes the status of a Finding in the same way as the finding controller.
+// change changes a Finding's status in the same way as the finding controller.
 func (n *notificationTest) change(name string, change func(*candorv1alpha1.FindingStatus)) {
 	n.Helper()
 	var f candorv1alpha1.Finding
@@ -127,7 +126,7 @@ func (n *notificationTest) reconcileAfter(d time.Duration) time.Duration {
 	return result.RequeueAfter
 }
 
-// received returns the events of each message, such as "f0 FindingCreated", or the kind of a message without events.
+// received returns the events in each message, such as "f0 FindingCreated", or the kind of a message without events.
 func (n *notificationTest) received() []string {
 	var messages []string
 	for _, r := range n.server.Requests() {
@@ -264,7 +263,7 @@ func TestAMisconfiguredSinkReportsWhatIsMissing(t *testing.T) {
 	p.Spec.Sinks[0].URL, p.Spec.Sinks[0].URLSecretRef = "", &candorv1alpha1.SecretKeyReference{Name: "hook"}
 	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
 	n.Expect(n.reconcileAfter(time.Minute)).To(Equal(time.Minute))
-	n.Expect(n.notifying()).To(Equal("SinkMisconfigured: Sink hook: urlSecretRef: Secret hook does not exist. Create the Secret with the key url."))
+	n.Expect(n.notifying()).To(Equal("SinkMisconfigured: Sink hook: urlSecretRef: Secret hook does not exist. Create it with the key url."))
 	n.Expect(n.Recorder.(*events.FakeRecorder).Events).To(Receive(HavePrefix("Warning SinkMisconfigured")))
 	n.Expect(n.Client.Create(n.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "hook"}, Data: map[string][]byte{"url": []byte(n.server.URL(sinkserver.Webhook) + "\n")},

@@ -23,7 +23,7 @@ import (
 // eventReceiver applies the events that a sink accepts, and ignores repeated keys.
 type eventReceiver struct {
 	events map[string]sinkserver.Event
-	// open contains the severity of each Finding according to the events. The severity is empty for resolved Findings.
+	// open holds the severity of each Finding according to the events. The severity is empty for resolved Findings.
 	open map[string]string
 }
 

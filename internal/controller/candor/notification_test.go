@@ -35,7 +35,7 @@ const (
 // sinks receives the notifications of all specs. The path of each URL contains the namespace.
 var sinks *sinkserver.Server
 
-// startSinks starts the server, and allows the manager to send notifications to it.
+// startSinks starts the server and allows the manager to send notifications to it.
 func startSinks(o *app.NotifyOptions) {
 	GinkgoHelper()
 	sinks = sinkserver.Start(sinkserver.Options{Token: sinkToken, SigningKey: sinkSigningKey})
@@ -90,7 +90,7 @@ func (t *team) kinds(format sinkserver.Format) func() []string {
 	}
 }
 
-// waitForSinks advances the clock until the Notifying condition of the default SignalPolicy has the given status and reason.
+// waitForSinks advances the clock until the default SignalPolicy's Notifying condition has the given status and reason.
 func (t *team) waitForSinks(ctx context.Context, want string) *candorv1alpha1.SignalPolicy {
 	GinkgoHelper()
 	policy := builder.Policy(t.name, "default", nil)
@@ -193,7 +193,7 @@ var _ = Describe("Notifications", func() {
 		t.allowSecrets(ctx, "webhook-sink")
 		t.waitForSinks(ctx, "True/Delivering")
 
-		// The manager is killed when the sink receives the latest state, so the manager cannot record the delivery.
+		// The manager is killed when the sink receives the latest state, so it cannot record the delivery.
 		var isKilled, isOpen atomic.Bool
 		sinks.RespondTo(func(r *sinkserver.Request) sinkserver.Response {
 			if len(r.Events) > 0 && r.Events[0].IsFiring == isOpen.Load() {

@@ -29,21 +29,20 @@ import (
 // +kubebuilder:rbac:groups=openreports.io,resources=reports,verbs=get;create;update;delete
 
 const (
-	// publishDelay is the time during which changes to the Findings of a namespace are collected before its Report is updated.
+	// publishDelay is how long changes to a namespace's Findings are collected before its Report is updated.
 	publishDelay = 30 * time.Second
-	// missingCRDRecheck is the time until the next attempt if the Report CRD is not installed.
+	// missingCRDRecheck is the delay before the next attempt if the Report CRD is not installed.
 	missingCRDRecheck = 10 * time.Minute
 )
 
-// OpenReportsReconciler publishes the open Findings of each namespace in one Report of openreports.io, for tools such as Policy Reporter.
+// OpenReportsReconciler publishes the open Findings in each namespace as a single openreports.io Report, for tools such as Policy Reporter.
 type OpenReportsReconciler struct {
 	Client client.Client
-	// APIReader reads the Report. The cache does not contain the results of Reports.
+	// APIReader reads the Report. The cache does not contain Report results.
 	APIReader client.Reader
 }
 
-// Reconcile creates, updates or deletes the Report of a namespace, depending on the open Findings. The name in the request is the
-// namespace.
+// Reconcile creates, updates or deletes a namespace's Report, depending on the open Findings. The name in the request is the namespace.
 func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile.Request) (ctrl.Result, error) {
 	namespace := request.Name
 	var findings candorv1alpha1.FindingList
@@ -54,10 +53,10 @@ func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile
 	err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(current), current)
 	switch {
 	case meta.IsNoMatchError(err):
-		logf.FromContext(ctx).Info("Cannot publish Findings, because the Report CRD is not installed. Install the CRD from https://openreports.io")
+		logf.FromContext(ctx).Info("Cannot publish Findings because the Report CRD is not installed. Install the CRD from https://openreports.io")
 		return ctrl.Result{RequeueAfter: missingCRDRecheck}, nil
 	case client.IgnoreNotFound(err) != nil:
-		return ctrl.Result{}, fmt.Errorf("reading the Report of namespace %s: %w", namespace, err)
+		return ctrl.Result{}, fmt.Errorf("reading the Report in namespace %s: %w", namespace, err)
 	case err != nil && desired == nil:
 		return ctrl.Result{}, nil
 	case err != nil:
@@ -71,7 +70,7 @@ func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile
 		err = r.Client.Update(ctx, desired)
 	}
 	if err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
-		return ctrl.Result{}, fmt.Errorf("writing the Report of namespace %s: %w", namespace, err)
+		return ctrl.Result{}, fmt.Errorf("writing the Report in namespace %s: %w", namespace, err)
 	}
 	return ctrl.Result{}, nil
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// publishedResults returns a function that reads the Report of a namespace as WORKLOAD/RESULT. It returns nil if there is no Report.
+// publishedResults returns a function that reads a namespace's Report as WORKLOAD/RESULT. It returns nil if there is no Report.
 func (t *team) publishedResults(ctx context.Context) func() []string {
 	return func() []string {
 		report := openreports.NewReport(t.name)

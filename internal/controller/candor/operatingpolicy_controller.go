@@ -30,8 +30,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/validation"
 )
 
-// OperatingPolicyReconciler writes the status of the OperatingPolicy: whether requests can be sent to the LLM, the remaining budget of the
-// cluster, and the exploited vulnerabilities in the cluster. Other controllers set the conditions LLMPaused and ExploitDataAvailable.
+// OperatingPolicyReconciler writes the OperatingPolicy's status: whether requests can be sent to the LLM, the cluster's remaining budget,
+// and the exploited vulnerabilities in the cluster. Other controllers set the LLMPaused and ExploitDataAvailable conditions.
 type OperatingPolicyReconciler struct {
 	Client   client.Client
 	Models   *Models
@@ -66,7 +66,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 			outcome = lifecycle.Outcome{Status: metav1.ConditionFalse, Reason: reason, Message: message}
 		}
 	}
-	if !isWaiting { // there is no request that could end the pause
+	if !isWaiting { // no request is left to end the pause
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionLLMPaused)
 	}
 	if isAudit(p) {
@@ -103,7 +103,7 @@ func SetupOperatingPolicies(mgr manager.Manager, options controller.Options, r *
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
-// exploitedChanged selects changes to Findings that can change status.exploitedVulnerabilities of the OperatingPolicy.
+// exploitedChanged selects changes to Findings that can affect the OperatingPolicy's status.exploitedVulnerabilities.
 var exploitedChanged = predicate.Funcs{
 	CreateFunc: func(e event.CreateEvent) bool { return exploits.LatestDate(e.Object.(*candorv1alpha1.Finding)) != "" },
 	UpdateFunc: func(e event.UpdateEvent) bool {
@@ -117,12 +117,12 @@ var exploitedChanged = predicate.Funcs{
 	DeleteFunc: func(e event.DeleteEvent) bool { return exploits.LatestDate(e.Object.(*candorv1alpha1.Finding)) != "" },
 }
 
-// updateBudgetExhausted sets the BudgetExhausted condition, and reports whether it became True. The condition stays True until no request
-// is waiting. Otherwise, it would change each time the budget allows another request.
+// updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. The condition stays True until no request is
+// waiting. Otherwise, it would flap each time the budget allows another request.
 func updateBudgetExhausted(o lifecycle.Object, isWaiting bool, exhausted *explanation.Budget, now time.Time) bool {
 	condition := metav1.Condition{
 		Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonWithinBudget,
-		Message: "No explanation is delayed by a budget.",
+		Message: "No explanations are waiting for budget.",
 	}
 	if isWaiting && exhausted != nil {
 		condition.Status, condition.Reason = metav1.ConditionTrue, candorv1alpha1.ReasonLimitReached

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package candor contains the controllers for the API group candor.dev.
+// Package candor contains the controllers for the candor.dev API group.
 package candor
 
 import (
@@ -39,15 +39,15 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies;suppressions;operatingpolicies,verbs=get;list;watch
 
 const (
-	// terminatingRecheck is the delay until a terminating workload is read again.
+	// terminatingRecheck is the delay before a terminating workload is read again.
 	terminatingRecheck = 15 * time.Second
-	// staleRecheck is the minimum delay until the workload of a stale Finding is read again.
+	// staleRecheck is the minimum delay before a stale Finding's workload is read again.
 	staleRecheck = 5 * time.Minute
 )
 
-// ReportReconciler writes the spec of Findings. Its work queue contains identities instead of reports. An identity consists of the
-// provider, the workload and the container that a report is about. Each scan and each rollout replaces the reports, but the identity and
-// the Finding stay the same.
+// ReportReconciler writes the spec of Findings. Its work queue holds identities instead of reports. An identity consists of the provider,
+// the workload and the container that a report is about. Each scan and each rollout replaces the reports, but the identity and the Finding
+// stay the same.
 type ReportReconciler struct {
 	Client client.Client
 	// APIReader reads the entries of Findings, which the cache does not contain.
@@ -55,20 +55,20 @@ type ReportReconciler struct {
 	Providers *Providers
 	Workloads *WorkloadResolver
 	Clock     clock.PassiveClock
-	// Exploits contains the data about exploited vulnerabilities. Call ExploitDataChanged after each change to the data.
+	// Exploits contains data on exploited vulnerabilities. Call ExploitDataChanged whenever it changes.
 	Exploits *exploits.Store
-	// Grace is the time after which a missing report makes a Finding stale.
+	// Grace is how long a report can be missing before its Finding becomes stale.
 	Grace   time.Duration
 	Metrics *Metrics
 
 	queue chan identityQueue
 
 	mu sync.Mutex
-	// missingSince contains the time when this process first noticed that a Finding has no conclusive report.
+	// missingSince records when this process first noticed that a Finding had no conclusive report.
 	missingSince map[signals.Identity]time.Time
 }
 
-// Reconcile applies the SignalPolicies of the namespace to the reports for an identity, and creates or patches the Finding if necessary.
+// Reconcile applies the namespace's SignalPolicies to the reports for an identity and creates or patches the Finding if necessary.
 func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
 	if id.Provider == signals.ProviderWebhook {
 		return r.reconcileSignal(ctx, id)
@@ -202,11 +202,11 @@ func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1
 			return resultUnchanged, nil
 		}
 		result = resultUpdated
-		// Without a resourceVersion, the patch cannot conflict with updates of the status.
+		// Without a resourceVersion, the patch cannot conflict with status updates.
 		err = client.IgnoreNotFound(r.Client.Patch(ctx, desired, client.MergeFrom(current)))
 	}
 	if apierrors.IsInvalid(err) {
-		// The API server would also reject a retry. The next change to a report or a policy triggers another attempt.
+		// The API server would also reject a retry. It next change to a report or a policy triggers another attempt.
 		logf.FromContext(ctx).Error(err, "The API server rejected a Finding")
 		r.Metrics.countDroppedReport(desired.Spec.Source.Provider, signals.DropRejected)
 		return resultFiltered, nil
@@ -267,7 +267,7 @@ func (r *ReportReconciler) selectReport(ctx context.Context, reader client.Reade
 	return &sum, nil
 }
 
-// revisions returns the objects to which reports about the workload can refer.
+// revisions returns the objects that reports about the workload can refer to.
 func (r *ReportReconciler) revisions(ctx context.Context, reader client.Reader, class signals.Class, id signals.Identity) ([]revision, error) {
 	workload := objectRef{id.Kind, id.Name}
 	top, exists, err := r.Workloads.resolve(ctx, id.Namespace, workload)
@@ -298,7 +298,7 @@ func (r *ReportReconciler) revisions(ctx context.Context, reader client.Reader, 
 	return revisions, nil
 }
 
-// readTopEntries reads the entries of a Finding from the API server.
+// readTopEntries reads a Finding's entries from the API server.
 func (r *ReportReconciler) readTopEntries(ctx context.Context, cached *candorv1alpha1.Finding) ([]candorv1alpha1.Entry, error) {
 	var finding candorv1alpha1.Finding
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), &finding); client.IgnoreNotFound(err) != nil {
@@ -310,8 +310,8 @@ func (r *ReportReconciler) readTopEntries(ctx context.Context, cached *candorv1a
 	return finding.Spec.Evidence.Top, nil
 }
 
-// trackMissingReport returns the time for which a Finding has had no conclusive report. A restart of the process resets this time, because
-// reports could have existed in the meantime.
+// trackMissingReport returns how long a Finding has had no conclusive report. A restart resets the timer because reports could have existed
+// in the meantime.
 func (r *ReportReconciler) trackMissingReport(id signals.Identity) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -361,10 +361,10 @@ func setObserved(f *candorv1alpha1.Finding, observed candorv1alpha1.Outcome) {
 	metav1.SetMetaDataLabel(&f.ObjectMeta, candorv1alpha1.LabelState, verify.StateLabel(observed))
 }
 
-// suppressEntries sets the fields of spec.evidence that depend on Suppressions, and the exploit data of the entries that are not
-// suppressed. It returns the time when the next Suppression expires, or zero.
+// suppressEntries sets the fields of spec.evidence that depend on Suppressions, and the exploit data for entries that are not suppressed.
+// It returns the time when the next Suppression expires, or zero.
 func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence signals.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
-	if f.Spec.Evidence == nil { // the field is optional, so Findings that other clients created may lack it
+	if f.Spec.Evidence == nil { // the field is optional, so Findings created by other clients may lack it
 		return time.Time{}, nil
 	}
 	suppressions, maxAge, err := listSuppressions(ctx, reader, f.Namespace)
@@ -380,7 +380,7 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 	return result.NextExpiration, nil
 }
 
-// listSuppressions returns the Suppressions of a namespace and their maximum age.
+// listSuppressions returns the Suppressions in a namespace and their maximum age.
 func listSuppressions(ctx context.Context, reader client.Reader, namespace string) ([]candorv1alpha1.Suppression, time.Duration, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, reader)
 	if err != nil {
@@ -389,7 +389,7 @@ func listSuppressions(ctx context.Context, reader client.Reader, namespace strin
 	var list candorv1alpha1.SuppressionList
 	err = reader.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy)
 	if err != nil {
-		return nil, 0, fmt.Errorf("listing the Suppressions of %s: %w", namespace, err)
+		return nil, 0, fmt.Errorf("listing the Suppressions in namespace %s: %w", namespace, err)
 	}
 	return list.Items, suppression.MaxAge(operatingPolicy), nil
 }
@@ -402,7 +402,7 @@ func earliest(a, b time.Duration) time.Duration {
 	return a
 }
 
-// untilTime returns the delay until t, which is one millisecond if t is in the past. It returns zero if t is zero.
+// untilTime returns the delay until t, or one millisecond if t is in the past. It returns zero if t is zero.
 func untilTime(t, now time.Time) time.Duration {
 	if t.IsZero() {
 		return 0

@@ -18,7 +18,6 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// vulnerabilities returns entries with the given severity and IDs.
 func vulnerabilities(severity string, ids ...string) []any {
 	entries := make([]any, len(ids))
 	for i, id := range ids {

@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// reconcileSignal updates a Finding of the webhook provider if its SignalPolicy or a Suppression has changed, or if its signal is no longer
-// repeated.
+// reconcileSignal updates a Finding from the webhook provider if its SignalPolicy or a Suppression has changed, or if its signal is no
+// longer being repeated.
 func (r *ReportReconciler) reconcileSignal(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
 	finding, err := getFinding(ctx, r.Client, id)
 	if finding == nil || err != nil {

@@ -35,14 +35,14 @@ import (
 
 type identityQueue = workqueue.TypedRateLimitingInterface[signals.Identity]
 
-// Providers contains the types of reports that Candor can read, and the gates that watch their CRDs.
+// Providers holds the report types that Candor can read, and the gates that watch their CRDs.
 type Providers struct {
 	Classes signals.Classes
-	// Gates contains the gate of each provider. It is empty if the report controller is disabled.
+	// Gates holds the gate for each provider. It is empty if the report controller is disabled.
 	Gates map[string]*crdgate.Gate
 }
 
-// Reader returns a reader for the reports of a provider. It returns false until the cache contains all reports.
+// Reader returns a reader for a provider's reports. It returns false until the cache contains all reports.
 func (p *Providers) Reader(provider string) (client.Reader, bool) {
 	gate, ok := p.Gates[provider]
 	if !ok {
@@ -154,13 +154,13 @@ func (r *ReportReconciler) reportProblems(ctx context.Context, class signals.Cla
 	r.Metrics.countDroppedReport(class.Provider, drop.Reason)
 	log := logf.FromContext(ctx).WithValues("kind", class.Kind.Kind, "report", client.ObjectKeyFromObject(report).String())
 	if drop.Reason == signals.DropScanJob || drop.Reason == signals.DropOwnReport {
-		log = log.V(1) // expected
+		log = log.V(1) // these reports are always ignored
 	}
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
 }
 
-// ProviderChanged enqueues all identities of a provider after its CRD was removed, or after its reports were listed. Candor cannot detect
-// missing reports before all reports are listed.
+// ProviderChanged enqueues all identities of a provider after its CRD has been removed or its reports have been listed. Candor cannot
+// detect missing reports until all reports are listed.
 func (r *ReportReconciler) ProviderChanged(ctx context.Context, provider string, state crdgate.State) {
 	if state.Phase != crdgate.Serving && state.Phase != crdgate.Absent {
 		return
@@ -174,7 +174,6 @@ func (r *ReportReconciler) ExploitDataChanged(ctx context.Context) {
 	r.enqueueProvider(ctx, signals.Vulnerabilities)
 }
 
-// enqueueProvider enqueues all identities of a provider.
 func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string) {
 	queue, err := r.waitForQueue(ctx)
 	if err != nil {
@@ -199,7 +198,7 @@ func (r *ReportReconciler) waitForQueue(ctx context.Context) (identityQueue, err
 	}
 }
 
-// identitiesForFinding returns the identity of a Finding, or nothing if Candor did not create the Finding.
+// identitiesForFinding returns a Finding's identity, or nothing if Candor did not create the Finding.
 func (r *ReportReconciler) identitiesForFinding(_ context.Context, f *candorv1alpha1.Finding) []signals.Identity {
 	id := signals.IdentityOf(f)
 	if _, isKnown := r.Providers.Classes.ByProvider(id.Provider); !isKnown && id.Provider != signals.ProviderWebhook || id.FindingName() != f.Name {
@@ -257,7 +256,7 @@ func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.C
 
 type listOptions []client.ListOption
 
-// listIdentities returns the identities of all selected reports and Findings without duplicates.
+// listIdentities returns the identities of all selected reports and Findings with duplicates removed.
 func (r *ReportReconciler) listIdentities(ctx context.Context, classes signals.Classes, forReports, forFindings listOptions) []signals.Identity {
 	ids := map[signals.Identity]struct{}{}
 	for _, class := range classes {
@@ -294,7 +293,7 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Cl
 	var ids []signals.Identity
 	for _, subject := range subjects {
 		workload, exists, err := objectRef{subject.Kind, subject.Name}, true, error(nil)
-		if subject.Kind != podKind { // Reconcile finds the workloads of pods
+		if subject.Kind != podKind { // Reconcile resolves pods to their workloads
 			workload, exists, err = r.Workloads.resolve(ctx, subject.Namespace, workload)
 		}
 		if err != nil {
@@ -312,7 +311,7 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Cl
 // indexSubject finds reports by the kind and name of their subjects.
 const indexSubject = "subject"
 
-// anyPod is an additional index key of reports about pods.
+// anyPod is an additional index key for reports about pods.
 var anyPod = objectRef{kind: podKind}.indexKey()
 
 func subjectKeys(class signals.Class, report *unstructured.Unstructured) []string {
@@ -350,7 +349,7 @@ func listReports(ctx context.Context, reader client.Reader, class signals.Class,
 	return reports, nil
 }
 
-// listReportedPods returns the names of all pods in a namespace for which reports exist.
+// listReportedPods returns the names of all pods in a namespace that have reports.
 func listReportedPods(ctx context.Context, reader client.Reader, class signals.Class, namespace string) ([]string, error) {
 	list := newReportList(class)
 	err := reader.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{indexSubject: anyPod}, client.UnsafeDisableDeepCopy)

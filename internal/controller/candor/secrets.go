@@ -21,10 +21,10 @@ import (
 )
 
 const (
-	// secretTTL is the time for which a Secret is cached.
+	// secretTTL is how long a Secret is cached.
 	secretTTL = 20 * time.Second
-	// secretErrorTTL is the time for which the error for a missing or forbidden Secret is cached. Without this cache, each request to the
-	// signal receiver would trigger a request to the API server, even without valid credentials.
+	// secretErrorTTL is how long the error for a missing or forbidden Secret is cached. Without this cache, each request to the signal
+	// receiver would trigger a request to the API server, even without valid credentials.
 	secretErrorTTL = 5 * time.Second
 	// maxSecrets is the maximum number of cached Secrets.
 	maxSecrets = 1024
@@ -32,8 +32,7 @@ const (
 	maxValueBytes = 8 << 10
 )
 
-// Secrets reads the Secrets of tenants by name, which requires a Role in the namespace of the Secret. Candor neither lists nor watches
-// Secrets.
+// Secrets reads tenant Secrets by name, which requires a Role in the Secret's namespace. Candor neither lists nor watches Secrets.
 type Secrets struct {
 	reader client.Reader
 	cache  *lru.LRUExpireCache
@@ -44,13 +43,13 @@ func NewSecrets(reader client.Reader, c clock.PassiveClock) *Secrets {
 	return &Secrets{reader: reader, cache: lru.NewLRUExpireCacheWithClock(maxSecrets, c)}
 }
 
-// SecretError is the reason why a Secret cannot be used. Its text contains no values from the Secret.
+// SecretError describes why a Secret cannot be used. Its text contains no values from the Secret.
 type SecretError struct{ Message string }
 
 // Error implements error.
 func (e *SecretError) Error() string { return e.Message }
 
-// Get returns the value of a key of a Secret. The error is a SecretError if a user must fix the problem.
+// Get returns the value of a key in a Secret. The error is a SecretError if a user must fix the problem.
 func (s *Secrets) Get(ctx context.Context, name types.NamespacedName, key string) ([]byte, error) {
 	data, err := s.Read(ctx, name, key)
 	if err != nil {
@@ -62,11 +61,11 @@ func (s *Secrets) Get(ctx context.Context, name types.NamespacedName, key string
 	return data[key], nil
 }
 
-// Read returns the values of the given keys of a Secret. Callers must not modify the values. Other values are not cached, because they can
+// Read returns the values of the given keys in a Secret. Callers must not modify the values. Other values are not cached, because they can
 // be large. The error is a SecretError if a user must fix the problem.
 func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...string) (map[string][]byte, error) {
 	if len(validation.IsDNS1123Subdomain(name.Name)) > 0 { // the name becomes part of a command below
-		return nil, &SecretError{fmt.Sprintf("%.63q is not a valid name for a Secret.", name.Name)}
+		return nil, &SecretError{fmt.Sprintf("%.63q is not a valid Secret name.", name.Name)}
 	}
 	cacheKey := name.String() + ":" + strings.Join(keys, ",")
 	switch cached, _ := s.cache.Get(cacheKey); cached := cached.(type) {
@@ -78,7 +77,7 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 	var secret corev1.Secret
 	withoutLog := logr.NewContext(ctx, logr.Discard()) // at high verbosity, the client logs responses
 	if err := s.reader.Get(withoutLog, name, &secret); err != nil {
-		secretErr := &SecretError{fmt.Sprintf("Secret %s does not exist. Create the Secret with the key %s.", name.Name, keys[0])}
+		secretErr := &SecretError{fmt.Sprintf("Secret %s does not exist. Create it with the key %s.", name.Name, keys[0])}
 		if apierrors.IsForbidden(err) {
 			secretErr.Message = describeForbidden(name, err)
 		} else if !apierrors.IsNotFound(err) {
@@ -108,6 +107,6 @@ func describeForbidden(name types.NamespacedName, err error) string {
 	if match := serviceAccountPattern.FindStringSubmatch(err.Error()); match != nil {
 		account = match[1] + ":" + match[2]
 	}
-	return fmt.Sprintf("Candor is not allowed to read Secret %[2]s. To grant the permission, run: kubectl -n %[1]s create role candor-%[2]s --verb=get --resource=secrets --resource-name=%[2]s "+
+	return fmt.Sprintf("Candor is not allowed to read Secret %[2]s. To grant access, run: kubectl -n %[1]s create role candor-%[2]s --verb=get --resource=secrets --resource-name=%[2]s "+
 		"&& kubectl -n %[1]s create rolebinding candor-%[2]s --role=candor-%[2]s --serviceaccount=%[3]s", name.Namespace, name.Name, account)
 }

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// fakeSecrets is a client that returns the same Secret for each name. Like the real client, it logs the response.
+// fakeSecrets is a client that returns the same Secret for every name. Like the real client, it logs the response.
 type fakeSecrets struct {
 	client.Reader
 	data  map[string][]byte
@@ -65,7 +65,7 @@ func TestAMissingSecretIsNotReadForEachRequest(t *testing.T) {
 	secrets := NewSecrets(api, clock)
 	for range 10 {
 		_, err := secrets.Get(t.Context(), slackSecret, "url")
-		g.Expect(err).To(MatchError("Secret slack does not exist. Create the Secret with the key url."))
+		g.Expect(err).To(MatchError("Secret slack does not exist. Create it with the key url."))
 	}
 	g.Expect(api.reads).To(Equal(1))
 	api.data, api.err = map[string][]byte{"url": []byte("a")}, nil
@@ -80,12 +80,12 @@ func TestErrorsDescribeHowToFixASecret(t *testing.T) {
 		want      string
 		isFixable bool
 	}{
-		"missing":     {fakeSecrets{err: apierrors.NewNotFound(secrets, "slack")}, "Secret slack does not exist. Create the Secret with the key url.", true},
+		"missing":     {fakeSecrets{err: apierrors.NewNotFound(secrets, "slack")}, "Secret slack does not exist. Create it with the key url.", true},
 		"another key": {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "Secret slack has no value for the key url. Add the value.", true},
 		"empty key":   {fakeSecrets{data: map[string][]byte{"url": {}}}, "Secret slack has no value for the key url. Add the value.", true},
 		"forbidden": {
 			fakeSecrets{err: apierrors.NewForbidden(secrets, "slack", errors.New(`User "system:serviceaccount:candor-system:candor-controller-manager" cannot get resource "secrets"`))},
-			"Candor is not allowed to read Secret slack. To grant the permission, run: kubectl -n team-a create role candor-slack --verb=get --resource=secrets --resource-name=slack " +
+			"Candor is not allowed to read Secret slack. To grant access, run: kubectl -n team-a create role candor-slack --verb=get --resource=secrets --resource-name=slack " +
 				"&& kubectl -n team-a create rolebinding candor-slack --role=candor-slack --serviceaccount=candor-system:candor-controller-manager", true,
 		},
 		"no response": {fakeSecrets{err: errors.New("connection refused")}, "reading Secret team-a/slack: connection refused", false},

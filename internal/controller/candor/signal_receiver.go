@@ -27,7 +27,7 @@ import (
 )
 
 const (
-	// signingKeyName and tokenKeyName are the keys in the Secret of a SignalPolicy.
+	// signingKeyName and tokenKeyName are the keys in a SignalPolicy's Secret.
 	signingKeyName, tokenKeyName = "secret", "token"
 	// minCredentialBytes is the minimum length of a signing key or token.
 	minCredentialBytes = 16
@@ -35,7 +35,7 @@ const (
 	signalTimeUpdates = 8
 )
 
-// SignalReceiver writes signals from other tools to the spec of Findings. It runs on all replicas, and uses the resourceVersion to detect
+// SignalReceiver writes signals from other tools to the spec of Findings. It runs on all replicas and uses the resourceVersion to detect
 // concurrent writes.
 type SignalReceiver struct {
 	Client    client.Client
@@ -53,7 +53,7 @@ func (r *SignalReceiver) GetCredentials(ctx context.Context, name types.Namespac
 	}
 	credentials, _, err := r.readCredentials(ctx, p)
 	var secretErr *SecretError
-	if errors.As(err, &secretErr) { // the Receiving condition contains the error
+	if errors.As(err, &secretErr) { // the Receiving condition reports the error
 		return receiver.Credentials{}, nil
 	}
 	return credentials, err
@@ -92,11 +92,11 @@ func (r *SignalReceiver) readCredentials(ctx context.Context, p *candorv1alpha1.
 	credentials := receiver.Credentials{SigningKey: valueOf(signingKeyName), Token: valueOf(tokenKeyName)}
 	warning := ""
 	if len(short) > 0 {
-		warning = fmt.Sprintf("Secret %s: %s must have at least %d bytes. Create a longer value with: openssl rand -hex 32.", name.Name, strings.Join(short, " and "), minCredentialBytes)
+		warning = fmt.Sprintf("Secret %s: %s must be at least %d bytes long. Generate a longer value with: openssl rand -hex 32.", name.Name, strings.Join(short, " and "), minCredentialBytes)
 	}
 	if len(credentials.SigningKey) == 0 && len(credentials.Token) == 0 {
 		if warning == "" {
-			warning = fmt.Sprintf("Secret %s has neither the key %s nor the key %s. Add one of these keys.", name.Name, signingKeyName, tokenKeyName)
+			warning = fmt.Sprintf("Secret %s has neither the key %s nor the key %s. Add one of them.", name.Name, signingKeyName, tokenKeyName)
 		}
 		return credentials, "", &SecretError{warning}
 	}
@@ -125,8 +125,8 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	}
 	id := signals.WebhookIdentity(p.Namespace, p.Name, signal.ID, workload.kind, workload.name, signal.Container)
 
-	// Most signals are repetitions, for which the cache is sufficient. For resolved signals, always read from the API server, because
-	// another replica may have just created the Finding.
+	// Most signals are repeats, for which the cache is sufficient. For resolved signals, always read from the API server, because another
+	// replica may have just created the Finding.
 	cached, err := getFinding(ctx, r.Client, id)
 	if err != nil {
 		return "", err
@@ -179,10 +179,10 @@ func isConcurrentWrite(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err)
 }
 
-// applySignal returns the changed Finding, or nil if the signal changes nothing, and the result of the signal.
+// applySignal returns the updated Finding (nil if nothing changed) and the signal's result.
 func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy, now time.Time) (*candorv1alpha1.Finding, receiver.Result) {
 	lastSignal, signalledAt := signalTime(current, now), signal.Time
-	if signalledAt.IsZero() { // signals without a time are applied in the order of their arrival
+	if signalledAt.IsZero() { // signals without a timestamp are applied in the order they arrive
 		signalledAt = now.Truncate(time.Second)
 		if lastSignal.After(signalledAt) {
 			signalledAt = lastSignal
@@ -224,7 +224,7 @@ func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal re
 	return desired, receiver.Updated
 }
 
-// signalTime returns the time of the latest signal for a Finding. It ignores times in the future, which come from a wrong clock. Otherwise,
+// signalTime returns the time of the latest signal for a Finding. It ignores future timestamps, which come from a skewed clock. Otherwise,
 // all later signals would be rejected as late.
 func signalTime(f *candorv1alpha1.Finding, now time.Time) time.Time {
 	if f == nil {

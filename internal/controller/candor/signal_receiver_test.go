@@ -40,7 +40,6 @@ const (
 	signalToken = "token-of-the-test-4444444444"
 )
 
-// enableReceiver sets the options of the signal receiver.
 func enableReceiver() {
 	GinkgoHelper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -77,7 +76,7 @@ type signal map[string]any
 
 var senders = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
-// send posts a signal about the disk of a database. It returns the status code and the result.
+// send posts a signal about a database disk. It returns the status code and the result.
 func (t *team) send(changes signal, authenticate func(*http.Request, []byte)) string {
 	GinkgoHelper()
 	content := signal{"severity": "HIGH", "kind": "Database", "name": "orders", "id": "disk", "summary": "The disk is full."}

@@ -39,10 +39,10 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update
 
 const (
-	// countDelay is the time during which changes are collected before the counts in a status are updated.
+	// countDelay is how long changes are collected before the counts in a status are updated.
 	countDelay = 5 * time.Second
 	// recountDelay replaces countDelay for counts that change often, such as the number of Findings in a SignalPolicy. Otherwise, status
-	// updates would account for a large share of the requests to the API server while reports arrive.
+	// updates would account for a large share of the requests to the API server while reports are arriving.
 	recountDelay = 30 * time.Second
 )
 
@@ -91,7 +91,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	return outcome, nil
 }
 
-// updateFindingCounts sets the numbers of selected Findings and of pending Explanations.
+// updateFindingCounts sets the number of selected Findings and pending Explanations.
 func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding) {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0
 	pending := map[string]struct{}{}
@@ -118,8 +118,8 @@ func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alph
 	p.Status.PendingExplanations = int32(len(pending))
 }
 
-// updateBudget sets status.budget and the BudgetExhausted condition of a SignalPolicy. It returns the time when the budget resets, and
-// whether the condition became True.
+// updateBudget sets status.budget and a SignalPolicy's BudgetExhausted condition. It returns the time when the budget resets, and whether
+// the condition became True.
 func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy) (resetTime time.Time, isExhausted bool, err error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
@@ -156,7 +156,6 @@ const (
 	priorityUnavailable
 )
 
-// providerState is the state of one selected provider.
 type providerState struct {
 	priority        int
 	status          metav1.ConditionStatus
@@ -212,7 +211,7 @@ func (r *SignalPolicyReconciler) checkProvider(class signals.Class) providerStat
 	kind := class.Kind.Kind
 	switch {
 	case !isWatched:
-		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("%ss are not read, because the report controller is disabled. Set the manager's --enable-report-controller flag to true.", kind)}
+		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("%ss are not being read because the report controller is disabled. Set the manager's --enable-report-controller flag to true.", kind)}
 	case state.Phase == crdgate.Serving && state.Err == nil:
 		return providerState{priorityAvailable, metav1.ConditionTrue, candorv1alpha1.ReasonAvailable, fmt.Sprintf("Watching %ss.", kind)}
 	case state.Phase == crdgate.Absent:
@@ -226,7 +225,6 @@ func (r *SignalPolicyReconciler) checkProvider(class signals.Class) providerStat
 	}
 }
 
-// updateFieldsWithoutEffect sets the FieldsWithoutEffect condition.
 func updateFieldsWithoutEffect(o lifecycle.Object, fields []string, now time.Time) {
 	if len(fields) == 0 {
 		lifecycle.RemoveCondition(o, candorv1alpha1.ConditionFieldsWithoutEffect)
@@ -245,8 +243,8 @@ func announceCondition(recorder events.EventRecorder, o lifecycle.Object, condit
 	}
 }
 
-// SetupSignalPolicies registers the signalpolicy controller. providerChanged triggers a reconciliation of all SignalPolicies when the CRD
-// of a provider changes.
+// SetupSignalPolicies registers the signalpolicy controller. providerChanged triggers reconciliation of all SignalPolicies when a
+// provider's CRD changes.
 func SetupSignalPolicies(mgr manager.Manager, options controller.Options, r *SignalPolicyReconciler, providerChanged <-chan event.GenericEvent) error {
 	all := func(ctx context.Context, _ client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SignalPolicyList{})
@@ -286,8 +284,8 @@ func conditionReason(f *candorv1alpha1.Finding, condition string) string {
 	return ""
 }
 
-// enqueueAfter enqueues the requests for an object after a delay so that a series of events causes only one reconciliation. For an update,
-// it enqueues the requests for the old and the new object.
+// enqueueAfter enqueues the requests for an object after a delay so that a burst of events causes only one reconciliation. For an update,
+// it enqueues the requests for both the old and the new object.
 func enqueueAfter[T comparable](delay time.Duration, requests func(context.Context, client.Object) []T) handler.TypedEventHandler[client.Object, T] {
 	add := func(ctx context.Context, o client.Object, queue workqueue.TypedRateLimitingInterface[T]) {
 		for _, request := range requests(ctx, o) {

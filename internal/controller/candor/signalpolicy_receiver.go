@@ -23,14 +23,13 @@ import (
 )
 
 const (
-	// secretRecheck is the interval at which receivers and misconfigured sinks are checked, because Candor does not watch Secrets.
+	// secretRecheck is the interval at which receivers and misconfigured sinks are checked because Candor does not watch Secrets.
 	secretRecheck = time.Minute
-	// maxEndedFactor limits the Findings of a SignalPolicy, including those that are no longer open, to a multiple of maxFindings.
-	// Otherwise, signals with new IDs could fill etcd within the retention time.
+	// maxEndedFactor caps a SignalPolicy's Findings, including those that are no longer open, at a multiple of maxFindings. Otherwise,
+	// signals with new IDs could fill etcd within the retention period.
 	maxEndedFactor = 10
 )
 
-// receiverState is the state of the signal receiver for a SignalPolicy.
 type receiverState struct {
 	// condition has no status if the SignalPolicy does not use the receiver.
 	condition metav1.Condition
@@ -52,7 +51,7 @@ func (r *SignalPolicyReconciler) receiverState(ctx context.Context, p *candorv1a
 	case !selectsProvider:
 		return notReady(candorv1alpha1.ReasonProviderNotNamed, "spec.webhookReceiver requires the webhook provider. Add webhook to spec.providers.")
 	case r.Receiver == nil:
-		return notReady(candorv1alpha1.ReasonReceiverOff, "The signal receiver is disabled. To enable the receiver, set the manager's --signal-receiver-port flag, for example to 9444.")
+		return notReady(candorv1alpha1.ReasonReceiverOff, "The signal receiver is disabled. To enable it, set the manager's --signal-receiver-port flag, for example to 9444.")
 	}
 	_, warning, err := r.Receiver.readCredentials(ctx, p)
 	var invalid *SecretError
@@ -74,7 +73,7 @@ func (r *SignalPolicyReconciler) receiverState(ctx context.Context, p *candorv1a
 func (s receiverState) providerState() providerState {
 	switch {
 	case s.err != nil:
-		return providerState{priorityUnreachable, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderUnreachable, "Failed to read the Secret of spec.webhookReceiver. Candor will retry."}
+		return providerState{priorityUnreachable, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderUnreachable, "Failed to read the Secret for spec.webhookReceiver. Candor will retry."}
 	case s.condition.Status == metav1.ConditionTrue:
 		return providerState{priorityAvailable, metav1.ConditionTrue, candorv1alpha1.ReasonAvailable, s.condition.Message}
 	default:
@@ -86,7 +85,7 @@ func (s receiverState) providerState() providerState {
 func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1alpha1.SignalPolicy, state receiverState, findings []candorv1alpha1.Finding) bool {
 	switch {
 	case state.err != nil:
-		logf.FromContext(ctx).Error(state.err, "Failed to read the Secret of a signal receiver")
+		logf.FromContext(ctx).Error(state.err, "Failed to read the Secret for a signal receiver")
 	case state.condition.Status == "":
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionReceiving)
 	default:
@@ -98,9 +97,9 @@ func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionReceiverFull)
 		return false
 	}
-	message := fmt.Sprintf("New signals are rejected, because %d Findings are open. Resolve some of them, or increase spec.webhookReceiver.maxFindings (%d).", counts.open, policy.MaxFindings(p))
+	message := fmt.Sprintf("New signals are rejected because %d Findings are open. Resolve some of them, or increase spec.webhookReceiver.maxFindings (%d).", counts.open, policy.MaxFindings(p))
 	if counts.open < policy.MaxFindings(p) {
-		message = fmt.Sprintf("New signals are rejected, because the SignalPolicy has %d Findings, including those that are no longer open. The limit is %d "+
+		message = fmt.Sprintf("New signals are rejected because the SignalPolicy has %d Findings, including those that are no longer open. The limit is %d "+
 			"(%d times spec.webhookReceiver.maxFindings). Increase maxFindings, or wait until old Findings are deleted after --finding-retention.",
 			counts.total, maxEndedFactor*policy.MaxFindings(p), maxEndedFactor)
 	}
@@ -109,7 +108,7 @@ func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1
 	})
 }
 
-// signalFindings contains the numbers of open Findings and of all Findings that the signals of a SignalPolicy created.
+// signalFindings counts the open and total Findings created by a SignalPolicy's signals.
 type signalFindings struct{ open, total int }
 
 func (r *SignalReceiver) countFindings(ctx context.Context, p *candorv1alpha1.SignalPolicy) (signalFindings, error) {

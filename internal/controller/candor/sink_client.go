@@ -33,7 +33,7 @@ const (
 	MaxSinkResponse = 4 << 10
 	// DefaultSinkTimeout is the default timeout for a request to a sink.
 	DefaultSinkTimeout = 10 * time.Second
-	// minRetryDelay and maxRetryDelay limit the time until a failed notification is sent again.
+	// minRetryDelay and maxRetryDelay bound the delay before a failed notification is retried.
 	minRetryDelay, maxRetryDelay = 30 * time.Second, time.Hour
 )
 
@@ -49,26 +49,27 @@ type SinkClient struct {
 	Timeout      time.Duration
 }
 
-// Destination contains the URL and the signing key of a sink. Logs, conditions and metrics must not contain a Destination.
+// Destination holds a sink's URL and signing key. It must never appear in logs, conditions or metrics.
 type Destination struct {
 	url        *url.URL
 	signingKey []byte
 }
 
-// SinkError is the reason why a sink did not receive a message. Its text contains no secrets.
+// SinkError describes why a sink did not receive a message. Its text contains no secrets.
 type SinkError struct {
-	// Reason is the reason for the Ready condition of the sink.
+	// Reason is the reason for the sink's Ready condition.
 	Reason, Message string
 	// RetryAfter is the delay that the sink requested.
 	RetryAfter time.Duration
-	// IsRejection is true if the sink cannot process the content of the message.
+	// IsRejection is true if the sink cannot process the message's content.
 	IsRejection bool
 }
 
 // Error implements error.
 func (e *SinkError) Error() string { return e.Message }
 
-// retryDelay returns the time until the next attempt. The delay is as long as the sink has been failing, so it doubles with each attempt.
+// retryDelay returns the time until the next attempt. The delay equals the time that the sink has been failing, so it doubles with each
+// attempt.
 func (e *SinkError) retryDelay(failingFor time.Duration) time.Duration {
 	if e.Reason == candorv1alpha1.ReasonSinkMisconfigured {
 		return secretRecheck
@@ -89,7 +90,7 @@ func notDelivered(format string, values ...any) *SinkError {
 	return &SinkError{Reason: candorv1alpha1.ReasonDeliveryFailed, Message: fmt.Sprintf(format, values...)}
 }
 
-// Resolve reads the URL and the signing key of a sink. The error is a SinkError if a user must fix the problem.
+// Resolve reads a sink's URL and signing key. The error is a SinkError if a user must fix the problem.
 func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv1alpha1.Sink) (Destination, error) {
 	text, field := sink.URL, "url"
 	if sink.URLSecretRef != nil {
@@ -101,7 +102,7 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 	}
 	address, err := url.Parse(strings.TrimSpace(text))
 	if err != nil || address.Host == "" || address.Scheme != "https" && address.Scheme != "http" {
-		return Destination{}, misconfigured("%s: The value is not a valid URL. The URL must start with https:// or http:// and contain a host name.", field)
+		return Destination{}, misconfigured("%s: The value is not a valid URL. It must start with https:// or http:// and contain a host name.", field)
 	}
 	if c.Guard.CheckURL(address) != nil {
 		return Destination{}, c.blocked()
@@ -169,15 +170,15 @@ func (c *SinkClient) connectionError(err error) error {
 	case errors.Is(err, netguard.ErrDisallowed):
 		return c.blocked()
 	case errors.Is(err, egress.ErrRedirect):
-		return notDelivered("The receiver responded with a redirect. Set the URL to the target of the redirect.")
+		return notDelivered("The receiver responded with a redirect. Set the URL to the redirect target.")
 	case errors.As(err, &certificate):
-		return notDelivered("The certificate of the receiver is not trusted. An administrator can add the CA of the receiver with --notification-ca-bundle.")
+		return notDelivered("The receiver's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.")
 	case errors.As(err, &name) && name.IsNotFound:
-		return notDelivered("The host name of the receiver does not exist. Check the URL.")
+		return notDelivered("The receiver's host name does not exist. Check the URL.")
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
 		return notDelivered("The receiver did not respond within %s. Candor will retry.", c.Timeout)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return notDelivered("The receiver refused the connection. Check the port of the URL.")
+		return notDelivered("The receiver refused the connection. Check the port in the URL.")
 	default:
 		return notDelivered("The connection to the receiver failed. Candor will retry.")
 	}

@@ -63,7 +63,7 @@ func TestOnlyAStatusBelow300IsSuccess(t *testing.T) {
 		"200":                 {status(200), "", false},
 		"299":                 {status(299), "", false},
 		"an endless body":     {endless, "", false},
-		"302":                 {status(302), "The receiver responded with a redirect. Set the URL to the target of the redirect.", false},
+		"302":                 {status(302), "The receiver responded with a redirect. Set the URL to the redirect target.", false},
 		"400":                 {status(400), "The receiver responded with 400 Bad Request. Candor will retry.", true},
 		"401":                 {status(401), "The receiver responded with 401 Unauthorized. Candor will retry.", false},
 		"413":                 {status(413), "The receiver responded with 413 Request Entity Too Large. Candor will retry.", true},
@@ -100,14 +100,14 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 		want, reason string
 	}{
 		"blocked network": {netguard.ErrDisallowed, "The receiver is in a network that is blocked for notifications. An administrator can allow the network with ALLOW.", candorv1alpha1.ReasonSinkMisconfigured},
-		"redirect":        {egress.ErrRedirect, "The receiver responded with a redirect. Set the URL to the target of the redirect.", candorv1alpha1.ReasonDeliveryFailed},
+		"redirect":        {egress.ErrRedirect, "The receiver responded with a redirect. Set the URL to the redirect target.", candorv1alpha1.ReasonDeliveryFailed},
 		"certificate": {
 			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{}}},
-			"The certificate of the receiver is not trusted. An administrator can add the CA of the receiver with --notification-ca-bundle.", candorv1alpha1.ReasonDeliveryFailed,
+			"The receiver's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.", candorv1alpha1.ReasonDeliveryFailed,
 		},
-		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "The host name of the receiver does not exist. Check the URL.", candorv1alpha1.ReasonDeliveryFailed},
+		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "The receiver's host name does not exist. Check the URL.", candorv1alpha1.ReasonDeliveryFailed},
 		"timeout":            {context.DeadlineExceeded, "The receiver did not respond within 300ms. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
-		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "The receiver refused the connection. Check the port of the URL.", candorv1alpha1.ReasonDeliveryFailed},
+		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "The receiver refused the connection. Check the port in the URL.", candorv1alpha1.ReasonDeliveryFailed},
 		"anything else":      {errors.New("EOF"), "The connection to the receiver failed. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -123,7 +123,7 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 
 func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
 	const (
-		invalid = "urlSecretRef: The value is not a valid URL. The URL must start with https:// or http:// and contain a host name."
+		invalid = "urlSecretRef: The value is not a valid URL. It must start with https:// or http:// and contain a host name."
 		blocked = "The receiver is in a network that is blocked for notifications. An administrator can allow the network with ALLOW."
 	)
 	for name, test := range map[string]struct{ url, want string }{

@@ -35,7 +35,7 @@ import (
 var (
 	cluster *suite.Cluster
 	clock   *clocktesting.FakeClock
-	// requests counts the requests of the shared manager.
+	// requests counts the shared manager's requests.
 	requests *kube.Counter
 	manager  *suite.Manager
 	options  app.Options
@@ -70,12 +70,12 @@ func restartManager(ctx context.Context) {
 	startManager(ctx)
 }
 
-// metric returns a function that reads a metric of the shared manager. labels contains pairs of a name and a value.
+// metric returns a function that reads a metric of the shared manager. labels holds name-value pairs.
 func metric(name string, labels ...string) func() float64 {
 	return func() float64 { return suite.Sum(manager.Registry, name, labels...) }
 }
 
-// team is the namespace of a spec.
+// team is a spec's namespace.
 type team struct {
 	name  string
 	scans int
@@ -133,7 +133,7 @@ func (t *team) delete(ctx context.Context, objects ...client.Object) {
 	}
 }
 
-// scan simulates a scan of the app container of a StatefulSet: it deletes the VulnerabilityReport and creates a new one.
+// scan simulates a scan of a StatefulSet's app container: it deletes the VulnerabilityReport and creates a new one.
 func (t *team) scan(ctx context.Context, workload string, entries []any) {
 	GinkgoHelper()
 	t.apply(ctx, builder.StatefulSet(t.name, workload))
@@ -142,7 +142,7 @@ func (t *team) scan(ctx context.Context, workload string, entries []any) {
 	t.apply(ctx, report)
 }
 
-// finding returns a function that reads the Finding of the app container of a StatefulSet, or nil.
+// finding returns a function that reads the Finding for a StatefulSet's app container, or nil.
 func (t *team) finding(ctx context.Context, workload string) func() *candorv1alpha1.Finding {
 	return t.findingOf(ctx, signals.Identity{Provider: "trivy", Kind: "StatefulSet", Name: workload, Container: "app"})
 }
@@ -197,7 +197,7 @@ func conditionOf(object client.Object, conditionType string) string {
 	return string(c.Status) + "/" + c.Reason
 }
 
-// writes returns the write requests of the manager for a namespace, in order.
+// writes returns the manager's write requests for a namespace, in order.
 func (t *team) writes() []string {
 	var all []string
 	for _, r := range requests.Requests() {
@@ -223,7 +223,7 @@ func (t *team) writesDuring(ctx context.Context, change func()) []string {
 var sentinel *team
 
 // settle waits until the manager has processed all earlier changes. It writes a report about a separate workload, and waits for the Finding
-// and for empty queues. This is sufficient, because events of a kind arrive in order.
+// to appear and the queues to drain. This is sufficient because events of the same kind arrive in order.
 func settle(ctx context.Context) {
 	GinkgoHelper()
 	if sentinel == nil {
@@ -231,7 +231,7 @@ func settle(ctx context.Context) {
 		cluster.CreateNamespace(ctx, sentinel.name)
 		sentinel.apply(ctx, builder.Policy(sentinel.name, "default", []string{"trivy"}, withoutExplanations))
 	}
-	for range 2 { // the second round covers the writes of the controllers
+	for range 2 { // the second round covers the controllers' own writes
 		sentinel.scans++
 		id := fmt.Sprintf("CVE-2025-%05d", sentinel.scans)
 		sentinel.apply(ctx, builder.StatefulSet(sentinel.name, "sentinel"),
@@ -243,10 +243,10 @@ func settle(ctx context.Context) {
 	}
 }
 
-// abandonedWork is the work that previous managers had not finished when they were stopped. The metrics still contain this work.
+// abandonedWork is the work that previous managers had not finished when they were stopped. The metrics still include it.
 var abandonedWork float64
 
-// countWork returns the number of requests in all queues and of busy workers.
+// countWork returns the number of queued requests plus busy workers.
 func countWork() float64 {
 	return suite.Sum(metrics.Registry, "workqueue_depth") + suite.Sum(metrics.Registry, "controller_runtime_active_workers")
 }

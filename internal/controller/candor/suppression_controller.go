@@ -26,7 +26,7 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=suppressions/status,verbs=update
 
-// SuppressionReconciler writes the status of Suppressions: the number of matching Findings, and the expiration time. The report controller
+// SuppressionReconciler writes the status of Suppressions: the number of matching Findings and the expiration time. The report controller
 // and the finding controller apply Suppressions to Findings.
 type SuppressionReconciler struct {
 	Client client.Client
@@ -89,7 +89,7 @@ func (r *SuppressionReconciler) updateExpired(s *candorv1alpha1.Suppression, isE
 	if isExpired {
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExpired, "spec.expiresAt is in the past. To renew the Suppression, set a later time."
 		if !suppression.ExpirationTime(s, maxAge).Equal(suppression.ExpirationTime(s, 0)) {
-			condition.Message = fmt.Sprintf("The Suppression is older than spec.suppression.maxDays of the OperatingPolicy (%d days). To renew the Suppression, delete and recreate it.", int(maxAge.Hours()/24))
+			condition.Message = fmt.Sprintf("The Suppression is older than the OperatingPolicy's spec.suppression.maxDays (%d days). To renew it, delete and recreate it.", int(maxAge.Hours()/24))
 		}
 	}
 	lifecycle.SetCondition(s, r.Clock.Now(), condition)

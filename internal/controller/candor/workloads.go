@@ -53,9 +53,9 @@ func (r objectRef) indexKey() string { return r.kind + "/" + r.name }
 
 // WorkloadResolver finds the workloads that ReplicaSets, Jobs and pods belong to.
 type WorkloadResolver struct {
-	// cached contains the metadata of ReplicaSets and Jobs.
+	// cached holds the metadata of ReplicaSets and Jobs.
 	cached client.Reader
-	// live reads pods and workloads from the API server. Watching all pods would need too much memory.
+	// live reads pods and workloads from the API server. Watching all pods would use too much memory.
 	live client.Reader
 	// podOwners caches the controllers of pods, which rarely change. The value for a deleted pod is empty.
 	podOwners *lru.LRUExpireCache
@@ -89,7 +89,7 @@ func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object
 	return controllerOf(metadata, object), true, nil
 }
 
-// podOwner returns the controller of a pod, or the pod itself if it has none. It returns false if the pod does not exist.
+// podOwner returns a pod's controller, or the pod itself if it has none. It returns false if the pod does not exist.
 func (r *WorkloadResolver) podOwner(ctx context.Context, namespace, name string) (objectRef, bool, error) {
 	key := types.NamespacedName{Namespace: namespace, Name: name}
 	if owner, known := r.podOwners.Get(key); known {
@@ -113,8 +113,8 @@ func (r *WorkloadResolver) podOwner(ctx context.Context, namespace, name string)
 	return owner, true, nil
 }
 
-// resolveDeletedPod returns the workload that a deleted pod belonged to. It derives the controller from the name of the pod, which consists
-// of the name of the controller, a hyphen and a suffix. It returns false if the controller does not exist either.
+// resolveDeletedPod returns the workload that a deleted pod belonged to. It derives the controller from the pod name, which consists of the
+// controller's name, a hyphen and a suffix. It returns false if the controller does not exist either.
 func (r *WorkloadResolver) resolveDeletedPod(ctx context.Context, namespace, pod string) (objectRef, bool, error) {
 	name := pod[:max(strings.LastIndex(pod, "-"), 0)]
 	for _, kind := range []string{"ReplicaSet", "Job", "DaemonSet", "StatefulSet"} {
@@ -133,8 +133,8 @@ func (r *WorkloadResolver) resolveDeletedPod(ctx context.Context, namespace, pod
 	return objectRef{}, false, nil
 }
 
-// controllerOf returns the controller of an object, or the object itself if it has none. It ignores invalid owner references, which can
-// contain any text.
+// controllerOf returns an object's controller, or the object itself if it has none. It ignores invalid owner references, which can contain
+// any text.
 func controllerOf(metadata *metav1.PartialObjectMetadata, object objectRef) objectRef {
 	owner := metav1.GetControllerOfNoCopy(metadata)
 	if owner == nil || !signals.ValidObject(owner.Kind, owner.Name) {
@@ -143,7 +143,7 @@ func controllerOf(metadata *metav1.PartialObjectMetadata, object objectRef) obje
 	return objectRef{owner.Kind, owner.Name}
 }
 
-// revision is an object that reports can refer to instead of a workload, with the revision number of the workload.
+// revision is an object that reports can refer to instead of a workload, together with its revision number.
 type revision struct {
 	objectRef
 	number int
@@ -173,12 +173,12 @@ const (
 	workloadExists workloadState = iota
 	workloadTerminating
 	workloadGone
-	// workloadUnknown means that Candor does not know this kind of workload, or has no permission to get the workload.
+	// workloadUnknown means that Candor does not recognize this kind of workload or lacks permission to get it.
 	workloadUnknown
 )
 
-// state looks up a workload in the API server. report is the kind of the reports about the workload. This kind is only needed for
-// Pipelines, which are their own reports and are not in signals.WorkloadKinds.
+// state looks up a workload in the API server. report is the kind of the reports about the workload. It is only needed for Pipelines, which
+// are their own reports and are not in signals.WorkloadKinds.
 func (r *WorkloadResolver) state(ctx context.Context, namespace string, workload objectRef, report schema.GroupVersionKind) (workloadState, error) {
 	gvk, isKnown := signals.WorkloadKinds[workload.kind]
 	if workload.kind == report.Kind {
@@ -204,7 +204,7 @@ func (r *WorkloadResolver) state(ctx context.Context, namespace string, workload
 	}
 }
 
-// IntermediateObjects returns an empty metadata object of each kind between workloads and pods, for the options of the cache.
+// IntermediateObjects returns an empty metadata object of each kind between workloads and pods, for use in the cache options.
 func IntermediateObjects() []client.Object {
 	return []client.Object{intermediateMetadata("ReplicaSet"), intermediateMetadata("Job")}
 }

@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/validation"
 )
 
-// rejectedBy defines whether the CRD and the webhook reject a resource.
+// rejectedBy specifies whether the CRD and the webhook reject a resource.
 type rejectedBy string
 
 const (
@@ -113,7 +113,7 @@ var _ = Describe("The CRDs and the webhook", func() {
 		Expect(err).NotTo(HaveOccurred())
 		Expect(files).To(HaveLen(7))
 		for _, file := range files {
-			text, err := os.ReadFile(file) //nolint:gosec // a file of the checkout
+			text, err := os.ReadFile(file) //nolint:gosec // a file in the repository
 			Expect(err).NotTo(HaveOccurred())
 			var object unstructured.Unstructured
 			Expect(yaml.Unmarshal(text, &object.Object)).To(Succeed())
@@ -127,7 +127,7 @@ var _ = Describe("The CRDs and the webhook", func() {
 
 func describeEntry(want rejectedBy, spec string) string { return fmt.Sprintf("%s: %.120s", want, spec) }
 
-// expectRejection returns a function that sends a resource with the given spec in YAML to the CRD and to the webhook.
+// expectRejection returns a function that sends a resource with the given YAML spec to the CRD and to the webhook.
 func expectRejection(kind string) func(SpecContext, rejectedBy, string) {
 	return func(ctx SpecContext, want rejectedBy, spec string) {
 		var object unstructured.Unstructured
@@ -153,7 +153,7 @@ func expectRejection(kind string) func(SpecContext, rejectedBy, string) {
 	}
 }
 
-// validate returns the errors of the webhook with the default options.
+// validate returns the errors that the webhook reports with the default options.
 func validate(kind string, object map[string]any) field.ErrorList {
 	GinkgoHelper()
 	o := validation.Options{MaxPipelineBytes: 512 << 10, AttributeValueMax: 150}
@@ -186,7 +186,6 @@ func convert[T any](object map[string]any) *T {
 	return into
 }
 
-// attributesYAML returns n attributes in YAML.
 func attributesYAML(n int) string {
 	var b strings.Builder
 	for i := range n {

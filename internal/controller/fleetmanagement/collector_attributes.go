@@ -16,8 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// planAttributes compares the remote attributes of a collector with the attributes that its Collector and the policies and syncs in the
-// namespace define. If TenantPolicies do not allow attributes for this collector, forbidden contains the reason.
+// planAttributes compares a collector's remote attributes with those defined by its Collector and by the policies and syncs in the
+// namespace. If TenantPolicies do not allow attributes for this collector, forbidden gives the reason.
 func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, rules tenant.Rules,
 ) (plan attributes.Plan, desired attributes.Merged, forbidden string, err error) {
 	owned, f := c.Status.AttributeOwners, factsFromFleet(live, c.Status.AttributeOwners)
@@ -40,8 +40,8 @@ func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagement
 	return plan, desired, forbidden, nil
 }
 
-// layers returns the attributes that each resource defines for a collector. unknown contains the names of the ExternalAttributeSyncs whose
-// attributes must not change yet. The layers of these ExternalAttributeSyncs contain their attributes from the status of the Collector.
+// layers returns the attributes that each resource defines for a collector. unknown lists the ExternalAttributeSyncs whose attributes must
+// not change yet. Their layers hold the attributes recorded in the Collector's status.
 func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
 ) (layers []attributes.Layer, unknown []string, err error) {
 	layers = []attributes.Layer{{
@@ -50,7 +50,7 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 	inNamespace := []client.ListOption{client.InNamespace(c.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency}
 	var policies fleetmanagementv1alpha1.RemoteAttributePolicyList
 	if err := s.Client.List(ctx, &policies, inNamespace...); err != nil {
-		return nil, nil, fmt.Errorf("listing the RemoteAttributePolicies of %s: %w", c.Namespace, err)
+		return nil, nil, fmt.Errorf("listing the RemoteAttributePolicies in namespace %s: %w", c.Namespace, err)
 	}
 	for i := range policies.Items {
 		p := &policies.Items[i]
@@ -69,7 +69,7 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	var syncs fleetmanagementv1alpha1.ExternalAttributeSyncList
 	if err := s.Client.List(ctx, &syncs, inNamespace...); err != nil {
-		return nil, nil, fmt.Errorf("listing the ExternalAttributeSyncs of %s: %w", c.Namespace, err)
+		return nil, nil, fmt.Errorf("listing the ExternalAttributeSyncs in namespace %s: %w", c.Namespace, err)
 	}
 	for i := range syncs.Items {
 		o := &syncs.Items[i]
@@ -98,7 +98,7 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 	return layers, unknown, nil
 }
 
-// ownedBy returns the attributes that belong to a layer according to the status of a Collector.
+// ownedBy returns the attributes that belong to a layer according to a Collector's status.
 func ownedBy(layer attributes.Layer, c *fleetmanagementv1alpha1.Collector) map[string]string {
 	owned := map[string]string{}
 	for _, owner := range c.Status.AttributeOwners {

@@ -44,11 +44,11 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=externalattributesyncs,verbs=get;list;watch
 
 const (
-	// lastPingAccuracy is the minimum time between two updates of status.lastPing if the rest of the status does not change.
+	// lastPingAccuracy is the minimum time between updates to status.lastPing if the rest of the status is unchanged.
 	lastPingAccuracy = 24 * time.Hour
-	// minListInterval is the minimum time between two list requests that new Collectors trigger.
+	// minListInterval is the minimum time between list requests triggered by new Collectors.
 	minListInterval = 10 * time.Second
-	// duplicateRecheck is the time after which a Collector with a duplicate ID is reconciled again.
+	// duplicateRecheck is the delay before a Collector with a duplicate ID is reconciled again.
 	duplicateRecheck = 5 * time.Minute
 )
 
@@ -59,16 +59,16 @@ type CollectorAPI interface {
 	Available() error
 }
 
-// CollectorConfig contains the dependencies and options of a CollectorSyncer.
+// CollectorConfig holds the dependencies and options of a CollectorSyncer.
 type CollectorConfig struct {
 	Client client.Client
 	API    CollectorAPI
-	// Cache contains all collectors. NewCollectorSyncer sets Cache.Changed.
+	// Cache holds all collectors. NewCollectorSyncer sets Cache.Changed.
 	Cache     *collectors.Cache
 	Selectors *Selectors
-	// ExternalAttributes contains the attributes from ExternalAttributeSyncs.
+	// ExternalAttributes holds the attributes from ExternalAttributeSyncs.
 	ExternalAttributes *extsync.Store
-	// Tenancy enforces TenantPolicies. If Tenancy is nil, no TenantPolicies are enforced.
+	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy  *Tenancy
 	Limits   attributes.Limits
 	Recorder events.EventRecorder
@@ -78,8 +78,8 @@ type CollectorConfig struct {
 	PollInterval time.Duration
 }
 
-// CollectorSyncer sets the remote attributes that Collectors, RemoteAttributePolicies and ExternalAttributeSyncs define. Changes are
-// submitted to a Writer, which combines identical changes to many collectors. After each request, the Writer enqueues the affected
+// CollectorSyncer sets the remote attributes defined by Collectors, RemoteAttributePolicies and ExternalAttributeSyncs. Changes are
+// submitted to a Writer, which batches identical changes to many collectors. After each request, the Writer enqueues the affected
 // Collectors.
 type CollectorSyncer struct {
 	CollectorConfig
@@ -90,7 +90,7 @@ type CollectorSyncer struct {
 	listLogger listLogger
 }
 
-// NewCollectorSyncer returns a CollectorSyncer. SetupCollectors adds the CollectorSyncer to a manager.
+// NewCollectorSyncer returns a CollectorSyncer. SetupCollectors adds it to a manager.
 func NewCollectorSyncer(config CollectorConfig) *CollectorSyncer {
 	s := &CollectorSyncer{CollectorConfig: config, recovered: make(chan struct{}, 1)}
 	s.Cache.Changed = s.enqueueChanged
@@ -195,15 +195,15 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	case settingsRejected:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Fleet Management rejected spec.name or spec.enabled: %s", outcome.Message, settingsReason))
 	case len(invalid) > 0:
-		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s %d more cannot be set. The AttributesInvalid condition lists these attributes.", outcome.Message, len(invalid)))
+		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s %d more cannot be set. The AttributesInvalid condition lists them.", outcome.Message, len(invalid)))
 	case len(plan.Conflicts) > 0:
-		outcome.Message += fmt.Sprintf(" Attributes with a value from another client are not changed: %s.", list(plan.Conflicts))
+		outcome.Message += fmt.Sprintf(" Attributes set by another client are left unchanged: %s.", list(plan.Conflicts))
 	}
 	return outcome, nil
 }
 
-// submit submits a change to remote attributes. Before the change, the status must contain the new attributes and the values that they
-// replace. Otherwise, Candor could not restore the previous values after a restart.
+// submit submits a change to remote attributes. The status must first record the new attributes and the values that they replace.
+// Otherwise, Candor could not restore the previous values after a restart.
 func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1.Collector, plan attributes.Plan, desired attributes.Merged) error {
 	if err := s.API.Available(); err != nil {
 		return err
@@ -225,12 +225,12 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	if len(ties) > 0 {
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventPriorityTie, fmt.Sprintf(
-			"Several resources with equal priority set different values: %s. To choose a value, set spec.priority of the RemoteAttributePolicies. Among ExternalAttributeSyncs, the first in alphabetical order wins.", list(ties)))
+			"Several resources with equal priority set different values: %s. To choose a value, set spec.priority on the RemoteAttributePolicies. Among ExternalAttributeSyncs, the first in alphabetical order wins.", list(ties)))
 	}
 	return lifecycle.ErrPending
 }
 
-// updateOwnedValues copies the values that were written since the last status update into status.attributeOwners.
+// updateOwnedValues copies the values written since the last status update into status.attributeOwners.
 func (s *CollectorSyncer) updateOwnedValues(c *fleetmanagementv1alpha1.Collector) {
 	written := s.Writer.Written(c.Spec.ID)
 	for i := range c.Status.AttributeOwners {
@@ -241,7 +241,7 @@ func (s *CollectorSyncer) updateOwnedValues(c *fleetmanagementv1alpha1.Collector
 	}
 }
 
-// Delete implements lifecycle.Deleter. Delete removes the attributes that Candor set on the collector, or restores their previous values.
+// Delete implements lifecycle.Deleter. It removes the attributes that Candor set on the collector, or restores their previous values.
 func (s *CollectorSyncer) Delete(ctx context.Context, c *fleetmanagementv1alpha1.Collector) error {
 	if pipelines.SkipsRemoteDelete(c) || len(c.Status.AttributeOwners) == 0 && !s.Writer.Pending(c.Spec.ID) {
 		return nil
@@ -252,7 +252,7 @@ func (s *CollectorSyncer) Delete(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	s.Metrics.setDeletionFailure(c.UID, err)
 	f := fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonDeleteFailed, Err: fmt.Errorf(
-		"cannot release the remote attributes: %w (to delete only the Collector, set its annotation %s to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
+		"cannot release the remote attributes: %w (to delete only the Collector, set its %s annotation to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
 	if cause := fault.Of(err, f.Reason); cause.Kind == fault.Wait {
 		f.Kind, f.After = fault.Wait, cause.After
 	}
@@ -293,7 +293,7 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 }
 
 // checkDuplicate returns a fault if another Collector with the same ID takes precedence. Collectors that own attributes take precedence,
-// followed by older Collectors. Other Collectors that TenantPolicies do not allow are ignored.
+// followed by older Collectors. Competing Collectors that TenantPolicies do not allow are ignored.
 func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) error {
 	same, err := s.withID(ctx, c.Spec.ID)
 	if err != nil {
@@ -370,7 +370,7 @@ func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, liv
 	}
 }
 
-// firstAttributes returns the first maxAttributes attributes in alphabetical order of their keys, or nil if there are no attributes.
+// firstAttributes returns the first maxAttributes attributes sorted by key, or nil if there are none.
 func firstAttributes(all map[string]string) map[string]string {
 	if len(all) == 0 {
 		return nil
@@ -440,7 +440,7 @@ func newTies(c *fleetmanagementv1alpha1.Collector, desired attributes.Merged) []
 	return ties
 }
 
-// indexCollectorID is the index of Collectors by spec.id.
+// indexCollectorID indexes Collectors by spec.id.
 const indexCollectorID = "collector.spec.id"
 
 // SetupCollectors adds the collector controller and its runnables to the manager.

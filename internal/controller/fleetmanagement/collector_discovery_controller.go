@@ -44,7 +44,7 @@ var discoveredCollector = discoveredKind{
 	truncatedReason:        fleetmanagementv1alpha1.ReasonConflictsTruncated,
 }
 
-// CollectorDiscoverySyncer creates Collectors for existing collectors, and does not write to Fleet Management.
+// CollectorDiscoverySyncer creates Collectors for existing collectors and does not write to Fleet Management.
 type CollectorDiscoverySyncer struct {
 	discoverer
 	collectors *CollectorSyncer

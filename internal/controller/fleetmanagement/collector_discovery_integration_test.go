@@ -19,7 +19,6 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// markInactive marks a collector in Fleet Management as inactive.
 func (env *collectorDiscoveryEnvironment) markInactive(id string) {
 	env.fleet.EditCollector(id, func(c *collectorv1.Collector) { c.MarkedInactiveAt = timestamppb.New(env.clock.Now()) })
 }
@@ -147,7 +146,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.clock.Step(untilNextDiscovery) // without waiting for the request
 		triggerReconciliation(env.discovery)
 		Eventually(func() int { return env.fleet.Count("GetCollector") }).Should(Equal(1))
-		Eventually(func() bool { // the request is still in progress, so the manager is not idle
+		Eventually(func() bool { // the request is still in flight, so the manager is not idle
 			missing := env.newCollector("c02", "")
 			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(missing), missing)).To(Succeed())
 			return missing.Status.Registered

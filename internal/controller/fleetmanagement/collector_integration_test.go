@@ -66,7 +66,7 @@ func (env *environment) addRemoteCollector(id string, local, remote map[string]s
 	env.fleet.PutCollector(&collectorv1.Collector{Id: id, LocalAttributes: local, RemoteAttributes: remote, CollectorType: collectorv1.CollectorType_COLLECTOR_TYPE_ALLOY})
 }
 
-// remoteAttributes returns a function that reads the remote attributes of a collector in Fleet Management.
+// remoteAttributes returns a function that reads a collector's remote attributes in Fleet Management.
 func (env *environment) remoteAttributes(id string) func() map[string]string {
 	return func() map[string]string {
 		env.waitUntilIdle()
@@ -74,7 +74,7 @@ func (env *environment) remoteAttributes(id string) func() map[string]string {
 	}
 }
 
-// countRemoteCollectors returns a function that counts the collectors in Fleet Management with a remote attribute.
+// countRemoteCollectors returns a function that counts the collectors in Fleet Management that have the given remote attribute.
 func (env *environment) countRemoteCollectors(key, value string) func() int {
 	return func() int {
 		env.waitUntilIdle()
@@ -88,7 +88,7 @@ func (env *environment) countRemoteCollectors(key, value string) func() int {
 	}
 }
 
-// editRemoteAttributes changes the remote attributes of a collector, as another client would.
+// editRemoteAttributes changes a collector's remote attributes, as another client would.
 func (env *environment) editRemoteAttributes(id string, change func(map[string]string)) {
 	env.fleet.EditCollector(id, func(c *collectorv1.Collector) {
 		if c.RemoteAttributes == nil {
@@ -146,13 +146,12 @@ func (env *environment) collectorCondition(ctx context.Context, name, condition 
 	}
 }
 
-// collectorMessage returns the message of a condition of a Collector.
 func (env *environment) collectorMessage(ctx context.Context, name, condition string) string {
 	GinkgoHelper()
 	return messageOf(env.getCollector(ctx, name).Status.Conditions, condition)
 }
 
-// isCollectorDeleted returns a function that reports whether a Collector does not exist.
+// isCollectorDeleted returns a function that reports whether a Collector is gone.
 func (env *environment) isCollectorDeleted(ctx context.Context, name string) func() bool {
 	return func() bool { return env.getCollector(ctx, name) == nil }
 }
@@ -189,7 +188,7 @@ func (env *environment) attributeOwners(ctx context.Context, name string) func()
 	}
 }
 
-// changesPath returns a function that matches bulk updates of one of the paths.
+// changesPath returns a function that matches bulk updates to any of the paths.
 func changesPath(paths ...string) func(proto.Message) bool {
 	return func(m proto.Message) bool {
 		for _, op := range m.(*collectorv1.BulkUpdateCollectorsRequest).GetOps() {
@@ -521,10 +520,10 @@ var _ = Describe("A Collector during failures", func() {
 	})
 })
 
-// crashBeforeStatusUpdate runs a manager that sets the attributes of a Collector, but does not update the status afterwards.
+// crashBeforeStatusUpdate runs a manager that sets a Collector's attributes, but does not update the status afterwards.
 func crashBeforeStatusUpdate(ctx context.Context, env *environment) {
 	GinkgoHelper()
-	var updates atomic.Int32 // the first update stores the owners of the attributes, before they are set
+	var updates atomic.Int32 // the first update stores the owners before the attributes are set
 	env.wrapTransport = func(next http.RoundTripper) http.RoundTripper {
 		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
 			if r.Method == http.MethodPut && strings.Contains(r.URL.Path, "/collectors/") && strings.HasSuffix(r.URL.Path, "/status") && updates.Add(1) > 1 {

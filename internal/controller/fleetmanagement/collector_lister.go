@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// listRetryDelay is the time between a failed list request and the next attempt, unless the fault contains a delay.
+// listRetryDelay is the time between a failed list request and the next attempt, unless the fault specifies a delay.
 const listRetryDelay = time.Minute
 
 // collectorLister lists all collectors every PollInterval. Each list enqueues the Collectors whose collector has changed.
@@ -59,7 +59,7 @@ func (l *collectorLister) Start(ctx context.Context) error {
 	}
 }
 
-// Recovered triggers a list request without blocking. Call Recovered when the credentials have changed or are accepted again.
+// Recovered triggers a list request without blocking. Call it when the credentials have changed or are accepted again.
 func (s *CollectorSyncer) Recovered() { signal(s.recovered) }
 
 // Known returns an error until the collectors have been listed.

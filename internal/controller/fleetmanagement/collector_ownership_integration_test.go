@@ -136,7 +136,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-b", "tier": "gold"}))
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix("Attributes with a value from another client are not changed: team."))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix("Attributes set by another client are left unchanged: team."))
 	})
 
 	It("are not set if conflictPolicy is Fail and another client has set one", func(ctx SpecContext) {
@@ -468,7 +468,7 @@ var _ = Describe("The path of a remote attribute in a bulk update", func() {
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(
-			ContainSubstring("accepted, but not applied"))
+			ContainSubstring("accepted but not applied"))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "one request for each path")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 	})

@@ -48,14 +48,14 @@ const (
 	missingNamespaceRetry = time.Minute
 	// maxStatusItems is the maximum number of items in each status list. maxIDLength is the maximum length of an ID in the status, in bytes.
 	maxStatusItems, maxIDLength = 100, 512
-	// maxConflictEvents is the maximum number of events about conflicts per reconciliation.
+	// maxConflictEvents is the maximum number of conflict events per reconciliation.
 	maxConflictEvents = 10
-	// lastSyncAccuracy is the minimum time between two updates of status.lastSyncTime if the rest of the status does not change.
+	// lastSyncAccuracy is the minimum time between updates to status.lastSyncTime if the rest of the status is unchanged.
 	lastSyncAccuracy = 30 * time.Minute
 )
 
-// Results that are kept for later reconciliations of a discovery, and the time for which they are valid. After a restart, a partly
-// completed removal may need approval again.
+// Results that a discovery keeps between reconciliations, and how long they stay valid. After a restart, a partly completed removal may
+// need approval again.
 const (
 	// resultGone means that a separate request confirmed a removal in Fleet Management.
 	resultGone, goneTTL = "gone", time.Minute
@@ -65,28 +65,28 @@ const (
 	resultApproved, approvedTTL = "approved ", 24 * time.Hour
 )
 
-// DiscoveryConfig contains the dependencies of a PipelineDiscoverySyncer or CollectorDiscoverySyncer.
+// DiscoveryConfig holds the dependencies of a PipelineDiscoverySyncer or CollectorDiscoverySyncer.
 type DiscoveryConfig struct {
 	Client   client.Client
 	Recorder events.EventRecorder
 	Clock    clock.Clock
 	Metrics  *Metrics
-	// Tenancy enforces TenantPolicies. If Tenancy is nil, no TenantPolicies are enforced.
+	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy
 }
 
-// discoveredKind contains the names that differ between the two discovery controllers.
+// discoveredKind holds the names that differ between the two discovery controllers.
 type discoveredKind struct {
 	// discovery and resource are kinds of custom resources, and remote is the noun for a pipeline or collector in Fleet Management.
 	discovery, resource, remote string
 	newList                     func() client.ObjectList // returns an empty list of discoveries
 	newResource                 func() client.Object
-	// Labels and annotations of the created resources.
+	// Labels and annotations on the created resources.
 	nameLabel, namespaceLabel, discoveredByAnnotation, idAnnotation, staleAnnotation string
 	createdEvent, deletedEvent, conflictEvent, truncatedReason                       string
 }
 
-// discoverer contains the steps that both discovery controllers share.
+// discoverer holds the steps that both discovery controllers share.
 type discoverer struct {
 	DiscoveryConfig
 	kind    discoveredKind
@@ -110,10 +110,10 @@ func (s *discoverer) watch(b *builder.Builder) *builder.Builder {
 	})
 }
 
-// Recovered enqueues all discoveries without blocking. Call Recovered when the credentials have changed or are accepted again.
+// Recovered enqueues all discoveries without blocking. Call it when the credentials have changed or are accepted again.
 func (s *discoverer) Recovered() { go s.queue.addAll(s.Client, s.kind.newList()) }
 
-// discoveryRun is a reconciliation of a discovery.
+// discoveryRun is a single reconciliation of a discovery.
 type discoveryRun struct {
 	*discoverer
 	object lifecycle.Object
@@ -125,7 +125,7 @@ type discoveryRun struct {
 	// must not be modified.
 	namespace string
 	resources map[string]client.Object
-	// rules contains the rules for the target namespace and for the discovery's namespace. Checking both prevents tenants from importing
+	// rules holds the rules for the target namespace and for the discovery's namespace. Checking both prevents tenants from importing
 	// forbidden pipelines or collectors into another namespace.
 	rules []tenant.Rules
 }
@@ -185,11 +185,11 @@ func readInterval(text string) (time.Duration, error) {
 func (r *discoveryRun) missingNamespace() error {
 	return &fault.Fault{
 		Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: missingNamespaceRetry,
-		Err: fmt.Errorf("the namespace %q does not exist: create it, or create a new discovery with another spec.targetNamespace", r.namespace),
+		Err: fmt.Errorf("the namespace %q does not exist: create it, or create a new discovery with a different spec.targetNamespace", r.namespace),
 	}
 }
 
-// requestFailed adds the failed action to an error from Fleet Management. reason replaces only the general reason SyncFailed.
+// requestFailed adds the failed action to an error from Fleet Management. reason replaces only the generic SyncFailed reason.
 func requestFailed(err error, reason, action string) error {
 	f := *fault.Of(err, reason)
 	if f.Reason == fleetmanagementv1alpha1.ReasonSyncFailed {
@@ -204,12 +204,12 @@ func requestFailed(err error, reason, action string) error {
 func (r *discoveryRun) listResources(ctx context.Context, list client.ObjectList) error {
 	r.resources = map[string]client.Object{}
 	if err := r.Client.List(ctx, list, client.InNamespace(r.namespace), client.UnsafeDisableDeepCopy); err != nil {
-		return fmt.Errorf("listing the %ss in the namespace %s: %w", r.kind.resource, r.namespace, err)
+		return fmt.Errorf("listing the %ss in namespace %s: %w", r.kind.resource, r.namespace, err)
 	}
 	return nil
 }
 
-// describe adds a Pipeline or Collector to resources, and returns the properties in its metadata.
+// describe adds a Pipeline or Collector to resources, and returns a description based on its metadata.
 func (r *discoveryRun) describe(o client.Object) discovery.Resource {
 	r.resources[o.GetName()] = o
 	id := o.GetAnnotations()[r.kind.idAnnotation]
@@ -222,8 +222,8 @@ func (r *discoveryRun) describe(o client.Object) discovery.Resource {
 	}
 }
 
-// createdBy returns the discovery that created a resource. The labels can contain a shortened name or lack the namespace. An annotation
-// that matches the labels therefore takes precedence.
+// createdBy returns the discovery that created a resource. The labels can contain a shortened name or lack the namespace, so an annotation
+// that matches them takes precedence.
 func (k discoveredKind) createdBy(o client.Object) types.NamespacedName {
 	label := types.NamespacedName{Namespace: o.GetLabels()[k.namespaceLabel], Name: o.GetLabels()[k.nameLabel]}
 	if label.Name == "" {
@@ -252,9 +252,9 @@ func (r *discoveryRun) decide(remotes []discovery.Remote, resources []discovery.
 	return plan
 }
 
-// apply checks whether missing pipelines or collectors still exist in Fleet Management, and changes resources. exists reports whether an ID
-// exists in Fleet Management, and build returns the new resource for an ID. If apply returns ErrPending, the next reconciliation applies
-// the remaining changes.
+// apply checks whether missing pipelines or collectors still exist in Fleet Management, and applies the planned changes. exists reports
+// whether an ID exists in Fleet Management, and build returns the new resource for an ID. If apply returns ErrPending, the next
+// reconciliation applies the remaining changes.
 func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists func(context.Context, string) (bool, error), build func(id string) client.Object) error {
 	var failure error
 	for _, id := range plan.Unconfirmed[:min(len(plan.Unconfirmed), maxConfirmations)] {
@@ -356,8 +356,8 @@ func (r *discoveryRun) reportChanges(reason, verb, cause string, names []string)
 	}
 }
 
-// finish updates the conditions and times in the status, and returns the outcome. changed is true if other fields of the status have
-// changed. isKnown reports whether the status already contained a conflict for an ID.
+// finish updates the conditions and timestamps in the status, and returns the outcome. changed is true if other status fields have changed.
+// isKnown reports whether the status already contained a conflict for an ID.
 func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, lastSync, lastSuccess **metav1.Time, isKnown func(id string) bool) (lifecycle.Outcome, error) {
 	now := r.Clock.Now()
 	if failure == nil && len(plan.Rejected) > 0 {
@@ -407,7 +407,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 }
 
 func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
-	message := fmt.Sprintf("A mass removal needs approval: Fleet Management no longer contains %d of the %d %ss of this discovery (%s). ",
+	message := fmt.Sprintf("A mass removal needs approval: Fleet Management no longer contains %d of this discovery's %d %ss (%s). ",
 		len(s.IDs), s.Total, r.kind.remote, firstOf(s.IDs, 3))
 	if r.token != "" {
 		message += "The current approval token is for a different removal. "
@@ -416,7 +416,7 @@ func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 		fleetmanagementv1alpha1.AnnotationApproveRemoval, s.Token, r.kind.remote)
 }
 
-// reportConflicts records an event for each new conflict. The event refers to the existing resource, because similar events would otherwise
+// reportConflicts records an event for each new conflict. The event refers to the existing resource because similar events would otherwise
 // be merged.
 func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
 	conflicts = slices.DeleteFunc(slices.Clone(firstInStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
@@ -426,11 +426,11 @@ func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown f
 		case fleetmanagementv1alpha1.ConflictOwnedByOther:
 			message += " Another discovery created the existing resource."
 		case fleetmanagementv1alpha1.ConflictName:
-			message = fmt.Sprintf("Candor cannot create a %s for %s %s, because no valid name is available.", r.kind.resource, r.kind.remote, c.ID)
+			message = fmt.Sprintf("Candor cannot create a %s for %s %s because no valid name is available.", r.kind.resource, r.kind.remote, c.ID)
 		}
 		r.Recorder.Eventf(r.object, r.resources[c.Name], warning, r.kind.conflictEvent, r.kind.conflictEvent, "%s", message)
 	}
 }
 
-// firstInStatus returns the items that fit into a list in the status.
+// firstInStatus returns the items that fit in a status list.
 func firstInStatus[T any](items []T) []T { return items[:min(len(items), maxStatusItems)] }

@@ -24,24 +24,24 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 
-// untilNextDiscovery is longer than the default of spec.pollInterval.
+// untilNextDiscovery is longer than the default spec.pollInterval.
 const untilNextDiscovery = 6 * time.Minute
 
 // discoveryEnvironment is an environment with a PipelineDiscovery or a CollectorDiscovery.
 type discoveryEnvironment struct {
 	*environment
-	// discovery contains only the namespace and the name.
+	// discovery holds only the namespace and name.
 	discovery client.Object
-	// status returns the status of a discovery.
+	// status returns a discovery's status.
 	status func(client.Object) discoveryStatus
-	// listProcedure lists the pipelines or collectors in Fleet Management.
+	// listProcedure is the procedure that lists the pipelines or collectors in Fleet Management.
 	listProcedure string
 	// resources is an empty list of the kind that the discovery creates. staleAnnotation marks resources without a pipeline or collector.
 	resources       client.ObjectList
 	staleAnnotation string
 }
 
-// discoveryStatus contains the fields that both kinds of discoveries have.
+// discoveryStatus holds the fields common to both discovery kinds.
 type discoveryStatus struct {
 	conditions                                           []metav1.Condition
 	observed, managed, staleTotal, outOfScope, conflicts int32
@@ -97,7 +97,7 @@ func (env *discoveryEnvironment) approveRemoval(ctx context.Context) {
 	env.patchDiscovery(ctx, fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}}`, fleetmanagementv1alpha1.AnnotationApproveRemoval, token))
 }
 
-// approvalToken returns the token in the message of a condition.
+// approvalToken returns the token in a condition's message.
 func approvalToken(message string) string {
 	GinkgoHelper()
 	found := regexp.MustCompile(`to "([0-9a-f]{8})"`).FindStringSubmatch(message)

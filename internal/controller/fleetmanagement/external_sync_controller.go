@@ -40,25 +40,25 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// Reading a Secret with credentials requires a Role in its namespace, because the manager has no cluster-wide access to Secrets.
+// Reading a credentials Secret requires a Role in its namespace because the manager has no cluster-wide access to Secrets.
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=externalattributesyncs,verbs=get;list;watch
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=externalattributesyncs/status,verbs=update
 
 const (
-	// ownedKeysInterval is the minimum time between two updates of status.ownedKeys, except after a fetch or an approved removal.
+	// ownedKeysInterval is the minimum time between updates to status.ownedKeys, except after a fetch or an approved removal.
 	ownedKeysInterval = time.Minute
-	// listedRecheck is the time until the next reconciliation while the collectors have not been listed yet.
+	// listedRecheck is the requeue delay until the collectors have been listed.
 	listedRecheck = 5 * time.Second
 )
 
-// Sources opens the source of an ExternalAttributeSync, which is an HTTP server or a database.
+// Sources opens an ExternalAttributeSync's source, which is an HTTP server or a database.
 type Sources interface {
-	// Open returns a source, and the name of its server or database without secrets. secret is the data of the Secret that the spec refers to.
-	// All errors are of type *fault.Fault. The caller must close the source.
+	// Open returns a source and the name of its server or database, stripped of credentials. secret is the data of the Secret that the spec
+	// refers to. All errors are of type *fault.Fault. The caller must close the source.
 	Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (s source.Source, target string, err error)
 }
 
-// ExternalSyncConfig contains the dependencies and options of an ExternalSyncSyncer.
+// ExternalSyncConfig holds the dependencies and options of an ExternalSyncSyncer.
 type ExternalSyncConfig struct {
 	Client client.Reader
 	// Secrets reads from the API server without a cache.
@@ -67,16 +67,16 @@ type ExternalSyncConfig struct {
 	// Collectors caches the collectors in Fleet Management. The collector controller updates the cache.
 	Collectors *collectors.Cache
 	Selectors  *Selectors
-	// Tenancy enforces TenantPolicies. If Tenancy is nil, no TenantPolicies are enforced.
+	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy
-	// Attributes contains the attributes that the collector controller sets. EnqueueCollectors enqueues the Collectors whose attributes have
+	// Attributes holds the attributes that the collector controller sets. EnqueueCollectors enqueues the Collectors whose attributes have
 	// changed.
 	Attributes        *extsync.Store
 	EnqueueCollectors func(ctx context.Context, namespace string, ids []string)
 	// SecretSelector selects the Secrets that ExternalAttributeSyncs can use. A nil SecretSelector selects all Secrets.
 	SecretSelector labels.Selector
-	// TargetRate is the maximum number of fetches per second from one server or database, or 0 for no limit. TargetBurst is the maximum number
-	// of fetches at once.
+	// TargetRate is the maximum number of fetches per second from one server or database, or 0 for no limit. TargetBurst is the maximum
+	// burst of fetches.
 	TargetRate  float64
 	TargetBurst int
 	Recorder    events.EventRecorder
@@ -84,23 +84,23 @@ type ExternalSyncConfig struct {
 	Metrics     *Metrics
 }
 
-// ExternalSyncSyncer fetches the records of ExternalAttributeSyncs, and assigns attributes to collectors. The collector controller sets the
+// ExternalSyncSyncer fetches the records of ExternalAttributeSyncs and assigns attributes to collectors. The collector controller sets the
 // assigned attributes in Fleet Management.
 type ExternalSyncSyncer struct {
 	ExternalSyncConfig
 	rateLimiter extsync.RateLimiter
-	// states contains the *extsync.State of each ExternalAttributeSync by UID.
+	// states holds the *extsync.State of each ExternalAttributeSync by UID.
 	states sync.Map
 }
 
-// NewExternalSyncSyncer returns an ExternalSyncSyncer. SetupExternalSyncs adds the ExternalSyncSyncer to a manager.
+// NewExternalSyncSyncer returns an ExternalSyncSyncer. SetupExternalSyncs adds it to a manager.
 func NewExternalSyncSyncer(config ExternalSyncConfig) *ExternalSyncSyncer {
 	return &ExternalSyncSyncer{
 		ExternalSyncConfig: config, rateLimiter: extsync.RateLimiter{Rate: config.TargetRate, Burst: config.TargetBurst},
 	}
 }
 
-// SetupExternalSyncs adds the external-sync controller to the manager. The external-sync controller requires the collector controller.
+// SetupExternalSyncs adds the external-sync controller to the manager. It requires the collector controller.
 func SetupExternalSyncs(mgr manager.Manager, options controller.Options, s *ExternalSyncSyncer) error {
 	enqueueSelecting := s.Selectors.enqueueSelecting(s.Client, &fleetmanagementv1alpha1.ExternalAttributeSyncList{})
 	b := builderFor(mgr, options, "external-sync", &fleetmanagementv1alpha1.ExternalAttributeSync{}).
@@ -125,7 +125,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	if err != nil {
 		return lifecycle.Outcome{}, err
 	}
-	isListed := !s.Collectors.Listed().IsZero() // read before listCollectors, because the first list request can finish in between
+	isListed := !s.Collectors.Listed().IsZero() // read before listCollectors because the first list request can finish in between
 	existing, selected, err := s.listCollectors(ctx, o)
 	if err != nil {
 		return lifecycle.Outcome{}, err
@@ -172,7 +172,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	case !state.HasFetched(o):
 		return lifecycle.Outcome{}, &fault.Fault{
 			Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonRateLimited, After: recheck, Unclear: true,
-			Err: errors.New("the first fetch is delayed, because --controller-sync-target-rate limits the requests to this server or database"),
+			Err: errors.New("the first fetch is delayed because --controller-sync-target-rate limits the requests to this server or database"),
 		}
 	}
 	outcome := describeResult(o, state, plan, selected, isUpdated)
@@ -182,7 +182,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 		outcome.Message += shortScheduleNote
 	}
 	outcome.Then = func() {
-		if plan.AppliesRecords { // after the status update, so that the next leader does not restore the previous attributes
+		if plan.AppliesRecords { // after the status update so that the next leader does not restore the previous attributes
 			s.Attributes.SetFetched(o.UID, state.Records.Attributes)
 			state.Applied = true
 			assign()
@@ -209,7 +209,7 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	}
 	if ref := o.Spec.Source.SecretRef; ref != nil && ref.Namespace != "" && ref.Namespace != o.Namespace {
 		return invalid(fleetmanagementv1alpha1.ReasonSecretUnreadable, fmt.Errorf("spec.source.secretRef.namespace is %s, "+
-			"but Candor reads only Secrets in the namespace of the ExternalAttributeSync: remove the field, and create the Secret in %s", ref.Namespace, o.Namespace))
+			"but Candor only reads Secrets in the ExternalAttributeSync's namespace: remove the field and create the Secret in %s", ref.Namespace, o.Namespace))
 	}
 	rules, err := s.Tenancy.Rules(ctx, o.Namespace)
 	if err != nil {
@@ -218,8 +218,8 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	return schedule, forbidden(rules.CheckSelector(o.Spec.Selector.Matchers, o.Spec.Selector.CollectorIDs))
 }
 
-// listCollectors returns the Collectors in the namespace of a sync, by the ID of their collector. The Collectors belong to the cache and
-// must not be modified. selected contains the IDs of those collectors that are registered, with the value true if the selector matches.
+// listCollectors returns the Collectors in a sync's namespace, keyed by collector ID. The Collectors belong to the cache and must not be
+// modified. selected maps the ID of each registered collector to whether the selector matches it.
 func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync,
 ) (existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool, err error) {
 	selector, err := s.Selectors.get(o)
@@ -230,7 +230,7 @@ func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagem
 	err = s.Client.List(ctx, &list, client.InNamespace(o.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
 		return nil, nil, &fault.Fault{
-			Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Err: fmt.Errorf("listing the Collectors of %s: %w", o.Namespace, err),
+			Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Err: fmt.Errorf("listing the Collectors in namespace %s: %w", o.Namespace, err),
 		}
 	}
 	existing = make(map[string]*fleetmanagementv1alpha1.Collector, len(list.Items))
@@ -257,8 +257,8 @@ func (s *ExternalSyncSyncer) loadState(o *fleetmanagementv1alpha1.ExternalAttrib
 	return state.(*extsync.State)
 }
 
-// fetch returns the records of a sync, or the previous records if the source reports no changes. If the rate limit does not allow a fetch
-// yet, delay is the time to wait.
+// fetch returns a sync's records, or the previous records if the source reports no changes. If the rate limit does not allow a fetch yet,
+// delay is the time to wait.
 func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State,
 	existing map[string]*fleetmanagementv1alpha1.Collector,
 ) (records *extsync.Records, delay time.Duration, err error) {
@@ -300,12 +300,12 @@ func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alph
 	}
 	if !s.Attributes.Reserve(o.UID, records.Size) {
 		return nil, 0, source.Failed("the attributes of all ExternalAttributeSyncs need more than %d MiB of memory: "+
-			"map fewer fields, or increase the memory limit of the manager together with GOMEMLIMIT", s.Attributes.MaxBytes>>20)
+			"map fewer fields, or increase the manager's memory limit and GOMEMLIMIT", s.Attributes.MaxBytes>>20)
 	}
 	return records, 0, nil
 }
 
-// readSecret returns the data of the Secret with the credentials, or nil if the spec does not refer to a Secret.
+// readSecret returns the credentials Secret's data, or nil if the spec does not refer to one.
 func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync) (map[string][]byte, error) {
 	ref := o.Spec.Source.SecretRef
 	if ref == nil {
@@ -315,14 +315,14 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 		return &fault.Fault{Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonSecretUnreadable, Err: fmt.Errorf(format, a...)}
 	}
 	var secret corev1.Secret
-	withoutLogs := logr.NewContext(ctx, logr.Discard()) // at a high verbosity, the client would log the Secret
+	withoutLogs := logr.NewContext(ctx, logr.Discard()) // at high verbosity, the client would log the Secret
 	err := s.Secrets.Get(withoutLogs, client.ObjectKey{Namespace: o.Namespace, Name: ref.Name}, &secret)
 	switch {
 	case apierrors.IsNotFound(err):
 		return nil, unreadable("Secret %s (spec.source.secretRef) does not exist in namespace %s: create it", ref.Name, o.Namespace)
 	case apierrors.IsForbidden(err):
-		return nil, unreadable("Candor has no permission to read Secret %s (spec.source.secretRef). In namespace %s, create a Role that allows "+
-			"the verb get on secrets with the resourceName %s, and a RoleBinding for the service account in this error: %w",
+		return nil, unreadable("Candor is not allowed to read Secret %s (spec.source.secretRef). In namespace %s, create a Role that allows "+
+			"the get verb on secrets with the resourceName %s, and a RoleBinding for the service account in this error: %w",
 			ref.Name, o.Namespace, ref.Name, err)
 	case err != nil:
 		return nil, unreadable("reading the Secret %s: %w", ref.Name, err)
@@ -333,7 +333,7 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 	return secret.Data, nil
 }
 
-// layerOf returns the layer of a sync, without attributes.
+// layerOf returns a sync's layer, without attributes.
 func layerOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) attributes.Layer {
 	return attributes.Layer{Kind: fleetmanagementv1alpha1.OwnerExternalAttributeSync, Name: client.ObjectKeyFromObject(o).String()}
 }
@@ -358,8 +358,7 @@ func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.Extern
 	return current
 }
 
-// updateOwnedKeys updates status.ownedKeys and the numbers of collectors and attributes, or returns the time until the next update is
-// allowed.
+// updateOwnedKeys updates status.ownedKeys and the collector and attribute counts, or returns the time until the next update is allowed.
 func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, isFetched bool, now time.Time,
 ) (isUpdated bool, delay time.Duration) {
 	collectors, attributes := plan.Assigned.Count()
@@ -370,7 +369,7 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 	}
 	if isTruncated {
 		truncated.Status, truncated.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonOwnedKeysTruncated
-		truncated.Message = fmt.Sprintf("status.ownedKeys is empty, because the attributes of %s exceed its maximum size. The collectors still get all attributes.",
+		truncated.Message = fmt.Sprintf("status.ownedKeys is empty because the attributes of %s exceed its maximum size. The collectors still get all attributes.",
 			count(collectors, "collector"))
 	}
 	status, last := &o.Status, meta.FindStatusCondition(o.Status.Conditions, fleetmanagementv1alpha1.ConditionTruncated)
@@ -416,7 +415,7 @@ func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *exts
 	})
 }
 
-// updateFetchStatus updates the status fields about the last and the next fetch.
+// updateFetchStatus updates the status fields that describe the last and next fetch.
 func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, next time.Time) {
 	status, records, dryRun := &o.Status, state.Records, extsync.DryRunMode(o)
 	status.LastSyncTime, status.LastSuccessTime, status.NextSyncTime = stored(state.LastFetch), stored(state.LastSuccess), stored(next)
@@ -464,15 +463,15 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	case records != nil && !state.Applied && !plan.AppliesRecords:
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonSynced, Status: metav1.ConditionUnknown, Silent: true,
-			Message: fmt.Sprintf("Fetched %s. Candor sets the attributes as soon as it has listed the collectors.", count(records.Count, "record")),
+			Message: fmt.Sprintf("Fetched %s. Candor sets the attributes once it has listed the collectors.", count(records.Count, "record")),
 		}
 	case status.RecordsSeen == 0:
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonSynced, Message: sentences("The source returned no records. Candor sets no attributes.", records.DescribeSkipped()),
 		}
-	case status.RecordsApplied == 0 && len(selected) == 0: // this is not an error, because the collectors can register later
+	case status.RecordsApplied == 0 && len(selected) == 0: // this is not an error, because the collectors may register later
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: sentences(fmt.Sprintf(
-			"Fetched %s. This namespace contains no registered Collectors yet.", count(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
+			"Fetched %s. This namespace has no registered Collectors yet.", count(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
 	case status.RecordsApplied == 0:
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: sentences(
 			fmt.Sprintf("Fetched %s, but Candor sets no attributes.", count(int(status.RecordsSeen), "record")),
@@ -510,10 +509,10 @@ func describeDuplicates(records *extsync.Records) string {
 	if records.Duplicates > 1 {
 		subject = count(records.Duplicates, "record") + " have"
 	}
-	return fmt.Sprintf("%s the collector ID of an earlier record, for example %q", subject, records.DuplicateIDs)
+	return fmt.Sprintf("%s the same collector ID as an earlier record, for example %q", subject, records.DuplicateIDs)
 }
 
-// sentences joins all sentences that are not empty.
+// sentences joins the non-empty sentences.
 func sentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" }), " ")
 }

@@ -33,14 +33,13 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// fakeSource returns the records of a test.
 type fakeSource struct {
 	records []source.Record
 	version string
 	err     error
-	// onFetch is optional, and is called before each fetch.
+	// onFetch, if set, is called before each fetch.
 	onFetch func()
-	// fetches is the number of fetches. known is the version that the last fetch received.
+	// fetches is the number of fetches. known is the version passed to the last fetch.
 	fetches int
 	known   string
 }
@@ -69,7 +68,7 @@ func (f *fakeSource) Fetch(_ context.Context, known string, take func(source.Rec
 
 func (*fakeSource) Close() error { return nil }
 
-// externalSyncTest reconciles the ExternalAttributeSync of newSync with a fake API server and a fake source.
+// externalSyncTest reconciles the ExternalAttributeSync returned by newSync, using a fake API server and a fake source.
 type externalSyncTest struct {
 	*testing.T
 	WithT
@@ -80,10 +79,10 @@ type externalSyncTest struct {
 	reconciler *lifecycle.Reconciler[*fleetmanagementv1alpha1.ExternalAttributeSync]
 	// registered are the collectors in Fleet Management.
 	registered []fleetclient.Collector
-	// statusWrites is the number of status updates. onStatusWrite is optional, and can reject a status update.
+	// statusWrites is the number of status updates. onStatusWrite, if set, can reject a status update.
 	statusWrites  int
 	onStatusWrite func() error
-	// enqueued contains the IDs of the collectors whose attributes changed.
+	// enqueued holds the IDs of the collectors whose attributes changed.
 	enqueued []string
 }
 
@@ -164,7 +163,6 @@ func (e *externalSyncTest) listCollectors() {
 	e.Expect(e.config.Collectors.Refresh(e.Context(), 0)).To(Succeed())
 }
 
-// wait advances the clock.
 func (e *externalSyncTest) wait(d time.Duration) { e.clock.SetTime(e.clock.Now().Add(d)) }
 
 func (e *externalSyncTest) get() *fleetmanagementv1alpha1.ExternalAttributeSync {
@@ -182,7 +180,6 @@ func (e *externalSyncTest) reconcile() (*fleetmanagementv1alpha1.ExternalAttribu
 	return e.get(), result
 }
 
-// updateSpec changes the spec, and reconciles the sync.
 func (e *externalSyncTest) updateSpec(change func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec)) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	e.Helper()
 	o := e.get()
@@ -193,7 +190,6 @@ func (e *externalSyncTest) updateSpec(change func(*fleetmanagementv1alpha1.Exter
 	return o
 }
 
-// annotate sets an annotation, and reconciles the sync.
 func (e *externalSyncTest) annotate(key, value string) (*fleetmanagementv1alpha1.ExternalAttributeSync, ctrl.Result) {
 	e.Helper()
 	o := e.get()
@@ -227,7 +223,7 @@ func hosts(n int, owner string) []source.Record {
 
 const syncedTrue = "True/Synced"
 
-// stateOf returns the status and reason of a condition, or an empty string if it does not exist.
+// stateOf returns a condition's status and reason, or an empty string if it does not exist.
 func stateOf(o *fleetmanagementv1alpha1.ExternalAttributeSync, condition string) string {
 	if c := meta.FindStatusCondition(o.Status.Conditions, condition); c != nil {
 		return string(c.Status) + "/" + c.Reason
@@ -328,7 +324,7 @@ func TestUnchangedRecordsAreNotFetchedAgain(t *testing.T) {
 	e.Expect(o.Status.LastSuccessTime.Time).To(BeTemporally("==", e.clock.Now()))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{10, 10}))
 
-	// After a change to the mapping, all records are needed. Fetches must therefore not send the known version until a fetch succeeds.
+	// A mapping change requires all records, so the known version must not be sent until a fetch succeeds.
 	e.err = errors.New("unavailable")
 	o = e.updateSpec(mapSite)
 	e.Expect(e.known).To(BeEmpty())
@@ -485,7 +481,7 @@ func TestCollectorsKeepAttributesIfTheMemoryIsExhausted(t *testing.T) {
 	e.wait(11 * time.Minute)
 	o, _ := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal("False/SourceFailed"))
-	e.Expect(messageOf(o)).To(ContainSubstring("increase the memory limit of the manager together with GOMEMLIMIT"))
+	e.Expect(messageOf(o)).To(ContainSubstring("increase the manager's memory limit and GOMEMLIMIT"))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 }
 
@@ -594,7 +590,7 @@ func TestDryRunsChangeNothing(t *testing.T) {
 
 func TestAttributesAreSetAfterTheyAreInTheStatus(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
-	e.onStatusWrite = func() error { // every second update succeeds
+	e.onStatusWrite = func() error { // every other update succeeds
 		if e.statusWrites%2 == 1 {
 			return apierrors.NewConflict(schema.GroupResource{Resource: "externalattributesyncs"}, "cmdb", errors.New("it was changed"))
 		}
@@ -633,7 +629,7 @@ func TestASyncIsReadyBeforeCollectorsAreRegistered(t *testing.T) {
 	e.records = hosts(2, "x")
 	o, _ := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal("True/NoMatch"))
-	e.Expect(messageOf(o)).To(Equal("Fetched 2 records. This namespace contains no registered Collectors yet."))
+	e.Expect(messageOf(o)).To(Equal("Fetched 2 records. This namespace has no registered Collectors yet."))
 	e.addCollector("edge-0000")
 	e.listCollectors()
 	e.wait(30 * time.Second)

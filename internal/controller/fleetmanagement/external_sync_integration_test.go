@@ -26,13 +26,13 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// syncInterval is the schedule of syncs. After untilNextFetch, the next fetch is due, even with the maximum jitter.
+// syncInterval is the sync schedule. After untilNextFetch, the next fetch is due, even with the maximum jitter.
 const (
 	syncInterval   = 10 * time.Minute
 	untilNextFetch = syncInterval + syncInterval/10 + time.Second
 )
 
-// inventoryServer returns records about hosts, and stores the requests.
+// inventoryServer serves host records and stores the requests.
 type inventoryServer struct {
 	*httptest.Server
 
@@ -67,7 +67,7 @@ func (s *inventoryServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write([]byte(s.body))
 }
 
-// respondWith sets the response to the next requests.
+// respondWith sets the response to subsequent requests.
 func (s *inventoryServer) respondWith(status int, body string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -80,7 +80,7 @@ func (s *inventoryServer) requestCount() int {
 	return len(s.received)
 }
 
-// lastAuthorization returns the Authorization header of the last request.
+// lastAuthorization returns the last request's Authorization header.
 func (s *inventoryServer) lastAuthorization() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -105,10 +105,10 @@ func hostRecords(n int, owner string) string {
 	return string(text)
 }
 
-// collectorID returns the ID of a collector from createCollectors.
+// collectorID returns the ID of a collector created by createCollectors.
 func collectorID(i int) string { return fmt.Sprintf("edge-%04d", i) }
 
-// syncEnvironment is an environment with the controllers for Collectors and ExternalAttributeSyncs, and a server with records.
+// syncEnvironment is an environment with the controllers for Collectors and ExternalAttributeSyncs, and a server that serves records.
 type syncEnvironment struct {
 	*environment
 	inventory *inventoryServer
@@ -122,7 +122,7 @@ func newSyncEnvironment(ctx context.Context) *syncEnvironment {
 	return env
 }
 
-// newSync returns an ExternalAttributeSync that sets the team attribute to the owner field of the record.
+// newSync returns an ExternalAttributeSync that sets the team attribute to the record's owner field.
 func (env *syncEnvironment) newSync(name string, change ...func(*fleetmanagementv1alpha1.ExternalAttributeSync)) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	o := &fleetmanagementv1alpha1.ExternalAttributeSync{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.namespace, Name: name},
@@ -146,7 +146,7 @@ func withSecret(secret string) func(*fleetmanagementv1alpha1.ExternalAttributeSy
 	}
 }
 
-// createCollectors registers n collectors, and creates their Collectors.
+// createCollectors registers n collectors and creates their Collectors.
 func (env *syncEnvironment) createCollectors(ctx context.Context, n int) {
 	GinkgoHelper()
 	for i := range n {
@@ -161,7 +161,7 @@ func (env *syncEnvironment) countFetches() int {
 	return env.inventory.requestCount()
 }
 
-// countCollectorsWithTeam returns the number of collectors in Fleet Management with the team attribute.
+// countCollectorsWithTeam returns the number of collectors in Fleet Management that have the team attribute.
 func (env *syncEnvironment) countCollectorsWithTeam() (n int) {
 	env.waitUntilIdle()
 	for _, c := range env.fleet.Collectors() {
@@ -529,7 +529,7 @@ var _ = Describe("The source of an ExternalAttributeSync", func() {
 		env.allowSecret(ctx, "other")
 		env.startManager(ctx)
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/SecretUnreadable 0"))
-		Expect(env.syncMessage(ctx, "cmdb")).To(And(ContainSubstring("create a Role that allows the verb get on secrets with the resourceName token"),
+		Expect(env.syncMessage(ctx, "cmdb")).To(And(ContainSubstring("create a Role that allows the get verb on secrets with the resourceName token"),
 			ContainSubstring("system:serviceaccount:")))
 		env.allowSecret(ctx, "token")
 		fetch := func() string {
@@ -561,7 +561,7 @@ var _ = Describe("The source of an ExternalAttributeSync", func() {
 		eventually(env, env.syncStatus(ctx, "secret-without-label")).Should(Equal("False/SecretUnreadable 0"))
 		Expect(env.syncMessage(ctx, "secret-without-label")).To(ContainSubstring("--external-source-secret-label-selector"))
 		eventually(env, env.syncStatus(ctx, "secret-in-other-namespace")).Should(Equal("False/SecretUnreadable 0"))
-		Expect(env.syncMessage(ctx, "secret-in-other-namespace")).To(ContainSubstring("Candor reads only Secrets in the namespace"))
+		Expect(env.syncMessage(ctx, "secret-in-other-namespace")).To(ContainSubstring("Candor only reads Secrets in the ExternalAttributeSync's namespace"))
 		Expect(env.countFetches()).To(BeZero())
 	})
 

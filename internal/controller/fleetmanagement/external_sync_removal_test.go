@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// tokenOf returns the approval token in the message of a sync.
+// tokenOf returns the approval token in a sync's message.
 func (e *externalSyncTest) tokenOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	e.Helper()
 	match := regexp.MustCompile(`approve-removal to "([0-9a-f]{8})"\.$`).FindStringSubmatch(messageOf(o))
@@ -68,7 +68,7 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	statusWrites := e.statusWrites
 	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, "deadbeef")
 	e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-	e.Expect(messageOf(o)).To(ContainSubstring(`approve-removal, "deadbeef", approves a different removal. To approve the removal, set the annotation`))
+	e.Expect(messageOf(o)).To(ContainSubstring(`approve-removal annotation, "deadbeef", approves a different removal. To approve the removal, set the annotation`))
 	e.Expect(e.tokenOf(o)).To(Equal(token))
 	e.Expect(e.statusWrites).To(Equal(statusWrites + 1))
 	e.restart()
@@ -155,14 +155,14 @@ func TestLargeRemovalsByAnEditNeedApproval(t *testing.T) {
 		"selector of a failing source": {edit: matchers("os=linux"), sourceFails: true},
 		"collectorIDField": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
-			message: `No record contains an ID in the field "hots" (spec.mapping.collectorIDField). The fields of the first record include ["host" "owner" "site"]. ` +
+			message: `No record contains an ID in the "hots" field (spec.mapping.collectorIDField). The first record's fields include ["host" "owner" "site"]. ` +
 				"Skipped records without a valid collector ID: 10.",
 		},
 		"field in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 				s.Mapping.AttributeFields = map[string]string{"team": "ownr"}
 			},
-			message: `No record contains a usable value in any of the fields ["ownr"] (spec.mapping.attributeFields). The fields of the first record include ["host" "owner" "site"].`,
+			message: `No record contains a usable value in any of the fields ["ownr"] (spec.mapping.attributeFields). The first record's fields include ["host" "owner" "site"].`,
 		},
 		"key in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
@@ -297,18 +297,18 @@ func TestApprovalIsStillNeededAfterOtherChanges(t *testing.T) {
 
 func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 	record := source.Record{"a": 1, "b": 1, "c": 1, "host\n": 1, "d": 1, "secret": "s3cret", "host": "edge-0000", "owner": "x"}
-	const fields = ` The fields of the first record include ["a" "b" "c" "d" "host"].`
+	const fields = ` The first record's fields include ["a" "b" "c" "d" "host"].`
 	for name, test := range map[string]struct {
 		change  func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec)
 		message string
 	}{
 		"a collectorIDField that does not exist": {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "fdqn" },
-			`No record contains an ID in the field "fdqn" (spec.mapping.collectorIDField).` + fields + " Skipped records without a valid collector ID: 1.",
+			`No record contains an ID in the "fdqn" field (spec.mapping.collectorIDField).` + fields + " Skipped records without a valid collector ID: 1.",
 		},
 		"a collectorIDField without IDs": {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "secret" },
-			`The field "secret" (spec.mapping.collectorIDField) does not contain the ID of a registered Collector in this namespace.` + fields,
+			`The "secret" field (spec.mapping.collectorIDField) does not contain the ID of a registered Collector in this namespace.` + fields,
 		},
 		"attributeFields": {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {

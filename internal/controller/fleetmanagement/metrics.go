@@ -48,8 +48,8 @@ const (
 	stackRequests   = "requests_per_second"
 )
 
-// Metrics contains the metrics of the controllers in this package. To limit the number of series, no label contains the name of an object
-// or a namespace.
+// Metrics holds the metrics for the controllers in this package. To limit the number of series, no label contains an object or namespace
+// name.
 type Metrics struct {
 	reconciliations, drift *prometheus.CounterVec
 	renames                prometheus.Counter
@@ -68,7 +68,7 @@ func NewMetrics() *Metrics {
 	return &Metrics{
 		reconciliations: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_resource_synced_total",
-			Help: "Reconciliations by kind and reason. The reason is from the Synced condition, or from the Ready condition if the kind has no Synced condition.",
+			Help: "Reconciliations by kind and reason. The reason comes from the Synced condition, or from the Ready condition if the kind has no Synced condition.",
 		}, []string{"kind", "reason"}),
 		drift: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_pipeline_drift_total",
@@ -80,7 +80,7 @@ func NewMetrics() *Metrics {
 		}),
 		age: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "fleet_resource_sync_age_seconds",
-			Help:    "Age of the data in a status when Candor updates the status, in seconds, by kind. The age is the time since the last change or heartbeat in Fleet Management, or since the last successful fetch or discovery.",
+			Help:    "Age of the data in a status when Candor updates it, in seconds, by kind. The age is the time since the last change or heartbeat in Fleet Management, or since the last successful fetch or discovery.",
 			Buckets: []float64{0, 60, 300, 600, 1800, 3600, 7200},
 		}, []string{"kind"}),
 		orphans: prometheus.NewGauge(prometheus.GaugeOpts{
@@ -93,11 +93,11 @@ func NewMetrics() *Metrics {
 		}, []string{"limit"}),
 		fetches: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_external_sync_fetches_total",
-			Help: "Fetches by ExternalAttributeSyncs, by source kind and outcome. The outcome is fetched, unchanged or failed.",
+			Help: "ExternalAttributeSync fetches, by source kind and outcome. The outcome is fetched, unchanged or failed.",
 		}, []string{"kind", "outcome"}),
 		fetchTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "fleet_external_sync_fetch_duration_seconds",
-			Help:    "Duration of fetches by ExternalAttributeSyncs in seconds, by source kind.",
+			Help:    "Duration of ExternalAttributeSync fetches in seconds, by source kind.",
 			Buckets: []float64{0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 20, 30},
 		}, []string{"kind"}),
 		discoveryChanges: prometheus.NewCounterVec(prometheus.CounterOpts{
@@ -135,7 +135,7 @@ func (m *Metrics) recordAge(kind string, age time.Duration) {
 
 func (m *Metrics) setOrphans(n int) { m.orphans.Set(float64(n)) }
 
-// setStackLimits sets the metrics for the limits of the stack. Metrics for limits that the API does not return are removed.
+// setStackLimits sets the stack limit metrics. Metrics for limits that the API does not return are removed.
 func (m *Metrics) setStackLimits(l fleetclient.Limits) {
 	for limit, value := range map[string]float64{
 		stackCollectors: float64(l.Collectors), stackPipelines: float64(l.Pipelines), stackRequests: l.APIRequestsPerSecond,
@@ -148,8 +148,7 @@ func (m *Metrics) setStackLimits(l fleetclient.Limits) {
 	}
 }
 
-// CountPipelines adds metrics for the Pipelines in the cluster and for the pipelines in Fleet Management. Only the leader exports the
-// metrics.
+// CountPipelines adds metrics for the Pipelines in the cluster and for the pipelines in Fleet Management. Only the leader exports them.
 func (m *Metrics) CountPipelines(mgr manager.Manager, i *inventory.Inventory[fleetclient.Pipeline]) {
 	m.scrape.add(kindMetrics{
 		kind: "Pipeline", list: &fleetmanagementv1alpha1.PipelineList{}, reader: mgr.GetCache(), elected: mgr.Elected(),
@@ -157,8 +156,7 @@ func (m *Metrics) CountPipelines(mgr manager.Manager, i *inventory.Inventory[fle
 	})
 }
 
-// CountCollectors adds metrics for the Collectors in the cluster and for the collectors in Fleet Management. Only the leader exports the
-// metrics.
+// CountCollectors adds metrics for the Collectors in the cluster and for the collectors in Fleet Management. Only the leader exports them.
 func (m *Metrics) CountCollectors(mgr manager.Manager, cache *collectors.Cache) {
 	m.scrape.add(kindMetrics{
 		kind: "Collector", list: &fleetmanagementv1alpha1.CollectorList{}, reader: mgr.GetCache(), elected: mgr.Elected(),
@@ -166,14 +164,14 @@ func (m *Metrics) CountCollectors(mgr manager.Manager, cache *collectors.Cache) 
 	})
 }
 
-// CountPolicies adds metrics for the RemoteAttributePolicies. Only the leader exports the metrics.
+// CountPolicies adds metrics for the RemoteAttributePolicies. Only the leader exports them.
 func (m *Metrics) CountPolicies(mgr manager.Manager) {
 	m.scrape.add(kindMetrics{
 		kind: "RemoteAttributePolicy", list: &fleetmanagementv1alpha1.RemoteAttributePolicyList{}, reader: mgr.GetCache(), elected: mgr.Elected(),
 	})
 }
 
-// recordFetch records the outcome and the duration of a fetch from an external source.
+// recordFetch records the outcome and duration of a fetch from an external source.
 func (m *Metrics) recordFetch(kind string, unchanged bool, err error, duration time.Duration) {
 	outcome := "fetched"
 	switch {
@@ -186,7 +184,7 @@ func (m *Metrics) recordFetch(kind string, unchanged bool, err error, duration t
 	m.fetchTime.WithLabelValues(kind).Observe(duration.Seconds())
 }
 
-// CountExternalSyncs adds metrics for the ExternalAttributeSyncs. Only the leader exports the metrics.
+// CountExternalSyncs adds metrics for the ExternalAttributeSyncs. Only the leader exports them.
 func (m *Metrics) CountExternalSyncs(mgr manager.Manager) {
 	statusOf := func(o lifecycle.Object) *fleetmanagementv1alpha1.ExternalAttributeSyncStatus {
 		return &o.(*fleetmanagementv1alpha1.ExternalAttributeSync).Status
@@ -206,7 +204,7 @@ func (m *Metrics) CountExternalSyncs(mgr manager.Manager) {
 	})
 }
 
-// CountPipelineDiscoveries adds metrics for the PipelineDiscoveries and their results. Only the leader exports the metrics.
+// CountPipelineDiscoveries adds metrics for the PipelineDiscoveries and their results. Only the leader exports them.
 func (m *Metrics) CountPipelineDiscoveries(mgr manager.Manager) {
 	m.countDiscoveries(mgr, "PipelineDiscovery", &fleetmanagementv1alpha1.PipelineDiscoveryList{}, func(o lifecycle.Object) [4]int32 {
 		s := &o.(*fleetmanagementv1alpha1.PipelineDiscovery).Status
@@ -214,7 +212,7 @@ func (m *Metrics) CountPipelineDiscoveries(mgr manager.Manager) {
 	})
 }
 
-// CountCollectorDiscoveries adds metrics for the CollectorDiscoveries and their results. Only the leader exports the metrics.
+// CountCollectorDiscoveries adds metrics for the CollectorDiscoveries and their results. Only the leader exports them.
 func (m *Metrics) CountCollectorDiscoveries(mgr manager.Manager) {
 	m.countDiscoveries(mgr, "CollectorDiscovery", &fleetmanagementv1alpha1.CollectorDiscoveryList{}, func(o lifecycle.Object) [4]int32 {
 		s := &o.(*fleetmanagementv1alpha1.CollectorDiscovery).Status
@@ -230,7 +228,7 @@ func (m *Metrics) countDiscoveries(mgr manager.Manager, kind string, list client
 	m.scrape.add(k)
 }
 
-// setDeletionFailure stores the reason why the deletion of an object failed, because the condition contains only DeleteFailed.
+// setDeletionFailure records why an object could not be deleted. The condition reports only DeleteFailed.
 func (m *Metrics) setDeletionFailure(uid types.UID, err error) {
 	if errors.Is(err, lifecycle.ErrPending) {
 		return
@@ -240,7 +238,6 @@ func (m *Metrics) setDeletionFailure(uid types.UID, err error) {
 	m.scrape.deletionFailures[uid] = fault.Of(err, fleetmanagementv1alpha1.ReasonDeleteFailed).Reason
 }
 
-// clearDeletionFailure removes the reason that setDeletionFailure stored for an object.
 func (m *Metrics) clearDeletionFailure(uid types.UID) {
 	m.scrape.mu.Lock()
 	defer m.scrape.mu.Unlock()
@@ -266,21 +263,21 @@ type kindMetrics struct {
 	reader client.Reader
 	// elected is closed when this replica becomes the leader. The caches of other replicas are empty.
 	elected <-chan struct{}
-	// stackKind is the kind label of fleet_stack_objects. stackCount returns the value of this metric, or false if the value is unknown.
-	// stackKind and stackCount are optional.
+	// stackKind is the kind label of fleet_stack_objects. stackCount returns the metric's value, or false if it is unknown. Both are
+	// optional.
 	stackKind  string
 	stackCount func() (int, bool)
 	sums       []sum
 }
 
-// sum is a metric that contains the sum of a value over all objects of a kind.
+// sum is a metric that sums a value over all objects of a kind.
 type sum struct {
 	desc   *prometheus.Desc
 	value  func(lifecycle.Object) float64
 	labels []string
 }
 
-// scrapeCollector counts the objects in the caches for each scrape, so that the metrics are correct immediately after a restart.
+// scrapeCollector counts the objects in the caches on each scrape so that the metrics are correct immediately after a restart.
 type scrapeCollector struct {
 	resources, blocked, stack *prometheus.Desc
 	// records, ownedKeys and stalled are metrics for ExternalAttributeSyncs.
@@ -290,14 +287,14 @@ type scrapeCollector struct {
 
 	mu    sync.Mutex
 	kinds []kindMetrics
-	// deletionFailures contains the reasons why objects cannot be deleted, by their UID.
+	// deletionFailures records why objects cannot be deleted, keyed by UID.
 	deletionFailures map[types.UID]string
 }
 
 func newScrapeCollector() *scrapeCollector {
 	return &scrapeCollector{
 		resources: prometheus.NewDesc("fleet_resources",
-			"Resources in the API group fleetmanagement.grafana.com, by kind, and by status and reason of the Ready condition. Resources without this condition have the status Unknown and the reason Pending.",
+			"Resources in the fleetmanagement.grafana.com API group, by kind and by the Ready condition's status and reason. Resources without this condition have the status Unknown and the reason Pending.",
 			[]string{"kind", "ready", "reason"}, nil),
 		blocked: prometheus.NewDesc("fleet_deletions_blocked",
 			"Resources whose deletion is blocked because Candor cannot delete their pipeline or attributes in Fleet Management, by reason.", []string{"kind", "reason"}, nil),
@@ -310,7 +307,7 @@ func newScrapeCollector() *scrapeCollector {
 		stalled: prometheus.NewDesc("fleet_external_syncs_stalled",
 			"ExternalAttributeSyncs with a removal that needs approval.", nil, nil),
 		discovered: prometheus.NewDesc("fleet_discovery_objects",
-			"Resources and conflicts of all discoveries, by discovery kind and state: managed, stale, out_of_scope or conflict.", []string{"kind", "state"}, nil),
+			"Resources and conflicts across all discoveries, by discovery kind and state: managed, stale, out_of_scope or conflict.", []string{"kind", "state"}, nil),
 		deletionFailures: map[types.UID]string{},
 	}
 }
@@ -359,7 +356,7 @@ func (c *scrapeCollector) Collect(ch chan<- prometheus.Metric) {
 	c.removeDeletionFailures(deleting)
 }
 
-// collectKind sends the metrics for a kind, and adds the UIDs of objects that are being deleted to deleting.
+// collectKind sends the metrics for a kind and adds the UIDs of objects that are being deleted to deleting.
 func (c *scrapeCollector) collectKind(ctx context.Context, ch chan<- prometheus.Metric, k kindMetrics, deleting map[types.UID]bool) error {
 	list := k.list.DeepCopyObject().(client.ObjectList)
 	if err := k.reader.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
@@ -394,7 +391,7 @@ func (c *scrapeCollector) collectKind(ctx context.Context, ch chan<- prometheus.
 	return err
 }
 
-// readyCondition returns the status and the reason of the Ready condition, or Unknown and Pending if an object has no Ready condition.
+// readyCondition returns the Ready condition's status and reason, or Unknown and Pending if the object has none.
 func readyCondition(o lifecycle.Object) (status, reason string) {
 	ready := meta.FindStatusCondition(*o.StatusConditions(), fleetmanagementv1alpha1.ConditionReady)
 	if ready == nil {

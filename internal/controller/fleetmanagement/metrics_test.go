@@ -59,7 +59,7 @@ func newReplica(t *testing.T, objects ...client.Object) *replica {
 	return &replica{cache: replicaCache{objects: fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()}, elected: make(chan struct{})}
 }
 
-// named sets the name of an object, and the Ready condition if reason is not empty.
+// named sets an object's name, and the Ready condition if reason is not empty.
 func named(o interface {
 	client.Object
 	StatusConditions() *[]metav1.Condition

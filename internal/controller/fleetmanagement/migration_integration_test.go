@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// previousMessage is the message of the conditions that fleet-management-operator has set.
+// previousMessage is the message on conditions set by fleet-management-operator.
 const previousMessage = "Set by fleet-management-operator"
 
 // createMigratedPipeline creates a Pipeline with the finalizer and the status that fleet-management-operator sets.
@@ -112,7 +112,7 @@ var _ = Describe("A Pipeline of fleet-management-operator", func() {
 	})
 })
 
-// createMigrated creates a resource with a finalizer, the status that setStatus sets, and conditions that are True.
+// createMigrated creates a resource with a finalizer, the status from setStatus, and conditions that are True.
 func createMigrated(ctx context.Context, o lifecycle.Object, finalizer string, setStatus func(), conditions ...string) {
 	GinkgoHelper()
 	if finalizer != "" {

@@ -43,19 +43,19 @@ import (
 const (
 	// maxDecisions is the maximum number of decisions per reconciliation. An outdated inventory requires another decision.
 	maxDecisions = 4
-	// rejectedRetry is the time after which a pipeline that Fleet Management rejected is sent again.
+	// rejectedRetry is the delay before a pipeline that Fleet Management rejected is sent again.
 	rejectedRetry = 30 * time.Minute
 	// maxSourceNamespace is the maximum length of status.source.namespace, in characters.
 	maxSourceNamespace = 512
 	enabledValue       = "true"
 
-	// indexPipelineName is the index of Pipelines by their name in Fleet Management. indexPipelineID is the index of Pipelines by the ID of
-	// the pipeline that they manage.
+	// indexPipelineName indexes Pipelines by their name in Fleet Management. indexPipelineID indexes them by the ID of the pipeline that
+	// they manage.
 	indexPipelineName = "pipeline.name"
 	indexPipelineID   = "pipeline.status.id"
 )
 
-// PipelineConfig contains the dependencies and options of a PipelineSyncer.
+// PipelineConfig holds the dependencies and options of a PipelineSyncer.
 type PipelineConfig struct {
 	Client client.Client
 	// Reader reads from the API server without a cache.
@@ -75,13 +75,13 @@ type PipelineConfig struct {
 	DriftPolicy fleetmanagementv1alpha1.DriftPolicy
 	// MaxPipelineBytes is the maximum size of spec.contents in bytes, or zero for no limit.
 	MaxPipelineBytes int
-	// Tenancy enforces TenantPolicies. If Tenancy is nil, no TenantPolicies are enforced.
+	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy
-	// DriftInterval is the interval at which all pipelines are listed. If DriftInterval is zero, only reconciliations trigger list requests.
+	// DriftInterval is the interval at which all pipelines are listed. If it is zero, only reconciliations trigger list requests.
 	DriftInterval time.Duration
 	// CollectorPollInterval is the interval at which the collectors that run the pipelines are counted.
 	CollectorPollInterval time.Duration
-	// GCOrphans enables the deletion of pipelines whose Pipelines no longer exist.
+	// GCOrphans enables deletion of pipelines whose Pipelines no longer exist.
 	GCOrphans bool
 }
 
@@ -93,7 +93,7 @@ type PipelineSyncer struct {
 	recovered chan struct{}
 }
 
-// NewPipelineSyncer returns a PipelineSyncer. SetupPipelines adds the PipelineSyncer to a manager.
+// NewPipelineSyncer returns a PipelineSyncer. SetupPipelines adds it to a manager.
 func NewPipelineSyncer(config PipelineConfig) *PipelineSyncer {
 	return &PipelineSyncer{PipelineConfig: config, recovered: make(chan struct{}, 1)}
 }
@@ -117,7 +117,7 @@ func SetupPipelines(mgr manager.Manager, options controller.Options, s *Pipeline
 		}
 	}
 	if err := mgr.Add(&pipelinePoller{PipelineSyncer: s}); err != nil {
-		return fmt.Errorf("adding the poller of pipelines: %w", err)
+		return fmt.Errorf("adding the pipeline poller: %w", err)
 	}
 	b := builderFor(mgr, options, "pipeline", &fleetmanagementv1alpha1.Pipeline{}).
 		Watches(&fleetmanagementv1alpha1.Pipeline{}, s.enqueueWaiting()).
@@ -160,7 +160,7 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 	return outcome, err
 }
 
-// syncPipeline compares a Pipeline with the last list of pipelines, and usually sends at most one request.
+// syncPipeline compares a Pipeline with the last list of pipelines and usually sends at most one request.
 func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.Outcome, error) {
 	ctx = s.bindStack(ctx, p)
 	if pipelines.IsMirror(p) {
@@ -215,8 +215,8 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}, nil
 }
 
-// bindStack returns a context for requests to the current stack. bindStack clears the status of p if the status describes a pipeline in
-// another stack, or a pipeline that p previously mirrored.
+// bindStack returns a context for requests to the current stack. It clears p's status if that describes a pipeline in another stack, or one
+// that p previously mirrored.
 func (s *PipelineSyncer) bindStack(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) context.Context {
 	ctx, stack := s.API.Bind(ctx)
 	otherStack := stack != "" && p.Status.Stack != "" && p.Status.Stack != stack
@@ -234,17 +234,17 @@ func (s *PipelineSyncer) bindStack(ctx context.Context, p *fleetmanagementv1alph
 	return ctx
 }
 
-// apply creates or updates the pipeline if necessary. Live in the returned decision is the pipeline after the change.
+// apply creates or updates the pipeline if necessary. The returned decision's Live field is the pipeline after the change.
 func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (pipelines.Decision, error) {
 	reread := ""
-	// Keep an existing finalizer, because an earlier request without a response may have created the pipeline.
+	// Keep an existing finalizer because an earlier request that got no response may have created the pipeline.
 	hadFinalizer := controllerutil.ContainsFinalizer(p, fleetmanagementv1alpha1.PipelineFinalizer)
 	for range maxDecisions {
 		input := s.input(ctx, p)
 		decision := pipelines.Decide(input)
 		if decision.Action == pipelines.None || decision.Action == pipelines.Wait {
 			if decision.Live == nil || !input.Owns(*decision.Live) && pipelines.Orphans(input, *decision.Live) {
-				return decision, nil // deleting p would not require a cleanup
+				return decision, nil // deleting p would not require cleanup
 			}
 			return decision, lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer)
 		}
@@ -265,7 +265,7 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 			return decision, err
 		}
 		managesNone := !hadFinalizer && p.Status.ID == "" && (decision.Live == nil || !input.Owns(*decision.Live))
-		// Send a rejected pipeline again without adding a finalizer, because it will probably be rejected again.
+		// Resend a rejected pipeline without adding a finalizer, because it will probably be rejected again.
 		if !managesNone || !isRejected(p) {
 			if err := lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer); err != nil {
 				return decision, err
@@ -293,11 +293,11 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 		}
 	}
 	return pipelines.Decision{}, &fault.Fault{
-		Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSyncFailed, Err: errors.New("another client keeps changing the pipeline: check which other tools manage the pipeline"),
+		Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSyncFailed, Err: errors.New("another client keeps changing the pipeline: check which other tools manage it"),
 	}
 }
 
-// isRejected reports whether the spec of p is invalid, or was rejected by Fleet Management.
+// isRejected reports whether p's spec is invalid or was rejected by Fleet Management.
 func isRejected(p *fleetmanagementv1alpha1.Pipeline) bool {
 	synced := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionSynced)
 	return synced != nil && synced.Reason == fleetmanagementv1alpha1.ReasonValidationError && synced.ObservedGeneration == p.Generation
@@ -314,8 +314,8 @@ func (s *PipelineSyncer) validateContents(p *fleetmanagementv1alpha1.Pipeline) e
 	return nil
 }
 
-// write sends the pipeline of a decision. If Fleet Management rejects a new name for a pipeline, write creates another pipeline, and adds
-// the old pipeline to the duplicates.
+// write sends a decision's pipeline. If Fleet Management rejects a new name for a pipeline, write creates another pipeline, and adds the
+// old one to the duplicates.
 func (s *PipelineSyncer) write(ctx context.Context, decision *pipelines.Decision) (fleetclient.Pipeline, error) {
 	if decision.Action == pipelines.Create {
 		return s.API.CreatePipeline(ctx, decision.Write)
@@ -344,7 +344,7 @@ func (s *PipelineSyncer) reportWrite(p *fleetmanagementv1alpha1.Pipeline, decisi
 }
 
 // updateApplied updates status.collectors and the Applied condition from the last list of collectors. Small changes in the counts are
-// ignored, because some collectors are always restarting.
+// ignored because some collectors are always restarting.
 func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline) {
 	if s.Collectors.Listed().IsZero() {
 		return
@@ -387,7 +387,7 @@ func (s *PipelineSyncer) updateDrifted(p *fleetmanagementv1alpha1.Pipeline, deci
 		return
 	}
 	s.Metrics.recordDrift(driftWarned, decision.Drifted)
-	if decision.Action == pipelines.None { // otherwise, the Synced condition has the same reason and an event
+	if decision.Action == pipelines.None { // otherwise, the Synced condition has the same reason and already records an event
 		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, decision.Reason, decision.Message)
 	}
 }
@@ -414,7 +414,7 @@ func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.
 	if last == nil || last.ObservedGeneration != p.Generation {
 		result := metav1.Condition{
 			Type: fleetmanagementv1alpha1.ConditionValidated, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonValid,
-			Message: "Fleet Management accepts the pipeline.",
+			Message: "Fleet Management accepted the pipeline.",
 		}
 		if err := s.API.ValidatePipeline(ctx, s.desired(p)); err != nil {
 			f := fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed)
@@ -426,7 +426,7 @@ func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.
 		lifecycle.SetCondition(p, s.Clock.Now(), result)
 	}
 	return s.reportHeld(p, fleetmanagementv1alpha1.ReasonDryRun,
-		"The spec is not applied because of the annotation "+fleetmanagementv1alpha1.AnnotationDryRun+"."), nil
+		"The spec is not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation."), nil
 }
 
 // reportHeld returns the outcome for a Pipeline that is paused or in a dry run. If the spec is already applied, the Pipeline remains
@@ -437,7 +437,7 @@ func (s *PipelineSyncer) reportHeld(p *fleetmanagementv1alpha1.Pipeline, reason,
 	if exists && p.Status.SyncedHash == pipelines.Hash(s.desired(p)) {
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: true}
 	}
-	// The Paused condition already has an event.
+	// An event has already been recorded for the Paused condition.
 	return lifecycle.Outcome{Reason: reason, Message: message, Status: metav1.ConditionFalse, Silent: reason == fleetmanagementv1alpha1.ReasonPaused}
 }
 
@@ -449,14 +449,14 @@ func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 // ownership metadata.
 func (s *PipelineSyncer) Delete(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	if pipelines.SkipsRemoteDelete(p) {
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline is kept because of the annotation "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+".")
+		s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline is kept because of the "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+" annotation.")
 		s.Metrics.clearDeletionFailure(p.UID)
 		return nil
 	}
 	if err := s.deleteManaged(s.bindStack(ctx, p), p); err != nil {
 		s.Metrics.setDeletionFailure(p.UID, err)
 		failed := &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonDeleteFailed, Err: fmt.Errorf(
-			"cannot delete the pipeline: %w (to delete only the Pipeline, set its annotation %s to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
+			"cannot delete the pipeline: %w (to delete only the Pipeline, set its %s annotation to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
 		if f := fault.Of(err, ""); f.Kind == fault.Wait {
 			failed.Kind, failed.After = fault.Wait, f.After
 		}
@@ -479,7 +479,7 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 	input := s.input(ctx, p)
 	managed := pipelines.Managed(input)
 	if live, exists := s.Inventory.Get(p.Status.ID); exists && len(managed) == 0 {
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("The pipeline %q is kept, because the Pipeline does not manage it.", live.Name))
+		s.reportDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("The pipeline %q is kept because the Pipeline does not manage it.", live.Name))
 	}
 	for _, live := range managed {
 		if !input.Owns(live) {
@@ -509,7 +509,7 @@ func (s *PipelineSyncer) reportDeletion(p *fleetmanagementv1alpha1.Pipeline, rea
 	lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeNormal, reason, message)
 }
 
-// releasePipeline removes the ownership metadata from a live pipeline, so that any Pipeline can adopt it.
+// releasePipeline removes the ownership metadata from a live pipeline so that any Pipeline can adopt it.
 func (s *PipelineSyncer) releasePipeline(ctx context.Context, input pipelines.Input, live fleetclient.Pipeline) error {
 	if !input.Owns(live) {
 		return nil
@@ -534,8 +534,8 @@ func (s *PipelineSyncer) deletePipeline(ctx context.Context, id string) error {
 	return nil
 }
 
-// rereadPipeline updates the pipeline of p in the inventory, because the last list may be outdated. If the status contains no ID,
-// rereadPipeline searches by name, because the response with the ID may have been lost.
+// rereadPipeline refreshes p's pipeline in the inventory because the last list may be outdated. If the status has no ID, rereadPipeline
+// searches by name, because the response with the ID may have been lost.
 func (s *PipelineSyncer) rereadPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	if p.Status.ID != "" {
 		return s.readPipeline(ctx, p.Status.ID)
@@ -543,7 +543,7 @@ func (s *PipelineSyncer) rereadPipeline(ctx context.Context, p *fleetmanagementv
 	return s.findPipeline(ctx, s.name(p))
 }
 
-// readPipeline requests the pipeline with the given ID from Fleet Management, and updates the inventory.
+// readPipeline fetches the pipeline with the given ID from Fleet Management and updates the inventory.
 func (s *PipelineSyncer) readPipeline(ctx context.Context, id string) error {
 	live, err := s.API.GetPipeline(ctx, id)
 	switch {
@@ -556,7 +556,7 @@ func (s *PipelineSyncer) readPipeline(ctx context.Context, id string) error {
 	return err
 }
 
-// findPipeline requests the pipeline with the given name from Fleet Management, and updates the inventory.
+// findPipeline fetches the pipeline with the given name from Fleet Management and updates the inventory.
 func (s *PipelineSyncer) findPipeline(ctx context.Context, name string) error {
 	id, err := s.API.PipelineID(ctx, name)
 	if err != nil {
@@ -584,7 +584,7 @@ func (s *PipelineSyncer) managerOf(ctx context.Context, p *fleetmanagementv1alph
 	}
 	var others fleetmanagementv1alpha1.PipelineList
 	if err := s.Client.List(ctx, &others, client.MatchingFields{indexPipelineID: live.ID}, client.UnsafeDisableDeepCopy); err != nil {
-		return "" // the cache does not fail while the controller runs
+		return "" // the cache does not fail while the controller is running
 	}
 	for i := range others.Items {
 		if other := &others.Items[i]; other.UID != p.UID {
@@ -621,8 +621,8 @@ func (s *PipelineSyncer) name(p *fleetmanagementv1alpha1.Pipeline) string {
 	return pipelines.EffectiveName(p, s.NameScope, s.Cluster)
 }
 
-// Taken returns the namespace and name of another Pipeline that needs the same name in Fleet Management as p, or an empty string. Taken
-// ignores mirrors, because several mirrors can show the same pipeline.
+// Taken returns the namespace and name of another Pipeline that uses the same name in Fleet Management as p, or an empty string. It ignores
+// mirrors because several mirrors can show the same pipeline.
 func (s *PipelineSyncer) Taken(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (string, error) {
 	if pipelines.IsMirror(p) {
 		return "", nil
@@ -639,8 +639,8 @@ func (s *PipelineSyncer) Taken(ctx context.Context, p *fleetmanagementv1alpha1.P
 	return "", nil
 }
 
-// Check returns an error if Fleet Management rejects a Pipeline or does not respond. Check is called by the admission
-// webhook, which runs on every replica, not only on the leader.
+// Check returns an error if Fleet Management rejects a Pipeline or does not respond. It is called by the admission webhook, which runs on
+// every replica, not only on the leader.
 func (s *PipelineSyncer) Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	return s.API.ValidatePipeline(ctx, s.desired(p))
 }
@@ -649,7 +649,7 @@ func (s *PipelineSyncer) Check(ctx context.Context, p *fleetmanagementv1alpha1.P
 func ClusterID(ctx context.Context, reader client.Reader) (string, error) {
 	var namespace corev1.Namespace
 	if err := reader.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &namespace); err != nil {
-		return "", fmt.Errorf("reading the cluster ID, which is the UID of the namespace %s: %w", metav1.NamespaceSystem, err)
+		return "", fmt.Errorf("reading the cluster ID, which is the UID of the %s namespace: %w", metav1.NamespaceSystem, err)
 	}
 	return string(namespace.UID), nil
 }

@@ -20,7 +20,7 @@ func TestFailedListIsRetriedAfterADelay(t *testing.T) {
 	away := &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("503")}
 	for name, test := range map[string]struct {
 		err error
-		// after is the time between the two calls of the list function.
+		// after is the time between the two calls to the list function.
 		after time.Duration
 		lists int
 	}{

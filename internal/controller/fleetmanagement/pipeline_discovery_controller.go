@@ -28,8 +28,8 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelinediscoveries/status,verbs=update
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelines,verbs=get;list;watch;create;patch;delete
 
-// maxAdoptedAge is the maximum age of the list of pipelines when a discovery with the import mode Adopt creates Pipelines. With an older
-// list, the new Pipelines could revert recent changes in Fleet Management.
+// maxAdoptedAge is the maximum age of the pipeline list when a discovery in Adopt mode creates Pipelines. With an older list, the new
+// Pipelines could revert recent changes in Fleet Management.
 const maxAdoptedAge = 30 * time.Second
 
 var discoveredPipeline = discoveredKind{
@@ -47,7 +47,7 @@ var discoveredPipeline = discoveredKind{
 	truncatedReason:        fleetmanagementv1alpha1.ReasonConflictListTruncated,
 }
 
-// PipelineDiscoverySyncer creates Pipelines for existing pipelines, and does not write to Fleet Management.
+// PipelineDiscoverySyncer creates Pipelines for existing pipelines and does not write to Fleet Management.
 type PipelineDiscoverySyncer struct {
 	discoverer
 	pipelines *PipelineSyncer
@@ -109,8 +109,8 @@ func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1
 	})
 }
 
-// plan compares the pipelines in Fleet Management with the Pipelines in the target namespace. maxAge is the maximum age of the list of
-// pipelines.
+// plan compares the pipelines in Fleet Management with the Pipelines in the target namespace. maxAge is the maximum age of the pipeline
+// list.
 func (s *PipelineDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv1alpha1.PipelineDiscovery, run *discoveryRun, maxAge time.Duration) (discovery.Plan, error) {
 	if err := s.pipelines.ensureListed(ctx, maxAge); err != nil {
 		return discovery.Plan{}, requestFailed(err, fleetmanagementv1alpha1.ReasonListPipelinesFailed, "listing the pipelines in Fleet Management")
@@ -143,8 +143,8 @@ func (s *PipelineDiscoverySyncer) exists(ctx context.Context, id string) (bool, 
 	return exists, err
 }
 
-// newDiscoveredPipeline returns a Pipeline with the contents of a live pipeline. The Pipeline is a mirror if the import mode is not Adopt,
-// or if Grafana itself manages the live pipeline.
+// newDiscoveredPipeline returns a Pipeline with a live pipeline's contents. The Pipeline is a mirror if the import mode is not Adopt, or if
+// Grafana itself manages the live pipeline.
 func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alpha1.ImportMode) *fleetmanagementv1alpha1.Pipeline {
 	p := &fleetmanagementv1alpha1.Pipeline{Spec: fleetmanagementv1alpha1.PipelineSpec{
 		Name: live.Name, Contents: live.Contents, Matchers: live.Matchers, Enabled: &live.Enabled, ConfigType: live.ConfigType,
@@ -161,7 +161,7 @@ func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alph
 	return p
 }
 
-// discoveryThatDeletes returns the namespace and name of the PipelineDiscovery that deletes a Pipeline after its pipeline was deleted in
+// discoveryThatDeletes returns the namespace and name of the PipelineDiscovery that would delete a Pipeline if its pipeline were deleted in
 // Fleet Management, or an empty string.
 func (s *PipelineSyncer) discoveryThatDeletes(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) string {
 	key := discoveredPipeline.createdBy(p)

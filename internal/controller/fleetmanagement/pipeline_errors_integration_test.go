@@ -31,7 +31,7 @@ type errorCase struct {
 	response fleetserver.Response
 	// status and reason are the expected values in the Synced condition.
 	status, reason string
-	// pause is the time for which no requests are sent after the error.
+	// pause is how long requests are paused after the error.
 	pause time.Duration
 	// isRetried means that each reconciliation sends a request.
 	isRetried bool
@@ -73,7 +73,7 @@ func (env *environment) expectReportedOnce(name string, c errorCase) {
 	}
 }
 
-// endErrors makes Fleet Management available again, and reconciles the Pipeline after the pause.
+// endErrors makes Fleet Management available again and reconciles the Pipeline after the pause.
 func (env *environment) endErrors(name string, pause time.Duration) {
 	GinkgoHelper()
 	env.fleet.ClearFaults()
@@ -81,8 +81,8 @@ func (env *environment) endErrors(name string, pause time.Duration) {
 	triggerReconciliation(env.newPipeline(name))
 }
 
-// waitForNewList waits until Candor has listed the pipelines again. Candor needs a new list only after an error in the credentials or the
-// URL, because the corrected settings can belong to another stack.
+// waitForNewList waits until Candor has listed the pipelines again. Candor needs a new list only after a credential or URL error because
+// the corrected settings may point to another stack.
 func (env *environment) waitForNewList(c errorCase) {
 	GinkgoHelper()
 	if c.reason != fleetmanagementv1alpha1.ReasonAuthFailed && c.reason != fleetmanagementv1alpha1.ReasonBaseURLWrong {
@@ -349,7 +349,7 @@ var _ = Describe("A Pipeline after a failed request", func() {
 	)
 })
 
-// rejectStatusUpdates returns a transport that responds to status updates with an error as long as during returns true.
+// rejectStatusUpdates returns a transport that fails status updates while during returns true.
 func rejectStatusUpdates(during func() bool, code int, reason metav1.StatusReason) func(http.RoundTripper) http.RoundTripper {
 	return func(next http.RoundTripper) http.RoundTripper {
 		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {

@@ -26,15 +26,14 @@ import (
 // contents is an Alloy configuration in the format that Fleet Management returns.
 const contents = "logging {\n\tlevel = \"info\"\n}"
 
-// pipelineCalls contains the procedures that the pipeline controller uses, and pipelineWrites contains the procedures that change
-// pipelines.
+// pipelineCalls lists the procedures that the pipeline controller uses, and pipelineWrites lists those that change pipelines.
 var pipelineCalls = append([]string{"ListPipelines", "GetPipeline", "GetPipelineID"}, pipelineWrites...)
 
 var pipelineWrites = []string{"CreatePipeline", "UpdatePipeline", "UpsertPipeline", "DeletePipeline", "SyncPipelines"}
 
 type pipelineOption = func(*fleetmanagementv1alpha1.Pipeline)
 
-// newPipeline returns a Pipeline in the namespace of the spec.
+// newPipeline returns a Pipeline in the spec's namespace.
 func (env *environment) newPipeline(name string, change ...pipelineOption) *fleetmanagementv1alpha1.Pipeline {
 	p := &fleetmanagementv1alpha1.Pipeline{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.namespace, Name: name},
@@ -110,7 +109,7 @@ func (env *environment) pipelineDrifted(ctx context.Context, name string) func()
 	return env.pipelineCondition(ctx, name, fleetmanagementv1alpha1.ConditionDrifted)
 }
 
-// isPipelineDeleted returns a function that reports whether a Pipeline does not exist.
+// isPipelineDeleted returns a function that reports whether a Pipeline is gone.
 func (env *environment) isPipelineDeleted(ctx context.Context, name string) func() bool {
 	return func() bool { return env.getPipeline(ctx, name) == nil }
 }
@@ -156,7 +155,7 @@ func (env *environment) remotePipeline(idOrName string) *pipelinev1.Pipeline {
 	return env.fleet.Pipeline(idOrName)
 }
 
-// remoteContents returns a function that reads the contents of a pipeline in Fleet Management.
+// remoteContents returns a function that reads a pipeline's contents in Fleet Management.
 func (env *environment) remoteContents(idOrName string) func() string {
 	return func() string { return env.remotePipeline(idOrName).GetContents() }
 }
@@ -171,8 +170,7 @@ func (env *environment) remotePipelineNames() []string {
 	return all
 }
 
-// addRemotePipeline creates an unmanaged pipeline in Fleet Management, with the same spec as newPipeline, and returns the ID of the
-// pipeline.
+// addRemotePipeline creates an unmanaged pipeline in Fleet Management, with the same spec as newPipeline, and returns its ID.
 func (env *environment) addRemotePipeline(name string, change ...func(*pipelinev1.Pipeline)) string {
 	p := &pipelinev1.Pipeline{Name: name, Contents: contents, Matchers: []string{`env="prod"`}}
 	for _, c := range change {
@@ -189,7 +187,7 @@ func setContents(text string) func(*pipelinev1.Pipeline) {
 
 func metadataOf(p *pipelinev1.Pipeline) map[string]any { return p.GetMetadata().AsMap() }
 
-// pipelineMessage returns the message of the Ready condition.
+// pipelineMessage returns the Ready condition's message.
 func (env *environment) pipelineMessage(ctx context.Context, name string) string {
 	return messageOf(env.pipelineStatus(ctx, name).Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
@@ -568,7 +566,7 @@ var _ = Describe("The name of a pipeline", func() {
 })
 
 var _ = Describe("Collectors that run a Pipeline", func() {
-	// start starts a manager with four collectors, of which three match the Pipeline web.
+	// start starts a manager with four collectors, three of which match the "web" Pipeline.
 	start := func(ctx SpecContext, change ...func(*fleetserver.Options)) *environment {
 		env := newEnvironment(ctx, change...)
 		env.options.Fleet.CollectorPollInterval = time.Minute

@@ -26,8 +26,8 @@ import (
 // mirrorOwner is the field owner of the spec fields that are copied from Fleet Management.
 const mirrorOwner = client.FieldOwner("candor-mirror")
 
-// syncMirror copies a pipeline from Fleet Management into the spec of a mirror. If the mirror previously managed the pipeline, syncMirror
-// also removes the ownership metadata in Fleet Management.
+// syncMirror copies a pipeline from Fleet Management into a mirror's spec. If the mirror previously managed the pipeline, syncMirror also
+// removes the ownership metadata in Fleet Management.
 func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.Outcome, error) {
 	for _, condition := range []string{fleetmanagementv1alpha1.ConditionPaused, fleetmanagementv1alpha1.ConditionDrifted, fleetmanagementv1alpha1.ConditionValidated} {
 		lifecycle.RemoveCondition(p, condition)
@@ -55,7 +55,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	if !exists {
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Status: metav1.ConditionFalse, Message: s.missingMessage(p)}, nil
 	}
-	// Check the matchers in Fleet Management, because the spec still contains the previous copy.
+	// Check the matchers in Fleet Management because the spec still contains the previous copy.
 	if err := s.Tenancy.checkMatchers(ctx, p.Namespace, live.Matchers); err != nil {
 		return lifecycle.Outcome{}, err
 	}
@@ -77,7 +77,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 }
 
 // checkFormerMirror returns a fault if p was a mirror and its import mode is not adopt. Without this check, removing the annotation would
-// adopt the pipeline, because the spec of a mirror always matches its pipeline.
+// adopt the pipeline, because a mirror's spec always matches its pipeline.
 func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 	ready := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 	if ready == nil || ready.Reason != fleetmanagementv1alpha1.ReasonReadOnly && ready.Reason != fleetmanagementv1alpha1.ReasonMirrorEdited ||
@@ -85,11 +85,11 @@ func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 		return nil
 	}
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Err: fmt.Errorf(
-		"the Pipeline was a mirror: set its annotation %s to %s to manage the pipeline, or to %s to restore the mirror",
+		"the Pipeline was a mirror: set its %s annotation to %s to manage the pipeline, or to %s to restore the mirror",
 		fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt, fleetmanagementv1alpha1.ImportModeReadOnly)}
 }
 
-// mirrored finds the pipeline of a mirror by the ID in the annotation or the status, or by name if both are empty.
+// mirrored finds a mirror's pipeline by the ID in the annotation or the status, or by name if both are empty.
 func (s *PipelineSyncer) mirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, bool) {
 	if id := cmp.Or(p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID], p.Status.ID); id != "" {
 		return s.Inventory.Get(id)
@@ -105,10 +105,10 @@ func (s *PipelineSyncer) missingMessage(p *fleetmanagementv1alpha1.Pipeline) str
 	if id := cmp.Or(p.Annotations[annotation], p.Status.ID); id != "" {
 		return fmt.Sprintf("Fleet Management has no pipeline with the ID %q. Correct the annotation %s, or delete the Pipeline.", id, annotation)
 	}
-	return fmt.Sprintf("Fleet Management has no pipeline named %q. Set the annotation %s to the ID of the pipeline.", s.name(p), annotation)
+	return fmt.Sprintf("Fleet Management has no pipeline named %q. Set the annotation %s to the pipeline's ID.", s.name(p), annotation)
 }
 
-// copySpec copies a live pipeline to the spec of a mirror. The change triggers another reconciliation, which updates the status.
+// copySpec copies a live pipeline to a mirror's spec. The change triggers another reconciliation, which updates the status.
 func (s *PipelineSyncer) copySpec(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) error {
 	matchers := make([]any, 0, len(live.Matchers))
 	for _, m := range live.Matchers {
@@ -124,7 +124,7 @@ func (s *PipelineSyncer) copySpec(ctx context.Context, p *fleetmanagementv1alpha
 	if err := s.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), mirrorOwner, client.ForceOwnership); err != nil {
 		f := &fault.Fault{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Err: fmt.Errorf("cannot copy the pipeline from Fleet Management into the spec: %w", err)}
 		if apierrors.IsInvalid(err) || apierrors.IsRequestEntityTooLargeError(err) {
-			f.Kind, f.Err = fault.Terminal, fmt.Errorf("the API server rejects the copy of the pipeline in the spec: change the pipeline in Grafana: %w", err)
+			f.Kind, f.Err = fault.Terminal, fmt.Errorf("the API server rejected the spec copied from the pipeline: change the pipeline in Grafana: %w", err)
 		}
 		return f
 	}

@@ -19,7 +19,6 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 
-// setOwner sets the ownership metadata of a pipeline.
 func setOwner(cluster, namespace, name string) func(*pipelinev1.Pipeline) {
 	return func(p *pipelinev1.Pipeline) {
 		metadata, err := structpb.NewStruct(map[string]any{
@@ -54,7 +53,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.create(ctx, env.newPipeline("copy", withName("shared"), withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, env.pipelineStatus(ctx, "one").ID),
 			withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt)))
 		eventually(env, env.pipelineReady(ctx, "copy")).Should(Equal("False/NameInUse"))
-		Expect(env.pipelineMessage(ctx, "copy")).To(HaveSuffix("set the annotation fleetmanagement.grafana.com/import-mode to read-only."))
+		Expect(env.pipelineMessage(ctx, "copy")).To(HaveSuffix("set the fleetmanagement.grafana.com/import-mode annotation to read-only."))
 		env.patchPipeline(ctx, "copy", `{"metadata": {"annotations": {"fleetmanagement.grafana.com/import-mode": "read-only"}}}`)
 		eventually(env, env.pipelineReady(ctx, "copy")).Should(Equal("True/ReadOnly"))
 	})

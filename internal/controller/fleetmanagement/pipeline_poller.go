@@ -61,7 +61,7 @@ func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error
 		}
 		all, err := list(ctx)
 		failed = nil
-		// After a Wait fault, the client itself delays requests. A canceled request is not a failure of the server.
+		// After a Wait fault, the client itself delays requests. A canceled request is not a server failure.
 		if err != nil && fault.Of(err, "").Kind == fault.Retry && ctx.Err() == nil && !errors.Is(err, fleetclient.ErrOtherStack) {
 			failed, since = err, c.Now()
 		}
@@ -72,7 +72,7 @@ func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error
 // pipelinePoller lists the pipelines and the collectors at regular intervals, and enqueues all Pipelines after each list.
 type pipelinePoller struct {
 	*PipelineSyncer
-	// orphaned contains the number of consecutive polls in which a pipeline was orphaned, by its ID.
+	// orphaned counts the consecutive polls in which each pipeline was orphaned, keyed by ID.
 	orphaned                        map[string]int
 	pipelineLogger, collectorLogger listLogger
 }
@@ -120,14 +120,14 @@ func (p *pipelinePoller) poll(ctx context.Context, list func(context.Context) er
 	p.deleteOrphans(ctx, p.enqueueAll(ctx))
 }
 
-// Recovered enqueues all Pipelines without blocking. The first reconciliation then lists the pipelines again. Call Recovered when the
-// credentials have changed or are accepted again.
+// Recovered enqueues all Pipelines without blocking. The first reconciliation then lists the pipelines again. Call it when the credentials
+// have changed or are accepted again.
 func (s *PipelineSyncer) Recovered() {
 	s.Inventory.Forget()
 	signal(s.recovered)
 }
 
-// ensureListed lists the pipelines, and enqueues all Pipelines, if the last list is older than age.
+// ensureListed lists the pipelines and enqueues all Pipelines if the last list is older than age.
 func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) error {
 	listed, err := s.Inventory.EnsureWithin(ctx, age)
 	if listed {
@@ -136,7 +136,7 @@ func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) er
 	return err
 }
 
-// enqueueAll returns all Pipelines, and enqueues the Pipelines that are not rejected. The Pipelines belong to the cache and must not be
+// enqueueAll returns all Pipelines and enqueues those that have not been rejected. The Pipelines belong to the cache and must not be
 // modified.
 func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alpha1.Pipeline {
 	var list fleetmanagementv1alpha1.PipelineList
@@ -154,8 +154,8 @@ func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alph
 	return list.Items
 }
 
-// deleteOrphans counts the pipelines of this cluster whose Pipelines no longer exist, and deletes the pipelines if GCOrphans is set. If the
-// cluster contains no Pipelines at all, no pipelines are deleted, because the Pipelines have probably not been restored from a backup yet.
+// deleteOrphans counts this cluster's pipelines whose Pipelines no longer exist, and deletes them if GCOrphans is set. If the cluster has
+// no Pipelines at all, nothing is deleted, because the Pipelines have probably not been restored from a backup yet.
 func (p *pipelinePoller) deleteOrphans(ctx context.Context, existing []fleetmanagementv1alpha1.Pipeline) {
 	owners := make(map[types.NamespacedName]bool, len(existing))
 	for i := range existing {

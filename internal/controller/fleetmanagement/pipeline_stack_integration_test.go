@@ -13,8 +13,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 
-// otherPipelineID is the ID of the first pipeline in every stack. After a change of the stack, the ID in a status therefore belongs to
-// another pipeline.
+// otherPipelineID is the ID of the first pipeline in every stack, so after switching stacks, the ID in a status refers to another pipeline.
 const otherPipelineID = "1001"
 
 // newStack returns another stack with an unmanaged pipeline.
@@ -27,7 +26,7 @@ func (env *environment) newStack(name string) *fleetserver.Server {
 	return other
 }
 
-// useStack replaces the credentials of the manager with the credentials of another stack.
+// useStack replaces the manager's credentials with those for another stack.
 func (env *environment) useStack(other *fleetserver.Server) {
 	GinkgoHelper()
 	env.fleet = other

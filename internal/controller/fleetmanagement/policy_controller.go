@@ -34,9 +34,9 @@ type PolicySyncer struct {
 	// Client reads from a cache.
 	Client    client.Reader
 	Selectors *Selectors
-	// Known is optional, and returns an error until the collectors have been listed.
+	// Known, if set, returns an error until the collectors have been listed.
 	Known func() error
-	// Tenancy enforces TenantPolicies. If Tenancy is nil, no TenantPolicies are enforced.
+	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy
 	Clock   clock.PassiveClock
 	Metrics *Metrics
@@ -70,7 +70,7 @@ func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Remo
 		return lifecycle.Outcome{}, err
 	}
 	if violation := rules.CheckSelector(p.Spec.Selector.Matchers, p.Spec.Selector.CollectorIDs); violation != nil {
-		message := "Candor does not set the attributes of this policy. "
+		message := "Candor does not set this policy's attributes. "
 		if rules.InvalidPolicies() != nil {
 			message = "Candor changes no attributes in this namespace. "
 		}
@@ -103,7 +103,7 @@ func (s *PolicySyncer) match(ctx context.Context, p *fleetmanagementv1alpha1.Rem
 	var list fleetmanagementv1alpha1.CollectorList
 	if err := s.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 		return nil, &fault.Fault{
-			Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Err: fmt.Errorf("listing the Collectors of %s: %w", p.Namespace, err),
+			Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Err: fmt.Errorf("listing the Collectors in namespace %s: %w", p.Namespace, err),
 		}
 	}
 	var ids []string

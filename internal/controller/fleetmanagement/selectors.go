@@ -44,7 +44,7 @@ type selector struct {
 	includeRemoteAttributes bool
 }
 
-// get returns the selector of an object. The error contains each invalid matcher.
+// get returns an object's selector. The error lists every invalid matcher.
 func (s *Selectors) get(o client.Object) (selector, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -72,7 +72,6 @@ func compileSelector(o client.Object) (selector, error) {
 	return selector{compiled, spec.IncludeRemoteAttributes}, err
 }
 
-// forget removes the selector of a deleted object.
 func (s *Selectors) forget(uid types.UID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -93,7 +92,7 @@ func (s selector) matches(f facts) bool {
 type facts struct {
 	id         string
 	registered bool
-	// local contains the attributes that the collector reports. others contains the remote attributes without Candor's changes, so that these
+	// local holds the attributes that the collector reports. others contains the remote attributes without Candor's changes so that these
 	// changes cannot affect the selection.
 	local, others map[string]string
 }
@@ -110,7 +109,7 @@ func (f facts) equal(g facts) bool {
 	return f.id == g.id && f.registered == g.registered && maps.Equal(f.local, g.local) && maps.Equal(f.others, g.others)
 }
 
-// factsFromStatus returns the facts about a collector from the status of its Collector.
+// factsFromStatus returns the facts about a collector from its Collector's status.
 func factsFromStatus(c *fleetmanagementv1alpha1.Collector) facts {
 	return facts{
 		id: c.Spec.ID, registered: c.Status.Registered, local: c.Status.LocalAttributes,
@@ -130,7 +129,7 @@ func factsFromFleet(live fleetclient.Collector, owned []fleetmanagementv1alpha1.
 	return facts{id: live.ID, registered: true, local: live.LocalAttributes, others: withPreviousValues(others, owned)}
 }
 
-// withPreviousValues adds the values that Candor has overwritten to the attributes of other clients.
+// withPreviousValues adds the values that Candor has overwritten to the attributes set by other clients.
 func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner) map[string]string {
 	var all map[string]string
 	for _, owner := range owned {
@@ -149,8 +148,8 @@ func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha
 	return all
 }
 
-// matchDelay is the time between a change to a Collector and the reconciliation of the resources that select the Collector. Changes to
-// thousands of Collectors then cause only one reconciliation.
+// matchDelay is the time between a change to a Collector and the reconciliation of the resources that select it. Changes to thousands of
+// Collectors then cause only one reconciliation.
 const matchDelay = time.Second
 
 // enqueueSelecting enqueues the objects of a kind whose selector starts or stops matching a Collector because of a change. list is an empty

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fleetmanagement contains the controllers for the API group fleetmanagement.grafana.com. The packages in internal/fleet determine
+// Package fleetmanagement contains the controllers for the fleetmanagement.grafana.com API group. The packages in internal/fleet determine
 // the necessary changes. The controllers send the requests and update the status.
 package fleetmanagement
 
@@ -29,7 +29,7 @@ import (
 )
 
 const (
-	// minBackoff and maxBackoff limit the delay after a failed reconciliation. The delay doubles with each consecutive failure for the same
+	// minBackoff and maxBackoff bound the delay after a failed reconciliation. The delay doubles with each consecutive failure for the same
 	// object.
 	minBackoff = time.Second
 	maxBackoff = 5 * time.Minute
@@ -43,8 +43,8 @@ func builderFor(mgr manager.Manager, options controller.Options, name string, ob
 	return lifecycle.BuilderFor(mgr, options, name, object, predicate.AnnotationChangedPredicate{})
 }
 
-// reconcilerFor returns a lifecycle.Reconciler that counts reconciliations by reason. changed returns the time for the metric
-// fleet_resource_sync_age_seconds, and can be nil.
+// reconcilerFor returns a lifecycle.Reconciler that counts reconciliations by reason. changed returns the timestamp for
+// fleet_resource_sync_age_seconds and can be nil.
 func reconcilerFor[T lifecycle.Object](mgr manager.Manager, c clock.PassiveClock, s lifecycle.Syncer[T], kind, finalizer string, m *Metrics,
 	changed func(T) *metav1.Time,
 ) reconcile.Reconciler {
@@ -66,8 +66,7 @@ type countingReconciler[T lifecycle.Object] struct {
 	kind    string
 	metrics *Metrics
 	clock   clock.PassiveClock
-	// changed is optional, and returns the time of the last change or heartbeat in Fleet Management, or of the last successful fetch or
-	// discovery.
+	// changed, if set, returns the time of the last change or heartbeat in Fleet Management, or of the last successful fetch or discovery.
 	changed func(T) *metav1.Time
 	next    reconcile.ObjectReconciler[T]
 }
@@ -92,8 +91,8 @@ func (c *countingReconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Resu
 	return result, err
 }
 
-// ownQueue adds objects to the queue of a controller. Before the controller starts, added objects are ignored, because a controller first
-// reconciles all objects anyway.
+// ownQueue adds objects to a controller's queue. Objects added before the controller starts are ignored because it reconciles everything at
+// startup anyway.
 type ownQueue struct {
 	queue atomic.Pointer[requests]
 }
@@ -131,7 +130,7 @@ func signal(c chan<- struct{}) {
 	}
 }
 
-// older reports whether a was created before b. If a and b were created in the same second, older compares their UIDs.
+// older reports whether a was created before b. If both were created in the same second, older compares their UIDs.
 func older(a, b client.Object) bool {
 	createdA, createdB := a.GetCreationTimestamp(), b.GetCreationTimestamp()
 	if !createdA.Equal(&createdB) {

@@ -15,19 +15,19 @@ import (
 
 const (
 	limitsInterval = time.Hour
-	// shareOfRateLimit is the fraction of the stack's rate limit that Candor uses, so that other clients can also send requests.
+	// shareOfRateLimit is the fraction of the stack's rate limit that Candor uses so that other clients can also send requests.
 	shareOfRateLimit = 0.8
 )
 
-// LimitsAPI contains the methods of the client that StackLimits needs.
+// LimitsAPI is the subset of the client that StackLimits needs.
 type LimitsAPI interface {
 	Available() error
 	Limits(ctx context.Context) (fleetclient.Limits, error)
 	SetRate(rps float64)
 }
 
-// StackLimits reads the limits of the stack every hour, exports them as metrics, and adjusts the rate limit of the client. If the API does
-// not return a rate limit, the client uses its default.
+// StackLimits reads the stack's limits every hour, exports them as metrics, and adjusts the client's rate limit. If the API does not return
+// a rate limit, the client uses its default.
 type StackLimits struct {
 	api     LimitsAPI
 	clock   clock.WithTicker
@@ -41,7 +41,7 @@ func NewStackLimits(api LimitsAPI, c clock.WithTicker, m *Metrics) *StackLimits 
 	return &StackLimits{api: api, clock: c, metrics: m, recovered: make(chan struct{}, 1)}
 }
 
-// Recovered triggers an update of the limits, because new credentials can belong to another stack. Recovered does not block.
+// Recovered triggers an update of the limits because new credentials may belong to another stack. It does not block.
 func (l *StackLimits) Recovered() { signal(l.recovered) }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
@@ -73,7 +73,7 @@ func (l *StackLimits) update(ctx context.Context) {
 	}
 	limits, err := l.api.Limits(ctx)
 	if err != nil {
-		logf.FromContext(ctx).V(1).Info("Cannot read the limits of the stack", "error", err.Error())
+		logf.FromContext(ctx).V(1).Info("Cannot read the stack's limits", "error", err.Error())
 		return
 	}
 	l.metrics.setStackLimits(limits)

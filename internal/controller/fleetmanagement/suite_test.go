@@ -53,35 +53,35 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 const (
 	username = "123"
 	password = "glc_secret"
-	// pollInterval is long, so that collectors are only listed when a spec advances the clock that far.
+	// pollInterval is long enough that collectors are only listed when a spec advances the clock that far.
 	pollInterval = 24 * time.Hour
-	// timeout is much longer than necessary, because the machine may be busy.
+	// timeout is much longer than necessary because the machine may be busy.
 	timeout = 5 * time.Minute
 )
 
-// environment contains the manager and the fake Fleet Management of a spec. The clock stands still until the spec advances it.
+// environment holds the manager and the fake Fleet Management of a spec. The clock stands still until the spec advances it.
 type environment struct {
 	namespace string
 	clock     *clocktesting.FakeClock
 	fleet     *fleetserver.Server
-	// username is the username in the credentials of the manager.
+	// username is the username in the manager's credentials.
 	username string
 	options  app.Options
-	// requests counts the requests of the manager to the API server.
+	// requests counts the manager's requests to the API server.
 	requests *kube.Counter
-	// wrapTransport is optional, and can change the requests of the manager to the API server.
+	// wrapTransport, if set, can modify the manager's requests to the API server.
 	wrapTransport func(http.RoundTripper) http.RoundTripper
-	// missingPermission is a resource for which the manager is expected to lack a permission, or empty.
+	// missingPermission is a resource that the manager is not expected to have access to, or empty.
 	missingPermission string
 	// manager is nil while the manager is stopped.
 	manager *suite.Manager
-	// lastActivity and lastVersions describe the manager at the end of the last call of waitUntilIdle.
+	// lastActivity and lastVersions describe the manager as it was when waitUntilIdle last returned.
 	lastActivity, lastVersions string
 }
 
 var environments int
 
-// newEnvironment returns an environment with the pipeline controller. The manager is not started yet.
+// newEnvironment returns an environment with the pipeline controller. The manager has not been started yet.
 func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *environment {
 	GinkgoHelper()
 	environments++
@@ -111,7 +111,7 @@ func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *
 	return env
 }
 
-// isExpectedInLog reports whether a log line with "forbidden" has a cause other than a missing permission: a response from Fleet
+// isExpectedInLog reports whether a log line containing "forbidden" has a cause other than a missing permission: a response from Fleet
 // Management, a TenantPolicy, or an admission webhook.
 func (env *environment) isExpectedInLog(line string) bool {
 	return strings.HasPrefix(line, "Request Body") || strings.HasPrefix(line, "Response Body") || strings.Contains(line, "403 Forbidden") ||
@@ -119,7 +119,7 @@ func (env *environment) isExpectedInLog(line string) bool {
 		env.missingPermission != "" && strings.Contains(line, env.missingPermission)
 }
 
-// fleetKinds returns the kinds of fleetmanagement.grafana.com.
+// fleetKinds returns the kinds in fleetmanagement.grafana.com.
 func fleetKinds() []schema.GroupVersionKind {
 	var all []schema.GroupVersionKind
 	for name, goType := range cluster.Client.Scheme().KnownTypes(fleetmanagementv1alpha1.GroupVersion) {
@@ -137,7 +137,7 @@ func (env *environment) enableControllers(names ...string) {
 	suite.EnableOnly(env.options, names...)
 }
 
-// kindOf contains the kind of each controller in app.Options.
+// kindOf maps each controller in app.Options to its kind.
 var kindOf = map[string]string{
 	"pipeline": "Pipeline", "collector": "Collector", "policy": "RemoteAttributePolicy", "external-sync": "ExternalAttributeSync",
 	"pipeline-discovery": "PipelineDiscovery", "collector-discovery": "CollectorDiscovery", "tenant-policy": "TenantPolicy",
@@ -170,21 +170,21 @@ func (env *environment) startManager(ctx context.Context) {
 	env.waitUntilIdle()
 }
 
-// stopManager stops the manager and waits until it has ended.
+// stopManager stops the manager and waits for it to exit.
 func (env *environment) stopManager() {
 	GinkgoHelper()
 	env.manager.Stop()
 	env.manager = nil
 }
 
-// restartManager replaces the manager with a new manager, which has no state.
+// restartManager replaces the manager with a new one, which has no state.
 func (env *environment) restartManager(ctx context.Context) {
 	GinkgoHelper()
 	env.stopManager()
 	env.startManager(ctx)
 }
 
-// countReconciliations returns the number of finished reconciliations of a kind, by all managers of this process.
+// countReconciliations returns the number of finished reconciliations of a kind across all managers in this process.
 func countReconciliations(kind string) float64 {
 	controller := strings.ToLower(kind)
 	if kind == "ExternalAttributeSync" {
@@ -200,7 +200,7 @@ func (env *environment) waitUntilIdle() {
 	if env.manager == nil {
 		return
 	}
-	// After a change, the manager must be inactive for several checks, since the cache passes events on in the background.
+	// After a change, the manager must be inactive for several checks, since the cache delivers events in the background.
 	unchanged := 0
 	Eventually(func() bool {
 		activity, isActive := env.observeActivity()
@@ -224,8 +224,8 @@ func (env *environment) waitUntilIdle() {
 	}).WithTimeout(timeout).Should(BeTrue(), func() string { return "the manager is still busy: " + env.lastActivity + env.lastVersions })
 }
 
-// observeActivity reports whether the manager is working or waits for a response. The returned text changes with everything that the
-// manager does.
+// observeActivity reports whether the manager is working or waiting for a response. The returned text changes whenever the manager does
+// anything.
 func (env *environment) observeActivity() (activity string, isActive bool) {
 	GinkgoHelper()
 	families, err := metrics.Registry.Gather()
@@ -279,7 +279,7 @@ func resourceVersions(list client.ObjectList) map[client.ObjectKey]string {
 	return versions
 }
 
-// advanceClock advances the clock, and waits until the manager is idle again.
+// advanceClock advances the clock and waits until the manager is idle again.
 func (env *environment) advanceClock(d time.Duration) {
 	GinkgoHelper()
 	env.clock.Step(d)
@@ -287,8 +287,8 @@ func (env *environment) advanceClock(d time.Duration) {
 	env.waitUntilIdle()
 }
 
-// eventually calls get until the returned value matches, and advances the clock by one second before each further call. The methods that
-// read the state of an environment first wait until the manager is idle.
+// eventually calls get until the returned value matches, and advances the clock by one second between calls. The methods that read the
+// state of an environment first wait until the manager is idle.
 func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() T) AsyncAssertion {
 	isFirst := true
 	return Eventually(func() T {
@@ -300,8 +300,8 @@ func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() 
 	}).WithTimeout(timeout)
 }
 
-// triggerReconciliation changes the annotation candor.dev/retry of a resource, if the resource exists. Unlike the retry annotation of
-// fleetmanagement.grafana.com, candor.dev/retry does not repeat fetches or rejected changes.
+// triggerReconciliation changes the candor.dev/retry annotation on a resource, if it exists. Unlike the fleetmanagement.grafana.com retry
+// annotation, this one does not repeat fetches or rejected changes.
 func triggerReconciliation(o client.Object) {
 	GinkgoHelper()
 	body := fmt.Sprintf(`{"metadata": {"annotations": {"candor.dev/retry": %q}}}`, uuid.NewUUID())
@@ -322,7 +322,7 @@ func (env *environment) reconcile(objects ...client.Object) {
 	}
 }
 
-// writeCredentials writes the credentials for Fleet Management into the folder that the manager reads.
+// writeCredentials writes the Fleet Management credentials to the directory that the manager reads.
 func (env *environment) writeCredentials() {
 	GinkgoHelper()
 	folder := env.options.Fleet.CredentialsFolder
@@ -337,7 +337,7 @@ func (env *environment) removeCredentials() {
 	Expect(os.RemoveAll(env.options.Fleet.CredentialsFolder)).To(Succeed())
 }
 
-// metric returns a function that reads a metric of the manager. labels contains pairs of a name and a value.
+// metric returns a function that reads a metric of the manager. labels holds name-value pairs.
 func (env *environment) metric(name string, labels ...string) func() float64 {
 	return func() float64 {
 		env.waitUntilIdle()
@@ -345,14 +345,14 @@ func (env *environment) metric(name string, labels ...string) func() float64 {
 	}
 }
 
-// writes returns the number of write requests of the manager to the API server, except for events and leases.
+// writes returns the number of write requests that the manager sent to the API server, excluding events and leases.
 func (env *environment) writes() kube.Counts {
 	GinkgoHelper()
 	env.waitUntilIdle()
 	return env.requests.Writes().Without("events", "leases")
 }
 
-// fleetRequests returns the requests to Fleet Management, except for requests for the limits of the stack.
+// fleetRequests returns the requests to Fleet Management, excluding those for stack limits.
 func (env *environment) fleetRequests() []fleetserver.Call {
 	GinkgoHelper()
 	env.waitUntilIdle()
@@ -368,8 +368,8 @@ func (env *environment) expectNoRequests(do func()) {
 	Expect(env.fleetRequests()[requests:]).To(BeEmpty(), "requests to Fleet Management")
 }
 
-// events returns a function that reads the type and the reason of each event in the namespace. Use events with eventually, because the
-// manager sends events in the background.
+// events returns a function that reads the type and reason of each event in the namespace. Use it with eventually because the manager sends
+// events in the background.
 func (env *environment) events(ctx context.Context) func() []string {
 	return func() []string {
 		env.waitUntilIdle()
@@ -381,7 +381,7 @@ func (env *environment) events(ctx context.Context) func() []string {
 	}
 }
 
-// eventNotes returns a function that reads the notes of the events with the given reason. Use eventNotes with eventually.
+// eventNotes returns a function that reads the notes of the events with the given reason. Use it with eventually.
 func (env *environment) eventNotes(ctx context.Context, reason string) func() []string {
 	return func() []string {
 		env.waitUntilIdle()
@@ -412,7 +412,7 @@ func conditionOf(conditions []metav1.Condition, conditionType string) string {
 	return ""
 }
 
-// messageOf returns the message of a condition, or an empty string if it does not exist.
+// messageOf returns a condition's message, or an empty string if it does not exist.
 func messageOf(conditions []metav1.Condition, conditionType string) string {
 	if c := meta.FindStatusCondition(conditions, conditionType); c != nil {
 		return c.Message

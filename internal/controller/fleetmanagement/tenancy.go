@@ -24,7 +24,7 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=tenantpolicies,verbs=get;list;watch
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=get;list;watch
 
-// Tenancy provides the rules in TenantPolicies. A nil Tenancy allows everything. Tenancy is safe for concurrent use.
+// Tenancy provides the rules defined by TenantPolicies. A nil Tenancy allows everything. Tenancy is safe for concurrent use.
 type Tenancy struct {
 	// Client reads from a cache.
 	Client client.Reader
@@ -39,14 +39,14 @@ type compiledPolicy struct {
 	err        error
 }
 
-// Rules returns the rules for existing resources in a namespace. If Rules returns an error, callers must not apply resources in the
-// namespace. All errors are of type *fault.Fault.
+// Rules returns the rules for existing resources in a namespace. If it returns an error, callers must not apply resources in the namespace.
+// All errors are of type *fault.Fault.
 func (t *Tenancy) Rules(ctx context.Context, namespace string) (tenant.Rules, error) {
 	return t.rules(ctx, namespace, func(tenant.Policy) bool { return true }, tenant.ForNamespace)
 }
 
-// RulesFor returns the rules for requests from a user in a namespace. If RulesFor returns an error, callers must reject the request. A
-// missing namespace is an error only if the user is a subject of a policy.
+// RulesFor returns the rules for requests from a user in a namespace. If it returns an error, callers must reject the request. A missing
+// namespace is an error only if the user is a subject of a policy.
 func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error) {
 	hasUser := func(p tenant.Policy) bool { return p.HasSubject(user) }
 	return t.rules(ctx, namespace, hasUser, func(policies []tenant.Policy, labels map[string]string) tenant.Rules {
@@ -54,8 +54,7 @@ func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace stri
 	})
 }
 
-// rules calls newRules with all policies and the labels of a namespace. If isRelevant returns false for all policies, everything is
-// allowed.
+// rules calls newRules with all policies and a namespace's labels. If isRelevant returns false for all policies, everything is allowed.
 func (t *Tenancy) rules(ctx context.Context, namespace string, isRelevant func(tenant.Policy) bool,
 	newRules func([]tenant.Policy, map[string]string) tenant.Rules,
 ) (tenant.Rules, error) {
@@ -97,7 +96,7 @@ func (t *Tenancy) policies(ctx context.Context) ([]tenant.Policy, error) {
 	return all, nil
 }
 
-// labels returns the labels of a namespace from the cache. The labels must not be modified.
+// labels returns a namespace's labels from the cache. The labels must not be modified.
 func (t *Tenancy) labels(ctx context.Context, name string) (map[string]string, error) {
 	namespace := namespaceMetadata()
 	err := t.Client.Get(ctx, client.ObjectKey{Name: name}, namespace, &client.GetOptions{
@@ -109,7 +108,7 @@ func (t *Tenancy) labels(ctx context.Context, name string) (map[string]string, e
 	return namespace.Labels, nil
 }
 
-// checkMatchers returns a fault if the rules of a namespace do not allow matchers.
+// checkMatchers returns a fault if a namespace's rules do not allow the given matchers.
 func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers []string) error {
 	rules, err := t.Rules(ctx, namespace)
 	if err != nil {
@@ -118,7 +117,7 @@ func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers 
 	return forbidden(rules.CheckMatchers(matchers))
 }
 
-// checkAdoption returns a fault if the rules of a namespace do not allow its Pipelines to adopt a live pipeline.
+// checkAdoption returns a fault if a namespace's rules do not allow its Pipelines to adopt a live pipeline.
 func (t *Tenancy) checkAdoption(ctx context.Context, namespace string, live fleetclient.Pipeline) error {
 	rules, err := t.Rules(ctx, namespace)
 	if err != nil {
@@ -130,7 +129,7 @@ func (t *Tenancy) checkAdoption(ctx context.Context, namespace string, live flee
 	return nil
 }
 
-// forbidden returns a fault for a violation of TenantPolicies, or nil if err is nil.
+// forbidden returns a fault for a TenantPolicy violation, or nil if err is nil.
 func forbidden(err error) error {
 	if err == nil {
 		return nil
@@ -142,7 +141,7 @@ func readFailed(action string, err error) error {
 	return &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Unclear: true, Err: fmt.Errorf("%s: %w", action, err)}
 }
 
-// namespaceMetadata returns an empty object for reading a Namespace. Only the metadata of Namespaces is cached.
+// namespaceMetadata returns an empty object for reading a Namespace. Only Namespace metadata is cached.
 func namespaceMetadata() *metav1.PartialObjectMetadata {
 	namespace := &metav1.PartialObjectMetadata{}
 	namespace.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))

@@ -31,8 +31,7 @@ import (
 // tenancyFixture is a Tenancy with three namespaces: one with the label team=a, one with team=b, and one without the label.
 type tenancyFixture struct {
 	*Tenancy
-	client client.Client
-	// listErr is the error that List returns.
+	client  client.Client
 	listErr error
 }
 

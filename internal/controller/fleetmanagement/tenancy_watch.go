@@ -38,12 +38,12 @@ func (t *Tenancy) watch(b *builder.Builder, list listRequests) *builder.Builder 
 
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// policyChanged enqueues the objects in all namespaces to which a policy applies before or after the change.
+// policyChanged enqueues the objects in all namespaces that a policy applies to before or after the change.
 func (t *Tenancy) policyChanged(list listRequests) handler.EventHandler {
 	enqueue := func(ctx context.Context, q requests, objects ...client.Object) {
 		namespaces, err := listNamespaces(ctx, t.Client)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "Cannot list the namespaces of a TenantPolicy")
+			logf.FromContext(ctx).Error(err, "Cannot list the namespaces for a TenantPolicy")
 			return
 		}
 		for _, o := range objects {
@@ -62,8 +62,8 @@ func (t *Tenancy) policyChanged(list listRequests) handler.EventHandler {
 	}
 }
 
-// namespaceChanged enqueues the objects in a namespace if different TenantPolicies select the namespace after a change to its labels. New
-// namespaces are ignored, because reconciliations that fail without the cached namespace are retried anyway.
+// namespaceChanged enqueues the objects in a namespace if a label change affects which TenantPolicies select it. New namespaces are
+// ignored: reconciliations that fail because the namespace is not cached yet are retried anyway.
 func (t *Tenancy) namespaceChanged(list listRequests) handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
 		before, after := e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()
@@ -72,7 +72,7 @@ func (t *Tenancy) namespaceChanged(list listRequests) handler.EventHandler {
 		}
 		policies, err := t.policies(ctx)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "Cannot list the TenantPolicies of a namespace")
+			logf.FromContext(ctx).Error(err, "Cannot list the TenantPolicies for a namespace")
 			return
 		}
 		for _, policy := range policies {
@@ -98,8 +98,8 @@ func listNamespaces(ctx context.Context, reader client.Reader) ([]metav1.Partial
 	return list.Items, err
 }
 
-// CompactNamespace removes all metadata from a Namespace except its name, UID, resourceVersion and labels. CompactNamespace is a transform
-// function for the cache.
+// CompactNamespace removes all metadata from a Namespace except its name, UID, resourceVersion and labels. It is a cache transform
+// function.
 func CompactNamespace(o any) (any, error) {
 	if namespace, ok := o.(*metav1.PartialObjectMetadata); ok {
 		namespace.ObjectMeta = metav1.ObjectMeta{

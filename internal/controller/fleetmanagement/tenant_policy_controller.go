@@ -27,13 +27,13 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=tenantpolicies/status,verbs=update
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=get;list;watch
 
-// TenantPolicySyncer validates TenantPolicies, and reports the number of their subjects and namespaces. Tenancy enforces the policies.
+// TenantPolicySyncer validates TenantPolicies, and reports their subject and namespace counts. Tenancy enforces the policies.
 type TenantPolicySyncer struct {
 	// Client reads from a cache.
 	Client  client.Reader
 	Clock   clock.PassiveClock
 	Metrics *Metrics
-	// Enforced reports whether the enforcement of TenantPolicies is enabled.
+	// Enforced reports whether TenantPolicy enforcement is enabled.
 	Enforced bool
 }
 
@@ -50,7 +50,7 @@ func SetupTenantPolicies(mgr manager.Manager, options controller.Options, s *Ten
 	return complete(b, r, "tenantpolicy")
 }
 
-// namespaceChanged enqueues the policies that select a namespace only before or only after a change.
+// namespaceChanged enqueues the policies that start or stop selecting a namespace when it changes.
 func (s *TenantPolicySyncer) namespaceChanged() handler.Funcs {
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) { s.enqueue(ctx, q, nil, e.Object) },
@@ -64,7 +64,7 @@ func (s *TenantPolicySyncer) namespaceChanged() handler.Funcs {
 func (s *TenantPolicySyncer) enqueue(ctx context.Context, q requests, before, after client.Object) {
 	var list fleetmanagementv1alpha1.TenantPolicyList
 	if err := s.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		logf.FromContext(ctx).Error(err, "Cannot list the TenantPolicies of a namespace")
+		logf.FromContext(ctx).Error(err, "Cannot list the TenantPolicies for a namespace")
 		return
 	}
 	for i := range list.Items {

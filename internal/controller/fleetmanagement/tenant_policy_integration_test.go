@@ -34,7 +34,7 @@ func newTenantEnvironment(ctx context.Context) *environment {
 	return env
 }
 
-// enforceTenantPolicies enables the enforcement for the next start, and gives the namespace a label that newTenantPolicy selects.
+// enforceTenantPolicies enables enforcement for the next start and gives the namespace a label that newTenantPolicy selects.
 func (env *environment) enforceTenantPolicies(ctx context.Context) {
 	GinkgoHelper()
 	env.options.Fleet.EnforceTenantPolicies = true
@@ -65,7 +65,7 @@ func (env *environment) createOtherNamespace(ctx context.Context) string {
 
 type tenantPolicyOption = func(*fleetmanagementv1alpha1.TenantPolicySpec)
 
-// newTenantPolicy returns a TenantPolicy that requires the matcher team="a" in the namespace of the spec.
+// newTenantPolicy returns a TenantPolicy that requires the matcher team="a" in the spec's namespace.
 func (env *environment) newTenantPolicy(name string, change ...tenantPolicyOption) *fleetmanagementv1alpha1.TenantPolicy {
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: env.namespace + "-" + name}}
 	p.Spec = fleetmanagementv1alpha1.TenantPolicySpec{
@@ -115,8 +115,7 @@ func readPipelineReady(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline)
 	return conditionOf(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
-// tenantPolicyStatus returns a function that reads the Valid and Ready conditions of a TenantPolicy, and the number of its subjects and
-// namespaces.
+// tenantPolicyStatus returns a function that reads a TenantPolicy's Valid and Ready conditions, and its subject and namespace counts.
 func (env *environment) tenantPolicyStatus(ctx context.Context, name string) func() string {
 	return func() string {
 		env.waitUntilIdle()
@@ -130,7 +129,7 @@ func (env *environment) tenantPolicyStatus(ctx context.Context, name string) fun
 	}
 }
 
-// tenantPolicyMessage returns the message of the Ready condition.
+// tenantPolicyMessage returns the Ready condition's message.
 func (env *environment) tenantPolicyMessage(ctx context.Context, name string) string {
 	GinkgoHelper()
 	env.waitUntilIdle()

@@ -10,16 +10,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Types of events.
+// Event types.
 const normal, warning = corev1.EventTypeNormal, corev1.EventTypeWarning
 
 // maxListed is the maximum number of items in a message.
 const maxListed = 10
 
-// list joins the first maxListed items, and appends the number of omitted items.
+// list joins the first maxListed items and appends the number of omitted items.
 func list(items []string) string { return firstOf(items, maxListed) }
 
-// firstOf joins the first n items, and appends the number of omitted items.
+// firstOf joins the first n items and appends the number of omitted items.
 func firstOf(items []string, n int) string {
 	if len(items) <= n {
 		return strings.Join(items, ", ")
@@ -27,7 +27,7 @@ func firstOf(items []string, n int) string {
 	return fmt.Sprintf("%s and %d more", strings.Join(items[:n], ", "), len(items)-n)
 }
 
-// quoted shortens each item to 100 characters, and adds quotes.
+// quoted truncates each item to 100 characters and quotes it.
 func quoted(items []string) []string {
 	all := make([]string, 0, len(items))
 	for _, item := range items {
@@ -36,7 +36,7 @@ func quoted(items []string) []string {
 	return all
 }
 
-// cut shortens a string to a maximum number of characters.
+// cut truncates a string to a maximum number of characters.
 func cut(text string, characters int) string {
 	if runes := []rune(text); len(runes) > characters {
 		return string(runes[:characters])

@@ -32,10 +32,10 @@ import (
 	"github.com/candor-dev/candor/test/suite"
 )
 
-// editorRole is a ClusterRole that allows all verbs for fleetmanagement.grafana.com.
+// editorRole is a ClusterRole that allows all verbs on fleetmanagement.grafana.com.
 const editorRole = "fleet-editor"
 
-// newEditor returns the client of a user with the editor role in the given namespaces. Without namespaces, the role applies to all
+// newEditor returns a client for a user with the editor role in the given namespaces. If none are given, the role applies to all
 // namespaces.
 func newEditor(ctx context.Context, name string, namespaces ...string) client.Client {
 	GinkgoHelper()
@@ -199,7 +199,7 @@ var _ = Describe("The Fleet Management webhooks", Ordered, ContinueOnFailure, fu
 	})
 })
 
-// serveWebhooks runs a manager with webhooks and without controllers until the spec ends.
+// serveWebhooks runs a manager with webhooks but no controllers until the spec ends.
 func serveWebhooks(o webhook.Options) {
 	GinkgoHelper()
 	mgr, err := ctrl.NewManager(cluster.Config, ctrl.Options{
@@ -257,14 +257,14 @@ var _ = Describe("The webhooks of discoveries, ExternalAttributeSyncs and Tenant
 			exampleTenantPolicy(env.namespace, rbacv1.Subject{Kind: rbacv1.UserKind, Name: "ann"}, "a=b"),
 		} {
 			Expect(dryRunCreate(ctx, user, o)()).To(Succeed(), "%T", o)
-			Expect(user.NewWarnings()).To(ContainElement("the controller for this kind is disabled: ask an administrator to enable the controller"),
+			Expect(user.NewWarnings()).To(ContainElement("the controller for this kind is disabled: ask an administrator to enable it"),
 				"%T", o)
 		}
 	})
 })
 
 var _ = Describe("A discovery with another target namespace", func() {
-	// start starts a manager with webhooks, and creates another namespace.
+	// start starts a manager with webhooks and creates another namespace.
 	start := func(ctx context.Context, change ...func(*environment)) (env *environment, target string) {
 		GinkgoHelper()
 		env = newEnvironment(ctx)
@@ -494,7 +494,7 @@ func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 const (
 	// validationProcedure can validate a pipeline without storing it.
 	validationProcedure = "UpsertPipeline"
-	// notValidated is the beginning of the warning if Fleet Management did not respond.
+	// notValidated is the beginning of the warning returned when Fleet Management does not respond.
 	notValidated = "spec.contents: Fleet Management could not validate the configuration: "
 )
 
@@ -515,7 +515,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		env.fleet.Fail(rejectsPipeline)
 		user := env.startManagerWithWebhooks(ctx, "warn")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf("spec.contents: Fleet Management rejects the configuration: no such component"))
+		Expect(user.NewWarnings()).To(ConsistOf("spec.contents: Fleet Management rejected the configuration: no such component"))
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		env.fleet.ClearFaults()
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
@@ -529,7 +529,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		err := user.Create(ctx, env.newPipeline("one"))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("spec.contents: Invalid value: Fleet Management rejects the configuration: no such component")))
+		Expect(err).To(MatchError(ContainSubstring("spec.contents: Invalid value: Fleet Management rejected the configuration: no such component")))
 		Expect(user.NewWarnings()).To(BeEmpty())
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 	})
@@ -567,7 +567,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		Expect(env.fleet.Count()).To(Equal(1), "the list")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(And(HavePrefix(notValidated), ContainSubstring("the request was canceled while it was waiting for the rate limit"))))
+		Expect(user.NewWarnings()).To(ConsistOf(And(HavePrefix(notValidated), ContainSubstring("the request was canceled while waiting for the rate limiter"))))
 		Expect(env.fleet.Count(validationProcedure)).To(BeZero())
 	})
 
@@ -583,7 +583,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		Expect(patch(`{"metadata": {"labels": {"touched": "while-paused"}}}`)).To(Succeed())
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		eventually(env, env.pipelineCondition(ctx, "one", "Paused")).Should(Equal("True/Paused"))
-		// Wait until the cache of the API server is current. With an outdated cache, the API server calls the webhooks twice.
+		// Wait until the API server's cache is current. With an outdated cache, the API server calls the webhooks twice.
 		Eventually(func(g Gomega) {
 			cached := env.newPipeline("one")
 			g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(cached), cached, &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}})).To(Succeed())
@@ -600,7 +600,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 	})
 })
 
-// startManagerWithWebhooks starts the manager with its webhooks, and returns the client of an administrator.
+// startManagerWithWebhooks starts the manager with its webhooks and returns an admin client.
 func (env *environment) startManagerWithWebhooks(ctx context.Context, mode string) *suite.WarningClient {
 	GinkgoHelper()
 	certs, _, port, err := cluster.InstallWebhooks(ctx, filepath.Join("..", "..", "..", "config", "webhook", "manifests.yaml"))
@@ -617,7 +617,7 @@ func (env *environment) startManagerWithWebhooks(ctx context.Context, mode strin
 	return cluster.NewWarningClient()
 }
 
-// newInvalidPipeline returns a Pipeline that the webhook rejects without a request to Fleet Management.
+// newInvalidPipeline returns a Pipeline that the webhook rejects without calling Fleet Management.
 func (env *environment) newInvalidPipeline() *fleetmanagementv1alpha1.Pipeline {
 	return env.newPipeline("invalid", func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "invalid {{{" })
 }

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package alloy checks the syntax of Grafana Alloy configurations, and formats them.
+// Package alloy checks the syntax of Grafana Alloy configurations and formats them.
 package alloy
 
 import (
@@ -18,8 +18,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// Check returns the syntax errors of a configuration, at most lint.MaxProblems. Components and their arguments are not checked, because
-// they depend on the version of Alloy.
+// Check returns up to lint.MaxProblems syntax errors in a configuration. Components and their arguments are not checked, because they
+// depend on the Alloy version.
 func Check(contents string) []lint.Problem {
 	src := []byte(contents)
 	tokens := scan(src)
@@ -64,16 +64,16 @@ func problemAt(at token.Position, message string) lint.Problem {
 // maxKey is the maximum length of a YAML key in an error, in characters.
 const maxKey = 120
 
-// yamlKey matches the start of a YAML mapping. No valid Alloy configuration matches yamlKey.
+// yamlKey matches the start of a YAML mapping. No valid Alloy configuration matches it.
 var yamlKey = regexp.MustCompile(`\A(?:\x{FEFF}|\s|#[^\n]*(?:\n|\z)|---[^\n]*(?:\n|\z))*("?[A-Za-z_][\w./-]*"?)\s*:(?:\s|\z)`)
 
-// describeSyntaxErrors adds the affected lines to syntax errors. For a YAML configuration, describeSyntaxErrors returns a single error
-// instead of an error for each line.
+// describeSyntaxErrors adds the affected lines to syntax errors. For a YAML configuration, it returns a single error instead of one per
+// line.
 func describeSyntaxErrors(contents string, problems []lint.Problem) []lint.Problem {
 	if key := yamlKey.FindStringSubmatch(contents); key != nil {
 		first := problems[0]
 		first.Message = fmt.Sprintf("found the YAML key %s, but spec.configType is Alloy: "+
-			"set spec.configType to OpenTelemetryCollector, or write the contents in the Alloy syntax", strconv.Quote(lint.Shorten(strings.Trim(key[1], `"`), maxKey)))
+			"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", strconv.Quote(lint.Shorten(strings.Trim(key[1], `"`), maxKey)))
 		return []lint.Problem{first}
 	}
 	visible := redact([]byte(contents))

@@ -14,7 +14,6 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// messages returns the problems as text.
 func messages(problems []lint.Problem) []string {
 	var lines []string
 	for _, p := range problems {
@@ -67,10 +66,10 @@ func TestSyntaxErrorsHaveAPosition(t *testing.T) {
 		"YAML":                              {"receivers:\n  otlp: {}\n", []string{foundYAML(1, 10, "receivers")}},
 		"YAML after a comment and a marker": {"# config\n---\n\"service\":\n  pipelines: {}\n", []string{foundYAML(1, 1, "service")}},
 		"too many nested brackets": {"a { b = " + strings.Repeat("[", 500) + strings.Repeat("]", 500) + "}", []string{
-			"line 1, column 208: is too complex: the maximum is 200 nested brackets, and 1000 operators in a value",
+			"line 1, column 208: is too complex: the maximum is 200 nested brackets and 1000 operators per value",
 		}},
 		"too many operators": {"a { b = " + strings.Repeat("-", 5000) + "1 }", []string{
-			"line 1, column 1009: is too complex: the maximum is 200 nested brackets, and 1000 operators in a value",
+			"line 1, column 1009: is too complex: the maximum is 200 nested brackets and 1000 operators per value",
 		}},
 		"too many tokens": {"a { b = [" + strings.Repeat("1,", 100_000) + "] }", []string{
 			"line 1, column 200005: the configuration has more than 200000 tokens: split the pipeline",
@@ -90,7 +89,7 @@ func TestSyntaxErrorsHaveAPosition(t *testing.T) {
 
 func foundYAML(line, column int, key string) string {
 	return fmt.Sprintf("line %d, column %d: found the YAML key %q, but spec.configType is Alloy: "+
-		"set spec.configType to OpenTelemetryCollector, or write the contents in the Alloy syntax", line, column, key)
+		"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", line, column, key)
 }
 
 func TestValidConfigurationsHaveNoProblems(t *testing.T) {

@@ -11,11 +11,12 @@ import (
 	"github.com/grafana/alloy/syntax/printer"
 )
 
-// maxFormatRounds limits how often the printer formats its own output. For some multi-line values, each round changes the output again.
+// maxFormatRounds limits how many times the printer reformats its own output. For some multi-line values, each round changes the output
+// again.
 const maxFormatRounds = 5
 
-// Format formats a configuration like `alloy fmt`, and repeats the formatting until the text no longer changes, up to maxFormatRounds
-// times. Format returns false if the configuration is invalid or too complex.
+// Format formats a configuration like `alloy fmt`, repeating up to maxFormatRounds times until the text stops changing. It returns false if
+// the configuration is invalid or too complex.
 func Format(contents string) (string, bool) {
 	text := []byte(strings.ReplaceAll(contents, "\r\n", "\n"))
 	if scan(text).tooComplex != nil {

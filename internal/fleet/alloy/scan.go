@@ -18,25 +18,24 @@ import (
 const (
 	maxNesting   = 200
 	maxOperators = 1000
-	// maxTokens limits the memory that the parser uses, which is up to 80 bytes per token. Real configurations of 512 KiB have up to 150,000
+	// maxTokens limits the parser's memory usage, which is up to 80 bytes per token. Real configurations of 512 KiB have up to 150,000
 	// tokens.
 	maxTokens = 200_000
 )
 
-// scanResult describes the tokens of a configuration.
 type scanResult struct {
 	empty   bool
 	illegal []lint.Problem
-	// tooComplex is set if the parser could exhaust the stack or the memory.
+	// tooComplex is set if the parser could overflow the stack or run out of memory.
 	tooComplex *lint.Problem
 }
 
-// scan reads the tokens of a configuration. Unlike the parser, scan is safe for any input.
+// scan tokenizes a configuration. Unlike the parser, it is safe for any input.
 func scan(src []byte) scanResult {
 	file := token.NewFile("")
 	result := scanResult{empty: true}
 	s := scanner.New(file, src, func(pos token.Pos, message string) {
-		// Further errors on the same line are usually caused by the first error.
+		// Further errors on the same line are usually caused by the first one.
 		at := file.PositionFor(pos)
 		if n := len(result.illegal); n == 0 || n < lint.MaxProblems && result.illegal[n-1].Line != at.Line {
 			result.illegal = append(result.illegal, problemAt(at, message))
@@ -66,7 +65,7 @@ func scan(src []byte) scanResult {
 		result.empty = result.empty && tok == token.TERMINATOR
 		if nesting > maxNesting || operators > maxOperators {
 			problem := problemAt(file.PositionFor(pos),
-				fmt.Sprintf("is too complex: the maximum is %d nested brackets, and %d operators in a value", maxNesting, maxOperators))
+				fmt.Sprintf("is too complex: the maximum is %d nested brackets and %d operators per value", maxNesting, maxOperators))
 			result.tooComplex = &problem
 			return result
 		}
@@ -76,8 +75,7 @@ func scan(src []byte) scanResult {
 	}
 }
 
-// redact replaces strings and comments with ellipses, because they can contain secrets. Line numbers and the labels of blocks do not
-// change.
+// redact replaces strings and comments with ellipses because they can contain secrets. Line numbers and block labels are preserved.
 func redact(src []byte) string {
 	var b strings.Builder
 	s := scanner.New(token.NewFile(""), src, nil, scanner.IncludeComments)
@@ -102,8 +100,8 @@ func redact(src []byte) string {
 	}
 }
 
-// commentEnd returns the offset after a comment. The token of a comment can be shorter than the comment, because the scanner removes
-// carriage returns.
+// commentEnd returns the offset just past a comment. The token can be shorter than the comment itself because the scanner removes carriage
+// returns.
 func commentEnd(src []byte, start int) int {
 	closing, after := "\n", 0
 	if bytes.HasPrefix(src[start:], []byte("/*")) {

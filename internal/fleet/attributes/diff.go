@@ -20,17 +20,17 @@ import (
 type Policies struct {
 	Conflict fleetmanagementv1alpha1.ConflictPolicy
 	Release  fleetmanagementv1alpha1.ReleasePolicy
-	// Unknown reports whether the attributes of a resource are not known yet. While the attributes are unknown, Diff keeps the recorded owners
-	// and does not correct changes by other clients. Optional.
+	// Unknown reports whether a resource's attributes are still unknown. While they are, Diff keeps the recorded owners and does not
+	// correct changes made by other clients. Optional.
 	Unknown func(kind fleetmanagementv1alpha1.OwnerKind, name string) bool
 }
 
-// Plan contains the changes to the remote attributes of a collector.
+// Plan describes the changes to a collector's remote attributes.
 type Plan struct {
 	// Ops are the operations, sorted by key, with removals first. An operation fails if the attribute has changed in the meantime.
 	Ops []client.Op
-	// Owners are the owners of the attributes after Ops, sorted by key. Each owner also contains the previous value of the attribute, which
-	// Candor can restore later.
+	// Owners are the attribute owners once Ops has been applied, sorted by key. Each owner also records the attribute's previous value so
+	// that Candor can restore it later.
 	Owners []fleetmanagementv1alpha1.AttributeOwner
 	// Conflicts are the sorted keys of attributes that another client has set to a different value. Depending on the conflict policy, Ops
 	// overwrites or omits the conflicting attributes, or is empty.
@@ -40,9 +40,9 @@ type Plan struct {
 	live  map[string]string
 }
 
-// Diff returns the changes from the live to the desired remote attributes of a collector. owned are the owners from the last plan.
-// Attributes that are neither desired nor owned do not change. An owned attribute that is no longer desired is removed or gets its previous
-// value back, unless another client has changed it. To release all attributes, use an empty Merged.
+// Diff returns the changes that turn a collector's live remote attributes into the desired ones. owned lists the owners from the previous
+// plan. Attributes that are neither desired nor owned are left alone. An owned attribute that is no longer desired is removed or restored
+// to its previous value, unless another client has changed it. To release all attributes, pass an empty Merged.
 func Diff(desired Merged, live map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner, policies Policies) Plan {
 	plan := Plan{owned: owned, live: live}
 	records := make(map[string]fleetmanagementv1alpha1.AttributeOwner, len(owned))
@@ -104,8 +104,8 @@ func (p *Plan) set(key string, claim Claim, live liveValue, record fleetmanageme
 	p.Owners = append(p.Owners, owner)
 }
 
-// release adds the operation that removes an attribute or restores its previous value. Reserved attributes are ignored, because Candor
-// never sets them.
+// release adds the operation that removes an attribute or restores its previous value. Reserved attributes are ignored because Candor never
+// sets them.
 func (p *Plan) release(record fleetmanagementv1alpha1.AttributeOwner, live map[string]string, policy fleetmanagementv1alpha1.ReleasePolicy) {
 	value, present := live[record.Key]
 	if !present || value != record.Value || strings.HasPrefix(record.Key, ReservedPrefix) {
@@ -120,9 +120,8 @@ func (p *Plan) release(record fleetmanagementv1alpha1.AttributeOwner, live map[s
 	}
 }
 
-// OwnersAhead returns the owners to record before the operations are sent, and whether these owners differ from the recorded owners.
-// OwnersAhead includes the attributes that the operations add or overwrite, so that Candor can remove or restore the attributes even after
-// a crash.
+// OwnersAhead returns the owners to record before the operations are sent, and whether they differ from those already recorded. They cover
+// the attributes that the operations add or overwrite, so that Candor can remove or restore those attributes even after a crash.
 func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, differ bool) {
 	owners = slices.Clone(p.owned)
 	for _, o := range p.Owners {
@@ -138,8 +137,8 @@ func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, di
 	return owners, differ
 }
 
-// Without returns the plan without the operations on the given keys. An attribute keeps its recorded owner if the live value is the
-// recorded value.
+// Without returns the plan without the operations on the given keys. An attribute keeps its recorded owner if its live value still matches
+// the recorded value.
 func (p Plan) Without(keys ...string) Plan {
 	if len(keys) == 0 {
 		return p
@@ -160,7 +159,7 @@ func sortOwners(owners []fleetmanagementv1alpha1.AttributeOwner) {
 	slices.SortFunc(owners, func(a, b fleetmanagementv1alpha1.AttributeOwner) int { return cmp.Compare(a.Key, b.Key) })
 }
 
-// Apply returns the remote attributes after the operations.
+// Apply returns the remote attributes that result from applying ops to live.
 func Apply(live map[string]string, ops []client.Op) map[string]string {
 	after := make(map[string]string, len(live)+len(ops))
 	maps.Copy(after, live)

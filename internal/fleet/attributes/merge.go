@@ -21,10 +21,9 @@ const ReservedPrefix = "collector."
 // Layer contains the attributes that a resource defines for a collector.
 type Layer struct {
 	Kind fleetmanagementv1alpha1.OwnerKind
-	// Name is the name of the resource, in the format namespace/name.
+	// Name is the resource's name in the form namespace/name.
 	Name string
-	// Priority decides between resources of the same kind. The highest priority wins. With equal priorities, the alphabetically first Name
-	// wins.
+	// Priority ranks resources of the same kind. The highest priority wins, and ties go to the Name that sorts first.
 	Priority   int32
 	Attributes map[string]string
 }
@@ -40,24 +39,24 @@ var precedence = []fleetmanagementv1alpha1.OwnerKind{
 type Limits struct {
 	// Key and Value are the maximum lengths of keys and values, in characters.
 	Key, Value int
-	// Total is the maximum number of attributes. Others is the number of attributes that count toward Total, but are not defined by the
+	// Total is the maximum number of attributes. Others is the number of attributes that count toward Total but are not defined by the
 	// layers.
 	Total, Others int
-	// Forbidden returns the reason why TenantPolicies do not allow an attribute, or an empty string if the attribute is allowed. Optional.
+	// Forbidden returns the reason TenantPolicies do not allow an attribute, or an empty string if they do. Optional.
 	Forbidden func(key, value string) string
 }
 
 // DefaultLimits returns the limits that Grafana documents.
 func DefaultLimits() Limits { return Limits{Key: 100, Value: 150, Total: 100} }
 
-// WithValue returns the limits with a different maximum value length, in characters. 0 keeps the current limit.
+// WithValue returns the limits with a different maximum value length, in characters. Zero keeps the current limit.
 func (l Limits) WithValue(characters int) Limits {
 	l.Value = cmp.Or(characters, l.Value)
 	return l
 }
 
-// WithOthers sets Others to the number of live attributes that remain although the layers do not define them: attributes of other clients,
-// and attributes whose previous value is restored.
+// WithOthers sets Others to the number of live attributes that remain even though the layers do not define them: those set by other
+// clients, and those whose previous value will be restored.
 func (l Limits) WithOthers(live map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner, layers []Layer,
 	release fleetmanagementv1alpha1.ReleasePolicy,
 ) Limits {
@@ -75,7 +74,7 @@ func (l Limits) WithOthers(live map[string]string, owned []fleetmanagementv1alph
 	return l
 }
 
-// Check returns the reason why an attribute is invalid or forbidden, or an empty string if the attribute is valid. Check ignores Total.
+// Check returns the reason an attribute is invalid or forbidden, or an empty string if it is valid. It ignores Total.
 func (l Limits) Check(key, value string) string {
 	switch {
 	case key == "":
@@ -95,14 +94,14 @@ func (l Limits) Check(key, value string) string {
 	}
 }
 
-// Merged contains the attributes of a collector, and the problems that Merge found in the layers.
+// Merged holds a collector's merged attributes and any problems that Merge found in the layers.
 type Merged struct {
-	// Attributes contains the value of each key, and the resource that defines the value.
+	// Attributes maps each key to its value and the resource that defines it.
 	Attributes map[string]Claim
-	// Invalid contains the attributes that cannot be set, sorted by precedence and key. If a layer with lower precedence defines the same key,
+	// Invalid lists the attributes that cannot be set, sorted by precedence and key. If a layer with lower precedence defines the same key,
 	// the value from that layer is used instead.
 	Invalid []InvalidAttribute
-	// Ties contains the keys for which resources of the same kind and priority define different values, sorted by key.
+	// Ties lists the keys for which resources of the same kind and priority define different values, sorted by key.
 	Ties []Tie
 }
 
@@ -140,7 +139,7 @@ func (m Merged) Desired() map[string]string {
 }
 
 // Merge selects one value for each key. ExternalAttributeSyncs take precedence over the Collector, and the Collector over
-// RemoteAttributePolicies. Within a kind, Priority and Name decide. The order of the layers does not matter.
+// RemoteAttributePolicies. Within a kind, layers are ranked by Priority and then by Name. The order of the layers does not matter.
 func Merge(layers []Layer, limits Limits) Merged {
 	layers = slices.SortedStableFunc(slices.Values(layers), comparePrecedence)
 	merged := Merged{Attributes: map[string]Claim{}}

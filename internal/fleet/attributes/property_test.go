@@ -45,7 +45,7 @@ func randomLive(random *rand.Rand) attrs {
 	return live
 }
 
-// applyPlan returns the attributes after a plan, and fails if an operation is not possible.
+// applyPlan returns the attributes that result from a plan. It fails the test if an operation cannot be applied.
 func applyPlan(g *WithT, live attrs, plan Plan) attrs {
 	before := maps.Clone(live)
 	g.Expect(Fits(live, plan.Ops)).To(BeTrue(), "%v on %v", plan.Ops, live)

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// NotStoredError is returned if Fleet Management accepts operations but does not apply them. All other operations of the request were
+// NotStoredError is returned if Fleet Management accepts operations but does not apply them. All other operations in the request were
 // applied.
 type NotStoredError struct {
 	// Keys are the keys of the operations that had no effect.
@@ -26,15 +26,15 @@ type NotStoredError struct {
 
 // Error implements error.
 func (e *NotStoredError) Error() string {
-	return fmt.Sprintf("Fleet Management accepted the change to %q, but did not apply it", e.Keys)
+	return fmt.Sprintf("Fleet Management accepted the change to %q but did not apply it", e.Keys)
 }
 
-// BulkUpdateCollectors applies the operations in order to each collector. An error means that no collector has changed, unless the error is
-// a *NotStoredError, or the operations are the first change to several kinds of keys (see keyKind) at once.
+// BulkUpdateCollectors applies the operations in order to each collector. An error means that no collector has changed, unless it is a
+// *NotStoredError or the operations span several kinds of keys (see keyKind) whose paths have not been verified yet.
 //
-// The documented path of a remote attribute differs from the path that other clients send, and a response does not show whether an
-// operation had an effect. Until a path is verified for a kind of key, BulkUpdateCollectors reads the first collector before and after the
-// change. If the documented path is rejected or has no effect, BulkUpdateCollectors tries the other path.
+// The documented path of a remote attribute differs from the one that other clients send, and a response does not show whether an operation
+// had an effect. Until a path has been verified for a kind of key, BulkUpdateCollectors reads the first collector before and after the
+// change. If the documented path is rejected or has no effect, it tries the other one.
 func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []Op) error {
 	if len(ids) == 0 || !slices.ContainsFunc(ops, c.paths.isUnverified) {
 		return c.applyOps(ctx, ids, ops, documentedPath)
@@ -63,9 +63,9 @@ func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []O
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: notStored}
 }
 
-// tryPath applies the operations with one path format, and returns the operations that had no effect. before is the first collector before
-// the change. If the collector cannot be read after the change, tryPath assumes that all operations are in effect, and the next request is
-// verified instead.
+// tryPath applies the operations using one path format and returns those that had no effect. before is the first collector as it was before
+// the change. If the collector cannot be read afterward, tryPath assumes that all operations took effect, and the next request is verified
+// instead.
 func (c *Client) tryPath(ctx context.Context, ids []string, ops []Op, form pathForm, before Collector) (missing []Op, err error) {
 	if err := c.applyOps(ctx, ids, ops, form); err != nil {
 		return ops, err
@@ -92,7 +92,7 @@ func (o Op) isInEffect(c Collector) bool {
 	return exists && value == o.Value
 }
 
-// applyOps sends one request. form is the path format for keys whose format is not verified yet.
+// applyOps sends one request. form is the path format for keys whose format has not been verified yet.
 func (c *Client) applyOps(ctx context.Context, ids []string, ops []Op, form pathForm) error {
 	request := &collectorv1.BulkUpdateCollectorsRequest{Ids: ids}
 	for _, op := range ops {
@@ -102,7 +102,7 @@ func (c *Client) applyOps(ctx context.Context, ids []string, ops []Op, form path
 	return err
 }
 
-// pathForm is the format of the path of a remote attribute in an operation.
+// pathForm is the path format that an operation uses to address a remote attribute.
 type pathForm int
 
 const (
@@ -121,14 +121,14 @@ func (f pathForm) path(key string) string {
 	return "remoteAttributes." + key
 }
 
-// keyKind groups the keys that need the same path format. Dots and slashes are relevant because they also separate the parts of a path.
+// keyKind groups the keys that need the same path format. Dots and slashes matter because they also separate the parts of a path.
 type keyKind struct{ dots, slashes bool }
 
 func kindOfKey(key string) keyKind {
 	return keyKind{dots: strings.Contains(key, "."), slashes: strings.ContainsAny(key, "/~")}
 }
 
-// attributePaths contains the verified path format for each kind of key. The zero value is ready to use.
+// attributePaths records the verified path format for each kind of key. The zero value is ready to use.
 type attributePaths struct {
 	mu       sync.Mutex
 	verified map[keyKind]pathForm

@@ -142,7 +142,7 @@ func TestBulkUpdateRemembersOnlyAPathThatChangedSomething(t *testing.T) {
 	}
 }
 
-func TestBulkUpdateDoesNotRepeatARequestWithoutAnAnswer(t *testing.T) {
+func TestBulkUpdateDoesNotRepeatARequestWithoutAResponse(t *testing.T) {
 	g := NewWithT(t)
 	f := startWithCollectors(t, fleetserver.Options{})
 	f.server.Fail(fleetserver.Rule{Procedure: "BulkUpdateCollectors", Respond: fleetserver.Drop()})

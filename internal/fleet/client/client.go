@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package client calls the Grafana Fleet Management API. A process must have only one Client, because the Client enforces the rate limit.
-// Errors are faults, which define how a controller reacts.
+// Package client calls the Grafana Fleet Management API. A process must have only one Client because the rate limit is enforced per Client.
+// Errors are faults, which determine how a controller reacts.
 package client
 
 import (
@@ -34,38 +34,36 @@ const (
 	callTimeout = 30 * time.Second
 	listTimeout = 2 * time.Minute
 
-	// pauseAfterRejection is the duration of a pause after the credentials or the URL were rejected.
+	// pauseAfterRejection is how long requests are paused after the credentials or the URL are rejected.
 	pauseAfterRejection = time.Minute
-	// maxFailures is the number of consecutive requests without a valid response that causes a pause.
+	// maxFailures is how many consecutive requests must go without a valid response to trigger a pause.
 	maxFailures = 5
-	// pauseAfterFailures is the duration of the pause after maxFailures failures.
+	// pauseAfterFailures is how long requests are paused after maxFailures failures.
 	pauseAfterFailures = 30 * time.Second
 )
 
 // Options configure a Client.
 type Options struct {
-	// Credentials returns the current credentials, or an error that wraps ErrNoCredentials. The Client calls Credentials for each request.
-	// Required.
+	// Credentials returns the current credentials, or an error that wraps ErrNoCredentials. It is called for each request. Required.
 	Credentials func() (Credentials, error)
-	// HTTP sends the requests. HTTP must not follow redirects, and must limit responses to MaxResponse. Required.
+	// HTTP sends the requests. It must not follow redirects and must limit responses to MaxResponse bytes. Required.
 	HTTP *http.Client
 	// Clock is used for the rate limit and for pauses. Required.
 	Clock clock.Clock
 	// RPS is the maximum average number of requests per second. Defaults to 3.
 	RPS float64
-	// Burst is the maximum number of requests at once. Defaults to 50.
+	// Burst is the maximum number of requests in a burst. Defaults to 50.
 	Burst int
 	// Metrics records the number and duration of requests. Optional.
 	Metrics *Metrics
 	// Tracer creates a span for each request. Optional.
 	Tracer trace.TracerProvider
-	// Recovered is called when rejected credentials are accepted again, when the credentials change, and when missing credentials appear.
-	// Recovered must neither block nor call the Client. Optional.
+	// Recovered is called when rejected credentials are accepted again, when the credentials change, and when missing credentials become
+	// available. It must not block or call the Client. Optional.
 	Recovered func()
 }
 
-// Client calls Fleet Management. A Client does not retry failed requests, because the controllers retry. A Client is safe for concurrent
-// use.
+// Client calls Fleet Management. It leaves retries to the controllers. A Client is safe for concurrent use.
 //
 // All errors are of type *fault.Fault. Errors from failed requests wrap an *Error.
 type Client struct {
@@ -75,10 +73,10 @@ type Client struct {
 
 	mu sync.Mutex
 	// fingerprint and stack identify the last valid credentials. unusable is the condition reason if the current credentials are missing or
-	// invalid, and is otherwise empty.
+	// invalid, and empty otherwise.
 	fingerprint, stack string
 	unusable           string
-	// pauses contains the current pauses, by procedure. The pause with the empty key affects all procedures.
+	// pauses holds the current pauses by procedure. The empty key applies to all procedures.
 	pauses map[string]pause
 	// failures counts consecutive requests without a valid response.
 	failures int
@@ -86,14 +84,14 @@ type Client struct {
 	lacksV2 bool
 }
 
-// pause is a period without requests. Pauses work as a circuit breaker: the first request after the pause shows whether the problem
-// persists.
+// pause is a period during which no requests are sent. Pauses act as a circuit breaker: the first request after the pause shows whether the
+// problem persists.
 type pause struct {
 	until time.Time
 	cause *Error
 }
 
-// New returns a Client, without sending any requests.
+// New returns a Client. It does not send any requests.
 func New(options Options) *Client {
 	if options.RPS <= 0 {
 		options.RPS = defaultRPS
@@ -115,7 +113,7 @@ func New(options Options) *Client {
 	return c
 }
 
-// SetRate sets the maximum average number of requests per second. If rps is zero or exceeds Options.RPS, SetRate uses Options.RPS.
+// SetRate sets the maximum average number of requests per second. If rps is zero or exceeds Options.RPS, Options.RPS is used instead.
 func (c *Client) SetRate(rps float64) {
 	if rps <= 0 || rps > c.options.RPS {
 		rps = c.options.RPS
@@ -129,9 +127,9 @@ func (c *Client) Available() error {
 	return err
 }
 
-// Bind returns the identifier of the current stack, and a context for requests to this stack only. If the credentials change to another
-// stack, requests with the context fail with ErrOtherStack, because each stack has different IDs. Without credentials, Bind returns the
-// identifier of the last stack, or an empty string.
+// Bind returns the current stack's identifier and a context bound to that stack. If the credentials switch to another stack, requests that
+// use the context fail with ErrOtherStack because IDs differ between stacks. If there are no credentials, Bind returns the last known
+// stack's identifier, or an empty string.
 func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string) {
 	_, _ = c.readCredentials()
 	c.mu.Lock()
@@ -144,8 +142,8 @@ func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string)
 
 type stackKey struct{}
 
-// send sends a request and returns the body of the response. send waits for the rate limit, but not for the end of a pause.
-func (c *Client) send(ctx context.Context, procedure, contentType string, body []byte) (answer []byte, err error) {
+// send sends a request and returns the response body. It waits for the rate limiter but fails immediately during a pause.
+func (c *Client) send(ctx context.Context, procedure, contentType string, body []byte) (response []byte, err error) {
 	ctx, span := c.startSpan(ctx, procedure)
 	defer func() { endSpan(span, err) }()
 	if _, err := c.admit(ctx, procedure); err != nil {
@@ -160,15 +158,15 @@ func (c *Client) send(ctx context.Context, procedure, contentType string, body [
 	}
 	span.SetAttributes(serverAttributes(credentials)...)
 	start := c.options.Clock.Now()
-	answer, failure := c.exchange(ctx, credentials, procedure, contentType, body)
+	response, failure := c.exchange(ctx, credentials, procedure, contentType, body)
 	c.options.Metrics.observe(procedure, failure, c.options.Clock.Since(start))
-	if ctx.Err() == nil { // a timeout of the caller is not a failure of the server
+	if ctx.Err() == nil { // the caller timing out is not a server failure
 		c.updatePauses(procedure, credentials, failure)
 	}
 	if failure != nil {
 		return nil, failure.fault()
 	}
-	return answer, nil
+	return response, nil
 }
 
 // admit returns the credentials for a request, or an error if requests are paused.
@@ -192,7 +190,7 @@ func (c *Client) admit(ctx context.Context, procedure string) (Credentials, erro
 	return credentials, nil
 }
 
-// readCredentials returns the current credentials. If the credentials have changed, all pauses end.
+// readCredentials returns the current credentials. If they have changed, it ends all pauses.
 func (c *Client) readCredentials() (Credentials, error) {
 	credentials, err := c.options.Credentials()
 	reason := fleetmanagementv1alpha1.ReasonNoCredentials
@@ -234,7 +232,7 @@ func (c *Client) waitForRateLimit(ctx context.Context, procedure string) error {
 	}
 	if ctx.Err() != nil {
 		reservation.CancelAt(c.options.Clock.Now())
-		return aborted(procedure, "the request was canceled while it was waiting for the rate limit", ctx.Err()).fault()
+		return aborted(procedure, "the request was canceled while waiting for the rate limiter", ctx.Err()).fault()
 	}
 	return nil
 }
@@ -261,7 +259,7 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	case failure == nil:
 		c.endPause(procedure)
 	case (procedure == getLimits || procedure == listCollectorsV2) && failure.class != busy && failure.class != unauthenticated:
-		// Not every stack supports GetLimits and version 2 of ListCollectors, and Candor works without these procedures.
+		// Not every stack supports GetLimits or version 2 of ListCollectors, and Candor works without them.
 	case failure.class == busy:
 		c.beginPause("", failure, now.Add(failure.RetryAfter))
 	case failure.class == unauthenticated:
@@ -275,7 +273,7 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	}
 }
 
-// beginPause keeps the first cause of consecutive pauses, so that conditions do not change with every attempt.
+// beginPause keeps the original cause across consecutive pauses so that conditions do not change with every attempt.
 func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 	if last, exists := c.pauses[key]; exists && last.cause.class == cause.class {
 		cause = last.cause
@@ -283,8 +281,8 @@ func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 	c.pauses[key] = pause{until, cause}
 }
 
-// endPause ends a pause that has expired. A request that succeeds before the pause has expired was sent before the pause began, and does
-// not end the pause. endPause calls Recovered, unless the controllers already know when the pause ends.
+// endPause ends a pause that has expired. A request that succeeds during a pause was sent before the pause began, so it does not end it.
+// endPause calls Recovered unless the controllers already know when the pause ends.
 func (c *Client) endPause(key string) {
 	if last, exists := c.pauses[key]; exists && !c.options.Clock.Now().Before(last.until) {
 		delete(c.pauses, key)
@@ -294,7 +292,7 @@ func (c *Client) endPause(key string) {
 	}
 }
 
-// pauseReasons returns all reasons for pauses, and whether requests are currently paused for each reason.
+// pauseReasons maps each reason label on fleet_api_paused to whether it currently applies.
 func (c *Client) pauseReasons() map[string]bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -316,7 +314,7 @@ func (c *Client) pauseReasons() map[string]bool {
 
 func isList(procedure string) bool { return strings.HasPrefix(path.Base(procedure), "List") }
 
-// pausedError is the error of a request that was not sent because of a pause. The text of a pausedError is the same for all procedures.
+// pausedError is returned for a request that was not sent because of a pause. Its text is the same for all procedures.
 type pausedError struct{ cause *Error }
 
 // Error implements error.

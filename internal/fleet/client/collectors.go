@@ -29,7 +29,7 @@ const (
 )
 
 // ListCollectors calls visit for each collector. The collectors include their state if the stack supports version 2 of the API. If
-// ListCollectors returns an error, visit has not received all collectors.
+// ListCollectors returns an error, visit may not have received all collectors.
 func (c *Client) ListCollectors(ctx context.Context, visit func(Collector)) error {
 	c.mu.Lock()
 	lacksV2 := c.lacksV2
@@ -97,7 +97,7 @@ func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 	}
 }
 
-// stateTexts deduplicates the strings in collector states, because thousands of collectors report the same strings.
+// stateTexts deduplicates the strings in collector states because thousands of collectors report the same ones.
 type stateTexts map[string]string
 
 func (t stateTexts) share(text string) string {
@@ -139,36 +139,36 @@ func cutError(message string) string {
 	return message[:end]
 }
 
-// listAtOnce decodes one collector at a time, because a decoded list of 30,000 collectors is several times larger than the response.
+// listAtOnce decodes one collector at a time because a decoded list of 30,000 collectors is several times larger than the response.
 func (c *Client) listAtOnce(ctx context.Context, visit func(Collector)) error {
 	request, err := proto.Marshal(&collectorv1.ListCollectorsRequest{})
 	if err != nil {
 		return err
 	}
 	const procedure = collectorService + "ListCollectors"
-	answer, err := c.send(ctx, procedure, protobuf, request)
+	response, err := c.send(ctx, procedure, protobuf, request)
 	if err != nil {
 		return err
 	}
 	const fieldCollectors = 1
-	for len(answer) > 0 {
-		number, kind, length := protowire.ConsumeTag(answer)
+	for len(response) > 0 {
+		number, kind, length := protowire.ConsumeTag(response)
 		if length < 0 {
 			return invalidResponse(procedure, protowire.ParseError(length))
 		}
-		answer = answer[length:]
+		response = response[length:]
 		if number != fieldCollectors || kind != protowire.BytesType {
-			if length = protowire.ConsumeFieldValue(number, kind, answer); length < 0 {
+			if length = protowire.ConsumeFieldValue(number, kind, response); length < 0 {
 				return invalidResponse(procedure, protowire.ParseError(length))
 			}
-			answer = answer[length:]
+			response = response[length:]
 			continue
 		}
-		encoded, length := protowire.ConsumeBytes(answer)
+		encoded, length := protowire.ConsumeBytes(response)
 		if length < 0 {
 			return invalidResponse(procedure, protowire.ParseError(length))
 		}
-		answer = answer[length:]
+		response = response[length:]
 		var collector collectorv1.Collector
 		if err := proto.Unmarshal(encoded, &collector); err != nil {
 			return invalidResponse(procedure, err)
@@ -178,7 +178,7 @@ func (c *Client) listAtOnce(ctx context.Context, visit func(Collector)) error {
 	return nil
 }
 
-// GetCollector returns a collector by its ID, without its state, or a NotFound fault.
+// GetCollector returns the collector with the given ID, without its state, or a NotFound fault.
 func (c *Client) GetCollector(ctx context.Context, id string) (Collector, error) {
 	collector, err := call[collectorv1.Collector](ctx, c, collectorService+"GetCollector", &collectorv1.GetCollectorRequest{Id: id})
 	if err != nil {
@@ -187,16 +187,16 @@ func (c *Client) GetCollector(ctx context.Context, id string) (Collector, error)
 	return collectorOf(collector), nil
 }
 
-// UpdateCollector replaces the name and all remote attributes of a collector. Enabled is also updated, unless Enabled is nil.
+// UpdateCollector replaces a collector's name and all of its remote attributes. It also updates Enabled unless that field is nil.
 func (c *Client) UpdateCollector(ctx context.Context, collector Collector) error {
 	_, err := call[collectorv1.Collector](ctx, c, collectorService+"UpdateCollector", &collectorv1.UpdateCollectorRequest{Collector: collector.message()})
 	return err
 }
 
-// getLimits is an undocumented procedure that some stacks do not support, and that some access policies do not allow.
+// getLimits is an undocumented procedure that some stacks do not support and some access policies do not allow.
 const getLimits = "/tenant.v1.TenantService/GetLimits"
 
-// Limits returns the limits of the stack. All limits are zero if the stack does not return them.
+// Limits returns the stack's limits. All limits are zero if the stack does not report them.
 func (c *Client) Limits(ctx context.Context) (Limits, error) {
 	// The JSON names differ between servers.
 	var limits struct {
@@ -218,7 +218,7 @@ func (c *Client) Limits(ctx context.Context) (Limits, error) {
 	}, nil
 }
 
-// number is a JSON number, or a string with a number: protobuf encodes 64-bit integers as strings.
+// number is a JSON number or a numeric string, since protobuf encodes 64-bit integers as strings.
 type number float64
 
 // UnmarshalJSON implements json.Unmarshaler.

@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// sourceGrafana is SOURCE_TYPE_GRAFANA, which the generated code does not contain yet.
+// sourceGrafana is SOURCE_TYPE_GRAFANA, which the generated code does not define yet.
 const sourceGrafana pipelinev1.PipelineSource_SourceType = 3
 
 // Values of Collector.Type.
@@ -46,7 +46,7 @@ func (p Pipeline) message() (*pipelinev1.Pipeline, error) {
 		if err != nil {
 			return nil, &fault.Fault{
 				Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError,
-				Err: fmt.Errorf("encoding the metadata of the pipeline: %w", err),
+				Err: fmt.Errorf("encoding the pipeline metadata: %w", err),
 			}
 		}
 		message.Metadata = metadata

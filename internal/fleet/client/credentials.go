@@ -21,22 +21,22 @@ import (
 // ErrNoCredentials means that the credentials are missing, incomplete or unreadable.
 var ErrNoCredentials = errors.New("no credentials for Fleet Management")
 
-// Keys of the Secret with the credentials. In a mounted Secret, each key is a file.
+// Keys in the credentials Secret. In a mounted Secret, each key is a file.
 const (
 	fileBaseURL  = "base-url"
 	fileUsername = "username"
 	filePassword = "password"
 )
 
-// Credentials contain the URL, username and password for Fleet Management. Printed and marshaled Credentials contain only the host.
+// Credentials contain the URL, username and password for Fleet Management. When printed or marshaled, they reveal only the host.
 type Credentials struct {
-	// BaseURL must start with https://, and can end with the name of a service, as in the URL that Grafana shows.
+	// BaseURL must start with https:// and can end with a service name, as in the URL that Grafana shows.
 	BaseURL string
-	// Username is the ID of the stack, and Password is the token of an access policy.
+	// Username is the stack ID, and Password is an access policy token.
 	Username, Password string
 }
 
-// String returns a description that contains the host, but not the username or password.
+// String returns a description that includes the host but not the username or password.
 func (c Credentials) String() string { return "credentials for " + cmp.Or(c.host(), "an unknown host") }
 
 func (c Credentials) host() string {
@@ -53,8 +53,8 @@ func (c Credentials) Format(state fmt.State, _ rune) { _, _ = io.WriteString(sta
 // MarshalJSON returns the same text as String.
 func (c Credentials) MarshalJSON() ([]byte, error) { return json.Marshal(c.String()) }
 
-// FolderCredentials returns a function that reads the files base-url, username and password in a folder on each call. If the folder
-// contains none of the files, the function returns fallback.
+// FolderCredentials returns a function that reads the base-url, username and password files from a folder on each call. If the folder
+// contains none of them, the function returns fallback.
 func FolderCredentials(folder string, fallback Credentials) func() (Credentials, error) {
 	return func() (Credentials, error) {
 		read, err := readFolder(folder)
@@ -68,14 +68,14 @@ func FolderCredentials(folder string, fallback Credentials) func() (Credentials,
 	}
 }
 
-// readFolder reads the files again if the volume was updated in the meantime. Otherwise, readFolder could combine a new username with an
-// old password.
+// readFolder starts over if the volume is updated while the files are being read. Otherwise, it could combine a new username with an old
+// password.
 func readFolder(folder string) (Credentials, error) {
 	if folder == "" {
 		return Credentials{}, nil
 	}
 	for {
-		// The kubelet updates all files of a volume at once by replacing the link ..data.
+		// The kubelet updates all files in a volume atomically by replacing the ..data symlink.
 		before, _ := os.Readlink(filepath.Join(folder, "..data"))
 		read, err := readFiles(folder)
 		if after, _ := os.Readlink(filepath.Join(folder, "..data")); after == before {
@@ -108,12 +108,12 @@ func (c Credentials) complete(where, baseURL, username, password string) error {
 	case 0:
 		return nil
 	case 3:
-		return fmt.Errorf("%w: create the candor-fleet Secret in the namespace of the manager, with base-url, username and password", ErrNoCredentials)
+		return fmt.Errorf("%w: create the candor-fleet Secret in the manager's namespace with the keys base-url, username and password", ErrNoCredentials)
 	}
-	return fmt.Errorf("%w: %s lacks %s", ErrNoCredentials, where, strings.Join(missing, " and "))
+	return fmt.Errorf("%w: %s is missing %s", ErrNoCredentials, where, strings.Join(missing, " and "))
 }
 
-// stack identifies the stack of the credentials. The URL is ignored, because a stack can have several URLs.
+// stack identifies the stack that the credentials belong to. The URL is ignored because a stack can have several URLs.
 func (c Credentials) stack() string { return hash(c.Username) }
 
 // fingerprint returns a hash of all fields. A Client stores the hash instead of the password to detect changes.
@@ -127,17 +127,16 @@ func hash(parts ...string) string {
 // services are the suffixes of the URLs that Grafana shows.
 var services = []string{"/pipeline.v1.PipelineService", "/collector.v1.CollectorService", "/tenant.v1.TenantService"}
 
-// normalize removes surrounding whitespace from all fields, and the name of a service from BaseURL. normalize returns an error if BaseURL
-// is invalid.
+// normalize trims whitespace from all fields and strips any service name from BaseURL. It returns an error if BaseURL is invalid.
 func (c Credentials) normalize() (Credentials, error) {
 	address, err := url.Parse(strings.TrimSpace(c.BaseURL))
 	switch {
 	case err != nil:
-		return Credentials{}, errors.New("base-url is not a URL such as https://fleet-management-prod-001.grafana.net")
+		return Credentials{}, errors.New("base-url is not a valid URL: use one such as https://fleet-management-prod-001.grafana.net")
 	case address.Scheme != "https" || address.Hostname() == "":
 		return Credentials{}, errors.New("base-url must start with https:// and a host")
 	case address.User != nil:
-		return Credentials{}, errors.New("base-url must not contain a username or password: use the keys username and password")
+		return Credentials{}, errors.New("base-url must not contain a username or password: use the username and password keys instead")
 	case address.RawQuery != "" || address.Fragment != "":
 		return Credentials{}, errors.New("base-url must not contain ? or #")
 	}

@@ -34,10 +34,10 @@ func TestFolderCredentials(t *testing.T) {
 		"the folder is complete":        {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, inFolder, ""},
 		"the folder is empty":           {nil, environment, environment, ""},
 		"the folder has other files":    {map[string]string{"README": "x"}, environment, environment, ""},
-		"the folder lacks a file":       {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}, " lacks base-url"},
-		"the folder has empty files":    {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}, " lacks username and password"},
-		"there are none":                {nil, client.Credentials{}, client.Credentials{}, ": create the candor-fleet Secret in the namespace of the manager, with base-url, username and password"},
-		"the environment is incomplete": {nil, client.Credentials{BaseURL: "https://fleet.example", Username: "1"}, client.Credentials{}, ": the environment lacks FLEET_MANAGEMENT_PASSWORD"},
+		"the folder lacks a file":       {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}, " is missing base-url"},
+		"the folder has empty files":    {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}, " is missing username and password"},
+		"there are none":                {nil, client.Credentials{}, client.Credentials{}, ": create the candor-fleet Secret in the manager's namespace with the keys base-url, username and password"},
+		"the environment is incomplete": {nil, client.Credentials{BaseURL: "https://fleet.example", Username: "1"}, client.Credentials{}, ": the environment is missing FLEET_MANAGEMENT_PASSWORD"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -62,7 +62,7 @@ func TestFolderCredentials(t *testing.T) {
 	})
 }
 
-// mount writes files like the kubelet: as symbolic links into a folder that is replaced as a whole.
+// mount writes files the way the kubelet does: as symbolic links into a folder that is replaced as a whole.
 func mount(t *testing.T, folder, version string, files map[string]string) {
 	t.Helper()
 	g := NewWithT(t)

@@ -18,10 +18,10 @@ import (
 var (
 	// ErrExists means that the name of a new pipeline is already in use.
 	ErrExists = errors.New("already exists")
-	// ErrOtherStack means that the credentials no longer belong to the stack of the request.
+	// ErrOtherStack means that the credentials no longer belong to the stack that the request is bound to.
 	ErrOtherStack = errors.New("the credentials belong to another stack")
 	// ErrMismatch means that an attribute does not have the value that an operation expects.
-	ErrMismatch = errors.New("another value was expected")
+	ErrMismatch = errors.New("a different value was expected")
 )
 
 // Error describes a failed request.
@@ -30,11 +30,11 @@ type Error struct {
 	Procedure string
 	// Status is the HTTP status, or zero if there was no response.
 	Status int
-	// Code is the error code of the API, such as not_found, or empty if the response came from another server, such as a gateway.
+	// Code is the API error code, such as not_found, or empty if the response came from another server, such as a gateway.
 	Code string
 	// Message is the error message from the server, as one line of up to 200 bytes.
 	Message string
-	// RetryAfter is the time to wait before the next request, if the server limits the rate.
+	// RetryAfter is the time to wait before the next request if this one was rate limited.
 	RetryAfter time.Duration
 
 	class class
@@ -44,7 +44,7 @@ type Error struct {
 // Error implements error.
 func (e *Error) Error() string { return e.Procedure + ": " + e.describe() }
 
-// describe returns the text of the error without the procedure.
+// describe returns the error text without the procedure.
 func (e *Error) describe() string {
 	text := classes[e.class].text
 	switch {
@@ -59,7 +59,7 @@ func (e *Error) describe() string {
 	return text
 }
 
-// Unwrap returns the cause, if any, such as the error of the context.
+// Unwrap returns the cause, if any, such as a context error.
 func (e *Error) Unwrap() error { return e.cause }
 
 // Is matches ErrExists and ErrMismatch.
@@ -73,18 +73,18 @@ func (e *Error) Is(target error) bool {
 	return false
 }
 
-// isResultOfAPI reports whether the API itself processed the request. If the API processed the request, other requests can still succeed.
+// isResultOfAPI reports whether the API itself processed the request. If so, other requests may still succeed.
 func (e *Error) isResultOfAPI() bool {
 	switch e.class {
 	case unauthenticated, busy:
 		return false
-	case failed: // these codes can apply to a single request, and do not indicate an outage
+	case failed: // these codes can apply to a single request and do not indicate an outage
 		return e.Code == "internal" || e.Code == "unknown" || e.Code == "data_loss"
 	}
 	return e.Code != ""
 }
 
-// aborted returns the error of a request that was not sent.
+// aborted returns the error for a request that was not sent.
 func aborted(procedure, message string, cause error) *Error {
 	return &Error{Procedure: path.Base(procedure), Message: message, class: failed, cause: cause}
 }
@@ -113,15 +113,15 @@ var classes = map[class]struct {
 	unauthenticated: {fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed, "Fleet Management rejected the credentials: check the username and password"},
 	forbidden: {
 		fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed,
-		"the credentials lack a permission: the access policy needs the scopes fleet-management:read and fleet-management:write",
+		"the credentials lack a permission: the access policy needs the fleet-management:read and fleet-management:write scopes",
 	},
 	notFound:    {fault.NotFound, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management did not find the pipeline or collector"},
 	unsupported: {fault.Wait, fleetmanagementv1alpha1.ReasonBaseURLWrong, "the URL is not the Fleet Management API: check base-url"},
 	conflict:    {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management reported a conflict"},
-	busy:        {fault.Wait, fleetmanagementv1alpha1.ReasonRateLimited, "Fleet Management limits the number of requests"},
+	busy:        {fault.Wait, fleetmanagementv1alpha1.ReasonRateLimited, "Fleet Management is rate limiting requests"},
 }
 
-// fault returns the error as a fault, which defines how a controller reacts.
+// fault returns the error as a fault, which determines how a controller reacts.
 func (e *Error) fault() *fault.Fault {
 	c := classes[e.class]
 	f := &fault.Fault{Kind: c.kind, Reason: c.reason, Err: e, Unclear: e.class == busy}
@@ -138,7 +138,6 @@ func (e *Error) fault() *fault.Fault {
 // requests.
 const tooLarge = "larger than configured max"
 
-// classOfCode returns the class of an API error code.
 func classOfCode(code, message string) class {
 	switch code {
 	case "invalid_argument", "out_of_range":

@@ -34,11 +34,11 @@ const (
 	// bytes.
 	maxErrorBody = 64 << 10
 	maxMessage   = 200
-	// defaultRetryAfter is the time to wait if a server limits the rate without a Retry-After header. Jitter adds up to 20%.
+	// defaultRetryAfter is the time to wait after a rate-limited response that has no Retry-After header. Jitter adds up to 20%.
 	defaultRetryAfter = 10 * time.Second
 )
 
-// call sends a request in protobuf, for procedures with generated Go types.
+// call sends a protobuf request. It is used for procedures that have generated Go types.
 func call[Response any, Message interface {
 	*Response
 	proto.Message
@@ -48,28 +48,28 @@ func call[Response any, Message interface {
 	if err != nil {
 		return nil, fmt.Errorf("encoding the request: %w", err)
 	}
-	answer, err := c.send(ctx, procedure, protobuf, body)
+	responseBody, err := c.send(ctx, procedure, protobuf, body)
 	if err != nil {
 		return nil, err
 	}
 	response := Message(new(Response))
-	if err := proto.Unmarshal(answer, response); err != nil {
+	if err := proto.Unmarshal(responseBody, response); err != nil {
 		return nil, invalidResponse(procedure, err)
 	}
 	return response, nil
 }
 
-// callJSON sends a request in JSON, for procedures without generated Go types.
+// callJSON sends a JSON request. It is used for procedures that have no generated Go types.
 func callJSON(ctx context.Context, c *Client, procedure string, request, response any) error {
 	body, err := json.Marshal(request)
 	if err != nil {
 		return fmt.Errorf("encoding the request: %w", err)
 	}
-	answer, err := c.send(ctx, procedure, jsonText, body)
+	responseBody, err := c.send(ctx, procedure, jsonText, body)
 	if err != nil {
 		return err
 	}
-	if err := json.Unmarshal(answer, response); err != nil {
+	if err := json.Unmarshal(responseBody, response); err != nil {
 		return invalidResponse(procedure, err)
 	}
 	return nil
@@ -79,7 +79,7 @@ func invalidResponse(procedure string, err error) error {
 	return (&Error{Procedure: path.Base(procedure), Status: http.StatusOK, Message: fault.OneLine(err.Error(), maxMessage), cause: err}).fault()
 }
 
-// exchange sends a unary request in the Connect protocol, and returns the body of the response.
+// exchange sends a unary Connect request and returns the response body.
 func (c *Client) exchange(ctx context.Context, credentials Credentials, procedure, contentType string, body []byte) ([]byte, *Error) {
 	timeout := callTimeout
 	if isList(procedure) {
@@ -108,14 +108,14 @@ func (c *Client) exchange(ctx context.Context, credentials Credentials, procedur
 	case response.ContentLength > MaxResponse:
 		return nil, credentials.noResponse(ctx, procedure, response.StatusCode, egress.ErrBodyTooLarge)
 	}
-	answer, err := io.ReadAll(response.Body)
+	responseBody, err := io.ReadAll(response.Body)
 	if err != nil {
 		return nil, credentials.noResponse(ctx, procedure, response.StatusCode, err)
 	}
-	return answer, nil
+	return responseBody, nil
 }
 
-// errorResponse reads an error response from the API, or from a server in front of it.
+// errorResponse reads an error response from the API or from a server in front of it.
 func (c *Client) errorResponse(credentials Credentials, procedure, mediaType string, response *http.Response) *Error {
 	e := &Error{Procedure: path.Base(procedure), Status: response.StatusCode, class: classOfStatus(response.StatusCode)}
 	body, _ := io.ReadAll(io.LimitReader(response.Body, maxErrorBody))
@@ -141,11 +141,11 @@ func (c *Client) errorResponse(credentials Credentials, procedure, mediaType str
 	return e
 }
 
-// connectionDetails matches parts of connection errors that differ between attempts, such as local ports. Errors omit these parts, so that
+// connectionDetails matches the parts of connection errors that differ between attempts, such as local ports. They are stripped so that
 // conditions do not change with each attempt.
 var connectionDetails = regexp.MustCompile(`\S+:\d+->|stream ID \d+; `)
 
-// noResponse returns the error of a request without a complete response.
+// noResponse returns the error for a request that did not get a complete response.
 func (c Credentials) noResponse(ctx context.Context, procedure string, status int, err error) *Error {
 	if withURL := (*url.Error)(nil); errors.As(err, &withURL) {
 		err = withURL.Err
@@ -167,10 +167,10 @@ func (c Credentials) noResponse(ctx context.Context, procedure string, status in
 	return e
 }
 
-// minSecret is the minimum length of passwords that clean removes. Shorter passwords can be ordinary words.
+// minSecret is the length of the shortest password that clean removes. Shorter ones could be ordinary words.
 const minSecret = 8
 
-// clean returns a message from the server as one line of up to 200 bytes, without the password.
+// clean returns a message from the server as one line of up to 200 bytes, with the password redacted.
 func (c Credentials) clean(text string) string {
 	if len(c.Password) >= minSecret {
 		basic := base64.StdEncoding.EncodeToString([]byte(c.Username + ":" + c.Password))

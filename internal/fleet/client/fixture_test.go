@@ -61,7 +61,7 @@ func (f *fixture) setCredentials(change func(*client.Credentials), err error) {
 	f.credentialsErr = err
 }
 
-// newHTTPClient returns the HTTP client of the manager, which trusts ca.
+// newHTTPClient returns an HTTP client that is configured like the manager's and trusts ca.
 func newHTTPClient(t *testing.T, ca []byte) *http.Client {
 	t.Helper()
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
@@ -72,7 +72,7 @@ func newHTTPClient(t *testing.T, ca []byte) *http.Client {
 	return httpClient
 }
 
-// newClient returns a Client for the server at baseURL. Unless an option changes it, the rate is not limited.
+// newClient returns a Client for the server at baseURL. It has no rate limit unless an option sets one.
 func newClient(t *testing.T, baseURL string, httpClient *http.Client, options ...func(*client.Options)) *fixture {
 	t.Helper()
 	f := &fixture{
@@ -104,7 +104,7 @@ func start(t *testing.T, options fleetserver.Options) *fixture {
 	return f
 }
 
-// serve starts an HTTPS server and returns its URL and its certificate.
+// serve starts an HTTPS server and returns its URL and certificate.
 func serve(t *testing.T, handler http.HandlerFunc) (baseURL string, ca []byte) {
 	t.Helper()
 	server := httptest.NewUnstartedServer(handler)
@@ -114,7 +114,7 @@ func serve(t *testing.T, handler http.HandlerFunc) (baseURL string, ca []byte) {
 	return server.URL, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 }
 
-// roundTripper responds without a network.
+// roundTripper responds without using the network.
 type roundTripper func(*http.Request) (*http.Response, error)
 
 func (r roundTripper) RoundTrip(request *http.Request) (*http.Response, error) { return r(request) }
@@ -145,7 +145,6 @@ func errorOf(t *testing.T, err error) *client.Error {
 	return e
 }
 
-// list sends one ListPipelines request.
 func list(ctx context.Context, c *client.Client) error {
 	_, err := c.ListPipelines(ctx)
 	return err

@@ -38,7 +38,7 @@ func NewMetrics() *Metrics {
 			Name: "fleet_api_request_duration_seconds", Help: "Duration of requests to Fleet Management in seconds. The status is ok or a Connect error code.", Buckets: buckets,
 		}, []string{"operation", "status"}),
 		wait: prometheus.NewHistogram(prometheus.HistogramOpts{
-			Name: "fleet_api_rate_limiter_wait_duration_seconds", Help: "Time that requests waited for the rate limit, in seconds.", Buckets: buckets,
+			Name: "fleet_api_rate_limiter_wait_duration_seconds", Help: "Time that requests spent waiting for the rate limiter, in seconds.", Buckets: buckets,
 		}),
 		paused: &pausedCollector{description: prometheus.NewDesc("fleet_api_paused",
 			"1 while requests to Fleet Management are paused, by reason: AuthFailed, BaseURLWrong, NoCredentials or RateLimited.", []string{"reason"}, nil)},
@@ -60,7 +60,7 @@ func (m *Metrics) observe(procedure string, failure *Error, duration time.Durati
 	m.duration.WithLabelValues(procedure, status).Observe(duration.Seconds())
 }
 
-// metricStatus returns the error code of the API, or the closest code if the error does not come from the API.
+// metricStatus returns the API error code, or the closest code if the error did not come from the API.
 func (e *Error) metricStatus() string {
 	switch {
 	case e.Code != "":
@@ -76,7 +76,7 @@ func (e *Error) metricStatus() string {
 	}[e.class]
 }
 
-// pausedCollector reads the pauses at each scrape, because they end automatically.
+// pausedCollector reads the pauses at scrape time because they expire on their own.
 type pausedCollector struct {
 	description *prometheus.Desc
 	client      atomic.Pointer[Client]
@@ -102,7 +102,7 @@ func (c *pausedCollector) Collect(metrics chan<- prometheus.Metric) {
 	}
 }
 
-// startSpan starts the span of a request. The span includes the time that the request waits for the rate limit.
+// startSpan starts a span for a request. The span includes time spent waiting for the rate limiter.
 func (c *Client) startSpan(ctx context.Context, procedure string) (context.Context, trace.Span) {
 	return c.options.Tracer.Tracer("candor").Start(ctx, procedure, trace.WithSpanKind(trace.SpanKindClient), trace.WithAttributes(
 		attribute.String("rpc.system", "connect"),

@@ -74,7 +74,6 @@ func TestMetrics(t *testing.T) {
 	g.Expect(gatherMetrics(t, f)).To(And(HaveKeyWithValue("fleet_api_paused{BaseURLWrong}", 1.0), HaveKeyWithValue("fleet_api_paused{NoCredentials}", 0.0)))
 }
 
-// formatSpans returns the contents of all spans.
 func formatSpans(f *fixture) string {
 	var text strings.Builder
 	for _, span := range f.spans.Ended() {

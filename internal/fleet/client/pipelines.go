@@ -24,12 +24,12 @@ func (c *Client) ListPipelines(ctx context.Context) ([]Pipeline, error) {
 	return pipelines, nil
 }
 
-// GetPipeline returns a pipeline by its ID, or a NotFound fault.
+// GetPipeline returns the pipeline with the given ID, or a NotFound fault.
 func (c *Client) GetPipeline(ctx context.Context, id string) (Pipeline, error) {
 	return pipelineOr(call[pipelinev1.Pipeline](ctx, c, pipelineService+"GetPipeline", &pipelinev1.GetPipelineRequest{Id: id}))
 }
 
-// PipelineID returns the ID of a pipeline by its name, or a NotFound fault.
+// PipelineID returns the ID of the pipeline with the given name, or a NotFound fault.
 func (c *Client) PipelineID(ctx context.Context, name string) (string, error) {
 	found, err := call[pipelinev1.GetPipelineIDResponse](ctx, c, pipelineService+"GetPipelineID", &pipelinev1.GetPipelineIDRequest{Name: name})
 	return found.GetId(), err
@@ -45,7 +45,7 @@ func (c *Client) CreatePipeline(ctx context.Context, pipeline Pipeline) (Pipelin
 	return pipelineOr(call[pipelinev1.Pipeline](ctx, c, pipelineService+"CreatePipeline", &pipelinev1.CreatePipelineRequest{Pipeline: message}))
 }
 
-// UpdatePipeline replaces the pipeline with the same ID and returns it as stored. A new name renames the pipeline.
+// UpdatePipeline replaces the pipeline with the same ID and returns it as stored. If the name differs, the pipeline is renamed.
 func (c *Client) UpdatePipeline(ctx context.Context, pipeline Pipeline) (Pipeline, error) {
 	message, err := pipeline.message()
 	if err != nil {
@@ -64,7 +64,7 @@ func (c *Client) ValidatePipeline(ctx context.Context, pipeline Pipeline) error 
 	return err
 }
 
-// DeletePipeline deletes a pipeline by its ID, or returns a NotFound fault.
+// DeletePipeline deletes the pipeline with the given ID, or returns a NotFound fault.
 func (c *Client) DeletePipeline(ctx context.Context, id string) error {
 	_, err := call[pipelinev1.DeletePipelineResponse](ctx, c, pipelineService+"DeletePipeline", &pipelinev1.DeletePipelineRequest{Id: id})
 	return err

@@ -81,7 +81,7 @@ type Op struct {
 	Old *string
 }
 
-// Limits contains the maximum numbers of collectors, pipelines and requests per second in a stack. Unknown limits are zero.
+// Limits holds a stack's limits on collectors, pipelines and requests per second. Unknown limits are zero.
 type Limits struct {
 	Collectors, Pipelines int64
 	// APIRequestsPerSecond is the combined limit for all clients of the stack.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package collectors keeps the collectors of the stack in memory, and combines changes to many collectors into few requests.
+// Package collectors caches the stack's collectors in memory and batches changes to them.
 package collectors
 
 import (
@@ -18,10 +18,10 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// retryDelay is the minimum time between a failed list request and the next request.
+// retryDelay is the minimum time between a failed list request and the next attempt.
 const retryDelay = 10 * time.Second
 
-// Cache contains all collectors as of the last list request, and the changes that this process has made since then. A Cache is safe for
+// Cache holds all collectors as of the last list request, plus the changes that this process has made since then. A Cache is safe for
 // concurrent use.
 type Cache struct {
 	// List calls visit for each collector.
@@ -32,7 +32,8 @@ type Cache struct {
 	Changed func(ids map[string]bool)
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
-	// failure is the error that Refresh returns without a new request until retryDelay after failedAt. listing guards failure and failedAt.
+	// failure is the last list error. Refresh returns it without sending a request until retryDelay after failedAt. Both fields are guarded
+	// by listing.
 	failure  error
 	failedAt time.Time
 
@@ -51,7 +52,7 @@ func (c *Cache) Listed() time.Time {
 	return c.listed
 }
 
-// Get returns a collector. Callers must not modify the maps of the collector.
+// Get returns a collector. Callers must not modify its maps.
 func (c *Cache) Get(id string) (client.Collector, bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -61,7 +62,7 @@ func (c *Cache) Get(id string) (client.Collector, bool) {
 	return client.Collector{}, false
 }
 
-// All calls visit for each collector until visit returns false, in any order. visit must not call methods of the Cache.
+// All calls visit for each collector, in no particular order, until visit returns false. visit must not call any Cache methods.
 func (c *Cache) All(visit func(client.Collector) bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -79,7 +80,8 @@ func (c *Cache) Len() int {
 	return len(c.byID)
 }
 
-// Refresh lists the collectors if the last list is older than maxAge. After a failure, Refresh returns the same error for retryDelay.
+// Refresh lists the collectors if the last list is older than maxAge. After a failure, it returns the same error until retryDelay has
+// passed.
 func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	c.listing.Lock()
 	defer c.listing.Unlock()
@@ -100,7 +102,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 		next[collector.ID] = &collector
 	})
 	c.failure = nil
-	// After a Wait fault, the client itself delays requests. A canceled request is not a failure of the server.
+	// After a Wait fault, the client itself delays requests. A canceled request is not a server failure.
 	if err != nil && fault.Of(err, "").Kind == fault.Retry && ctx.Err() == nil && !errors.Is(err, client.ErrOtherStack) {
 		c.failure, c.failedAt = err, c.Clock.Now()
 	}
@@ -127,8 +129,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	return nil
 }
 
-// compact reduces the memory for attributes. Unchanged attributes are replaced with the known map, and collectors share the strings of
-// equal keys.
+// compact reduces the memory that attributes use. It reuses the known map if nothing has changed, and interns the keys otherwise.
 func compact(attributes, known map[string]string, keys map[string]string) map[string]string {
 	if len(attributes) == 0 {
 		return nil
@@ -168,7 +169,7 @@ func sameExceptTimes(a, b *client.Collector) bool {
 		maps.Equal(a.LocalAttributes, b.LocalAttributes) && maps.Equal(a.RemoteAttributes, b.RemoteAttributes)
 }
 
-// Set stores a collector from GetCollector. The response does not contain the state of the collector, so Set keeps the known state.
+// Set stores a collector returned by GetCollector. That response does not include the collector's state, so Set keeps the cached state.
 func (c *Cache) Set(collector client.Collector) {
 	c.change(collector.ID, func(known *client.Collector) *client.Collector {
 		if known != nil {
@@ -183,7 +184,7 @@ func (c *Cache) Remove(id string) {
 	c.change(id, func(*client.Collector) *client.Collector { return nil })
 }
 
-// apply changes the remote attributes of a collector after Fleet Management applied the operations.
+// apply updates a collector's cached remote attributes after Fleet Management has applied the operations.
 func (c *Cache) apply(id string, ops []client.Op) {
 	c.change(id, func(known *client.Collector) *client.Collector {
 		if known == nil {

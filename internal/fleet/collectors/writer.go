@@ -30,23 +30,23 @@ const (
 	maxTicks      = 5
 )
 
-// RejectionPeriod is the time after which a rejected operation can be repeated.
+// RejectionPeriod is the time after which a rejected operation can be retried.
 const RejectionPeriod = 30 * time.Minute
 
-// API sends the requests of a Writer.
+// API is the part of the Fleet Management client that a Writer uses.
 type API interface {
 	GetCollector(ctx context.Context, id string) (client.Collector, error)
 	UpdateCollector(ctx context.Context, collector client.Collector) error
 	BulkUpdateCollectors(ctx context.Context, ids []string, ops []client.Op) error
 }
 
-// Settings are the name and the enabled state of a collector. Empty fields do not change the collector.
+// Settings are a collector's name and enabled state. Empty fields leave the current value unchanged.
 type Settings struct {
 	Name    string
 	Enabled *bool
 }
 
-// MatchedBy reports whether a collector has the settings.
+// MatchedBy reports whether a collector already has these settings.
 func (s Settings) MatchedBy(c client.Collector) bool {
 	return (s.Name == "" || s.Name == c.Name) && (s.Enabled == nil || c.Enabled != nil && *s.Enabled == *c.Enabled)
 }
@@ -55,7 +55,7 @@ func (s Settings) MatchedBy(c client.Collector) bool {
 type Rejection struct {
 	Op     client.Op
 	Reason string
-	// Until is the time when the operation can be repeated.
+	// Until is the time after which the operation can be retried.
 	Until time.Time
 }
 
@@ -68,14 +68,14 @@ func settingsOp(s Settings) client.Op {
 	return client.Op{Value: enabled + "/" + s.Name}
 }
 
-// Concerns reports whether the rejection is about the given operation.
+// Concerns reports whether the rejection applies to the given operation.
 func (r Rejection) Concerns(op client.Op) bool {
 	return r.Op.Key == op.Key && r.Op.Value == op.Value && (r.Op.Kind == client.OpRemove) == (op.Kind == client.OpRemove)
 }
 
-// Writer combines changes to many collectors into few requests, because a policy often sets the same attributes on many collectors.
-// Controllers submit changes without waiting for the request. Writer calls Done when a change has succeeded or failed, and updates the
-// Cache after successful changes.
+// Writer batches changes into as few requests as possible because a policy often sets the same attributes on many collectors. Controllers
+// submit changes without waiting for them to be sent. Writer calls Done when a change has succeeded or failed, and updates the Cache after
+// successful changes.
 type Writer struct {
 	API   API
 	Cache *Cache
@@ -84,18 +84,19 @@ type Writer struct {
 	Done func(id string)
 
 	mu sync.Mutex
-	// groups contains the collectors that wait for the same operations, by key. groupOf contains the group of each collector.
+	// groups holds the sets of collectors that are waiting for the same operations, indexed by keyOf. groupOf maps each collector to its
+	// group.
 	groups  map[string]*group
 	groupOf map[string]*group
-	// settings contains the settings to write, by collector ID.
+	// settings holds the settings to write, by collector ID.
 	settings map[string]Settings
 	// writing contains the collectors in the current request.
 	writing    map[string]bool
 	failures   map[string]error
 	rejections map[string]map[string]Rejection
-	// retries contains the last value that AllowRetry received, by collector ID.
+	// retries holds the last value passed to AllowRetry, by collector ID.
 	retries map[string]string
-	// written contains the attribute values that were set since the last call to Recorded, by collector ID and key.
+	// written holds the attribute values set since the last call to Recorded, by collector ID and key.
 	written map[string]map[string]string
 }
 
@@ -119,7 +120,7 @@ func NewWriter(api API, cache *Cache, clock clock.WithTicker) *Writer {
 	}
 }
 
-// Submit queues a change to the remote attributes of a collector. A change to the same collector that is still queued is replaced.
+// Submit queues a change to a collector's remote attributes, replacing any that is still queued for that collector.
 func (w *Writer) Submit(id string, ops []client.Op) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -151,8 +152,8 @@ func keyOf(ops []client.Op) string {
 	return key.String()
 }
 
-// SubmitSettings queues a change to the settings of a collector. Changes to attributes are sent first, because settings need two requests
-// for each collector.
+// SubmitSettings queues a change to a collector's settings. Attribute changes are sent first because settings take two requests per
+// collector.
 func (w *Writer) SubmitSettings(id string, settings Settings) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -167,7 +168,7 @@ func (w *Writer) Pending(id string) bool {
 	return w.writing[id] || w.groupOf[id] != nil || hasSettings
 }
 
-// TakeFailure returns the last error of a change to a collector, or nil. Each error is returned only once.
+// TakeFailure returns the error from a collector's last failed change, or nil. Each error is returned only once.
 func (w *Writer) TakeFailure(id string) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -176,7 +177,7 @@ func (w *Writer) TakeFailure(id string) error {
 	return err
 }
 
-// AllowRetry removes the rejections of a collector if value, the retry annotation of its Collector, has changed since the last call.
+// AllowRetry clears a collector's rejections if value, the retry annotation on its Collector, has changed since the last call.
 func (w *Writer) AllowRetry(id, value string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -186,7 +187,7 @@ func (w *Writer) AllowRetry(id, value string) {
 	}
 }
 
-// Rejections returns the rejected operations of a collector that cannot be retried yet, by key.
+// Rejections returns a collector's rejected operations that cannot be retried yet, by key.
 func (w *Writer) Rejections(id string) map[string]Rejection {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -198,29 +199,28 @@ func (w *Writer) Rejections(id string) map[string]Rejection {
 	return maps.Clone(w.rejections[id])
 }
 
-// RejectedSettings returns the reason why Fleet Management rejected the settings of a collector. rejected is false if the settings can be
-// submitted.
+// RejectedSettings returns the reason Fleet Management rejected a collector's settings. rejected is false if the settings can be submitted.
 func (w *Writer) RejectedSettings(id string, settings Settings) (reason string, rejected bool) {
 	r, exists := w.Rejections(id)[""]
 	return r.Reason, exists && r.Concerns(settingsOp(settings))
 }
 
-// Written returns the attribute values that were set since the last call to Recorded, by key. Candor owns the returned attributes, although
-// the status of the Collector might not contain them yet.
+// Written returns the attribute values set since the last call to Recorded, by key. Candor owns these attributes even though the
+// Collector's status might not list them yet.
 func (w *Writer) Written(id string) map[string]string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return maps.Clone(w.written[id])
 }
 
-// Recorded removes the values that Written returns. Call Recorded after the status of the Collector has been updated.
+// Recorded clears the values that Written returns. Call it after the Collector's status has been updated.
 func (w *Writer) Recorded(id string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.written, id)
 }
 
-// Forget removes the errors, rejections and written values of a collector. Call Forget after the Collector has been deleted.
+// Forget clears a collector's errors, rejections and written values. Call it after the Collector has been deleted.
 func (w *Writer) Forget(id string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -233,7 +233,7 @@ func (w *Writer) Forget(id string) {
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
 func (*Writer) NeedLeaderElection() bool { return true }
 
-// Start implements manager.Runnable. Changes that are still queued when ctx ends are not sent. The next leader submits the changes again.
+// Start implements manager.Runnable. Changes that are still queued when ctx is canceled are not sent. The next leader resubmits them.
 func (w *Writer) Start(ctx context.Context) error {
 	ticker := w.Clock.NewTicker(flushInterval)
 	defer ticker.Stop()
@@ -274,7 +274,7 @@ func (w *Writer) writeGroup(ctx context.Context) bool {
 	if len(ids) == 0 {
 		return false
 	}
-	// Skip collectors that have changed since Submit. The call to Done causes another reconciliation of the skipped Collectors.
+	// Skip collectors that have changed since Submit. Done is still called for them, so they are reconciled again.
 	w.write(ctx, slices.DeleteFunc(slices.Clone(ids), func(id string) bool {
 		live, exists := w.Cache.Get(id)
 		return !exists || !attributes.Fits(live.RemoteAttributes, ops)
@@ -319,7 +319,7 @@ func (w *Writer) finish(ids ...string) {
 }
 
 // write applies operations to collectors. A request changes all of its collectors or none. If a request fails because of one operation or
-// collector, write splits the request until the cause is found.
+// collector, write splits the request until it has isolated the cause.
 func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 	if len(ids) == 0 {
 		return
@@ -366,7 +366,7 @@ func (w *Writer) isRejected(id string, op client.Op) bool {
 	return rejected && r.Concerns(op)
 }
 
-// send sends one request, and applies the operations to the Cache if the request succeeds.
+// send sends one request and, if it succeeds, applies the operations to the Cache.
 func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error {
 	err := w.API.BulkUpdateCollectors(ctx, ids, ops)
 	if notStored := (*client.NotStoredError)(nil); errors.As(err, &notStored) {
@@ -374,7 +374,7 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 		ops = slices.DeleteFunc(ops, func(op client.Op) bool {
 			ignored := slices.Contains(notStored.Keys, op.Key)
 			if ignored {
-				w.reject(ids, op, errors.New("the change was accepted, but not applied"))
+				w.reject(ids, op, errors.New("the change was accepted but not applied"))
 			}
 			return ignored
 		})
@@ -400,8 +400,8 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 	return nil
 }
 
-// reread updates the Cache after Fleet Management reported that a collector does not exist, or does not have the values that the operations
-// expect. If the Cache was up to date, reread stores a failure.
+// reread updates the Cache after Fleet Management reports that a collector does not exist or does not have the values that the operations
+// expect. If the Cache was already up to date, reread records a failure.
 func (w *Writer) reread(ctx context.Context, id string, cause error) {
 	cached, _ := w.Cache.Get(id)
 	switch live, err := w.API.GetCollector(ctx, id); {
@@ -437,8 +437,8 @@ func (w *Writer) reject(ids []string, op client.Op, reason error) {
 	}
 }
 
-// writeSettings writes the settings of one collector, or returns false if no settings are queued. Because an update replaces all
-// attributes, writeSettings reads the collector first.
+// writeSettings writes one collector's settings, or returns false if none are queued. It reads the collector first because an update
+// replaces all attributes.
 func (w *Writer) writeSettings(ctx context.Context) bool {
 	id, settings := w.takeSettings()
 	if id == "" {

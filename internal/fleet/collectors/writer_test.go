@@ -28,13 +28,13 @@ var (
 	errOutage   = &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("unavailable")}
 )
 
-// fleet is an API with collectors in memory. A bulk update changes all of its collectors or none.
+// fleet is an in-memory API. A bulk update changes all of its collectors or none.
 type fleet struct {
 	mu         sync.Mutex
 	collectors map[string]client.Collector
-	// rejects returns true for operations that are invalid.
+	// rejects reports whether an operation is invalid.
 	rejects func(id string, op client.Op) bool
-	// err is the error of all bulk updates, unless err is nil.
+	// err, if set, is returned by every bulk update.
 	err, settingsErr      error
 	updates, reads, lists int
 	sizes                 []int
@@ -135,7 +135,7 @@ func numbered(n int) []string {
 
 func add(key, value string) client.Op { return client.Op{Kind: client.OpAdd, Key: key, Value: value} }
 
-// run starts a Writer whose Cache contains all collectors of f. done returns the IDs that Writer.Done has received. Call run in a synctest
+// run starts a Writer whose Cache contains all collectors in f. done returns the IDs that Writer.Done has received. Call run in a synctest
 // bubble.
 func run(t *testing.T, f *fleet) (w *Writer, done func() []string) {
 	t.Helper()

@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// DefaultMaxShrinkPercent is the default of spec.maxShrinkPercent.
+	// DefaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	DefaultMaxShrinkPercent = 20
 	// alwaysAllowed is the number of resources that can be removed at once without approval, unless MaxShrinkPercent is 0 or Fleet
 	// Management lists no remotes.
@@ -28,7 +28,7 @@ const (
 
 // Remote is a pipeline or collector in Fleet Management.
 type Remote struct {
-	// ID is unique. Name is the name of a pipeline, or the ID of a collector.
+	// ID is unique. Name is the pipeline name or the collector ID.
 	ID, Name string
 	// Selected means that the discovery creates a resource for the remote.
 	Selected bool
@@ -39,10 +39,9 @@ type Resource struct {
 	Name string
 	// Discovery is the discovery that created the resource, if any.
 	Discovery types.NamespacedName
-	// ID is the ID of the remote, or empty if the ID is unknown.
+	// ID is the remote's ID, or empty if unknown.
 	ID string
-	// RemoteName is the name of the pipeline, or empty for a Collector. Candor uses the name to find a pipeline that was deleted and
-	// recreated.
+	// RemoteName is the pipeline name, or empty for a Collector. Candor uses it to find a pipeline that was deleted and recreated.
 	RemoteName string
 	// Stale means that the resource is marked as stale.
 	Stale bool
@@ -59,25 +58,25 @@ type Input struct {
 	Remotes []Remote
 	// Resources are all Pipelines or Collectors in the target namespace.
 	Resources []Resource
-	// DeleteRemoved means that resources are deleted instead of marked as stale after their remote was deleted.
+	// DeleteRemoved means that a resource whose remote has been deleted is also deleted instead of being marked as stale.
 	DeleteRemoved bool
 	// MaxShrinkPercent is the maximum percentage of the discovery's resources that can be deleted or marked as stale at once without approval.
 	MaxShrinkPercent int
-	// Prefix is the prefix of resource names if the name of the remote has no valid characters.
+	// Prefix is used in the resource name when the remote's name has no valid characters.
 	Prefix string
 	// IsGone reports whether a separate request confirmed that an ID does not exist.
 	IsGone func(id string) bool
 	// IsRejected reports whether the API server recently rejected the resource for an ID.
 	IsRejected func(id string) bool
-	// ApprovalToken is the token that a user has set. IsApproved reports whether the Approved list of an earlier Plan contains an ID.
+	// ApprovalToken is the token that a user has set. IsApproved reports whether an ID is in an earlier Plan's Approved list.
 	ApprovalToken string
 	IsApproved    func(id string) bool
 }
 
-// Action is the type of a change, and the value of the change label of fleet_discovery_changes_total.
+// Action is the type of a change. It is used as the change label on fleet_discovery_changes_total.
 type Action string
 
-// Actions.
+// Values of Change.Action.
 const (
 	Create Action = "created"
 	// Rebind updates the ID in a Pipeline after its pipeline was deleted and recreated with the same name.
@@ -103,7 +102,7 @@ type Conflict struct {
 
 // Suspension is a removal that needs approval.
 type Suspension struct {
-	// IDs contains the IDs of the removed remotes that are not approved yet. Total is the number of resources of the discovery.
+	// IDs lists the remotes whose removal has not been approved yet. Total is the number of resources that the discovery owns.
 	IDs   []string
 	Total int
 	// Token approves the removal of exactly these IDs.
@@ -113,13 +112,13 @@ type Suspension struct {
 // Plan contains the necessary changes and describes the current state. All lists have a stable order.
 type Plan struct {
 	Changes []Change
-	// Unconfirmed contains IDs that are missing from Remotes. The caller must confirm with a separate request that an ID does not exist before
-	// the resource for the ID can change.
+	// Unconfirmed lists IDs that are missing from Remotes. Their resources are not changed until the caller has confirmed, with a separate
+	// request, that the IDs no longer exist.
 	Unconfirmed []string
 	// Rejected contains the IDs of the selected remotes whose resources the API server rejects.
 	Rejected  []string
 	Conflicts []Conflict
-	// Observed is the number of selected remotes. Managed is the number of selected remotes that have a resource of this discovery.
+	// Observed is the number of selected remotes. Managed is the number of those for which this discovery owns a resource.
 	Observed, Managed int32
 	// OutOfScope is the number of resources whose remote exists but is not selected.
 	OutOfScope int32
@@ -219,7 +218,7 @@ func (in Input) precedence(r *Resource) int {
 	}
 }
 
-// rebind plans updates to the resources whose pipeline was deleted and recreated with the same name, and returns the other removed
+// rebind plans updates to the resources whose pipeline was deleted and recreated with the same name, and returns the remaining removed
 // resources.
 func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
 	unused := map[string][]string{} // IDs by name
@@ -244,8 +243,7 @@ func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID m
 	})
 }
 
-// remove adds changes to the plan that delete the resources of removed remotes, or mark the resources as stale. Removing many resources at
-// once needs approval.
+// remove plans to delete the resources whose remotes are gone, or to mark them as stale. Removing many resources at once requires approval.
 func (in Input) remove(plan *Plan, removed []*Resource, total int, nothingListed bool) {
 	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.deletes(r) })
 	var ids []string
@@ -279,8 +277,8 @@ func (in Input) remove(plan *Plan, removed []*Resource, total int, nothingListed
 
 func (in Input) deletes(r *Resource) bool { return in.DeleteRemoved && !r.Edited }
 
-// needsApproval reports whether the removal of n resources needs approval. If Fleet Management lists no remotes, an error is more likely
-// than an intended removal.
+// needsApproval reports whether removing n resources requires approval. An empty list from Fleet Management is more likely to be an error
+// than a deliberate removal.
 func (in Input) needsApproval(n, total int, nothingListed bool) bool {
 	switch {
 	case n == 0, in.MaxShrinkPercent >= 100:
@@ -292,7 +290,7 @@ func (in Input) needsApproval(n, total int, nothingListed bool) bool {
 	}
 }
 
-// create adds a new resource for the remote to the plan, or a conflict if no name is available.
+// create plans a new resource for the remote, or records a conflict if no name is available.
 func (in Input) create(plan *Plan, remote Remote, byName map[string]*Resource) {
 	conflict := Conflict{ID: remote.ID, Reason: fleetmanagementv1alpha1.ConflictName}
 	if strings.TrimSpace(remote.Name) == "" {

@@ -19,7 +19,7 @@ var (
 	other = types.NamespacedName{Namespace: "team-a", Name: "others"}
 )
 
-// remotes returns a selected remote for each ID. The name of each remote is its ID.
+// remotes returns a selected remote for each ID, named after that ID.
 func remotes(ids ...string) []Remote {
 	var all []Remote
 	for _, id := range ids {
@@ -28,7 +28,7 @@ func remotes(ids ...string) []Remote {
 	return all
 }
 
-// own returns a resource of the discovery self. The name of the resource is its ID.
+// own returns a resource that is owned by self and named after its ID.
 func own(id string, change ...func(*Resource)) Resource {
 	r := Resource{Name: id, Discovery: self, ID: id}
 	for _, c := range change {
@@ -40,7 +40,6 @@ func own(id string, change ...func(*Resource)) Resource {
 func stale(r *Resource)  { r.Stale = true }
 func edited(r *Resource) { r.Edited = true }
 
-// set returns a function that reports whether an ID is one of the given IDs.
 func set(ids ...string) func(string) bool {
 	all := map[string]bool{}
 	for _, id := range ids {
@@ -58,7 +57,7 @@ func ids(n int) []string {
 	return all
 }
 
-// decide calls Decide for the discovery self, with defaults for the functions that are not set.
+// decide calls Decide with self as the discovery, filling in defaults for any unset functions.
 func decide(in Input) Plan {
 	in.Discovery, in.Prefix = self, "c"
 	for _, f := range []*func(string) bool{&in.IsGone, &in.IsRejected, &in.IsApproved} {

@@ -27,8 +27,8 @@ var (
 	lowercaseBase32   = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 )
 
-// Names returns the possible names of the resource for a remote, in order of preference. The name of the remote comes first if sanitize
-// does not change it. The remaining names consist of the sanitized name, or prefix if the sanitized name is empty, and a hash.
+// Names returns candidate resource names for a remote, in order of preference. The remote's own name comes first if sanitize leaves it
+// unchanged. The others consist of the sanitized name (or prefix, if that is empty) followed by a hash.
 func Names(remote, prefix string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		base := sanitize(remote)
@@ -45,7 +45,7 @@ func Names(remote, prefix string) iter.Seq[string] {
 	}
 }
 
-// LabelValue returns the name of a discovery as a valid label value. Long names are truncated, and a hash is appended.
+// LabelValue returns a discovery's name as a valid label value. Long names are truncated, and a hash is appended.
 func LabelValue(name string) string {
 	if len(name) <= content.LabelValueMaxLength {
 		return name
@@ -53,7 +53,7 @@ func LabelValue(name string) string {
 	return name[:content.LabelValueMaxLength-1-hashLength] + "-" + hash(name)[:hashLength]
 }
 
-// sanitize converts a name to lowercase, replaces each sequence of invalid characters with a dash, and truncates the name to maxBase
+// sanitize converts a name to lowercase, replaces each sequence of invalid characters with a dash, and truncates the result to maxBase
 // characters.
 func sanitize(name string) string {
 	valid := strings.TrimLeft(invalidCharacters.ReplaceAllString(strings.ToLower(name), "-"), "-")

@@ -46,7 +46,6 @@ func randomInput(r *rand.Rand) Input {
 	return in
 }
 
-// apply applies the changes of a plan and returns the resulting resources.
 func apply(in Input, plan Plan) []Resource {
 	all := slices.Clone(in.Resources)
 	for _, change := range plan.Changes {

@@ -18,9 +18,9 @@ import (
 )
 
 const (
-	// defaultMaxShrinkPercent is the default of spec.maxShrinkPercent.
+	// defaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	defaultMaxShrinkPercent = 25
-	// minApprovalCollectors is the minimum number of affected collectors for a removal to need approval, unless no attributes would remain or
+	// minApprovalCollectors is how many collectors a removal must affect before it requires approval, unless no attributes would remain or
 	// spec.maxShrinkPercent is 0.
 	minApprovalCollectors = 5
 	// tokenLength is the length of an approval token, in characters.
@@ -29,8 +29,8 @@ const (
 
 // Plan contains the attributes that the registered collectors get from a sync.
 type Plan struct {
-	// Desired contains the attributes according to the records and the selector. Assigned contains the attributes that collectors actually
-	// get. Assigned does not change while the sync is paused, in a dry run, or while a removal needs approval.
+	// Desired holds the attributes that the records and the selector call for. Assigned holds the attributes that collectors actually get.
+	// It does not change while the sync is paused, during a dry run, or while a removal is awaiting approval.
 	Desired, Assigned Attributes
 	// Changed contains the sorted IDs of the collectors whose attributes change.
 	Changed []string
@@ -42,8 +42,8 @@ type Plan struct {
 	NeedsApproval bool
 }
 
-// NewPlan compares the current attributes of the registered collectors with the last records. The keys of selected are the IDs of all
-// registered collectors, and the values are true for collectors that the selector matches.
+// NewPlan compares the registered collectors' current attributes with the latest records. selected maps the ID of every registered
+// collector to whether the selector matches it.
 func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, current Attributes, selected map[string]bool, now time.Time,
 ) Plan {
 	if sync.Spec.Paused {
@@ -87,15 +87,15 @@ func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, 
 
 // Removal describes attributes that collectors would lose.
 type Removal struct {
-	// Collectors is the number of collectors with attributes. LosingAll is the number of collectors that would lose all attributes. Losing is
-	// the number of collectors that would lose at least one attribute.
+	// Collectors is the number of collectors that have attributes. Of those, LosingAll would lose all of their attributes, and Losing would
+	// lose at least one.
 	Collectors, LosingAll, Losing int
-	// Attributes is the total number of attributes. Lost is the number of attributes that would be removed.
+	// Attributes is the total number of attributes. Lost is the number that would be removed.
 	Attributes, Lost int
 	// IDs are examples of collectors that would lose attributes.
 	IDs []string
-	// IsLarge is true if more than MaxPercent percent of the collectors would lose all attributes, or if more than MaxPercent percent of the
-	// attributes would be removed. IsLarge is false if fewer than minApprovalCollectors collectors are affected, unless no attributes would
+	// IsLarge is true if more than MaxPercent percent of the collectors would lose all attributes, or if more than MaxPercent percent of
+	// the attributes would be removed. It is false if fewer than minApprovalCollectors collectors are affected, unless no attributes would
 	// remain or MaxPercent is 0.
 	IsLarge    bool
 	MaxPercent int
@@ -103,8 +103,8 @@ type Removal struct {
 	Token string
 }
 
-// newRemoval returns the attributes that are missing from after. blocked is the time when the wait for an approval started. The token
-// depends on blocked, so that an old token cannot approve a later removal.
+// newRemoval returns the attributes that are missing from after. blocked is when the sync started waiting for approval. The token depends
+// on it so that an old token cannot approve a later removal.
 func newRemoval(before, after Attributes, maxPercent int, blocked time.Time) Removal {
 	type attribute struct{ id, key string }
 	var lost []attribute

@@ -26,10 +26,10 @@ const (
 	maxFieldLength = 60
 )
 
-// Attributes are the attributes of collectors, by collector ID and key. Collectors without attributes are omitted.
+// Attributes holds attribute values by collector ID and key. Collectors without attributes are omitted.
 type Attributes map[string]map[string]string
 
-// Count returns the number of collectors, and the total number of their attributes.
+// Count returns the number of collectors and the total number of attributes.
 func (a Attributes) Count() (collectors, attributes int) {
 	for _, ofCollector := range a {
 		attributes += len(ofCollector)
@@ -37,38 +37,37 @@ func (a Attributes) Count() (collectors, attributes int) {
 	return len(a), attributes
 }
 
-// Records contains the attributes from the records of one fetch. Only the attributes of existing Collectors are stored, so that the source
-// cannot exhaust the memory.
+// Records holds the attributes mapped from one fetch. Only the attributes of existing Collectors are stored, so that the source cannot
+// exhaust the manager's memory.
 type Records struct {
 	mapping     fleetmanagementv1alpha1.AttributeMapping
 	onDuplicate fleetmanagementv1alpha1.DuplicatePolicy
 	exists      func(id string) bool
-	// hashes contains a hash of the collector ID of each record with attributes.
+	// hashes holds the hashed collector ID of each record that has attributes.
 	hashes map[uint64]struct{}
 
 	// Attributes are the attributes of existing Collectors.
 	Attributes Attributes
-	// Size is the approximate memory that Attributes need, in bytes.
+	// Size is the approximate memory usage of Attributes, in bytes.
 	Size int64
-	// Version identifies the records in conditional requests, or is empty if the source does not support conditional requests.
+	// Version identifies the records in conditional requests, or is empty if the source does not support them.
 	Version string
 	// Count is the number of records.
 	Count int
-	// Duplicates is the number of records with the same collector ID as an earlier record. DuplicateIDs contains examples of duplicate
-	// collector IDs.
+	// Duplicates is the number of records with the same collector ID as an earlier record. DuplicateIDs lists some of those IDs.
 	Duplicates   int
 	DuplicateIDs []string
-	// MissingID, MissingRequired and MissingAttributes are the numbers of records that were skipped because they lack a valid collector ID, a
-	// required field, or all mapped fields.
+	// MissingID, MissingRequired and MissingAttributes count the records that were skipped because they lack a valid collector ID, a
+	// required field, or all mapped fields, respectively.
 	MissingID, MissingRequired, MissingAttributes int
 	// Skipped is the number of list items in the response that are not records.
 	Skipped int
 	// LongValues is the number of values that were skipped because they are too long. InvalidValues is the number of skipped lists and
 	// objects.
 	LongValues, InvalidValues int
-	// Fields contains up to five field names of the first record, for error messages.
+	// Fields contains up to five field names from the first record, for error messages.
 	Fields []string
-	// Sample contains the attributes from the first records.
+	// Sample contains the attributes from the first few records.
 	Sample []fleetmanagementv1alpha1.OwnedKeys
 }
 
@@ -112,13 +111,13 @@ func (r *Records) Add(record source.Record) {
 	}
 }
 
-// Finish completes the Records of a successful fetch. Do not call Add after Finish.
+// Finish completes the Records after a successful fetch. Do not call Add after Finish.
 func (r *Records) Finish(result source.Result) {
 	r.Version, r.Skipped = result.Version, result.Skipped
 	r.exists = nil // exists can keep many Collectors in memory
 }
 
-// mapRecord returns the collector ID and the attributes of a record. If the record is skipped, attributes is empty.
+// mapRecord returns a record's collector ID and attributes. If the record is skipped, attributes is empty.
 func (r *Records) mapRecord(record source.Record) (id string, attributes map[string]string) {
 	id, isText := source.Text(record[r.mapping.CollectorIDField])
 	if !isText || strings.TrimSpace(id) == "" || !utf8.ValidString(id) || utf8.RuneCountInString(id) > maxIDLength {
@@ -153,7 +152,7 @@ func (r *Records) mapRecord(record source.Record) (id string, attributes map[str
 	return id, attributes
 }
 
-// estimateSize returns the approximate memory that the attributes of a collector need, in bytes.
+// estimateSize returns the approximate memory usage of a collector's attributes, in bytes.
 func estimateSize(id string, attributes map[string]string) int64 {
 	const perCollector, perAttribute = 350, 60
 	if attributes == nil {
@@ -166,7 +165,7 @@ func estimateSize(id string, attributes map[string]string) int64 {
 	return size
 }
 
-// MissesAny reports whether the source returned attributes for one of the given Collectors that did not exist at the time of the fetch.
+// MissesAny reports whether the fetch dropped attributes for any of the given Collectors because the Collector did not exist yet.
 func (r *Records) MissesAny(ids iter.Seq[string]) bool {
 	if r == nil {
 		return false
@@ -179,8 +178,8 @@ func (r *Records) MissesAny(ids iter.Seq[string]) bool {
 	return false
 }
 
-// DescribeSkipped returns the number of skipped records and values for each cause. The text contains no values from the source, and is
-// empty if nothing was skipped or if r is nil.
+// DescribeSkipped summarizes how many records and values were skipped, and why. The text contains no values from the source and is empty if
+// nothing was skipped or if r is nil.
 func (r *Records) DescribeSkipped() string {
 	if r == nil {
 		return ""
@@ -205,19 +204,19 @@ func (r *Records) DescribeSkipped() string {
 	return strings.Join(all, " ")
 }
 
-// ExplainNoMatch explains why no registered collector gets attributes, and names the field in the spec that is the probable cause. The text
-// contains field names, but no values. r is nil if the records are unknown.
+// ExplainNoMatch explains why no registered collector gets attributes, and names the spec field that is most likely at fault. The text
+// contains field names but no values. r is nil if the records are unknown.
 func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 	if r == nil {
 		return "Check spec.selector, spec.mapping.collectorIDField and spec.mapping.attributeFields."
 	}
 	fields := ""
 	if len(r.Fields) > 0 {
-		fields = fmt.Sprintf(" The fields of the first record include %q.", r.Fields)
+		fields = fmt.Sprintf(" The first record's fields include %q.", r.Fields)
 	}
 	switch {
 	case r.Count > 0 && r.MissingID == r.Count:
-		return fmt.Sprintf("No record contains an ID in the field %q (spec.mapping.collectorIDField).", r.mapping.CollectorIDField) + fields
+		return fmt.Sprintf("No record contains an ID in the %q field (spec.mapping.collectorIDField).", r.mapping.CollectorIDField) + fields
 	case len(r.hashes) == 0 && r.MissingAttributes > 0:
 		names := slices.Compact(slices.Sorted(maps.Values(r.mapping.AttributeFields)))
 		return fmt.Sprintf("No record contains a usable value in any of the fields %q (spec.mapping.attributeFields).", names[:min(len(names), maxExamples)]) + fields
@@ -229,7 +228,7 @@ func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 			return "spec.selector does not match the Collectors in the records."
 		}
 	}
-	return fmt.Sprintf("The field %q (spec.mapping.collectorIDField) does not contain the ID of a registered Collector in this namespace.",
+	return fmt.Sprintf("The %q field (spec.mapping.collectorIDField) does not contain the ID of a registered Collector in this namespace.",
 		r.mapping.CollectorIDField) + fields
 }
 

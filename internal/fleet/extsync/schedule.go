@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package extsync decides when to fetch the records of an ExternalAttributeSync, and which attributes collectors get from them.
+// Package extsync decides when to fetch an ExternalAttributeSync's records and which attributes collectors get from them.
 package extsync
 
 import (
@@ -17,38 +17,38 @@ import (
 )
 
 const (
-	// MinInterval is the minimum interval between fetches, without jitter. Fetches that a user requests can be earlier.
+	// MinInterval is the minimum interval between fetches, before jitter. Fetches that a user requests can happen sooner.
 	MinInterval = 30 * time.Second
 	// maxInterval is the maximum interval of a schedule.
 	maxInterval = 10 * year
 	year        = 365 * 24 * time.Hour
-	// jitterShare is the divisor for the maximum jitter, which is a tenth of the interval.
+	// jitterShare caps the jitter at a tenth of the interval.
 	jitterShare = 10
-	// maxCronJitter is the maximum delay after the time in a cron expression.
+	// maxCronJitter is the maximum delay added to the time that a cron expression specifies.
 	maxCronJitter = 30 * time.Second
 )
 
 var parser = cron.NewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cron.Dow)
 
-// Schedule determines when records are fetched. Use ParseSchedule to create a Schedule.
+// Schedule determines when records are fetched. Use ParseSchedule to create one.
 type Schedule struct {
 	// interval is zero for a cron expression.
 	interval time.Duration
 	cron     cron.Schedule
 	zone     *time.Location
-	// IsTooShort is true if the interval was less than MinInterval, and was replaced with MinInterval.
+	// IsTooShort is true if the interval was less than MinInterval and has been raised to that minimum.
 	IsTooShort bool
 }
 
-// ParseSchedule parses an interval of at most ten years, or a cron expression with five fields. The cron expression can start with a time
-// zone, for example CRON_TZ=Europe/Berlin, unless timeZone is set. Errors start with the name of the invalid field: schedule or timeZone.
+// ParseSchedule parses an interval of at most ten years or a five-field cron expression. The cron expression can start with a time zone,
+// for example CRON_TZ=Europe/Berlin, unless timeZone is set. Errors start with the name of the invalid field: schedule or timeZone.
 func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	text := strings.TrimSpace(schedule)
 	if first, rest, named := strings.Cut(text, " "); named {
 		inline, isZone := strings.CutPrefix(strings.TrimPrefix(first, "CRON_"), "TZ=")
 		switch {
 		case isZone && timeZone != "":
-			return Schedule{}, errors.New("schedule: it contains a time zone, and timeZone is also set: remove one of them")
+			return Schedule{}, errors.New("schedule: contains a time zone, but timeZone is also set: remove one of them")
 		case isZone:
 			text, timeZone = strings.TrimSpace(rest), inline
 		}
@@ -67,7 +67,7 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 		return Schedule{interval: max(interval, MinInterval), IsTooShort: interval < MinInterval}, nil
 	}
 	if len(strings.Fields(text)) != 5 || strings.Contains(text, "TZ=") {
-		return Schedule{}, fmt.Errorf("schedule: %q is neither an interval, for example 10m, nor a cron expression with five fields, for example 0 * * * *", text)
+		return Schedule{}, fmt.Errorf("schedule: %q is neither an interval, such as 10m, nor a cron expression with five fields, such as 0 * * * *", text)
 	}
 	parsed, err := parser.Parse(text)
 	if err != nil {
@@ -80,9 +80,9 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	return s, nil
 }
 
-// Next returns the time of the next fetch. last is the time of the previous fetch. To distribute the fetches of several syncs, Next changes
-// an interval by up to 10%, and delays the time of a cron expression by up to 30 seconds. For the same last and uid, Next always returns
-// the same time, even after a restart.
+// Next returns the time of the next fetch. last is the time of the previous fetch. To spread out fetches across syncs, Next varies an
+// interval by up to 10% and delays a cron schedule by up to 30 seconds. For the same last and uid, it always returns the same time, even
+// after a restart.
 func (s Schedule) Next(last time.Time, uid string) time.Time {
 	if s.cron == nil {
 		jitter := s.interval / jitterShare
@@ -92,7 +92,7 @@ func (s Schedule) Next(last time.Time, uid string) time.Time {
 	return start.Add(pseudoRandom(min(maxCronJitter, interval/jitterShare), start, uid)).Truncate(time.Second).UTC()
 }
 
-// Interval returns the time between two fetches. For a cron expression, Interval returns the time between the next two fetches.
+// Interval returns the time between two fetches. For a cron expression, that is the time between the next two fetches.
 func (s Schedule) Interval(now time.Time) time.Duration {
 	if s.cron == nil {
 		return s.interval
@@ -101,8 +101,8 @@ func (s Schedule) Interval(now time.Time) time.Duration {
 	return interval
 }
 
-// nextCron returns the next time that matches the cron expression, and the interval until the following time. If the cron library finds no
-// time within five years, nextCron assumes an interval of one year.
+// nextCron returns the next time that matches the cron expression, and the interval until the match after that. If the cron library finds
+// no match within five years, nextCron assumes an interval of one year.
 func (s Schedule) nextCron(after time.Time) (start time.Time, interval time.Duration) {
 	if start = s.nextStart(after); start.IsZero() {
 		return after.Add(year), year
@@ -124,8 +124,8 @@ func pseudoRandom(limit time.Duration, at time.Time, uid string) time.Duration {
 	return time.Duration(binary.BigEndian.Uint64(hash[:]) % uint64(limit))               //nolint:gosec // less than limit
 }
 
-// Backoff returns the time to wait after a number of consecutive failures. The time starts at MinInterval and doubles with each failure, up
-// to the interval of the schedule.
+// Backoff returns the time to wait after a number of consecutive failures. The delay starts at MinInterval and doubles with each failure,
+// up to the schedule's interval.
 func Backoff(failures int, interval time.Duration) time.Duration {
 	limit, wait := max(interval, MinInterval), MinInterval
 	for range failures - 1 {

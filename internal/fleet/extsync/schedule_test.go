@@ -26,7 +26,7 @@ func TestSchedulesAreParsed(t *testing.T) {
 		"an interval of less than 30s":      {schedule: "1ns"},
 		"an interval of zero":               {schedule: "0s", wrong: `schedule: "0s" must be greater than 0`},
 		"a negative interval":               {schedule: "-10m", wrong: "must be greater than 0"},
-		"an interval without a unit":        {schedule: "600", wrong: "neither an interval, for example 10m, nor a cron expression"},
+		"an interval without a unit":        {schedule: "600", wrong: "neither an interval, such as 10m, nor a cron expression"},
 		"an interval of ten years":          {schedule: "87600h"},
 		"an interval that is too long":      {schedule: "2562047h", wrong: "the maximum is ten years"},
 		"five fields":                       {schedule: "*/5 8-18 * * MON-FRI"},

@@ -23,7 +23,7 @@ import (
 )
 
 const (
-	// maxRetryAfter is the maximum delay that a source can request, unless the interval of the schedule is longer.
+	// maxRetryAfter is the maximum delay that a source can request, unless the schedule's interval is longer.
 	maxRetryAfter = time.Hour
 	// maxHandledLength is the maximum length of status.handledFetchNow, in characters.
 	maxHandledLength = 1024
@@ -31,33 +31,32 @@ const (
 	maxTokenLength = 32
 )
 
-// State describes the fetches of an ExternalAttributeSync. After a restart, NewState restores the State from the status, except for
-// Records.
+// State tracks an ExternalAttributeSync's fetches. After a restart, NewState restores everything except Records from the status.
 type State struct {
 	LastFetch, LastSuccess time.Time
 	// Failures is the number of consecutive failures. Failure is the last error, and retry is the time of the next attempt.
 	Failures int
 	Failure  *fault.Fault
 	retry    time.Time
-	// HandledFetchNow is the last value of the fetch-now annotation that caused a fetch.
+	// HandledFetchNow is the last value of the fetch-now annotation that triggered a fetch.
 	HandledFetchNow string
 	// handledRetry is the last handled value of the retry annotation. After a restart, the current value counts as handled.
 	handledRetry string
 	// sourceHash is the result of hashSource for the last fetch.
 	sourceHash string
-	// Records contains the records of the last successful fetch, or is nil if this process has not fetched any records. Applied is true if
+	// Records holds the result of the last successful fetch, or is nil if this process has not fetched anything yet. Applied is true if
 	// collectors get the attributes in Records.
 	Records *Records
 	Applied bool
-	// OwnedKeysTime is the time of the last update of status.ownedKeys.
+	// OwnedKeysTime is when status.ownedKeys was last updated.
 	OwnedKeysTime time.Time
 
-	// target is the server or database for which the rate limiter has reserved a fetch. reserved is the time of this fetch.
+	// target is the server or database for which the rate limiter has reserved a fetch. reserved is when that fetch may start.
 	target   string
 	reserved time.Time
 }
 
-// NewState restores the state from the status of a sync.
+// NewState restores the state from a sync's status.
 func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 	timeOf := func(t *metav1.Time) time.Time { return ptr.Deref(t, metav1.Time{}).Time }
 	status := &sync.Status
@@ -84,7 +83,7 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 }
 
 // CorrectTimes resets times that are too far in the future and would delay the next fetch, for example because the clock was wrong or the
-// interval was longer.
+// interval has been shortened.
 func (s *State) CorrectTimes(now time.Time, interval time.Duration) {
 	if ahead := s.LastFetch.Sub(now); ahead > 0 {
 		s.LastFetch, s.retry = now.Truncate(time.Second), s.retry.Add(-ahead)
@@ -97,7 +96,7 @@ func (s *State) CorrectTimes(now time.Time, interval time.Duration) {
 	}
 }
 
-// IsDue reports whether to fetch the records now. next is the time from NextFetch.
+// IsDue reports whether to fetch the records now. next is the time returned by NextFetch.
 func (s *State) IsDue(sync *fleetmanagementv1alpha1.ExternalAttributeSync, now, next time.Time) bool {
 	requested, retry := fetchNow(sync), sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry]
 	switch {
@@ -112,7 +111,7 @@ func (s *State) IsDue(sync *fleetmanagementv1alpha1.ExternalAttributeSync, now, 
 	}
 }
 
-// HasFetched reports whether the last fetch used the current source, mapping and onDuplicate of the spec.
+// HasFetched reports whether the last fetch used the spec's current source, mapping and onDuplicate.
 func (s *State) HasFetched(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	return !s.LastFetch.IsZero() && s.sourceHash == hashSource(sync.Spec)
 }
@@ -121,8 +120,8 @@ func (s *State) hasNewRecords(sync *fleetmanagementv1alpha1.ExternalAttributeSyn
 	return s.Records != nil && !s.Applied && s.Failures == 0 && s.HasFetched(sync)
 }
 
-// isUnblocked reports whether an earlier process fetched records that can be applied now. The records must be fetched again, because the
-// status does not contain them.
+// isUnblocked reports whether an earlier process fetched records that can now be applied. They must be fetched again because the status
+// does not contain them.
 func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if DryRunMode(sync) != "" {
 		return false
@@ -204,8 +203,8 @@ func hashSource(spec fleetmanagementv1alpha1.ExternalAttributeSyncSpec) string {
 // DryRuns are the valid values of the dry-run annotation.
 var DryRuns = []string{"true", "false", fleetmanagementv1alpha1.DryRunRedacted}
 
-// DryRunMode returns "true" or DryRunRedacted for a dry run, and an empty string otherwise. An invalid value counts as DryRunRedacted, so
-// that a typo does not cause any changes.
+// DryRunMode returns "true" or DryRunRedacted for a dry run, and an empty string otherwise. An invalid value is treated as DryRunRedacted,
+// so that a typo does not cause any changes.
 func DryRunMode(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	switch mode, exists := sync.Annotations[fleetmanagementv1alpha1.AnnotationDryRun]; {
 	case !exists, mode == "false":
@@ -232,6 +231,6 @@ func DescribeWrongToken(sync *fleetmanagementv1alpha1.ExternalAttributeSync) str
 	if token == "" {
 		return ""
 	}
-	return fmt.Sprintf("The current value of the annotation %s, %q, approves a different removal.",
+	return fmt.Sprintf("The current value of the %s annotation, %q, approves a different removal.",
 		fleetmanagementv1alpha1.AnnotationApproveRemoval, fault.OneLine(token, maxTokenLength))
 }

@@ -13,21 +13,20 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-// Store contains the attributes that the collector controller sets for ExternalAttributeSyncs. The zero value is ready to use. A Store is
-// safe for concurrent use. Callers must not modify the attributes in a Store.
+// Store holds the attributes that the collector controller sets for ExternalAttributeSyncs. The zero value is ready to use. A Store is safe
+// for concurrent use. Callers must not modify the attributes in a Store.
 type Store struct {
 	// MaxBytes is the maximum memory for the attributes of all ExternalAttributeSyncs, in bytes. Zero means no limit.
 	MaxBytes int64
 
 	mu sync.RWMutex
-	// fetched contains the attributes of all Collectors in the namespace of a sync. assigned contains only the attributes of selected
-	// Collectors.
+	// fetched holds the attributes for all Collectors in a sync's namespace. assigned holds only those for selected Collectors.
 	fetched, assigned map[types.UID]Attributes
 	sizes             map[types.UID]int64
 }
 
-// Reserve reserves memory for the attributes of a sync, and replaces the previous reservation of the sync. If there is not enough memory,
-// Reserve returns false and keeps the previous reservation.
+// Reserve reserves memory for a sync's attributes, replacing its previous reservation. If there is not enough memory, it returns false and
+// keeps the previous reservation.
 func (s *Store) Reserve(uid types.UID, size int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -47,7 +46,7 @@ func (s *Store) Reserve(uid types.UID, size int64) bool {
 	return true
 }
 
-// SetFetched stores the attributes of all Collectors in the namespace of a sync.
+// SetFetched stores the attributes for all Collectors in a sync's namespace.
 func (s *Store) SetFetched(uid types.UID, attributes Attributes) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -74,8 +73,8 @@ func (s *Store) Assigned(uid types.UID) Attributes {
 	return s.assigned[uid]
 }
 
-// Get returns the attributes of a collector that matches the selector of a sync. Until this process has fetched the records, Get reads the
-// attributes from the status. If known is false, the attributes are unknown, and the collector must keep its current attributes.
+// Get returns the attributes of a collector that matches a sync's selector. Until this process has fetched the records, Get reads the
+// attributes from the status. If known is false, the collector must keep its current attributes.
 func (s *Store) Get(sync *fleetmanagementv1alpha1.ExternalAttributeSync, id string) (attributes map[string]string, known bool) {
 	s.mu.RLock()
 	fetched := s.fetched[sync.UID]
@@ -91,14 +90,14 @@ func (s *Store) Get(sync *fleetmanagementv1alpha1.ExternalAttributeSync, id stri
 	return nil, false
 }
 
-// CanRemove reports whether the attributes of a collector that does not match the selector can be removed. The attributes are kept until
-// this process has determined the attributes of the sync, and while the removal needs approval.
+// CanRemove reports whether a sync's attributes can be removed from a collector that its selector does not match. They are kept until this
+// process has determined the sync's attributes, and while the removal is awaiting approval.
 func (s *Store) CanRemove(uid types.UID, id string) bool {
 	assigned := s.Assigned(uid)
 	return assigned != nil && assigned[id] == nil
 }
 
-// Delete removes the attributes of a sync.
+// Delete removes a sync's attributes.
 func (s *Store) Delete(uid types.UID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -108,9 +107,9 @@ func (s *Store) Delete(uid types.UID) {
 }
 
 const (
-	// maxOwnedKeys is the maximum number of collectors in status.ownedKeys. maxOwnedKeysSize is the maximum size of status.ownedKeys in bytes.
+	// maxOwnedKeys is the maximum number of collectors in status.ownedKeys. maxOwnedKeysSize is the field's maximum size in bytes.
 	maxOwnedKeys, maxOwnedKeysSize = 1000, 512 << 10
-	// idOverhead and keyOverhead are the bytes that JSON adds to an ID, and to a key with its value.
+	// idOverhead and keyOverhead are the bytes that JSON adds to an ID and to a key-value pair.
 	idOverhead, keyOverhead = 120, 40
 )
 
@@ -121,7 +120,7 @@ func OwnedKeys(attributes Attributes) (owned []fleetmanagementv1alpha1.OwnedKeys
 	}
 	size := 0
 	for _, id := range slices.Sorted(maps.Keys(attributes)) {
-		// metadata.managedFields contains each key a second time, and each ID twice.
+		// metadata.managedFields repeats each key once and each ID twice.
 		size += 3*maxJSONLength(id) + idOverhead
 		for key, value := range attributes[id] {
 			size += 2*maxJSONLength(key) + maxJSONLength(value) + keyOverhead
@@ -134,7 +133,7 @@ func OwnedKeys(attributes Attributes) (owned []fleetmanagementv1alpha1.OwnedKeys
 	return owned, false
 }
 
-// maxJSONLength returns the maximum length of a JSON string in bytes, without quotes.
+// maxJSONLength returns an upper bound on the length of text as a JSON string, in bytes and excluding the quotes.
 func maxJSONLength(text string) int {
 	size := len(text)
 	for i := range len(text) {

@@ -5,7 +5,7 @@ package inventory
 
 import "slices"
 
-// index maps a key, such as a name, to the sorted IDs of the items with this key. An index never contains the empty key.
+// index maps a key, such as a name, to the sorted IDs of the items with that key. It never contains the empty key.
 type index map[string][]string
 
 func (x index) add(key, id string) {

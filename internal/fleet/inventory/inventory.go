@@ -19,11 +19,11 @@ type Inventory[T any] struct {
 	List func(context.Context) ([]T, error)
 	// ID returns the ID of an item.
 	ID func(T) string
-	// Name and Owner return the keys for Named and OwnedBy. Several items can have the same key. Named and OwnedBy never return items with an
-	// empty key. Name and Owner are optional.
+	// Name and Owner return the keys for Named and OwnedBy. Several items can have the same key. Named and OwnedBy never return items with
+	// an empty key. Both functions are optional.
 	Name, Owner func(T) string
 	Clock       clock.PassiveClock
-	// MaxAge is the age at which Ensure updates the list.
+	// MaxAge is the age at which Ensure refreshes the list.
 	MaxAge time.Duration
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
@@ -45,7 +45,7 @@ func (i *Inventory[T]) Ensure(ctx context.Context) error {
 	return err
 }
 
-// EnsureWithin is like Ensure, but with a different maximum age. listed is true if EnsureWithin updated the list.
+// EnsureWithin is like Ensure, but with a different maximum age. listed is true if it refreshed the list.
 func (i *Inventory[T]) EnsureWithin(ctx context.Context, age time.Duration) (listed bool, err error) {
 	if i.isYoungerThan(age) {
 		return false, nil
@@ -104,14 +104,14 @@ func (i *Inventory[T]) store(id string, item *T) {
 	}
 }
 
-// Listed returns the time of the last successful list request, or zero if there was no successful request since the last call to Forget.
+// Listed returns the time of the last successful list request, or zero if there has been none since the last call to Forget.
 func (i *Inventory[T]) Listed() time.Time {
 	i.mu.RLock()
 	defer i.mu.RUnlock()
 	return i.listed
 }
 
-// Forget forces the next call to Ensure to send a list request. Call Forget when the credentials have changed.
+// Forget forces the next call to Ensure to send a list request. Call it when the credentials change.
 func (i *Inventory[T]) Forget() {
 	i.mu.Lock()
 	defer i.mu.Unlock()
@@ -133,7 +133,7 @@ func (i *Inventory[T]) Named(name string) []T {
 	return i.get(i.names[name])
 }
 
-// OwnedBy returns the items of an owner, sorted by ID.
+// OwnedBy returns the items with the given owner, sorted by ID.
 func (i *Inventory[T]) OwnedBy(owner string) []T {
 	i.mu.RLock()
 	defer i.mu.RUnlock()
@@ -148,7 +148,7 @@ func (i *Inventory[T]) get(ids []string) []T {
 	return items
 }
 
-// All calls visit for each item, in any order, until visit returns false. visit must not call methods of the Inventory.
+// All calls visit for each item, in no particular order, until visit returns false. visit must not call any Inventory methods.
 func (i *Inventory[T]) All(visit func(T) bool) {
 	i.mu.RLock()
 	defer i.mu.RUnlock()

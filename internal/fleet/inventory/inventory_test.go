@@ -19,7 +19,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
-// item is an item in Fleet Management. The owner of an item is its value.
+// item is an item in Fleet Management. Its value doubles as its owner.
 type item struct{ id, name, value string }
 
 // remote simulates Fleet Management.
@@ -28,7 +28,7 @@ type remote struct {
 	items map[string]item
 	err   error
 	lists int
-	// during is called during a list request, after the response was created.
+	// during is called during a list request, after the response has been built.
 	during func()
 }
 
@@ -271,7 +271,8 @@ func TestAllStopsIfVisitReturnsFalse(t *testing.T) {
 	g.Expect(visits).To(Equal(1))
 }
 
-// TestConcurrentListsKeepWrites writes and lists concurrently. Each goroutine writes its own item, and must always read its latest write.
+// TestConcurrentListsKeepWrites writes and lists concurrently. Each goroutine writes its own item and must always read back its latest
+// write.
 func TestConcurrentListsKeepWrites(t *testing.T) {
 	g, ctx := NewWithT(t), t.Context()
 	i, r, _ := newInventory()

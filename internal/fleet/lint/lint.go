@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package lint describes problems in configurations, with their positions.
+// Package lint describes problems in configurations and where they occur.
 package lint
 
 import (
@@ -11,17 +11,16 @@ import (
 	"unicode/utf8"
 )
 
-// Problem describes an error in a configuration, and where to find it.
+// Problem describes an error in a configuration and where to find it.
 type Problem struct {
-	// Line and Column start at 1. Column is in bytes. Line and Column are 0 if the position is unknown, or if the problem affects the whole
-	// text.
+	// Line and Column start at 1. Column is in bytes. Both are 0 if the position is unknown or the problem affects the whole text.
 	Line, Column int
 	Message      string
-	// Excerpt is the affected line without values that can be secret, or empty if the line is not helpful.
+	// Excerpt is the affected line with possible secrets redacted, or empty if the line is not helpful.
 	Excerpt string
 }
 
-// String returns the position, the message and the excerpt in one line.
+// String returns the position, the message and the excerpt on one line.
 func (p Problem) String() string {
 	var b strings.Builder
 	switch {
@@ -41,7 +40,7 @@ const (
 	// MaxProblems is the maximum number of problems that are reported for a configuration.
 	MaxProblems = 10
 	maxExcerpt  = 120  // characters
-	maxLine     = 1000 // bytes of a line that are read for an excerpt
+	maxLine     = 1000 // bytes read from a line for an excerpt
 	elided      = "…"
 )
 
@@ -51,12 +50,12 @@ var (
 		`account_?-?key|cookie|dsn|data_source|connection_?string)[\w.\-"']*\s*[:=]`)
 	userinfo = regexp.MustCompile(`://[^/\s"']*@`)
 	query    = regexp.MustCompile(`(://[^\s"'?]*\?)[^\s"']*`)
-	// quoted matches a quoted value. quoted also matches a block name with its label, so that the label is not treated as a value.
+	// quoted matches a quoted value. It also matches a block name with its label, so that the label is not treated as a value.
 	quoted = regexp.MustCompile("[A-Za-z_][\\w.]*\\s+\"[A-Za-z_]\\w*\"|\"(\\\\.|[^\"\\\\])*(\"|$)|'[^']*('|$)|`[^`]*(`|$)")
 )
 
-// Excerpt returns a line of text without quoted values and possible secrets, shortened to 120 characters. Lines start at 1. Excerpt returns
-// an empty string if the line does not exist.
+// Excerpt returns a line of text with quoted values and possible secrets redacted, shortened to 120 characters. Line numbers start at 1.
+// Excerpt returns an empty string if the line does not exist.
 func Excerpt(text string, line int) string {
 	for i := 1; i < line; i++ {
 		_, rest, found := strings.Cut(text, "\n")
@@ -90,7 +89,7 @@ func printable(text string) string {
 	}, text)
 }
 
-// Shorten returns the text, or its start and an ellipsis if it has more than limit characters.
+// Shorten truncates text to limit characters, ending it with an ellipsis if anything was cut.
 func Shorten(text string, limit int) string {
 	if utf8.RuneCountInString(text) <= limit {
 		return text

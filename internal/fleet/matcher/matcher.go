@@ -13,10 +13,10 @@ import (
 	"unicode"
 )
 
-// MaxLength is the maximum number of characters in a matcher, without leading or trailing whitespace.
+// MaxLength is the maximum number of characters in a matcher, excluding leading and trailing whitespace.
 const MaxLength = 200
 
-// CollectorID is the attribute that contains the ID of a collector. In matchers, collector.id has the same meaning.
+// CollectorID is the attribute that holds a collector's ID. In matchers, collector.id is an alias for it.
 const CollectorID = "collector.ID"
 
 const collectorIDLowerCase = "collector.id"
@@ -24,7 +24,7 @@ const collectorIDLowerCase = "collector.id"
 // Operator defines how a matcher compares the value of an attribute.
 type Operator string
 
-// Operators.
+// Supported operators.
 const (
 	OpEqual     Operator = "="
 	OpNotEqual  Operator = "!="
@@ -32,7 +32,7 @@ const (
 	OpNotRegexp Operator = "!~"
 )
 
-// Matcher matches values of an attribute. Use Parse to create a Matcher.
+// Matcher matches values of an attribute. Use Parse to create one.
 type Matcher struct {
 	name   string
 	op     Operator
@@ -41,7 +41,7 @@ type Matcher struct {
 	text   string
 }
 
-// Name returns the name of the attribute, which is CollectorID for both collector.ID and collector.id.
+// Name returns the attribute name, which is CollectorID for both collector.ID and collector.id.
 func (m Matcher) Name() string { return m.name }
 
 // Operator returns the operator.
@@ -50,7 +50,7 @@ func (m Matcher) Operator() Operator { return m.op }
 // Value returns the value or regular expression without quotes.
 func (m Matcher) Value() string { return m.value }
 
-// Matches reports whether the value of the attribute matches. The value of a missing attribute is empty.
+// Matches reports whether an attribute value matches. Pass an empty string for a missing attribute.
 func (m Matcher) Matches(value string) bool {
 	switch m.op {
 	case OpNotEqual:
@@ -64,14 +64,14 @@ func (m Matcher) Matches(value string) bool {
 	}
 }
 
-// Canonical returns the same text for all equivalent spellings of a matcher. Use Canonical in comparisons and messages. In requests to
-// Fleet Management, use Text, because the canonical text can exceed MaxLength.
+// Canonical returns the same text for all equivalent spellings of a matcher. Use it in comparisons and messages. In requests to Fleet
+// Management, use Text, because the canonical text can exceed MaxLength.
 func (m Matcher) Canonical() string { return quoteName(m.name) + string(m.op) + strconv.Quote(m.value) }
 
 // Text returns the original matcher without leading or trailing whitespace, and with collector.id replaced by CollectorID.
 func (m Matcher) Text() string { return m.text }
 
-// CanonicalSet returns the canonical forms of matchers, sorted and without duplicates. Invalid matchers are unchanged.
+// CanonicalSet returns the canonical forms of matchers, sorted and without duplicates. Invalid matchers are kept as they are.
 func CanonicalSet(texts []string) []string {
 	set := make([]string, 0, len(texts))
 	for _, text := range texts {

@@ -51,8 +51,8 @@ func randomMatcher(random *rand.Rand) string {
 	return string(runes[:at]) + pick(random, []string{"", "=", "!", "~", `"`, `\`, " ", "'", "x"}) + string(runes[at+1:])
 }
 
-// parseBoth parses a matcher with Parse and with Alertmanager's parser, and fails if the results differ. ok is false if there is no matcher
-// to compare.
+// parseBoth parses a matcher with both Parse and Alertmanager's parser, and fails the test if the results differ. ok is false if there is
+// no matcher to compare.
 func parseBoth(g *WithT, text string) (ours Matcher, matches func(string) bool, ok bool) {
 	ours, err := Parse(text)
 	theirs, theirErr := parse.Matcher(text)
@@ -75,7 +75,7 @@ func parseBoth(g *WithT, text string) (ours Matcher, matches func(string) bool, 
 	return ours, theirs.Matches, true
 }
 
-// mayDiffer reports whether Alertmanager can accept a string that Parse rejects. Alertmanager has different limits and escape sequences,
+// mayDiffer reports whether Alertmanager might accept a string that Parse rejects. Alertmanager has different limits and escape sequences,
 // and accepts braces and a trailing comma.
 func mayDiffer(text string) bool {
 	trimmed := strings.TrimSpace(text)

@@ -14,8 +14,8 @@ import (
 	"unicode/utf8"
 )
 
-// maxInstructions limits the time to evaluate a regular expression to a few milliseconds. Expressions such as (a?){1000} could take a
-// hundred times longer for each collector.
+// maxInstructions limits the time it takes to evaluate a regular expression to a few milliseconds. Expressions such as (a?){1000} could
+// take a hundred times longer for each collector.
 const maxInstructions = 3000
 
 var errTooLarge = errors.New("the regular expression is too large: reduce repetitions such as {1000}")
@@ -23,7 +23,7 @@ var errTooLarge = errors.New("the regular expression is too large: reduce repeti
 // otherEscape matches text with an escape sequence other than \\, \" and \n.
 var otherEscape = regexp.MustCompile(`^([^\\]|\\[\\"n])*\\[^\\"n]`)
 
-// Parse parses a matcher. Errors suggest a correction, but do not name the field that contains the matcher.
+// Parse parses a matcher. Errors suggest a correction but do not name the field that contains the matcher.
 func Parse(text string) (Matcher, error) {
 	text = strings.TrimSpace(text)
 	switch length := utf8.RuneCountInString(text); {
@@ -82,7 +82,7 @@ func parseName(text string) (name, rest string, err error) {
 	case strings.ContainsRune("{}", rune(text[0])):
 		return "", "", errors.New(`a matcher must not be in braces: use the form name="value"`)
 	case strings.ContainsRune("=!~", rune(text[0])):
-		return "", "", errors.New(`a matcher must start with the name of an attribute: use the form name="value"`)
+		return "", "", errors.New(`a matcher must start with an attribute name: use the form name="value"`)
 	}
 	name, rest, err = parseLiteral(text)
 	switch {
@@ -143,8 +143,8 @@ func parseLiteral(text string) (value, rest string, err error) {
 	if end < 0 {
 		return "", "", errors.New("has no closing double quote")
 	}
-	// Reject Go's other escape sequences, because Fleet Management may interpret them differently. A TenantPolicy must compare the same value
-	// as Fleet Management.
+	// Reject Go's other escape sequences because Fleet Management may interpret them differently. A TenantPolicy must compare the same
+	// value as Fleet Management.
 	value, err = strconv.Unquote(text[:end+1])
 	if err != nil || otherEscape.MatchString(text[:end+1]) {
 		return "", "", errors.New(`has an invalid escape sequence: in double quotes, use \\ for a backslash, \" for a double quote and \n for a line break`)
@@ -152,7 +152,7 @@ func parseLiteral(text string) (value, rest string, err error) {
 	return value, text[end+1:], nil
 }
 
-// closingQuote returns the index of the closing quote for the quote at the start of the text, or -1.
+// closingQuote returns the index of the quote that closes the one at the start of the text, or -1.
 func closingQuote(text string) int {
 	for i := 1; i < len(text); i++ {
 		switch text[i] {
@@ -165,10 +165,9 @@ func closingQuote(text string) int {
 	return -1
 }
 
-// Anchored compiles a regular expression that must match the complete value. Anchored returns an error if the expression is invalid or too
-// large.
+// Anchored compiles a regular expression that must match the entire value. It returns an error if the expression is invalid or too large.
 func Anchored(expression string) (*regexp.Regexp, error) {
-	// Parse the expression without anchors, because an invalid expression such as a)|(b would be valid between the anchors.
+	// Parse the expression without anchors because an invalid expression such as a)|(b would be valid between the anchors.
 	parsed, err := syntax.Parse(expression, syntax.Perl)
 	if err != nil {
 		return nil, fmt.Errorf("the value is not a valid RE2 regular expression: %w", err)

@@ -54,7 +54,7 @@ func TestParseErrorsContainACorrection(t *testing.T) {
 		"a long matcher":                         {"k=" + strings.Repeat("é", 199), `a matcher must have at most 200 characters, but this one has 201`},
 		"no operator":                            {`env`, `the name must be followed by an operator (=, !=, =~ or !~) and a value, for example env="value"`},
 		"an incomplete operator":                 {`env!prod`, `the name must be followed by an operator (=, !=, =~ or !~) and a value, for example env="value"`},
-		"no name":                                {`="prod"`, `a matcher must start with the name of an attribute: use the form name="value"`},
+		"no name":                                {`="prod"`, `a matcher must start with an attribute name: use the form name="value"`},
 		"an empty name":                          {`""=prod`, `the name must not be empty`},
 		"no value":                               {`env=`, `a value is required: to compare with an empty value, use env=""`},
 		"two equals signs":                       {`env=="prod"`, `== is not a valid operator: use env="prod"`},

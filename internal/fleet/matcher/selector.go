@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// Selector selects a collector if its ID is listed, or if it matches all matchers. An empty Selector selects no collectors. A Selector is
+// Selector selects a collector if its ID is listed or it satisfies all matchers. An empty Selector selects no collectors. A Selector is
 // safe for concurrent use.
 type Selector struct {
 	matchers []Matcher
@@ -34,7 +34,7 @@ func Compile(matchers, ids []string) (Selector, error) {
 }
 
 // Matches reports whether a collector is selected. attributes must return the value of an attribute, or an empty string if the collector
-// does not have the attribute. Matches never calls attributes with CollectorID.
+// does not have it. Matches never calls attributes with CollectorID.
 func (s Selector) Matches(id string, attributes func(key string) string) bool {
 	if s.ids[id] {
 		return true
@@ -52,7 +52,7 @@ func (s Selector) Matches(id string, attributes func(key string) string) bool {
 }
 
 // Keys returns the sorted names of the attributes that a collector must have to match all matchers. If wildcard is true, the selector can
-// also select collectors without any of the returned attributes: by ID, or because no matcher requires an attribute.
+// also select collectors that have none of them, either by ID or because no matcher requires an attribute.
 func (s Selector) Keys() (keys []string, wildcard bool) {
 	for _, m := range s.matchers {
 		if m.name != CollectorID && !m.Matches("") {

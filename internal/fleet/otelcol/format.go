@@ -5,8 +5,8 @@ package otelcol
 
 import "go.yaml.in/yaml/v3"
 
-// Format sorts the keys of a configuration, removes comments, and resolves anchors and merge keys. Format returns false if the
-// configuration is invalid. Configurations with the same formatted text are equivalent.
+// Format sorts a configuration's keys, removes comments, and resolves anchors and merge keys. It returns false if the configuration is
+// invalid. Configurations with the same formatted text are equivalent.
 func Format(contents string) (string, bool) {
 	root, problem := parse(contents)
 	if problem != nil {

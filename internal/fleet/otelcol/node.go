@@ -5,11 +5,12 @@ package otelcol
 
 import "go.yaml.in/yaml/v3"
 
-// maxNodes is the maximum number of nodes in a document with expanded aliases. A document of 1 MiB without aliases has fewer nodes.
+// maxNodes is the maximum number of nodes in a document after its aliases are expanded. A 1 MiB document without aliases stays below this
+// limit.
 const maxNodes = 1 << 20
 
-// expandedSize returns the number of nodes in a tree with expanded aliases, or maxNodes+1 if the tree is larger or contains a recursive
-// alias.
+// expandedSize returns the number of nodes in a tree after its aliases are expanded, or maxNodes+1 if the tree is larger or contains a
+// recursive alias.
 func expandedSize(n *yaml.Node, known map[*yaml.Node]int) int {
 	if n.Kind == yaml.AliasNode {
 		anchor := n.Alias

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package otelcol checks the syntax of OpenTelemetry Collector configurations, and formats them.
+// Package otelcol checks the syntax of OpenTelemetry Collector configurations and formats them.
 package otelcol
 
 import (
@@ -20,15 +20,15 @@ import (
 const (
 	// maxNesting is the maximum depth of a document. Real configurations are far below this limit.
 	maxNesting = 100
-	// maxSeparators limits the memory that the parser uses, which is up to 350 bytes per value. Real configurations of 1 MiB have up to 90,000
+	// maxSeparators limits the parser's memory usage, which is up to 350 bytes per value. Real configurations of 1 MiB have up to 90,000
 	// separators.
 	maxSeparators = 100_000
-	// maxKeys is the maximum number of keys in a mapping. The parser compares each key with all other keys.
+	// maxKeys is the maximum number of keys in a mapping. The parser compares each key with every other key.
 	maxKeys = 2000
 )
 
-// Check returns the first syntax error of a configuration, or nil. Components and their settings are not checked, because they depend on
-// the version of the collector.
+// Check returns the first syntax error in a configuration, or nil. Components and their settings are not checked, because they depend on
+// the collector version.
 func Check(contents string) *lint.Problem {
 	_, problem := parse(contents)
 	if problem == nil {
@@ -55,7 +55,7 @@ func failure(line, column int, format string, args ...any) *lint.Problem {
 }
 
 var (
-	// alloyBlock matches the start of an Alloy block. No line of a YAML mapping matches alloyBlock.
+	// alloyBlock matches the start of an Alloy block. No line of a YAML mapping matches it.
 	alloyBlock = regexp.MustCompile(`(?m)^[A-Za-z_]\w*(\.[A-Za-z_]\w*)*([ \t]+"\w*")?[ \t]*\{`)
 	// yamlLine matches the start of a parser error, with the line number if there is one.
 	yamlLine = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
@@ -70,7 +70,7 @@ func parse(contents string) (*yaml.Node, *lint.Problem) {
 	var document yaml.Node
 	switch err := decoder.Decode(&document); {
 	case errors.Is(err, io.EOF):
-		return nil, failure(0, 0, "is empty or contains only comments: add the configuration of a collector")
+		return nil, failure(0, 0, "is empty or contains only comments: add a collector configuration")
 	case err != nil:
 		return nil, syntaxError(contents, err)
 	}
@@ -98,7 +98,7 @@ func parse(contents string) (*yaml.Node, *lint.Problem) {
 }
 
 func syntaxError(contents string, err error) *lint.Problem {
-	text, line := err.Error(), 1 // the parser omits the line number of errors on line 1
+	text, line := err.Error(), 1 // the parser omits the line number for errors on line 1
 	if match := yamlLine.FindStringSubmatch(text); match != nil {
 		text = text[len(match[0]):]
 		if match[1] != "" {

@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// components is the start of a configuration. Tests append the content of service.
+// components is the start of a configuration. Tests append the body of the service section.
 const components = `receivers: {otlp: {protocols: {grpc: }}, otlp/2: }
 processors: {batch: , filter: }
 exporters: {debug: {verbosity: basic}, otlphttp/cloud: {endpoint: "https://example.com/otlp"}}
@@ -47,8 +47,8 @@ func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
 	for name, test := range map[string]struct {
 		contents, want string
 	}{
-		"empty contents": {"", "is empty or contains only comments: add the configuration of a collector"},
-		"only comments":  {"# a\n\n# b\n", "is empty or contains only comments: add the configuration of a collector"},
+		"empty contents": {"", "is empty or contains only comments: add a collector configuration"},
+		"only comments":  {"# a\n\n# b\n", "is empty or contains only comments: add a collector configuration"},
 		"a list":         {"- a\n", "line 1, column 1: must be a YAML mapping with keys such as receivers and service"},
 		"a word":         {"a\n", "line 1, column 1: must be a YAML mapping with keys such as receivers and service"},
 		"an error in the first line": {

@@ -43,7 +43,7 @@ func CheckHolds(p *fleetmanagementv1alpha1.Pipeline) error {
 }
 
 // SkipsRemoteDelete reports whether to delete an object without cleaning up Fleet Management. An invalid value of the skip-remote-delete
-// annotation counts as true, so that a typo does not delete anything in Fleet Management.
+// annotation is treated as true, so that a typo does not delete anything in Fleet Management.
 func SkipsRemoteDelete(o metav1.Object) bool {
 	value, set := o.GetAnnotations()[fleetmanagementv1alpha1.AnnotationSkipRemoteDelete]
 	return set && value != "false"

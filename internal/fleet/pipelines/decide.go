@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package pipelines determines the changes that Fleet Management needs to match a Pipeline, without sending any requests.
+// Package pipelines determines which changes are needed to bring Fleet Management in line with a Pipeline. It does not send any requests.
 package pipelines
 
 import (
@@ -22,7 +22,7 @@ type Action int
 
 // Values of Decision.Action.
 const (
-	// None means that the pipeline is in sync, or that the drift policy keeps the changes by other clients.
+	// None means that the pipeline is in sync, or that the drift policy leaves other clients' changes in place.
 	None Action = iota
 	Create
 	Update
@@ -31,33 +31,33 @@ const (
 )
 
 const (
-	// maxUndoneCorrections is the number of corrections that other clients can undo before Candor pauses corrections.
+	// maxUndoneCorrections is the number of corrections that other clients can undo before Candor pauses drift correction.
 	maxUndoneCorrections = 3
-	// A correction counts as undone if the pipeline differs again within undoneChecks check intervals or minUndoneTime, whichever is longer.
-	// Each pause of corrections lasts a quarter of this time.
+	// A correction counts as undone if the pipeline drifts again within undoneChecks check intervals or minUndoneTime, whichever is longer.
+	// Each pause lasts a quarter of that time.
 	undoneChecks  = 12
 	minUndoneTime = time.Hour
 )
 
-// Live contains the pipelines in Fleet Management.
+// Live provides access to the pipelines in Fleet Management.
 type Live interface {
 	Get(id string) (fleetclient.Pipeline, bool)
 	Named(name string) []fleetclient.Pipeline
-	// OwnedBy returns the pipelines of an owner. owner has the format of Owner.String.
+	// OwnedBy returns the pipelines that belong to owner, which is in the format returned by Owner.String.
 	OwnedBy(owner string) []fleetclient.Pipeline
 }
 
-// Input contains the data for a Decision.
+// Input holds everything that a Decision depends on.
 type Input struct {
 	Pipeline *fleetmanagementv1alpha1.Pipeline
-	// Name is the EffectiveName of the Pipeline.
+	// Name is the Pipeline's EffectiveName.
 	Name string
 	// Cluster is the ID of this cluster. RetiredClusters contains the IDs of clusters that no longer exist.
 	Cluster         string
 	RetiredClusters []string
 	// DriftPolicy is the default for spec.driftPolicy.
 	DriftPolicy fleetmanagementv1alpha1.DriftPolicy
-	// DeletedBy is the PipelineDiscovery that deletes the Pipeline after the pipeline was deleted in Fleet Management, if any.
+	// DeletedBy is the PipelineDiscovery, if any, that will delete the Pipeline once its pipeline is gone from Fleet Management.
 	DeletedBy string
 	// CheckInterval is the interval at which all pipelines are listed.
 	CheckInterval time.Duration
@@ -70,25 +70,25 @@ type Input struct {
 // Decision describes the next step for a Pipeline.
 type Decision struct {
 	Action Action
-	// Reason and Message explain the decision in an event or a condition. Without a Reason, there is nothing to report.
+	// Reason and Message explain the decision in an event or a condition. If Reason is empty, there is nothing to report.
 	Reason, Message string
 	// Write is the pipeline to create or update.
 	Write fleetclient.Pipeline
 	// Live is the pipeline that the Pipeline manages or adopts, or nil. Adopted is true if Live existed before the Pipeline.
 	Live    *fleetclient.Pipeline
 	Adopted bool
-	// Duplicates are the IDs of other pipelines that Candor created for the Pipeline, for example because a rename was interrupted. The caller
-	// must delete the duplicates.
+	// Duplicates are the IDs of other pipelines that Candor created for the Pipeline, for example because a rename was interrupted. The
+	// caller must delete them.
 	Duplicates []string
-	// Drifted contains the fields that another client changed. Drift is the next value of status.drift.
+	// Drifted lists the fields that another client changed. Drift is the next value of status.drift.
 	Drifted []string
 	Drift   *fleetmanagementv1alpha1.PipelineDrift
 	// RetryAfter is the time until the next attempt, or zero if no attempt is scheduled.
 	RetryAfter time.Duration
 }
 
-// Decide compares a Pipeline with Fleet Management and returns the next step. If two Pipelines use the same name, the Pipeline that already
-// manages the live pipeline keeps the name.
+// Decide compares a Pipeline with Fleet Management and returns the next step. If two Pipelines use the same name, the one that already
+// manages the live pipeline keeps it.
 func Decide(in Input) Decision {
 	want, managed := Desired(in.Pipeline, in.Name), Managed(in)
 	d := Decision{Drift: in.Pipeline.Status.Drift}
@@ -124,12 +124,12 @@ func Decide(in Input) Decision {
 	}
 }
 
-// Managed returns the live pipelines that a Pipeline manages, starting with the pipeline to keep. Managed pipelines have the ownership
-// metadata of the Pipeline. Pipelines that rknightion/fleet-management-operator created (see ADR 0025) have no ownership metadata, and are
+// Managed returns the live pipelines that a Pipeline manages, starting with the one to keep. Managed pipelines carry the Pipeline's
+// ownership metadata. Pipelines created by rknightion/fleet-management-operator (see ADR 0025) have no ownership metadata and are
 // identified by the ID in the status.
 //
 // AnnotationPipelineID can select a pipeline that the Pipeline does not manage yet. If the Pipeline already manages another pipeline, the
-// selected pipeline must have the name in spec.name.
+// selected pipeline's name must match spec.name.
 func Managed(in Input) []fleetclient.Pipeline {
 	managed := in.Live.OwnedBy(in.owner().String())
 	id, imported := in.Pipeline.Status.ID, in.Pipeline.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID]
@@ -166,7 +166,7 @@ func Orphans(in Input, live fleetclient.Pipeline) bool {
 	}
 }
 
-// resolveName returns the decision if a pipeline that the Pipeline does not manage already has the wanted name.
+// resolveName decides what to do when the desired name is taken by a pipeline that the Pipeline does not manage.
 func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decision {
 	fields, policy := Diff(want, named), cmp.Or(in.Pipeline.Spec.AdoptionPolicy, fleetmanagementv1alpha1.AdoptIfIdentical)
 	owner, owned := OwnerOf(named)
@@ -178,13 +178,13 @@ func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decisi
 	switch {
 	case elsewhere && d.Live == nil && len(fields) == 0:
 		d.Reason = fleetmanagementv1alpha1.ReasonManagedElsewhere
-		d.Message = fmt.Sprintf("The pipeline %q is in sync, and is managed by the Pipeline %s/%s in the cluster %s.", want.Name, owner.Namespace, owner.Name, owner.Cluster)
+		d.Message = fmt.Sprintf("The pipeline %q is in sync and is managed by the Pipeline %s/%s in cluster %s.", want.Name, owner.Namespace, owner.Name, owner.Cluster)
 		return d
 	case elsewhere:
-		return d.nameInUse("The Pipeline %s/%s in the cluster %s manages the pipeline %q. Choose a different spec.name.",
+		return d.nameInUse("The Pipeline %s/%s in cluster %s manages the pipeline %q. Choose a different spec.name.",
 			owner.Namespace, owner.Name, owner.Cluster, want.Name)
 	case manager != "":
-		return d.nameInUse("The Pipeline %s manages the pipeline %q. Choose a different spec.name, or set the annotation %s to %s.",
+		return d.nameInUse("The Pipeline %s manages the pipeline %q. Choose a different spec.name, or set the %s annotation to %s.",
 			manager, want.Name, fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)
 	case d.Live != nil:
 		return d.nameInUse("Another pipeline is named %q. Choose a different spec.name, or delete the other pipeline in Grafana.", want.Name)
@@ -210,7 +210,7 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	switch {
 	case d.Live == nil && in.DeletedBy != "":
 		d.Action, d.Reason, d.RetryAfter = Wait, fleetmanagementv1alpha1.ReasonRemoteDeleted, in.CheckInterval
-		d.Message = fmt.Sprintf("Another client deleted the pipeline %q. The PipelineDiscovery %s deletes this Pipeline.", want.Name, in.DeletedBy)
+		d.Message = fmt.Sprintf("Another client deleted the pipeline %q. The PipelineDiscovery %s will delete this Pipeline.", want.Name, in.DeletedBy)
 	case policy == fleetmanagementv1alpha1.DriftCorrect:
 		return in.correctDrift(d, want)
 	case d.Live == nil:
@@ -258,7 +258,7 @@ func (in Input) pauseCorrections(d Decision) Decision {
 	return d
 }
 
-// write completes a decision that creates or updates a pipeline. The metadata of other clients is kept.
+// write completes a decision that creates or updates a pipeline. Metadata set by other clients is kept.
 func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format string, args ...any) Decision {
 	d.Action, d.Reason, d.Message = Create, reason, fmt.Sprintf(format, args...)
 	if d.Live != nil {
@@ -268,7 +268,7 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 	return d
 }
 
-// Owns reports whether a live pipeline has the ownership metadata of the Pipeline.
+// Owns reports whether a live pipeline carries the Pipeline's ownership metadata.
 func (in Input) Owns(live fleetclient.Pipeline) bool {
 	owner, _ := OwnerOf(live)
 	return owner == in.owner()
@@ -278,14 +278,14 @@ func (in Input) owner() Owner {
 	return Owner{Cluster: in.Cluster, Namespace: in.Pipeline.Namespace, Name: in.Pipeline.Name}
 }
 
-// isOwned reports whether a live pipeline has the ownership metadata of a cluster that still exists.
+// isOwned reports whether a live pipeline carries ownership metadata from a cluster that still exists.
 func (in Input) isOwned(live fleetclient.Pipeline) bool {
 	owner, owned := OwnerOf(live)
 	return owned && !slices.Contains(in.RetiredClusters, owner.Cluster)
 }
 
-// isApplied reports whether the wanted pipeline was applied before. Any difference from an applied pipeline was caused by another client. A
-// status that fleet-management-operator wrote has no hash.
+// isApplied reports whether the desired pipeline has already been applied, in which case any difference was caused by another client. A
+// status written by fleet-management-operator has no hash.
 func (in Input) isApplied(want fleetclient.Pipeline) bool {
 	status := in.Pipeline.Status
 	if status.SyncedHash == "" {

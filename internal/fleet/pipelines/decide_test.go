@@ -16,13 +16,12 @@ import (
 
 var (
 	now = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
-	// self is the Pipeline of newInput.
+	// self identifies the Pipeline that newInput creates.
 	self         = Owner{Cluster: "c1", Namespace: "team-a", Name: "one"}
 	other        = Owner{Cluster: "c1", Namespace: "team-b", Name: "two"}
 	otherCluster = Owner{Cluster: "c2", Namespace: "team-a", Name: "one"}
 )
 
-// fleet contains the pipelines in Fleet Management.
 type fleet []fleetclient.Pipeline
 
 func (f fleet) find(match func(fleetclient.Pipeline) bool) (found []fleetclient.Pipeline) {
@@ -53,7 +52,7 @@ func (f fleet) OwnedBy(owner string) []fleetclient.Pipeline {
 	})
 }
 
-// remote returns a pipeline that matches the spec of newInput, except for its name.
+// remote returns a pipeline that matches the spec built by newInput, except for its name.
 func remote(id, name string, change ...func(*fleetclient.Pipeline)) fleetclient.Pipeline {
 	p := fleetclient.Pipeline{
 		ID: id, Name: name, Contents: "logging { }", Matchers: []string{`env="prod"`}, Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy,
@@ -70,7 +69,7 @@ func ownedBy(owner Owner) func(*fleetclient.Pipeline) {
 
 func changed(p *fleetclient.Pipeline) { p.Contents = "loki.echo \"a\" { }" }
 
-// newInput returns the input for a Pipeline that needs the name "metrics" and was never applied.
+// newInput returns the input for a Pipeline that uses the name "metrics" and has never been applied.
 func newInput(live fleet, change ...func(*Input)) Input {
 	in := Input{
 		Pipeline: &fleetmanagementv1alpha1.Pipeline{
@@ -100,7 +99,7 @@ func outdated(id string) func(*Input) {
 	}
 }
 
-// byExistingOperator means that fleet-management-operator applied a generation of the spec. fleet-management-operator stores no hash.
+// byExistingOperator means that fleet-management-operator applied the given generation of the spec. That operator stores no hash.
 func byExistingOperator(id string, generation int64) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, ObservedGeneration: generation}
@@ -209,7 +208,7 @@ func TestDuplicatesOfAnInterruptedRenameAreDeleted(t *testing.T) {
 	g.Expect(d.Duplicates).To(Equal([]string{"1"}))
 }
 
-// In this test, the annotation of a Pipeline that manages the pipeline "1" selects another pipeline.
+// In this test, the Pipeline manages pipeline "1", but its annotation selects a different one.
 func TestOnlyCreatedPipelinesAreDuplicates(t *testing.T) {
 	adopted := func(p *fleetclient.Pipeline) { *p = withOwner(*p, self, true) }
 	for name, test := range map[string]struct {

@@ -29,7 +29,7 @@ const (
 	fieldPipeline = "pipeline"
 )
 
-// Desired returns the pipeline that a Pipeline defines, without ID and metadata. name is the EffectiveName of the Pipeline.
+// Desired returns the pipeline that a Pipeline defines, without an ID or metadata. name is the Pipeline's EffectiveName.
 func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipeline {
 	want := fleetclient.Pipeline{
 		Name: name, Contents: p.Spec.Contents, Enabled: p.Spec.Enabled == nil || *p.Spec.Enabled, ConfigType: p.Spec.ConfigType,
@@ -49,7 +49,7 @@ func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipel
 	return want
 }
 
-// Hash returns the hexadecimal SHA-256 hash of a pipeline. Pipelines that differ only in format or metadata have the same hash.
+// Hash returns the hexadecimal SHA-256 hash of a pipeline. Pipelines that differ only in formatting or metadata have the same hash.
 func Hash(p fleetclient.Pipeline) string {
 	// Strings and booleans can always be marshaled.
 	text, _ := json.Marshal(struct {
@@ -63,8 +63,8 @@ func Hash(p fleetclient.Pipeline) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Diff returns the fields in which a live pipeline differs from the wanted pipeline. Differences in metadata are ignored. Differences in
-// the source are ignored if want has no source.
+// Diff returns the fields in which a live pipeline differs from the desired one. Metadata is ignored, and so is the source if want has
+// none.
 func Diff(want, live fleetclient.Pipeline) []string {
 	var fields []string
 	compare := func(field string, differs bool) {
@@ -81,8 +81,8 @@ func Diff(want, live fleetclient.Pipeline) []string {
 	return fields
 }
 
-// formatted returns the contents of a pipeline in a canonical format, because Fleet Management can change the format. Contents that cannot
-// be parsed are only trimmed.
+// formatted returns a pipeline's contents in a canonical format because Fleet Management may reformat them. Contents that cannot be parsed
+// are only trimmed.
 func formatted(p fleetclient.Pipeline) string {
 	format := alloy.Format
 	if p.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {

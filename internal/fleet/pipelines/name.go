@@ -7,15 +7,15 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-// IsMirror reports whether a Pipeline is a read-only copy of a pipeline in Fleet Management. Pipelines with the source Grafana are always
+// IsMirror reports whether a Pipeline is a read-only copy of a pipeline in Fleet Management. Pipelines whose source is Grafana are always
 // mirrors.
 func IsMirror(p *fleetmanagementv1alpha1.Pipeline) bool {
 	return p.Spec.Source != nil && p.Spec.Source.Type == fleetmanagementv1alpha1.SourceGrafana ||
 		p.Annotations[fleetmanagementv1alpha1.AnnotationImportMode] == fleetmanagementv1alpha1.ImportModeReadOnly
 }
 
-// EffectiveName returns the name of a Pipeline in Fleet Management. defaultScope is the scope of Pipelines without the name-scope
-// annotation. The names of mirrors and imported Pipelines never have a prefix.
+// EffectiveName returns a Pipeline's name in Fleet Management. defaultScope applies to Pipelines without the name-scope annotation. The
+// names of mirrors and imported Pipelines are never prefixed.
 func EffectiveName(p *fleetmanagementv1alpha1.Pipeline, defaultScope, clusterID string) string {
 	name := p.Spec.Name
 	if name == "" {
@@ -34,7 +34,7 @@ func EffectiveName(p *fleetmanagementv1alpha1.Pipeline, defaultScope, clusterID 
 	}
 }
 
-// NameScope returns the name scope of a Pipeline, which defaults to defaultScope.
+// NameScope returns a Pipeline's name scope, which defaults to defaultScope.
 func NameScope(p *fleetmanagementv1alpha1.Pipeline, defaultScope string) string {
 	switch scope := p.Annotations[fleetmanagementv1alpha1.AnnotationNameScope]; scope {
 	case fleetmanagementv1alpha1.NameScopeNamespace, fleetmanagementv1alpha1.NameScopeNone:

@@ -9,14 +9,14 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// Keys of the ownership metadata of a pipeline.
+// Keys in a pipeline's ownership metadata.
 const (
 	keyManagedBy = "k8s.managed-by"
 	keyCluster   = "k8s.cluster"
 	keyNamespace = "k8s.namespace"
 	keyName      = "k8s.name"
-	// keyAdopted marks a pipeline that existed before the Pipeline that manages it. The status of the Pipeline has the same information in the
-	// field adopted, but backups usually do not include the status.
+	// keyAdopted marks a pipeline that existed before the Pipeline that manages it. The Pipeline's status.adopted field records the same
+	// information, but backups usually do not include the status.
 	keyAdopted = "k8s.adopted"
 
 	managedBy = "candor"
@@ -41,10 +41,10 @@ func OwnerOf(live fleetclient.Pipeline) (Owner, bool) {
 	return owner, owner.Cluster != ""
 }
 
-// IsAdopted reports whether a live pipeline existed before the Pipeline that manages it, according to its metadata.
+// IsAdopted reports whether a live pipeline's metadata shows that it existed before the Pipeline that manages it.
 func IsAdopted(live fleetclient.Pipeline) bool { return live.Metadata[keyAdopted] == adopted }
 
-// withOwner returns a pipeline with ownership metadata. Other metadata is kept.
+// withOwner returns a copy of p with ownership metadata added. Other metadata is kept.
 func withOwner(p fleetclient.Pipeline, owner Owner, existedBefore bool) fleetclient.Pipeline {
 	p = WithoutOwner(p)
 	if p.Metadata == nil {
@@ -58,7 +58,7 @@ func withOwner(p fleetclient.Pipeline, owner Owner, existedBefore bool) fleetcli
 	return p
 }
 
-// WithoutOwner returns a pipeline without ownership metadata. Other metadata is kept.
+// WithoutOwner returns a copy of p with the ownership metadata removed. Other metadata is kept.
 func WithoutOwner(p fleetclient.Pipeline) fleetclient.Pipeline {
 	p.Metadata = maps.Clone(p.Metadata)
 	for _, key := range []string{keyManagedBy, keyCluster, keyNamespace, keyName, keyAdopted} {

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rollout counts the collectors that run a pipeline, and collects the errors of collectors that reject the pipeline.
+// Package rollout counts the collectors that run a pipeline and gathers errors from those that reject it.
 package rollout
 
 import (
@@ -21,17 +21,16 @@ import (
 )
 
 const (
-	// failureDelay is the time after a change to a pipeline during which failures are ignored, because they can refer to the previous
-	// configuration. A collector reports the result of a change with its next request, which Alloy sends after one minute by default.
+	// failureDelay is how long failures are ignored after a pipeline changes, since they may still refer to the previous configuration. A
+	// collector reports the result of a change with its next request, which Alloy sends after one minute by default.
 	failureDelay = 2 * time.Minute
-	// toleratedShare is the divisor for the number of collectors that Condition and Differ ignore. 100 means 1%. In large fleets, some
-	// collectors are always restarting.
+	// toleratedShare lets Condition and Differ ignore one in every 100 collectors. In large fleets, some collectors are always restarting.
 	toleratedShare = 100
 	maxErrors      = 3
 )
 
-// Count returns the number of active collectors that receive a pipeline, by the state that they report. Count returns nil if the pipeline
-// is disabled, or if its matchers are invalid.
+// Count returns the number of active collectors that receive a pipeline, broken down by the state they report. It returns nil if the
+// pipeline is disabled or its matchers are invalid.
 func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collector]) *fleetmanagementv1alpha1.PipelineCollectors {
 	matchers, err := matcher.ParseAll(pipeline.Matchers)
 	if err != nil || !pipeline.Enabled {
@@ -94,8 +93,8 @@ func receives(c *fleetclient.Collector, language fleetmanagementv1alpha1.ConfigT
 	return true
 }
 
-// attribute returns the value that a matcher compares. Remote attributes take precedence over local attributes, except for attributes that
-// Fleet Management sets.
+// attribute returns the value that a matcher compares. Remote attributes take precedence over local ones, except for those that Fleet
+// Management sets.
 func attribute(c *fleetclient.Collector, key string) string {
 	if key == matcher.CollectorID {
 		return c.ID
@@ -108,15 +107,15 @@ func attribute(c *fleetclient.Collector, key string) string {
 
 var notInIdentifiers = regexp.MustCompile(`\W`)
 
-// errorsThatName returns a regular expression for errors that name a pipeline. Alloy declares a module NAME for each pipeline and runs the
-// module as NAME.default, where NAME is the name of the pipeline as an identifier. The name alone could match unrelated text.
+// errorsThatName returns a regular expression for errors that name a pipeline. Alloy declares a module NAME for each pipeline and runs it
+// as NAME.default, where NAME is the pipeline name converted to an identifier. The name alone could match unrelated text.
 func errorsThatName(name string) *regexp.Regexp {
 	module := notInIdentifiers.ReplaceAllString(name, "_")
 	return regexp.MustCompile(fmt.Sprintf(`(^|[^\w.])%[1]s\.default\b|\b(pipeline|declare|componentName)[ .:=]+["']?(%[1]s|%[2]s)($|[^\w.-])`,
 		regexp.QuoteMeta(module), regexp.QuoteMeta(name)))
 }
 
-// Condition returns the Applied condition for the counts of a pipeline.
+// Condition returns the Applied condition for a pipeline's collector counts.
 func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	condition := metav1.Condition{Type: fleetmanagementv1alpha1.ConditionApplied, Status: metav1.ConditionFalse}
 	switch {
@@ -124,7 +123,7 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 		condition.Reason, condition.Message = fleetmanagementv1alpha1.ReasonNoMatch, "No active collector matches the pipeline. Check spec.matchers and spec.configType."
 	case c.Applied == nil:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
-		condition.Message = "No collector reports whether it runs the pipeline. Collector states require version 2 of the Fleet Management API, and Alloy 1.12 or later."
+		condition.Message = "No collector reports whether it runs the pipeline. Collector states require version 2 of the Fleet Management API and Alloy 1.12 or later."
 	case *c.Failed > 0:
 		condition.Reason = fleetmanagementv1alpha1.ReasonCollectorsFailed
 		condition.Message = fmt.Sprintf("%d of %d collectors reject the pipeline. The most frequent error is: %s", *c.Failed, c.Matched, c.Errors[0].Message)
@@ -142,8 +141,8 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	return condition
 }
 
-// Differ reports whether the status needs an update, because a count changed by more than 1% of the collectors, or because there is a new
-// error message.
+// Differ reports whether the status needs an update: either a count has changed by more than 1% of the collectors, or there is a new error
+// message.
 func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	if before == nil || after == nil {
 		return before != after
@@ -167,5 +166,4 @@ func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	})
 }
 
-// isTolerated reports whether a number of collectors is at most 1% of all collectors.
 func isTolerated(collectors, all int32) bool { return collectors <= all/toleratedShare }

@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// Failed returns a fault for a source that does not respond, or whose response is invalid.
+// Failed returns a fault for a source that does not respond or sends an invalid response.
 func Failed(format string, args ...any) *fault.Fault {
 	return &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSourceFailed, Err: fmt.Errorf(format, args...)}
 }
@@ -31,14 +31,14 @@ func Invalid(format string, args ...any) *fault.Fault {
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonSourceFailed, Err: fmt.Errorf(format, args...)}
 }
 
-// SecretUnreadable returns a fault for a Secret without valid credentials. Candor retries with backoff, because a change to the Secret does
+// SecretUnreadable returns a fault for a Secret without valid credentials. Candor retries with backoff because a change to the Secret does
 // not trigger a reconciliation.
 func SecretUnreadable(format string, args ...any) *fault.Fault {
 	return &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSecretUnreadable, Err: fmt.Errorf(format, args...)}
 }
 
-// DescribeConnectionError returns an error that can be shown to users. The text of most library errors is omitted, because the text can
-// contain addresses, usernames, and numbers that change with each attempt.
+// DescribeConnectionError returns an error that can be shown to users. The text of most library errors is omitted because it can contain
+// addresses, usernames, and numbers that change with each attempt.
 func DescribeConnectionError(err error) error {
 	for _, known := range []error{netguard.ErrDisallowed, egress.ErrRedirect, egress.ErrBodyTooLarge} {
 		if found := findError(err, known); found != nil {
@@ -61,9 +61,9 @@ func DescribeConnectionError(err error) error {
 	case errors.As(err, &dnsError):
 		return errors.New("the host name cannot be resolved")
 	case errors.As(err, &certificate):
-		return fmt.Errorf("the certificate of the server is not trusted: %w", certificate.Err)
+		return fmt.Errorf("the server's certificate is not trusted: %w", certificate.Err)
 	case errors.As(err, &unknownAuthority):
-		return fmt.Errorf("the certificate of the server is not trusted: %w", unknownAuthority)
+		return fmt.Errorf("the server's certificate is not trusted: %w", unknownAuthority)
 	case errors.As(err, &notTLS), errors.Is(err, http.ErrSchemeMismatch):
 		return errors.New("the server does not use TLS")
 	case errors.As(err, &errno):

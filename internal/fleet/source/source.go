@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package source defines the interface of external sources, which are HTTP servers and databases.
+// Package source defines the interface to external sources: HTTP servers and databases.
 package source
 
 import (
@@ -11,19 +11,20 @@ import (
 	"strconv"
 )
 
-// MaxRecords is the maximum number of records that a source can return. If a source returns more records, the fetch fails, because
-// truncating the list would remove attributes from collectors.
+// MaxRecords is the maximum number of records that a source can return. If it returns more, the fetch fails, because truncating the list
+// would remove attributes from collectors.
 const MaxRecords = 50_000
 
-// Record contains the values of a record by field name: string, bool, json.Number, int64, uint64, float64 or nil. Values of other types
-// represent lists and objects, which cannot be attributes.
+// Record maps field names to values of type string, bool, json.Number, int64, uint64, float64 or nil. Values of other types represent lists
+// and objects, which cannot be attributes.
 type Record map[string]any
 
-// Result describes the response of a source.
+// Result describes a source's response.
 type Result struct {
 	// Skipped is the number of elements in the response that are not records, such as numbers in a list of objects.
 	Skipped int
-	// Version identifies the records, so the next fetch can skip unchanged records. Version is empty if the source does not support versions.
+	// Version identifies the records so that the next fetch can skip them if they are unchanged. It is empty if the source does not support
+	// versions.
 	Version string
 	// Unchanged is true if the records have not changed since the known version, in which case Fetch does not call take.
 	Unchanged bool
@@ -34,11 +35,11 @@ type Source interface {
 	// Fetch calls take for each record. take may retain the record. known is the Version of a previous Result, or empty. If Fetch returns
 	// an error, the caller must discard all records that take has received.
 	Fetch(ctx context.Context, known string, take func(Record)) (Result, error)
-	// Close closes the connections of the source.
+	// Close closes the source's connections.
 	Close() error
 }
 
-// Text returns a value as text, or false if the value is nil, a list or an object. The notation of a json.Number does not change.
+// Text returns a value as text, or false if the value is nil, a list or an object. A json.Number keeps its original notation.
 func Text(value any) (string, bool) {
 	switch v := value.(type) {
 	case string:
@@ -58,8 +59,8 @@ func Text(value any) (string, bool) {
 	}
 }
 
-// selectStatement matches the start of a SELECT statement, which can follow comments. Comments that MySQL executes, such as /*! */, do not
-// match.
+// selectStatement matches the start of a SELECT statement, optionally preceded by comments. Comments that MySQL executes, such as /*! */,
+// do not match.
 var selectStatement = regexp.MustCompile(`(?i)^(?:\s|\(|--[ \t][^\r\n]*\r?\n|/\*\s(?:[^*]|\*+[^*/])*\*+/)*(?:select|with)\b`)
 
 // IsSelect reports whether a query starts with SELECT or WITH. A read-only transaction alone does not prevent changes, because MariaDB

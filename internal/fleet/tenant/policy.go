@@ -33,11 +33,11 @@ type Policy struct {
 	selector labels.Selector
 	// required contains the canonical forms of the required matchers.
 	required map[string]bool
-	// attributes contains the allowed values of each key, or is nil if all attributes are allowed.
+	// attributes maps each key to its allowed values, or is nil if all attributes are allowed.
 	attributes map[string][]pattern
 	// collectors contains the matchers for the allowed collectors, or is empty if all collectors are allowed.
 	collectors []matcher.Matcher
-	// invalid is the reason why the policy is invalid, or an empty string.
+	// invalid is the reason the policy is invalid, or an empty string.
 	invalid string
 }
 
@@ -67,7 +67,7 @@ func Compile(p *fleetmanagementv1alpha1.TenantPolicy) (Policy, error) {
 	return compiled, r.errs.ToAggregate()
 }
 
-// HasSubject reports whether the user or one of the user's groups is a subject of the policy.
+// HasSubject reports whether the user or one of their groups is a subject of the policy.
 func (p Policy) HasSubject(user User) bool {
 	return p.users[user.Name] || slices.ContainsFunc(user.Groups, func(group string) bool { return p.groups[group] })
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
 
-// Validate returns the errors that make Compile return an invalid Policy.
+// Validate returns the errors that would make Compile return an invalid Policy.
 func Validate(spec *fleetmanagementv1alpha1.TenantPolicySpec) field.ErrorList {
 	r := reader{}
 	r.subjects(spec.Subjects)
@@ -61,13 +61,13 @@ func (r *reader) subjects(subjects []rbacv1.Subject) (users, groups map[string]b
 	for i, s := range subjects {
 		path := at("subjects").Index(i)
 		if strings.TrimSpace(s.Name) == "" {
-			r.require(path.Child("name"), "set the name of the subject")
+			r.require(path.Child("name"), "set the subject's name")
 			continue
 		}
 		switch s.Kind {
 		case rbacv1.ServiceAccountKind:
 			if strings.TrimSpace(s.Namespace) == "" {
-				r.require(path.Child("namespace"), "set the namespace of the service account")
+				r.require(path.Child("namespace"), "set the service account's namespace")
 				continue
 			}
 			users[userName(s)] = true
@@ -88,7 +88,7 @@ func (r *reader) subjects(subjects []rbacv1.Subject) (users, groups map[string]b
 	return users, groups
 }
 
-// selector converts a LabelSelector. An invalid LabelSelector becomes a selector for all namespaces.
+// selector converts a LabelSelector. An invalid LabelSelector becomes a selector that matches all namespaces.
 func (r *reader) selector(selector *metav1.LabelSelector) labels.Selector {
 	if selector == nil {
 		return nil
@@ -135,7 +135,7 @@ func (r *reader) attributes(allowed []fleetmanagementv1alpha1.AllowedAttribute) 
 		path := at("allowedAttributes").Index(i)
 		switch {
 		case a.Key == "":
-			r.require(path.Child("key"), "set the key of an attribute")
+			r.require(path.Child("key"), "set an attribute key")
 			continue
 		case strings.HasPrefix(a.Key, attributes.ReservedPrefix):
 			r.reject(path.Child("key"), a.Key, fmt.Sprintf("must not start with %q, which is reserved for Fleet Management: remove the item", attributes.ReservedPrefix))

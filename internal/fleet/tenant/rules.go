@@ -53,7 +53,7 @@ func rulesOf(policies []Policy, applies func(Policy) bool) Rules {
 // HasPolicies reports whether at least one TenantPolicy applies.
 func (r Rules) HasPolicies() bool { return len(r.policies) > 0 }
 
-// InvalidPolicies returns an error that lists the invalid policies, or nil. Rules with an invalid policy allow nothing.
+// InvalidPolicies returns an error that lists the invalid policies, or nil. If any policy is invalid, the Rules allow nothing.
 func (r Rules) InvalidPolicies() error {
 	var invalid []string
 	for _, p := range r.policies {
@@ -67,8 +67,8 @@ func (r Rules) InvalidPolicies() error {
 	return errors.New(joinFirst(invalid, "; "))
 }
 
-// CheckMatchers returns an error if policies apply and none of the matchers is a required matcher. Differences in formatting are ignored. A
-// matcher that only implies a required matcher is not sufficient.
+// CheckMatchers returns an error if policies apply and none of the matchers is a required one. Differences in formatting are ignored. A
+// matcher that merely implies a required one is not sufficient.
 func (r Rules) CheckMatchers(texts []string) error {
 	if !r.HasPolicies() {
 		return nil
@@ -115,14 +115,14 @@ func (r Rules) CheckSelector(matchers, ids []string) error {
 	return r.CheckIDs(ids)
 }
 
-// CheckKey returns the reason why an attribute must not be set to any value, or an empty string.
+// CheckKey returns the reason an attribute is forbidden regardless of its value, or an empty string.
 func (r Rules) CheckKey(key string) string {
 	reason, _ := r.patterns(key)
 	return reason
 }
 
-// CheckAttribute returns the reason why an attribute is not allowed with the given value, or an empty string. The reason does not contain
-// the value.
+// CheckAttribute returns the reason an attribute must not be set to the given value, or an empty string. The reason does not contain the
+// value.
 func (r Rules) CheckAttribute(key, value string) string {
 	reason, patterns := r.patterns(key)
 	if reason != "" || patterns == nil || slices.ContainsFunc(patterns, func(p pattern) bool { return p.allows(value) }) {
@@ -135,8 +135,8 @@ func (r Rules) CheckAttribute(key, value string) string {
 	return fmt.Sprintf("%s: the value must match %s", r.describePolicies(restrictsAttributes), joinShortened(texts, " or "))
 }
 
-// patterns returns the patterns for the value of an attribute, or the reason why the attribute is not allowed. If reason and patterns are
-// empty, all values are allowed.
+// patterns returns the patterns for an attribute's value, or the reason the attribute is not allowed. If both are empty, all values are
+// allowed.
 func (r Rules) patterns(key string) (reason string, patterns []pattern) {
 	if err := r.InvalidPolicies(); err != nil {
 		return err.Error(), nil
@@ -156,9 +156,8 @@ func (r Rules) patterns(key string) (reason string, patterns []pattern) {
 	return fmt.Sprintf("%s: only these attributes are allowed: %s", r.describePolicies(restrictsAttributes), joinShortened(keys, ", ")), nil
 }
 
-// CheckCollector returns the reason why attributes of a collector must not be set, or an empty string. The attributes function must return
-// the value of an attribute, or an empty string if the collector does not have the attribute. CheckCollector never calls attributes with
-// matcher.CollectorID.
+// CheckCollector returns the reason attributes must not be set on a collector, or an empty string. The attributes function must return the
+// value of an attribute, or an empty string if the collector does not have it. The function is never called with matcher.CollectorID.
 func (r Rules) CheckCollector(id string, attributes func(key string) string) string {
 	return r.checkCollector(func(m matcher.Matcher) bool {
 		if m.Name() == matcher.CollectorID {
@@ -168,8 +167,8 @@ func (r Rules) CheckCollector(id string, attributes func(key string) string) str
 	})
 }
 
-// CheckCollectorID is like CheckCollector, but for a collector with unknown attributes. The reason is empty unless the rules forbid the
-// collector regardless of its attributes.
+// CheckCollectorID is like CheckCollector, but for a collector whose attributes are unknown. The reason is empty unless the rules forbid
+// the collector regardless of its attributes.
 func (r Rules) CheckCollectorID(id string) string {
 	return r.checkCollector(func(m matcher.Matcher) bool { return m.Name() != matcher.CollectorID || m.Matches(id) })
 }

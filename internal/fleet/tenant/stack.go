@@ -5,8 +5,8 @@ package tenant
 
 import "fmt"
 
-// CheckWholeStack returns an error if any TenantPolicy applies. Use CheckWholeStack for resources without matchers, such as a
-// PipelineDiscovery, which can import any pipeline of the stack.
+// CheckWholeStack returns an error if any TenantPolicy applies. Use it for resources without matchers, such as a PipelineDiscovery, which
+// can import any pipeline in the stack.
 func (r Rules) CheckWholeStack() error {
 	if !r.HasPolicies() {
 		return nil
@@ -14,5 +14,5 @@ func (r Rules) CheckWholeStack() error {
 	if err := r.InvalidPolicies(); err != nil {
 		return err
 	}
-	return fmt.Errorf("%s: you are not allowed to list all pipelines of the stack: ask an administrator to create the PipelineDiscovery", r.describePolicies(nil))
+	return fmt.Errorf("%s: you are not allowed to list all pipelines in the stack: ask an administrator to create the PipelineDiscovery", r.describePolicies(nil))
 }

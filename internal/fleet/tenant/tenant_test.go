@@ -17,8 +17,7 @@ import (
 
 type change func(*fleetmanagementv1alpha1.TenantPolicySpec)
 
-// newPolicy returns a policy for the payments group. The policy requires the matcher team="payments" and selects the namespaces of the
-// payments team.
+// newPolicy returns a policy for the payments group. It requires the matcher team="payments" and selects the payments team's namespaces.
 func newPolicy(name string, changes ...change) *fleetmanagementv1alpha1.TenantPolicy {
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}}
 	p.Spec = fleetmanagementv1alpha1.TenantPolicySpec{
@@ -75,7 +74,7 @@ func compiled(all ...*fleetmanagementv1alpha1.TenantPolicy) []Policy {
 	return policies
 }
 
-// rules returns the rules for the namespaces of the payments team.
+// rules returns the rules for the payments team's namespaces.
 func rules(all ...*fleetmanagementv1alpha1.TenantPolicy) Rules {
 	return ForNamespace(compiled(all...), paymentsLabels)
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
 
-// CheckUnknownPipeline returns an error if a Pipeline must not mirror or adopt a pipeline whose matchers are not known at admission.
-// CheckUnknownPipeline returns nil if Candor checks the matchers later.
+// CheckUnknownPipeline returns an error if a Pipeline must not mirror or adopt a pipeline whose matchers are not known at admission. It
+// returns nil if Candor will check the matchers later.
 func (r Rules) CheckUnknownPipeline() error {
 	if !r.HasPolicies() {
 		return nil
@@ -19,11 +19,11 @@ func (r Rules) CheckUnknownPipeline() error {
 	if err := r.InvalidPolicies(); err != nil {
 		return err
 	}
-	return r.checkLater("the matchers of the existing pipeline", nil)
+	return r.checkLater("the existing pipeline's matchers", nil)
 }
 
-// CheckUnknownCollectors returns an error if attributes must not be set with a selector whose collectors are not known at admission.
-// CheckUnknownCollectors returns nil if all collectors are allowed, or if Candor checks the collectors later.
+// CheckUnknownCollectors returns an error if attributes must not be set through a selector, whose matching collectors are not known at
+// admission. It returns nil if all collectors are allowed, or if Candor will check them later.
 func (r Rules) CheckUnknownCollectors() error {
 	if err := r.InvalidPolicies(); err != nil {
 		return err
@@ -34,8 +34,8 @@ func (r Rules) CheckUnknownCollectors() error {
 	return r.checkLater("the attributes of the selected collectors", restrictsCollectors)
 }
 
-// CheckUnknownCollector returns the reason why attributes must not be set for a collector if only the ID of the collector is known at
-// admission. The reason is empty if the collector is allowed regardless of its attributes, or if Candor checks the collector later.
+// CheckUnknownCollector returns the reason attributes must not be set on a collector when only its ID is known at admission. The reason is
+// empty if the collector is allowed regardless of its attributes, or if Candor will check it later.
 func (r Rules) CheckUnknownCollector(id string) string {
 	if reason := r.CheckCollectorID(id); reason != "" {
 		return reason
@@ -44,11 +44,11 @@ func (r Rules) CheckUnknownCollector(id string) string {
 	if r.checkCollector(byID) == "" {
 		return ""
 	}
-	return textOf(r.checkLater("the attributes of the collector", restrictsCollectors))
+	return textOf(r.checkLater("the collector's attributes", restrictsCollectors))
 }
 
-// CheckUnknownValue returns the reason why an attribute must not be set to values that are not known at admission. The reason is empty if
-// all values are allowed, or if Candor checks the values later.
+// CheckUnknownValue returns the reason an attribute must not be set to values that are not known at admission. The reason is empty if all
+// values are allowed, or if Candor will check them later.
 func (r Rules) CheckUnknownValue(key string) string {
 	if reason := r.CheckKey(key); reason != "" {
 		return reason
@@ -61,7 +61,7 @@ func (r Rules) CheckUnknownValue(key string) string {
 }
 
 // checkLater returns nil if a policy that the filter selects also applies to existing resources, because Candor then checks the resource
-// again. Otherwise, checkLater returns an error. If filter is nil, all policies match.
+// again. Otherwise, it returns an error. If filter is nil, all policies match.
 func (r Rules) checkLater(what string, filter func(Policy) bool) error {
 	if slices.ContainsFunc(r.policies, func(p Policy) bool { return p.selector != nil && (filter == nil || filter(p)) }) {
 		return nil

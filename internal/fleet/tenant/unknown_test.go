@@ -16,8 +16,7 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 		policies []change
 		// other changes a second policy, which has a namespaceSelector. If other is nil, there is no second policy.
 		other change
-		// pipeline, collectors, collector and value are true if the check with the matching name, such as
-		// CheckUnknownPipeline, should succeed.
+		// pipeline, collectors, collector and value are true if the corresponding check, such as CheckUnknownPipeline, should succeed.
 		pipeline, collectors, collector, value bool
 	}{
 		"a policy with a namespaceSelector":           {[]change{bySite, allows("tier", "gold")}, nil, true, true, true, true},

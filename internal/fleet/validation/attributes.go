@@ -47,7 +47,7 @@ func checkID(old, now collector, f *findings) {
 	case old != nil:
 		f.reject(path, now.Spec.ID, fmt.Sprintf("cannot be changed from %q: create a new Collector and delete this one", old.Spec.ID))
 	case strings.TrimSpace(now.Spec.ID) == "":
-		f.require(path, "set the ID of the collector in Fleet Management")
+		f.require(path, "set the collector's Fleet Management ID")
 	}
 }
 
@@ -80,7 +80,7 @@ func policyRules(o Options) []rule[policy] {
 	}
 }
 
-// checkAttributes checks the number of attributes, and each new or changed attribute.
+// checkAttributes checks the number of attributes and each new or changed attribute.
 func checkAttributes(path *field.Path, before, now map[string]string, limits attributes.Limits, f *findings) {
 	if len(now) > limits.Total {
 		f.errs = append(f.errs, field.TooMany(path, len(now), limits.Total))

@@ -30,7 +30,7 @@ func checkSelector(path *field.Path, before, now fleetmanagementv1alpha1.PolicyS
 	checkCollectorIDs(path.Child("collectorIDs"), before.CollectorIDs, now.CollectorIDs, f)
 }
 
-// checkMatchers checks the number of matchers, and each matcher that is not in before.
+// checkMatchers checks the number of matchers and each matcher that is not in before.
 func checkMatchers(path *field.Path, before, now []string, f *findings) {
 	if len(now) > maxMatchers {
 		f.errs = append(f.errs, field.TooMany(path, len(now), maxMatchers))
@@ -46,7 +46,7 @@ func checkMatchers(path *field.Path, before, now []string, f *findings) {
 	}
 }
 
-// checkCollectorIDs checks the number of IDs, and each ID that is not in before.
+// checkCollectorIDs checks the number of IDs and each ID that is not in before.
 func checkCollectorIDs(path *field.Path, before, now []string, f *findings) {
 	if len(now) > maxCollectorIDs {
 		f.errs = append(f.errs, field.TooMany(path, len(now), maxCollectorIDs))
@@ -70,7 +70,7 @@ func checkOneOf[T ~string](path *field.Path, value T, f *findings, supported ...
 	}
 }
 
-// annotationRule rejects values of an annotation that are not in values.
+// annotationRule rejects an annotation whose value is not one of values.
 func annotationRule[T metav1.Object](key string, values ...string) rule[T] {
 	return rule[T]{
 		reads: func(o T) any {

@@ -35,7 +35,7 @@ func pipelineDiscoveryRules() []rule[pipelineDiscovery] {
 			reads: func(d pipelineDiscovery) any { return managesStack(d) },
 			check: func(_, now pipelineDiscovery, f *findings) {
 				if managesStack(now) {
-					f.warn(spec.Child("selector"), "is empty: this PipelineDiscovery adopts all pipelines of the stack")
+					f.warn(spec.Child("selector"), "is empty: this PipelineDiscovery adopts all pipelines in the stack")
 				}
 			},
 		},
@@ -55,7 +55,7 @@ func pipelineDiscoveryRules() []rule[pipelineDiscovery] {
 	}
 }
 
-// managesStack reports whether a discovery adopts all pipelines of the stack.
+// managesStack reports whether a discovery adopts all pipelines in the stack.
 func managesStack(d pipelineDiscovery) bool {
 	return d.Spec.ImportMode == fleetmanagementv1alpha1.ImportAdopt && d.Spec.Selector == (fleetmanagementv1alpha1.PipelineDiscoverySelector{})
 }
@@ -73,7 +73,7 @@ func collectorDiscoveryRules() []rule[collectorDiscovery] {
 				}
 				path, selector := spec.Child("selector"), now.Spec.Selector
 				if len(selector.Matchers) == 0 && len(selector.CollectorIDs) == 0 {
-					f.warn(path, "is empty: all collectors of the stack are selected")
+					f.warn(path, "is empty: all collectors in the stack are selected")
 				}
 				checkMatchers(path.Child("matchers"), before.Matchers, selector.Matchers, f)
 				checkCollectorIDs(path.Child("collectorIDs"), before.CollectorIDs, selector.CollectorIDs, f)
@@ -105,13 +105,13 @@ func pollRule[T metav1.Object](interval func(T) string) rule[T] {
 			case err != nil:
 				f.reject(path, shorten(text), "is not a duration: use a number and a unit, for example 5m or 1h30m")
 			case every < MinPollInterval:
-				f.reject(path, text, "is too short: set at least 1m")
+				f.reject(path, text, "is too short: use at least 1m")
 			}
 		},
 	}
 }
 
-// targetRule rejects changes to the target namespace, because the resources in the previous namespace would remain.
+// targetRule rejects changes to the target namespace because the resources in the previous namespace would be left behind.
 func targetRule[T interface {
 	metav1.Object
 	comparable
@@ -128,7 +128,7 @@ func targetRule[T interface {
 			case namespace == "":
 			case len(validation.IsDNS1123Label(namespace)) > 0:
 				f.errs = append(f.errs, field.Invalid(path, shorten(namespace),
-					"is not a valid namespace name: use up to 63 lowercase letters, digits and hyphens, or leave it empty for the namespace of this resource"))
+					"is not a valid namespace name: use up to 63 lowercase letters, digits and hyphens, or leave it empty to use this resource's namespace"))
 			}
 		},
 	}

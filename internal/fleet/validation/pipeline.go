@@ -22,7 +22,7 @@ type pipeline = *fleetmanagementv1alpha1.Pipeline
 
 const maxName = 253
 
-// pipelineRules do not check the name, contents and matchers of a mirror, because they come from Fleet Management.
+// pipelineRules do not check a mirror's name, contents or matchers, because they come from Fleet Management.
 func pipelineRules(o Options) []rule[pipeline] {
 	return []rule[pipeline]{
 		{
@@ -121,7 +121,7 @@ func checkSource(p pipeline, f *findings) {
 		}
 	case fleetmanagementv1alpha1.SourceGit, fleetmanagementv1alpha1.SourceTerraform, fleetmanagementv1alpha1.SourceGrafana:
 		if !hasNamespace {
-			f.require(path.Child("namespace"), "set namespace for the types Git, Terraform and Grafana, or remove source")
+			f.require(path.Child("namespace"), "set namespace for the Git, Terraform and Grafana types, or remove source")
 		}
 	case fleetmanagementv1alpha1.SourceKubernetes:
 		f.warn(path.Child("type"), "Kubernetes is deprecated and has no effect, because Fleet Management does not support this type: remove source")
@@ -135,9 +135,9 @@ func checkSource(p pipeline, f *findings) {
 	switch {
 	case source.Type == fleetmanagementv1alpha1.SourceGrafana && p.Annotations[mode] == fleetmanagementv1alpha1.ImportModeAdopt:
 		f.reject(annotation(mode), fleetmanagementv1alpha1.ImportModeAdopt,
-			"Candor does not change pipelines with the source Grafana, so it cannot adopt them: remove the annotation or spec.source")
+			"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source")
 	case hasNamespace && (source.Type == fleetmanagementv1alpha1.SourceGit || source.Type == fleetmanagementv1alpha1.SourceTerraform):
-		f.warn(path, fmt.Sprintf("a tool that synchronizes this source namespace from %[1]s deletes this pipeline, unless the pipeline is also defined in %[1]s",
+		f.warn(path, fmt.Sprintf("a tool that synchronizes this source namespace from %[1]s will delete this pipeline unless it is also defined in %[1]s",
 			source.Type))
 	}
 }
@@ -155,7 +155,7 @@ func checkNameScope(p pipeline, defaultScope string, f *findings) {
 	case scope != fleetmanagementv1alpha1.NameScopeNone || pipelines.IsMirror(p):
 	case defaultScope == "" || defaultScope == fleetmanagementv1alpha1.NameScopeNone:
 	case scopedName.MatchString(p.Spec.Name):
-		f.reject(spec.Child("name"), p.Spec.Name, fmt.Sprintf("must not have the form namespace.name with the annotation %s=%s: remove the dot or the annotation",
+		f.reject(spec.Child("name"), p.Spec.Name, fmt.Sprintf("must not have the form namespace.name when the %s=%s annotation is set: remove the dot or the annotation",
 			key, fleetmanagementv1alpha1.NameScopeNone))
 	}
 }

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package validation checks custom resources for the admission webhooks. If possible, rules that do not depend on flags are also in the
-// CRDs, so that the API server enforces the rules without webhooks.
+// Package validation checks custom resources for the admission webhooks. Where possible, rules that do not depend on flags are also defined
+// in the CRDs, so that the API server enforces them even without the webhooks.
 package validation
 
 import (
@@ -18,9 +18,9 @@ import (
 
 // Options are the settings that validation depends on.
 type Options struct {
-	// MaxPipelineBytes is the maximum length of the contents of a Pipeline. 0 means that only the limit of the CRD applies.
+	// MaxPipelineBytes is the maximum size of a Pipeline's contents. Zero means that only the CRD's limit applies.
 	MaxPipelineBytes int
-	// AttributeValueMax is the maximum number of characters of an attribute value. Defaults to 150, the limit that Grafana documents.
+	// AttributeValueMax is the maximum number of characters in an attribute value. Defaults to 150, the limit that Grafana documents.
 	AttributeValueMax int
 	// NameScope is the name scope of Pipelines without the name-scope annotation, or empty for none.
 	NameScope string
@@ -32,7 +32,7 @@ func (o Options) attributeLimits() attributes.Limits {
 	return attributes.DefaultLimits().WithValue(o.AttributeValueMax)
 }
 
-// findings are the warnings and errors of the rules.
+// findings are the warnings and errors that the rules report.
 type findings struct {
 	warnings []string
 	errs     field.ErrorList
@@ -50,19 +50,19 @@ func (f *findings) require(path *field.Path, remedy string) {
 	f.errs = append(f.errs, field.Required(path, remedy))
 }
 
-// omitted replaces long and secret values in errors.
+// omitted replaces long or secret values in errors.
 var omitted = field.OmitValueType{}
 
 // rule checks one or more fields of a resource of type T.
 type rule[T metav1.Object] struct {
 	// reads returns all values that check depends on.
 	reads func(T) any
-	// check adds the problems of a resource to the findings. For a new resource, old is the zero value.
+	// check adds any problems with a resource to the findings. For a new resource, old is the zero value.
 	check func(old, now T, f *findings)
 }
 
-// apply returns the warnings and errors of the rules. Resources that are being deleted are not checked. Rules whose values did not change
-// are skipped, because a new rule must not block other changes to existing resources.
+// apply runs the rules and returns their warnings and errors. Resources that are being deleted are not checked. Rules whose inputs have not
+// changed are skipped, because a new rule must not block unrelated changes to existing resources.
 func apply[T interface {
 	metav1.Object
 	comparable
@@ -83,37 +83,37 @@ func apply[T interface {
 
 var spec = field.NewPath("spec")
 
-// Collector returns the warnings and errors for a Collector. For a new Collector, old is nil.
+// Collector returns the warnings and errors for a Collector. old is nil on create.
 func Collector(old, c *fleetmanagementv1alpha1.Collector, o Options) ([]string, field.ErrorList) {
 	return apply(old, c, collectorRules(o))
 }
 
-// RemoteAttributePolicy returns the warnings and errors for a RemoteAttributePolicy. For a new RemoteAttributePolicy, old is nil.
+// RemoteAttributePolicy returns the warnings and errors for a RemoteAttributePolicy. old is nil on create.
 func RemoteAttributePolicy(old, p *fleetmanagementv1alpha1.RemoteAttributePolicy, o Options) ([]string, field.ErrorList) {
 	return apply(old, p, policyRules(o))
 }
 
-// PipelineDiscovery returns the warnings and errors for a PipelineDiscovery. For a new PipelineDiscovery, old is nil.
+// PipelineDiscovery returns the warnings and errors for a PipelineDiscovery. old is nil on create.
 func PipelineDiscovery(old, d *fleetmanagementv1alpha1.PipelineDiscovery) ([]string, field.ErrorList) {
 	return apply(old, d, pipelineDiscoveryRules())
 }
 
-// CollectorDiscovery returns the warnings and errors for a CollectorDiscovery. For a new CollectorDiscovery, old is nil.
+// CollectorDiscovery returns the warnings and errors for a CollectorDiscovery. old is nil on create.
 func CollectorDiscovery(old, d *fleetmanagementv1alpha1.CollectorDiscovery) ([]string, field.ErrorList) {
 	return apply(old, d, collectorDiscoveryRules())
 }
 
-// ExternalAttributeSync returns the warnings and errors for an ExternalAttributeSync. For a new ExternalAttributeSync, old is nil.
+// ExternalAttributeSync returns the warnings and errors for an ExternalAttributeSync. old is nil on create.
 func ExternalAttributeSync(old, s *fleetmanagementv1alpha1.ExternalAttributeSync, o Options) ([]string, field.ErrorList) {
 	return apply(old, s, syncRules(o))
 }
 
-// TenantPolicy returns the warnings and errors for a TenantPolicy. For a new TenantPolicy, old is nil.
+// TenantPolicy returns the warnings and errors for a TenantPolicy. old is nil on create.
 func TenantPolicy(old, p *fleetmanagementv1alpha1.TenantPolicy, o Options) ([]string, field.ErrorList) {
 	return apply(old, p, tenantPolicyRules(o))
 }
 
-// Pipeline returns the warnings and errors for a Pipeline. For a new Pipeline, old is nil.
+// Pipeline returns the warnings and errors for a Pipeline. old is nil on create.
 func Pipeline(old, p *fleetmanagementv1alpha1.Pipeline, o Options) ([]string, field.ErrorList) {
 	return apply(old, p, pipelineRules(o))
 }

@@ -120,7 +120,6 @@ func sourceRules(o Options) []rule[externalSync] {
 	}
 }
 
-// sqlOf returns spec.source.sql, or an empty SQLSource if the field is not set.
 func sqlOf(s externalSync) fleetmanagementv1alpha1.SQLSource {
 	if s.Spec.Source.SQL == nil {
 		return fleetmanagementv1alpha1.SQLSource{}
@@ -128,7 +127,6 @@ func sqlOf(s externalSync) fleetmanagementv1alpha1.SQLSource {
 	return *s.Spec.Source.SQL
 }
 
-// httpOf returns spec.source.http, or an empty HTTPSource if the field is not set.
 func httpOf(s externalSync) fleetmanagementv1alpha1.HTTPSource {
 	if s.Spec.Source.HTTP == nil {
 		return fleetmanagementv1alpha1.HTTPSource{}
@@ -151,7 +149,7 @@ func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *findings) {
 	case fleetmanagementv1alpha1.SourceSQL:
 		checkFields("sql", "http", source.SQL != nil, source.HTTP != nil)
 		if source.SecretRef == nil {
-			f.require(sourcePath.Child("secretRef"), "refer to a Secret that contains the connection string of the database in the key dsn")
+			f.require(sourcePath.Child("secretRef"), "refer to a Secret whose dsn key contains the database connection string")
 		}
 	default:
 		f.errs = append(f.errs, field.NotSupported(sourcePath.Child("kind"), source.Kind,
@@ -159,7 +157,7 @@ func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *findings) {
 	}
 }
 
-// checkURL omits the URL in errors, because the URL can contain credentials.
+// checkURL omits the URL from errors because it can contain credentials.
 func checkURL(text string, credentials bool, guard func(*url.URL) error, f *findings) {
 	path := sourcePath.Child("http", "url")
 	if strings.TrimSpace(text) == "" {
@@ -224,10 +222,10 @@ func checkSchedule(s externalSync, f *findings) {
 	}
 }
 
-// anySchedule is a valid schedule that is used to check a time zone separately.
+// anySchedule is a valid schedule used to check a time zone on its own.
 const anySchedule = "1h"
 
-// reasonOf returns the text of an error without the name of the field, which is already in the path.
+// reasonOf returns the error text without the field name, which is already in the path.
 func reasonOf(err error, name string) string { return strings.TrimPrefix(err.Error(), name+": ") }
 
 const maxFieldName = 1024
@@ -274,7 +272,7 @@ func mappingRules(o Options) []rule[externalSync] {
 
 const maxRequiredKeys = 100
 
-// checkAttributeFields checks the number of attributes, and each new or changed attribute.
+// checkAttributeFields checks the number of attributes and each new or changed attribute.
 func checkAttributeFields(path *field.Path, before, now map[string]string, o Options, f *findings) {
 	limits := o.attributeLimits()
 	if len(now) == 0 {
@@ -295,7 +293,7 @@ func checkAttributeFields(path *field.Path, before, now map[string]string, o Opt
 	}
 }
 
-// checkField checks the name of a field in the records of a source.
+// checkField checks the name of a field in a source's records.
 func checkField(path *field.Path, name string, f *findings) {
 	switch {
 	case strings.TrimSpace(name) == "":

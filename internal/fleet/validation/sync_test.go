@@ -109,7 +109,7 @@ func TestExternalAttributeSyncValidation(t *testing.T) {
 		"a Secret without a name":           {sync: newSync(secret(" ", "")), want: []string{"spec.source.secretRef.name: Required value: set the name of the Secret, or remove secretRef"}},
 		"an invalid name of a Secret":       {sync: newSync(secret("CMDB", "")), want: []string{`spec.source.secretRef.name: Invalid value: "CMDB": is not a valid Secret name`}},
 		"a Secret in another namespace":     {sync: newSync(secret("cmdb", "team-b")), want: []string{`spec.source.secretRef.namespace: Invalid value: "team-b": must be empty or team-a`}},
-		"an invalid schedule":               {sync: newSync(schedule("hourly", "")), want: []string{`spec.schedule: Invalid value: "hourly" is neither an interval, for example 10m, nor a cron expression`}},
+		"an invalid schedule":               {sync: newSync(schedule("hourly", "")), want: []string{`spec.schedule: Invalid value: "hourly" is neither an interval, such as 10m, nor a cron expression`}},
 		"a blank schedule":                  {sync: newSync(schedule(" ", "")), want: []string{"spec.schedule: Required value: set an interval, for example 10m, or a cron expression with five fields"}},
 		"an interval of zero":               {sync: newSync(schedule("0s", "")), want: []string{`spec.schedule: Invalid value: "0s" must be greater than 0`}},
 		"a negative interval":               {sync: newSync(schedule("-10m", "")), want: []string{`spec.schedule: Invalid value: "-10m" must be greater than 0`}},

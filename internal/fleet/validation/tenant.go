@@ -63,7 +63,6 @@ func tenantPolicyRules(o Options) []rule[tenantPolicy] {
 	}
 }
 
-// specOf returns the spec of a policy, or an empty spec if the policy is nil.
 func specOf(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
 	if old == nil {
 		return fleetmanagementv1alpha1.TenantPolicySpec{}

@@ -64,7 +64,6 @@ func annotated(key, value string) change {
 }
 func paused(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true }
 
-// messages returns the errors as text.
 func messages(errs field.ErrorList) []string {
 	var lines []string
 	for _, err := range errs {
@@ -79,7 +78,7 @@ const (
 	git       = fleetmanagementv1alpha1.SourceGit
 	grafana   = fleetmanagementv1alpha1.SourceGrafana
 	otelType  = fleetmanagementv1alpha1.ConfigTypeOTel
-	gitDelete = "spec.source: a tool that synchronizes this source namespace from Git deletes this pipeline, unless the pipeline is also defined in Git"
+	gitDelete = "spec.source: a tool that synchronizes this source namespace from Git will delete this pipeline unless it is also defined in Git"
 )
 
 func TestPipelineValidation(t *testing.T) {
@@ -104,7 +103,7 @@ func TestPipelineValidation(t *testing.T) {
 		}},
 		"YAML with the configType Alloy": {pipeline: newPipeline(contents(validOTel)), errs: []string{
 			`spec.contents: Invalid value: line 1, column 10: found the YAML key "receivers", but spec.configType is Alloy: ` +
-				"set spec.configType to OpenTelemetryCollector, or write the contents in the Alloy syntax",
+				"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax",
 		}},
 		"Alloy with the configType OpenTelemetryCollector": {pipeline: newPipeline(language(otelType), contents("loki.echo \"a\" {\n}\n")), errs: []string{
 			"spec.contents: Invalid value: line 1: found an Alloy block, but spec.configType is OpenTelemetryCollector: set spec.configType to Alloy, or write the contents in YAML",
@@ -120,13 +119,13 @@ func TestPipelineValidation(t *testing.T) {
 		"invalid matchers": {pipeline: newPipeline(matchers(`a==b`, `a=~"[a-"`, `=b`, strings.Repeat("a", 201))), errs: []string{
 			`spec.matchers[0]: Invalid value: "a==b": == is not a valid operator`,
 			`spec.matchers[1]: Invalid value: "a=~\"[a-\"": the value is not a valid RE2 regular expression`,
-			`spec.matchers[2]: Invalid value: "=b": a matcher must start with the name of an attribute`,
+			`spec.matchers[2]: Invalid value: "=b": a matcher must start with an attribute name`,
 			`spec.matchers[3]: Invalid value: "` + strings.Repeat("a", 99) + `…": a matcher must have at most 200 characters, but this one has 201`,
 		}},
 		"too many matchers": {pipeline: newPipeline(matchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101: must have at most 100 items"}},
 		"the source Git":    {pipeline: newPipeline(source(git, "infra")), warnings: []string{gitDelete}},
 		"the source Git without a namespace": {pipeline: newPipeline(source(git, " ")), errs: []string{
-			"spec.source.namespace: Required value: set namespace for the types Git, Terraform and Grafana, or remove source",
+			"spec.source.namespace: Required value: set namespace for the Git, Terraform and Grafana types, or remove source",
 		}},
 		"a source namespace without a type": {pipeline: newPipeline(source("", "infra")), errs: []string{
 			`spec.source.namespace: Invalid value: "infra": must be empty if type is not set: set type, or remove namespace`,
@@ -139,7 +138,7 @@ func TestPipelineValidation(t *testing.T) {
 		}},
 		"adoption of a pipeline with the source Grafana": {pipeline: newPipeline(source(grafana, "ui"), annotated(mode, "adopt")), errs: []string{
 			`metadata.annotations[fleetmanagement.grafana.com/import-mode]: Invalid value: "adopt": ` +
-				"Candor does not change pipelines with the source Grafana, so it cannot adopt them: remove the annotation or spec.source",
+				"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source",
 		}},
 		"a mirror with an invalid spec": {pipeline: newPipeline(annotated(mode, "read-only"), name("my logs"), contents("{{{"), matchers("==", ""))},
 		"unsupported values of annotations": {
@@ -155,8 +154,8 @@ func TestPipelineValidation(t *testing.T) {
 			`metadata.annotations[fleetmanagement.grafana.com/name-scope]: Unsupported value: "cluster": supported values: "namespace", "none"`,
 		}},
 		"a name with a dot, without name scope": {pipeline: newPipeline(annotated(scope, "none"), name("team-b.logs")), options: &inNamespaces, errs: []string{
-			`spec.name: Invalid value: "team-b.logs": must not have the form namespace.name with the annotation ` +
-				"fleetmanagement.grafana.com/name-scope=none: remove the dot or the annotation",
+			`spec.name: Invalid value: "team-b.logs": must not have the form namespace.name when the ` +
+				"fleetmanagement.grafana.com/name-scope=none annotation is set: remove the dot or the annotation",
 		}},
 		"a name with a dot, in the name scope of the namespace": {pipeline: newPipeline(name("team-b.logs")), options: &inNamespaces},
 		"a name with a dot, if no name scope is the default":    {pipeline: newPipeline(annotated(scope, "none"), name("team-b.logs"))},
@@ -256,7 +255,7 @@ func TestCollectorValidation(t *testing.T) {
 		want     []string
 	}{
 		"a valid Collector": {nil, newCollector("edge-1", attributes{"team": "a", "collector": "x", "app.kubernetes.io/name": long[:40], strings.Repeat("ä", 100): ""}), nil},
-		"a blank ID":        {nil, newCollector(" ", nil), []string{"spec.id: Required value: set the ID of the collector in Fleet Management"}},
+		"a blank ID":        {nil, newCollector(" ", nil), []string{"spec.id: Required value: set the collector's Fleet Management ID"}},
 		"a changed ID": {newCollector("edge-1", nil), newCollector("edge-2", nil), []string{
 			`spec.id: Invalid value: "edge-2": cannot be changed from "edge-1": create a new Collector and delete this one`,
 		}},

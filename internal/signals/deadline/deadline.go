@@ -22,8 +22,8 @@ type Period struct{ Start, Due time.Time }
 // DueSoon returns the time when a fifth of the period is left.
 func (p Period) DueSoon() time.Time { return p.Due.Add(-p.Due.Sub(p.Start) / 5) }
 
-// StartTime returns the time from which the deadline for the severity of a Finding is calculated. Known exploits have their own start times
-// (see PeriodFor).
+// StartTime returns the time from which a Finding's severity-based deadline is calculated. Known exploits have their own start times (see
+// PeriodFor).
 func StartTime(s *candorv1alpha1.FindingStatus) time.Time {
 	if !s.DeadlineStartTime.IsZero() {
 		return s.DeadlineStartTime.Time
@@ -39,8 +39,8 @@ func OpenFor(s *candorv1alpha1.FindingStatus, now time.Time) time.Duration {
 	return max(now.Sub(StartTime(s)), 0)
 }
 
-// NextStartTime returns the new StartTime of a Finding after a status change. The period starts again if the problem recurred or became
-// more severe. After a suppression, the start time is postponed by the duration of the suppression.
+// NextStartTime returns the new StartTime of a Finding after a status change. The period restarts if the problem recurred or became more
+// severe. When a suppression ends, the start time is postponed by as long as the suppression lasted.
 func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Time) time.Time {
 	start, wasSuppressed := StartTime(previous), isSuppressed(previous)
 	switch {
@@ -63,8 +63,8 @@ func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Tim
 	}
 }
 
-// PeriodFor returns the period with the earliest deadline of all policies that select a Finding. The result is zero for Findings that are
-// suppressed or not open.
+// PeriodFor returns the period with the earliest deadline among the policies that select a Finding. The result is zero for Findings that
+// are suppressed or not open.
 func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, start time.Time) Period {
 	var earliest Period
 	if isSuppressed(&f.Status) || !verify.IsOpen(f.Status.VerificationOutcome) {
@@ -76,8 +76,8 @@ func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding
 			earliest = Period{start, due}
 		}
 	}
-	// The deadline for a known exploit is not postponed by the duration of a suppression. Instead, the period starts again when the
-	// suppression ends.
+	// The deadline for a known exploit is not postponed by the duration of a suppression. Instead, the period restarts when the suppression
+	// ends.
 	exploitStart := start
 	suppressed := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 	if suppressed != nil && suppressed.Reason == candorv1alpha1.ReasonSuppressionEnded && suppressed.LastTransitionTime.After(start) {

@@ -12,7 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// maxMillionths is the largest amount of money that an Amount can contain, in millionths.
+// maxMillionths is the largest amount of money that an Amount can represent, in millionths.
 const maxMillionths = 999_999_999_999_999
 
 // parseAmount returns an amount of money in millionths, or zero for an empty or invalid Amount.
@@ -25,7 +25,7 @@ func parseAmount(a candorv1alpha1.Amount) int64 {
 	return millionths
 }
 
-// formatAmount returns the Amount for millionths, or an empty Amount for zero.
+// formatAmount converts millionths to an Amount. Zero becomes the empty Amount.
 func formatAmount(millionths int64) candorv1alpha1.Amount {
 	if millionths <= 0 {
 		return ""

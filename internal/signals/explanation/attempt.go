@@ -20,16 +20,16 @@ import (
 )
 
 const (
-	// maxAttempts is the maximum number of attempts, not counting attempts while the LLM provider is unavailable.
+	// maxAttempts is the maximum number of attempts, not counting those made while the LLM provider is unavailable.
 	maxAttempts = 2
 	// maxRecorded is the maximum number of attempts that an Explanation can record.
 	maxRecorded = 32
-	// unusedRetention is the time after which an unused Explanation is deleted if no request was sent for it.
+	// unusedRetention is how long an unused Explanation is kept if no request was sent for it.
 	unusedRetention = 10 * time.Minute
 )
 
-// outageDelays are the delays between the attempts if the LLM provider is unavailable. The Explanation fails after the last attempt,
-// because the request itself may cause the errors.
+// outageDelays are the delays between attempts while the LLM provider is unavailable. The Explanation fails after the last attempt, because
+// the request itself may be causing the errors.
 var outageDelays = []time.Duration{5 * time.Minute, time.Hour, 4 * time.Hour, 12 * time.Hour}
 
 // Result is the result of a request to an LLM.
@@ -37,13 +37,13 @@ type Result struct {
 	Hypotheses []candorv1alpha1.Hypothesis
 	// Model is the name of the model that responded.
 	Model string
-	// Usage is zero if the LLM provider did not report the number of tokens.
+	// Usage is zero if the LLM provider did not report token usage.
 	Usage llm.Usage
 	// Err is nil if the response contains hypotheses.
 	Err *llm.Error
 }
 
-// Send sends a request to an LLM and parses the response. The timeout is spec.model.timeoutSeconds of the OperatingPolicy.
+// Send sends a request to an LLM and parses the response. The timeout is the OperatingPolicy's spec.model.timeoutSeconds.
 func Send(ctx context.Context, backend llm.Backend, model *candorv1alpha1.Model, request []byte) Result {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(model.TimeoutSeconds)*time.Second)
 	defer cancel()
@@ -58,7 +58,7 @@ func Send(ctx context.Context, backend llm.Backend, model *candorv1alpha1.Model,
 	return result
 }
 
-// Outcome returns Succeeded, or the class of the error.
+// Outcome returns Succeeded, or the error class.
 func (r Result) Outcome() string {
 	if r.Err != nil {
 		return string(r.Err.Class)
@@ -66,23 +66,23 @@ func (r Result) Outcome() string {
 	return "Succeeded"
 }
 
-// Price returns the cost of the used tokens in the currency of prices, or zero if prices is nil.
+// Price returns the cost of the tokens used, in the currency of prices, or zero if prices is nil.
 func (r Result) Price(prices *candorv1alpha1.Prices) float64 {
 	return float64(price(r.Usage.InputTokens, r.Usage.OutputTokens, prices)) / 1_000_000
 }
 
-// StartAttempt records that a request is about to be sent, and reserves its maximum cost.
+// StartAttempt records that a request is about to be sent and reserves its maximum cost.
 func StartAttempt(e *candorv1alpha1.Explanation, namespace string, maxCost Cost, now, deadline time.Time) {
 	removeOldAttempts(e, now)
 	e.Status.Attempts = append(e.Status.Attempts, candorv1alpha1.ExplanationAttempt{
 		StartTime: metav1.NewTime(now), DeadlineTime: metav1.NewTime(deadline),
 		Namespace: namespace, Tokens: maxCost.Tokens, Cost: formatAmount(maxCost.Money),
 	})
-	setPending(e, candorv1alpha1.ReasonInProgress, "Waiting for the response from the LLM.", now)
+	setPending(e, candorv1alpha1.ReasonInProgress, "Waiting for the LLM to respond.", now)
 	updateTotals(e)
 }
 
-// FinishAttempt records the result of the attempt that started at startTime. An attempt that was certainly not billed is removed.
+// FinishAttempt records the result of the attempt that started at startTime. An attempt that is known not to have been billed is removed.
 func FinishAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, result Result, prices *candorv1alpha1.Prices, now time.Time) {
 	i := findAttempt(e, startTime)
 	if i < 0 {
@@ -121,7 +121,7 @@ func FinishAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, result 
 	updateTotals(e)
 }
 
-// CancelAttempt removes the attempt that started at startTime. Call CancelAttempt only if the request was not sent.
+// CancelAttempt removes the attempt that started at startTime. Call it only if the request was not sent.
 func CancelAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, now time.Time) {
 	if i := findAttempt(e, startTime); i >= 0 {
 		e.Status.Attempts = slices.Delete(e.Status.Attempts, i, i+1)
@@ -145,8 +145,8 @@ func removeOldAttempts(e *candorv1alpha1.Explanation, now time.Time) {
 	})
 }
 
-// Refresh updates the Ready condition if a user changed the retry annotation, or if Candor was stopped during the last allowed attempt. The
-// result is the deadline of the attempt in progress, or zero if no attempt is in progress.
+// Refresh updates the Ready condition if a user has changed the retry annotation, or if Candor was stopped during the last allowed attempt.
+// It returns the deadline of the attempt in progress, or zero if there is none.
 func Refresh(e *candorv1alpha1.Explanation, now time.Time) time.Time {
 	removeOldAttempts(e, now)
 	deadline := deadlineOf(e)
@@ -170,7 +170,7 @@ func IsPending(e *candorv1alpha1.Explanation) bool {
 	return ready == nil || ready.Status == metav1.ConditionUnknown
 }
 
-// deadlineOf returns the deadline of the latest attempt, or zero if the attempt has a result.
+// deadlineOf returns the latest attempt's deadline, or zero if that attempt has finished.
 func deadlineOf(e *candorv1alpha1.Explanation) time.Time {
 	if n := len(e.Status.Attempts); n > 0 && e.Status.Attempts[n-1].Outcome == "" {
 		return e.Status.Attempts[n-1].DeadlineTime.Time
@@ -178,8 +178,8 @@ func deadlineOf(e *candorv1alpha1.Explanation) time.Time {
 	return time.Time{}
 }
 
-// nextAttempt returns the earliest time of the next attempt, or zero if there is no delay, and whether another attempt is allowed. Only
-// attempts since the last transition of the Ready condition count, because a requested retry changes this condition.
+// nextAttempt returns the earliest time of the next attempt (zero if there is no delay) and whether another attempt is allowed. Only
+// attempts since the Ready condition's last transition count, because requesting a retry resets that condition.
 func nextAttempt(e *candorv1alpha1.Explanation) (time.Time, bool) {
 	var since time.Time
 	if ready := meta.FindStatusCondition(e.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
@@ -213,7 +213,7 @@ func setPending(e *candorv1alpha1.Explanation, reason, message string, now time.
 func setFailed(e *candorv1alpha1.Explanation, cause string, now time.Time) {
 	lifecycle.SetCondition(e, now, metav1.Condition{
 		Type: candorv1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonFailed,
-		Message: fmt.Sprintf("%s. To retry, set the annotation %s to a new value.", cause, candorv1alpha1.AnnotationRetry),
+		Message: fmt.Sprintf("%s. To retry, set the %s annotation to a new value.", cause, candorv1alpha1.AnnotationRetry),
 	})
 }
 
@@ -225,8 +225,8 @@ func updateTotals(e *candorv1alpha1.Explanation) {
 	e.Status.Tokens, e.Status.Cost = total.Tokens, formatAmount(total.Money)
 }
 
-// ExpirationTime returns the time when an unused Explanation can be deleted, or zero while Findings use the Explanation. An Explanation
-// with attempts is kept as long as the attempts can count towards a budget.
+// ExpirationTime returns the time when an unused Explanation can be deleted, or zero while Findings are using it. An Explanation is kept
+// for as long as its attempts can count towards a budget.
 func ExpirationTime(e *candorv1alpha1.Explanation) time.Time {
 	lastUsed := e.Status.LastUsedTime.Time
 	switch {

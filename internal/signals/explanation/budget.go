@@ -20,13 +20,13 @@ import (
 // unlimited is the limit for Cost.Money in budgets without maxCost.
 const unlimited = math.MaxInt64
 
-// maxWindow is the maximum time window of a budget, and the time for which attempts are recorded.
+// maxWindow is the longest possible budget window, and therefore how long attempts are kept.
 const maxWindow = 31 * 24 * time.Hour
 
 // Cost is either the cost of requests or the limit of a budget.
 type Cost struct {
 	Calls, Tokens int64
-	// Money is in millionths of the currency of the model prices, or zero without prices.
+	// Money is in millionths of the currency that the model is priced in, or zero if no prices are set.
 	Money int64
 }
 
@@ -43,18 +43,17 @@ func (c Cost) plus(other Cost) Cost {
 	return Cost{c.Calls + other.Calls, c.Tokens + other.Tokens, c.Money + other.Money}
 }
 
-// fits reports whether the cost is within the limit.
 func (c Cost) fits(limit Cost) bool {
 	return c.Calls <= limit.Calls && c.Tokens <= limit.Tokens && c.Money <= limit.Money
 }
 
-// Budget is a limit for a time window that ends now, and the usage within this window.
+// Budget is a limit over a sliding time window, and the usage within that window.
 type Budget struct {
 	// Owner is "the cluster" or the namespace, such as "namespace team-a".
 	Owner       string
 	Limit, Used Cost
 	Window      time.Duration
-	// ResetTime is the time when the oldest attempt leaves the window, or zero if the window contains no attempt.
+	// ResetTime is the time when the oldest attempt leaves the window, or zero if the window contains no attempts.
 	ResetTime time.Time
 }
 
@@ -70,7 +69,7 @@ func (b Budget) String() string {
 	return text + " in " + duration.HumanDuration(b.Window)
 }
 
-// Status returns the status of the budget for a policy.
+// Status returns the budget as it appears in a policy's status.
 func (b Budget) Status() *candorv1alpha1.BudgetStatus {
 	status := &candorv1alpha1.BudgetStatus{
 		Calls: b.Used.Calls, CallsLeft: max(0, b.Limit.Calls-b.Used.Calls),
@@ -89,9 +88,9 @@ type Budgets struct {
 	attempts []candorv1alpha1.ExplanationAttempt
 	now      time.Time
 	cluster  Budget
-	// namespaceDefault is the default budget of a namespace, without usage.
+	// namespaceDefault is the default namespace budget, with no usage applied.
 	namespaceDefault Budget
-	// policies contains the SignalPolicies of each namespace.
+	// policies is keyed by namespace.
 	policies   map[string][]candorv1alpha1.SignalPolicy
 	namespaces map[string][]Budget
 }
@@ -118,11 +117,11 @@ func NewBudgets(operatingPolicy *candorv1alpha1.OperatingPolicy, policies []cand
 	return b
 }
 
-// Cluster returns the budget of the cluster.
+// Cluster returns the cluster-wide budget.
 func (b *Budgets) Cluster() Budget { return b.cluster }
 
-// Namespace returns the budgets of a namespace, most exhausted first. If no SignalPolicy in the namespace has a budget, the result is the
-// default budget.
+// Namespace returns a namespace's budgets, starting with the one closest to its limit. If no SignalPolicy in the namespace has a budget, it
+// returns the default budget.
 func (b *Budgets) Namespace(namespace string) []Budget {
 	if budgets, ok := b.namespaces[namespace]; ok {
 		return budgets
@@ -146,8 +145,7 @@ func (b *Budgets) Namespace(namespace string) []Budget {
 	return budgets
 }
 
-// FindExhausted returns the first budget of the cluster or the namespace that the additional cost would exceed, or nil if all budgets allow
-// the cost.
+// FindExhausted returns the first cluster or namespace budget that the additional cost would exceed, or nil if there is none.
 func (b *Budgets) FindExhausted(namespace string, cost Cost) *Budget {
 	for _, budget := range append([]Budget{b.cluster}, b.Namespace(namespace)...) {
 		if !budget.Allows(cost) {
@@ -177,8 +175,8 @@ func (b Budget) override(limits *candorv1alpha1.Budget) Budget {
 	return b
 }
 
-// addUsage returns a copy of the budget that includes the usage of the attempts in the time window. An empty namespace selects all
-// namespaces. Attempts with a start time in the future also count. Otherwise, a clock that was ahead would increase the budget.
+// addUsage returns a copy of the budget with the usage from all attempts in its window added. An empty namespace selects all namespaces.
+// Attempts with a start time in the future also count. Otherwise, a clock that had been running fast would allow extra spending.
 func (b *Budgets) addUsage(budget Budget, namespace string) Budget {
 	start := b.now.Add(-budget.Window)
 	for _, attempt := range b.attempts {
@@ -193,7 +191,7 @@ func (b *Budgets) addUsage(budget Budget, namespace string) Budget {
 	return budget
 }
 
-// shareUsed returns the used fraction of the calls, tokens or money, whichever is highest.
+// shareUsed returns the fraction of the call, token or cost limit that has been used, whichever is highest.
 func (b Budget) shareUsed() float64 {
 	share := func(used, limit int64) float64 {
 		if limit <= 0 {

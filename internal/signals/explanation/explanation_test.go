@@ -26,7 +26,7 @@ var (
 	prices = &candorv1alpha1.Prices{InputPerMillionTokens: "1.00", OutputPerMillionTokens: "5"}
 )
 
-// newExplanation returns an Explanation whose request has 100 bytes.
+// newExplanation returns an Explanation with a 100-byte request.
 func newExplanation(name string) *candorv1alpha1.Explanation {
 	e := &candorv1alpha1.Explanation{ObjectMeta: metav1.ObjectMeta{Name: name}}
 	e.Spec.Request = fmt.Sprintf("%100s", name)

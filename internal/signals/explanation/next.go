@@ -16,14 +16,14 @@ import (
 type Request struct {
 	Explanation *candorv1alpha1.Explanation
 	// Finding is the most severe Finding that is waiting for the response and whose namespace has enough budget. The request counts towards
-	// the budget of the Finding's namespace.
+	// that namespace's budget.
 	Finding *candorv1alpha1.Finding
 	MaxCost Cost
 }
 
-// Next returns the next request to send, which is for the most severe Finding whose namespace has enough budget. Requests that failed
-// during an outage come last so that other requests are sent in the meantime. If no request can be sent, Next returns the time of the next
-// check, or zero if only a change to a resource can make a request possible.
+// Next returns the next request to send: the one for the most severe Finding whose namespace has enough budget. Requests that failed during
+// an outage come last so that other requests are sent in the meantime. If no request can be sent, Next returns the time of the next check,
+// or zero if only a change to a resource can unblock one.
 func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (*Request, time.Time) {
 	var recheck time.Time
 	recheckAt := func(t time.Time) {

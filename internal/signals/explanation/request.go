@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package explanation decides which requests to send to an LLM, in which order, and from which budget.
+// Package explanation decides which requests to send to an LLM, in which order, and which budget to charge.
 package explanation
 
 import (
@@ -21,9 +21,9 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// New returns the Explanation for an LLM request about a Finding. The name of the Explanation is a hash of the request, so the API server
-// stores identical requests only once. The hash also contains the retry annotation. If other namespaces cannot use the Explanation, the
-// hash contains the namespace. If no other Finding can use the Explanation, the hash also contains the UID of the Finding.
+// New returns the Explanation for an LLM request about a Finding. Its name is a hash of the request, so the API server stores identical
+// requests only once. The hash also covers the retry annotation, the namespace if the Explanation is private to that namespace, and the
+// Finding's UID if it is private to that Finding.
 func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model, request []byte) *candorv1alpha1.Explanation {
 	e := &candorv1alpha1.Explanation{Spec: candorv1alpha1.ExplanationSpec{
 		Subject: llm.Subject(f.Spec), Provider: string(model.Provider), Model: model.Name, PromptVersion: llm.PromptVersion, Request: string(request),
@@ -40,15 +40,15 @@ func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *cando
 	return e
 }
 
-// InputsHash returns a hash of all inputs that determine the Explanation of a Finding. Unlike the name of the Explanation, the hash can be
-// computed from a cached Finding, whose entries are omitted.
+// InputsHash returns a hash of all inputs that determine a Finding's Explanation. Unlike the Explanation's name, it can be computed from a
+// cached Finding, whose entries are omitted.
 func InputsHash(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) string {
 	return hash(signals.Fingerprint(signals.Of(f)), string(sharing), llm.PromptVersion, string(model.Provider), model.Name, fmt.Sprint(model.MaxOutputTokens),
 		string(model.StructuredOutput), string(model.TokenLimitParameter), retryOf(f))[:16]
 }
 
-// retryOf returns the value of the retry annotation, truncated to 64 bytes. The cache truncates long values, so the full value would result
-// in a different hash for a Finding from the cache than for the same Finding from the API server.
+// retryOf returns the value of the retry annotation, truncated to 64 bytes. The cache truncates long values, so a cached Finding would
+// otherwise hash differently from the same Finding read from the API server.
 func retryOf(o metav1.Object) string {
 	return signals.Truncate(o.GetAnnotations()[candorv1alpha1.AnnotationRetry], 64)
 }
@@ -58,24 +58,24 @@ func hash(fields ...string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// IsWanted reports whether to explain a Finding, which must be open and not suppressed.
+// IsWanted reports whether a Finding should be explained, that is, whether it is open and not suppressed.
 func IsWanted(f *candorv1alpha1.Finding) bool {
 	isObserved := f.Spec.Observed == "" || f.Spec.Observed == candorv1alpha1.OutcomeStillPresent
 	return isObserved && verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 }
 
-// IsRequested reports whether a Finding still needs the Explanation in its status, and whether the SignalPolicies of its namespace allow
-// the request. After a change to the content or the model, the Finding needs another Explanation.
+// IsRequested reports whether a Finding still needs the Explanation in its status, and whether the SignalPolicies in its namespace allow
+// the request. After a change to the content or the model, the Finding needs a new Explanation.
 func IsRequested(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, model *candorv1alpha1.Model) bool {
 	mode, sharing := policy.ExplanationSettings(policies, f.Spec.Source.Provider)
 	return mode == candorv1alpha1.ExplanationModeActive && IsWanted(f) &&
 		f.Status.Explanation != nil && f.Status.Explanation.InputsHash == InputsHash(f, sharing, model)
 }
 
-// omittedPrefix starts the text that replaces the request of cached Explanations.
+// omittedPrefix is the prefix of the placeholder that replaces the request in cached Explanations.
 const omittedPrefix = "omitted/"
 
-// OmitRequest replaces the request of an Explanation with its size, to save memory.
+// OmitRequest replaces an Explanation's request with its size, to save memory.
 func OmitRequest(e *candorv1alpha1.Explanation) {
 	e.Spec.Request = omittedPrefix + strconv.Itoa(requestBytes(e))
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package fleet reads collector errors from the status of Pipelines. Pipelines are read like reports from other projects so that the
-// packages for Findings do not depend on the packages for Fleet Management.
+// Findings packages do not depend on the Fleet Management packages.
 package fleet
 
 import (
@@ -23,17 +23,17 @@ var kind = schema.GroupVersionKind{Group: "fleetmanagement.grafana.com", Version
 // summaryBytes is the maximum length of an error in a summary.
 const summaryBytes = 256
 
-// Pipelines returns the class of the "fleet" provider. Each entry is an error from a collector that rejects the Pipeline.
+// Pipelines returns the class for the "fleet" provider. Each entry is an error from a collector that rejects the Pipeline.
 func Pipelines() signals.Class {
 	return signals.Class{
-		Provider: "fleet", Kind: kind, CRD: "pipelines." + kind.Group, Install: "install Candor with Fleet Management",
+		Provider: "fleet", Kind: kind, CRD: "pipelines." + kind.Group, Install: "install Candor with Fleet Management enabled",
 		One: "configuration error", Many: "configuration errors", NoFix: true,
 		Fields: []string{"status.collectors.errors.message", "status.conditions.type", "status.conditions.status", "status.conditions.reason"}, Compact: packed.Transform(kind, keepErrors), Subjects: subjects, Translate: translate,
 	}
 }
 
-// keepErrors returns a header and an entry for each error. If the errors cannot be used, the header contains the reason. The number of
-// collectors is omitted, because each change to this number would update the Finding.
+// keepErrors returns a header and an entry for each error. If the errors cannot be used, the header gives the reason. The number of
+// collectors is omitted, because every change to it would update the Finding.
 func keepErrors(pipeline *unstructured.Unstructured) string {
 	errors, _, err := unstructured.NestedSlice(pipeline.Object, "status", "collectors", "errors")
 	if err != nil {
@@ -54,9 +54,9 @@ func keepErrors(pipeline *unstructured.Unstructured) string {
 }
 
 // pending is the reason why a Pipeline without errors does not resolve a Finding yet.
-const pending = "the collectors have not reported yet whether they run the pipeline"
+const pending = "the collectors have not yet reported whether they are running the pipeline"
 
-// isPending reports whether collectors could still reject a Pipeline. Errors are not resolved until the collectors run the changed
+// isPending reports whether collectors could still reject a Pipeline. Errors are not resolved until the collectors are running the changed
 // configuration.
 func isPending(pipeline *unstructured.Unstructured) bool {
 	conditions, _, _ := unstructured.NestedSlice(pipeline.Object, "status", "conditions")
@@ -66,7 +66,7 @@ func isPending(pipeline *unstructured.Unstructured) bool {
 	})
 }
 
-// read returns the entries of a Pipeline, whether or not the Pipeline is compacted.
+// read returns a Pipeline's entries, whether or not it has been compacted.
 func read(pipeline *unstructured.Unstructured) ([]signals.Entry, *signals.Drop) {
 	text, compacted := packed.Text(pipeline)
 	if !compacted && pipeline.GroupVersionKind() == kind {

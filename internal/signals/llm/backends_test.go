@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
-// client returns an HTTP client with the same restrictions as the client of the manager.
+// client returns an HTTP client with the same restrictions as the manager's client.
 func client(t *testing.T) *http.Client {
 	t.Helper()
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})

@@ -31,7 +31,7 @@ var (
 	model    = &candorv1alpha1.Model{Name: "some-model-5", MaxOutputTokens: 1024}
 )
 
-// backends contains the functions that connect each Backend to the fake LLM.
+// backends holds the functions that connect each Backend to the fake LLM.
 var backends = map[string]func(*llmserver.Server, llm.Options) llm.Backend{
 	"anthropic": func(s *llmserver.Server, o llm.Options) llm.Backend {
 		o.BaseURL = s.AnthropicURL()
@@ -70,7 +70,7 @@ func (d *deadline) Err() error {
 	}
 }
 
-// onHeaders calls a function when the headers of a response arrive.
+// onHeaders calls a function when the response headers arrive.
 type onHeaders struct {
 	http.RoundTripper
 	then func()
@@ -86,18 +86,18 @@ const (
 	one = `{"hypotheses":[{"cause":"old image","rationale":"because","confidence":85,"recommendedAction":"Notify"}]}`
 )
 
-// row contains the behavior of a server, and the expected result of both backends.
+// row describes a server's behavior and the result expected from both backends.
 type row struct {
 	behave llmserver.Behavior
 	// class is the class of the expected error, or empty if no error is expected.
 	class      llm.Class
 	retryAfter time.Duration
 	billed     bool
-	// usage is true if the server reported the number of tokens.
+	// usage is true if the server reported token usage.
 	usage bool
-	// says is a part of the expected error message.
+	// says is a substring of the expected error message.
 	says string
-	// decodes contains the hypotheses in the response.
+	// decodes lists the hypotheses that the response should decode to.
 	decodes []candorv1alpha1.Hypothesis
 }
 
@@ -153,7 +153,7 @@ var conformance = map[string]row{
 	"429 with an invalid delay":          {behave: llmserver.RateLimited("soon"), class: llm.RateLimited},
 	"429 without a delay":                {behave: llmserver.RateLimited(""), class: llm.RateLimited},
 	"429 for a spending limit":           {behave: fails(429, "rate_limit_error", "enforced_spend_limit_reached", "limit"), class: llm.QuotaExhausted},
-	"an exhausted quota":                 {behave: llmserver.QuotaExhausted(), class: llm.QuotaExhausted, says: "increase the limit"},
+	"an exhausted quota":                 {behave: llmserver.QuotaExhausted(), class: llm.QuotaExhausted, says: "increase the account's limit"},
 	"500":                                {behave: llmserver.Broken(), class: llm.Unavailable, billed: true},
 	"502 with HTML":                      {behave: sends(502, "text/html", html), class: llm.Unavailable, billed: true, says: "502 Bad Gateway"},
 	"503 with a delay":                   {behave: llmserver.WithHeader("Retry-After", "30", fails(503, "server_error", "", "busy")), class: llm.Unavailable, billed: true, retryAfter: 30 * time.Second},

@@ -25,7 +25,7 @@ const (
 	maxCauseBytes     = 600
 	maxRationaleRunes = 1000
 	maxRationaleBytes = 1500
-	// maxHypothesesBytes is the maximum size of all hypotheses as JSON, which needs six bytes for some characters.
+	// maxHypothesesBytes is the maximum total size of the hypotheses as JSON, in which some characters take six bytes.
 	maxHypothesesBytes = 3 << 10
 )
 
@@ -33,11 +33,11 @@ const (
 // length of the response.
 const searchEffort = 8
 
-// actions contains all actions that a model can recommend.
+// actions lists the actions that a model can recommend.
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
-// Decode returns one to three hypotheses, most certain first, from the first JSON object in text that contains hypotheses. The hypotheses
-// are within the limits of the API and contain no links. All errors have the type *Error and the class InvalidOutput.
+// Decode returns one to three hypotheses, highest confidence first, from the first JSON object in text that contains any. They fit the
+// API's limits and contain no links. All errors are of type *Error, with class InvalidOutput.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 	problem := "no JSON object with a list named hypotheses"
 	for object := range findObjects(text) {
@@ -52,7 +52,7 @@ func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 	return nil, &Error{Class: InvalidOutput, Billed: true, Err: fmt.Errorf("the response of %d bytes contains %s", len(text), problem)}
 }
 
-// findObjects yields all possible JSON objects from left to right, including nested objects.
+// findObjects yields all candidate JSON objects from left to right, including nested objects.
 func findObjects(text string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		for at, left := 0, searchEffort*len(text); left > 0; at++ {
@@ -73,7 +73,7 @@ func findObjects(text string) iter.Seq[string] {
 	}
 }
 
-// matchBraces returns the length of text up to the brace that closes the first brace, and whether text contains this closing brace.
+// matchBraces returns the length of text up to the brace that closes the first one, and whether that closing brace was found.
 func matchBraces(text string) (length int, isClosed bool) {
 	depth, isQuoted := 0, false
 	for i := 0; i < len(text); i++ {
@@ -94,8 +94,8 @@ func matchBraces(text string) (length int, isClosed bool) {
 	return len(text), false
 }
 
-// parseHypotheses returns the hypotheses in a JSON object, and whether the object contains a list of hypotheses. Hypotheses without a
-// letter in the cause are omitted.
+// parseHypotheses returns the hypotheses in a JSON object, and whether the object contains a list of hypotheses. Hypotheses whose cause has
+// no letters are omitted.
 func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 	var response struct {
 		Hypotheses []json.RawMessage `json:"hypotheses"`
@@ -114,7 +114,7 @@ func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 		if err := json.Unmarshal(item, &fields); err != nil {
 			continue
 		}
-		// Small models sometimes return the punctuation of the example as the cause.
+		// Small models sometimes echo the punctuation from the prompt's example as the cause.
 		if cause := plainText(parseString(fields.Cause), maxCauseRunes, maxCauseBytes); strings.ContainsFunc(cause, unicode.IsLetter) {
 			hypotheses = append(hypotheses, candorv1alpha1.Hypothesis{
 				Cause: cause, Confidence: parsePercentage(fields.Confidence),
@@ -126,7 +126,7 @@ func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 	return hypotheses, true
 }
 
-// selectHypotheses returns up to three hypotheses with different causes, most certain first.
+// selectHypotheses returns up to three hypotheses with distinct causes, highest confidence first.
 func selectHypotheses(hypotheses []candorv1alpha1.Hypothesis) []candorv1alpha1.Hypothesis {
 	slices.SortStableFunc(hypotheses, func(a, b candorv1alpha1.Hypothesis) int { return cmp.Compare(b.Confidence, a.Confidence) })
 	seen := map[string]bool{}
@@ -139,8 +139,8 @@ func selectHypotheses(hypotheses []candorv1alpha1.Hypothesis) []candorv1alpha1.H
 	return slices.Clone(hypotheses[:min(len(hypotheses), maxHypotheses)])
 }
 
-// shortenHypotheses truncates hypotheses whose total size is too large. More certain hypotheses can use the space that less certain
-// hypotheses do not need.
+// shortenHypotheses truncates hypotheses to fit in maxHypothesesBytes. Space left over by lower-confidence hypotheses goes to
+// higher-confidence ones.
 func shortenHypotheses(hypotheses []candorv1alpha1.Hypothesis) []candorv1alpha1.Hypothesis {
 	left := maxHypothesesBytes
 	for i := range slices.Backward(hypotheses) {
@@ -161,8 +161,8 @@ func parseString(raw json.RawMessage) string {
 	return text
 }
 
-// parsePercentage returns a confidence from 0 to 100 for a number or a string, such as 85 or "85%". Numbers up to 1 with a decimal point
-// are fractions: 1.0 is 100%, but 1 is 1%. Other values result in 0.
+// parsePercentage converts a number or string, such as 85 or "85%", to a confidence from 0 to 100. Numbers up to 1 with a decimal point are
+// fractions: 1.0 is 100%, but 1 is 1%. Other values yield 0.
 func parsePercentage(raw json.RawMessage) int32 {
 	number, isPercentage := strings.CutSuffix(strings.Trim(string(raw), `" `), "%")
 	number = strings.TrimSpace(number)

@@ -5,19 +5,19 @@ package llm
 
 import "time"
 
-// Class is the cause of a failed request. Conditions use the class as their reason, and metrics as a label value.
+// Class is the cause of a failed request. It is used as a condition reason and as a metric label value.
 type Class string
 
 const (
-	// RateLimited means that the LLM provider limits the request rate.
+	// RateLimited means that the LLM provider is throttling requests.
 	RateLimited Class = "RateLimited"
 	// QuotaExhausted means that the account has no credit or quota left.
 	QuotaExhausted Class = "QuotaExhausted"
-	// AuthFailed means that the API key is missing, invalid, or has no access to the model.
+	// AuthFailed means that the API key is missing or invalid, or has no access to the model.
 	AuthFailed Class = "AuthFailed"
 	// ConfigInvalid means that the LLM provider rejected the request as invalid.
 	ConfigInvalid Class = "ConfigInvalid"
-	// ModelNotFound means that the LLM provider does not have the model, or the path of the API is wrong.
+	// ModelNotFound means that the LLM provider does not have the model, or the API path is wrong.
 	ModelNotFound Class = "ModelNotFound"
 	// Refused means that the model, or a content filter, declined to respond.
 	Refused Class = "Refused"
@@ -39,7 +39,7 @@ const (
 // Error describes why a request to an LLM provider failed.
 type Error struct {
 	Class Class
-	// RetryAfter is the delay that the LLM provider requested, at most one hour. Zero means that the LLM provider did not request a delay.
+	// RetryAfter is the delay that the LLM provider requested, capped at one hour. Zero means that it requested none.
 	RetryAfter time.Duration
 	// Billed is true if the request was billed, or may have been billed.
 	Billed bool

@@ -15,24 +15,24 @@ import (
 )
 
 var (
-	// quotaCodes are the error types and codes for an account without credit or quota.
+	// quotaCodes are the error types and codes that indicate that an account is out of credit or quota.
 	quotaCodes = []string{
 		"insufficient_quota", "billing_not_active", "billing_hard_limit_reached", "billing_error", "contract_spend_limit_reached", "enforced_spend_limit_reached",
 		"linked_organization_spend_limit_reached", "linked_organization_billing_unavailable",
 	}
-	// quotaMessages are the prefixes of error messages for an account without credit or quota, in responses without one of the quotaCodes.
+	// quotaMessages are message prefixes that indicate the same in responses that have none of the quotaCodes.
 	quotaMessages = []string{"Your credit balance is too low", "You have reached your specified "}
-	// loading is the error type that llama.cpp returns while the server loads the model.
+	// loading is the error type that llama.cpp returns while it is loading the model.
 	loading  = "unavailable_error"
 	remedies = map[Class]string{
-		QuotaExhausted: "; add credit or increase the limit of the account",
+		QuotaExhausted: "; add credit or increase the account's limit",
 		AuthFailed:     "; check the API key and its permissions",
 		ModelNotFound:  "; check model.name and model.baseURL",
 	}
 )
 
-// errorResponse returns the error for a response with an error status. A request that caused a server error may have been billed, except
-// while the server loads the model.
+// errorResponse returns the error for a response with an error status. A request that caused a server error may have been billed, unless
+// the server was still loading the model.
 func (x *Exchange) errorResponse(response *http.Response, body []byte) *Error {
 	status, details := response.StatusCode, parseErrorDetails(body)
 	class := classify(status, details)
@@ -66,7 +66,6 @@ func classify(status int, details errorDetails) Class {
 	}
 }
 
-// errorDetails is the content of an error response.
 type errorDetails struct {
 	message string
 	codes   []string
@@ -77,8 +76,8 @@ func (d errorDetails) isAboutQuota() bool {
 		slices.ContainsFunc(quotaMessages, func(start string) bool { return strings.HasPrefix(d.message, start) })
 }
 
-// parseErrorDetails parses the error responses of Anthropic, OpenAI and compatible servers. Some servers return the error as a string, or
-// return its fields at the top level. For a body in another format, the result is empty.
+// parseErrorDetails parses error responses from Anthropic, OpenAI and compatible servers. Some servers return the error as a string, or
+// return its fields at the top level. The result is empty if the format is not recognized.
 func parseErrorDetails(body []byte) errorDetails {
 	var top map[string]any
 	_ = json.Unmarshal(body, &top)

@@ -23,13 +23,13 @@ import (
 const (
 	// maxErrorBody is the maximum number of bytes that are read from an error response.
 	maxErrorBody = 16 << 10
-	// maxQuoted is the maximum length of text from the LLM provider in an error, in bytes.
+	// maxQuoted is the maximum length of LLM provider text quoted in an error, in bytes.
 	maxQuoted = 200
 	// maxName is the maximum length of the model name in a response, in bytes.
 	maxName = 128
-	// maxTokens limits the reported number of tokens so that sums cannot overflow.
+	// maxTokens caps reported token counts so that sums cannot overflow.
 	maxTokens = 1 << 31
-	// minSecret is the minimum length of an API key that is removed from errors. Shorter keys are placeholders such as "none".
+	// minSecret is the minimum length at which an API key is redacted from errors. Shorter keys are placeholders such as "none".
 	minSecret = 8
 )
 
@@ -56,10 +56,10 @@ func NewExchange(options Options) (*Exchange, error) {
 // Key returns the API key, or an empty string if no key is configured.
 func (x *Exchange) Key() string { return x.key }
 
-// Post sends the request once, and decodes the response into result. All errors are of type *Error.
+// Post sends the request once and decodes the response into result. All errors are of type *Error.
 func (x *Exchange) Post(ctx context.Context, path string, header http.Header, body []byte, result any) error {
 	var sent atomic.Bool
-	// The transport repeats a request on a new connection only if the server did not process it.
+	// The transport retries a request on a new connection only if the server did not process it.
 	trace := &httptrace.ClientTrace{GetConn: func(string) { sent.Store(false) }, WroteHeaders: func() { sent.Store(true) }}
 	request, err := http.NewRequestWithContext(httptrace.WithClientTrace(ctx, trace), http.MethodPost, x.base.JoinPath(path).String(), bytes.NewReader(body))
 	if err != nil {
@@ -88,7 +88,7 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	if err != nil {
 		return x.interrupted(ctx, err)
 	}
-	// A field with an unexpected type is ignored, because the response was billed and the other fields can be sufficient.
+	// A field with an unexpected type is ignored, because the response was billed and the other fields may be sufficient.
 	if err := json.Unmarshal(content, result); err != nil && !errors.As(err, new(*json.UnmarshalTypeError)) {
 		return &Error{Class: InvalidOutput, Billed: true, Err: x.wrap("the response has the wrong format; check model.provider and model.baseURL", err)}
 	}
@@ -96,7 +96,7 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 }
 
 // interrupted returns the error for a request whose response is missing or incomplete. A canceled request is reported as a timeout, because
-// the request may have been billed.
+// it may have been billed.
 func (x *Exchange) interrupted(ctx context.Context, err error) *Error {
 	if ctx.Err() != nil || isTimeoutError(err) {
 		return &Error{Class: Timeout, Billed: true, Err: x.wrap("the response did not arrive in time; check the LLM provider, or increase model.timeoutSeconds", err)}
@@ -104,17 +104,17 @@ func (x *Exchange) interrupted(ctx context.Context, err error) *Error {
 	return &Error{Class: Unavailable, Billed: true, Err: x.wrap("the connection was closed before the response was complete", err)}
 }
 
-// UnusableResponse returns the error for a response that was billed and contains no usable text.
+// UnusableResponse returns the error for a response that was billed but contains no usable text.
 func UnusableResponse(class Class, usage Usage, message string) *Error {
 	return &Error{Class: class, Billed: true, Usage: usage.limited(), Err: errors.New(message)}
 }
 
-// Response returns the result of a successful request, with a sanitized model name and a valid number of tokens.
+// Response returns the result of a successful request, with a sanitized model name and valid token counts.
 func (x *Exchange) Response(text, model string, usage Usage) Response {
 	return Response{Text: text, Model: x.quote(model, maxName), Usage: usage.limited()}
 }
 
-// Tokens converts a number of tokens in a response, which some servers return as a decimal number or a string.
+// Tokens parses a token count from a response, which some servers return as a decimal number or a string.
 func Tokens(number json.Number) int64 {
 	tokens, _ := number.Float64()
 	return int64(min(max(tokens, 0), maxTokens))
@@ -124,7 +124,7 @@ func (u Usage) limited() Usage {
 	return Usage{InputTokens: min(max(u.InputTokens, 0), maxTokens), OutputTokens: min(max(u.OutputTokens, 0), maxTokens)}
 }
 
-// quote returns text from the LLM provider as one line without the API key.
+// quote returns text from the LLM provider as one line, with the API key redacted.
 func (x *Exchange) quote(text string, limit int) string {
 	text = printable(text, 2*maxErrorBody)
 	if len(x.key) >= minSecret {

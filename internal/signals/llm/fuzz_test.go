@@ -52,7 +52,7 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// clickable matches text that a viewer for Markdown, HTML or plain text turns into a link or an image.
+// clickable matches text that a Markdown, HTML or plain text viewer would turn into a link or an image.
 var clickable = regexp.MustCompile(`(?i)\]\(|://|javascript:|vbscript:|mailto:|\bdata:[^\s,]*,|\bwww\.[a-z0-9]|<[a-z/!?]|&#?[a-z0-9]+;`)
 
 // expectFit checks that the API server accepts the hypotheses, and that they contain no links or control characters.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package llm composes requests to an LLM, and parses the responses as untrusted input.
+// Package llm composes requests to an LLM and parses the responses as untrusted input.
 package llm
 
 import (
@@ -22,9 +22,9 @@ type Prompt struct {
 	User string
 }
 
-// Backend is a client for the API of an LLM provider.
+// Backend is a client for an LLM provider's API.
 type Backend interface {
-	// Render returns the body of the HTTP request. The same prompt and model always result in the same body.
+	// Render returns the HTTP request body. The same prompt and model always produce the same body.
 	Render(prompt Prompt, model *candorv1alpha1.Model) ([]byte, error)
 	// Call sends a request once, without retries. All errors are of type *Error.
 	Call(ctx context.Context, body []byte) (Response, error)
@@ -32,11 +32,11 @@ type Backend interface {
 
 // Options configures a Backend.
 type Options struct {
-	// BaseURL is the URL of the API, which defaults to the public API of the provider.
+	// BaseURL is the URL of the API. Defaults to the provider's public API.
 	BaseURL string
-	// Key returns the API key. Backends call Key for each request, because the key can change.
+	// Key returns the API key. Backends call it for each request, because the key can change.
 	Key func() string
-	// HTTP sends the requests, and must limit the size of responses to MaxResponse.
+	// HTTP sends the requests. It must limit the size of responses to MaxResponse.
 	HTTP *http.Client
 }
 
@@ -53,6 +53,6 @@ type Response struct {
 type Usage struct {
 	// InputTokens includes tokens that the provider read from its cache.
 	InputTokens int64
-	// OutputTokens includes tokens for reasoning.
+	// OutputTokens includes reasoning tokens.
 	OutputTokens int64
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// Metrics contains the metrics of requests to the LLM.
+// Metrics holds the metrics for LLM requests.
 type Metrics struct {
 	calls, tokens *prometheus.CounterVec
 	cost          prometheus.Counter
@@ -26,7 +26,7 @@ func NewMetrics() *Metrics {
 			Name: "candor_llm_tokens_total", Help: "Number of tokens that the LLM provider reported, by direction: input or output.",
 		}, []string{"direction"}),
 		cost: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "candor_llm_cost_total", Help: "Cost of the reported tokens, in the currency of the model prices. Always 0 without prices.",
+			Name: "candor_llm_cost_total", Help: "Cost of the reported tokens, in the currency that the model is priced in. Always 0 if no prices are configured.",
 		}),
 		latency: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name: "candor_llm_latency_seconds", Help: "Duration of requests to the LLM.", Buckets: []float64{.25, .5, 1, 2, 4, 8, 15, 30, 60, 120, 240},
@@ -43,7 +43,7 @@ func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{m.calls, m.tokens, m.cost, m.latency}
 }
 
-// CountCall records the outcome, the tokens, the cost and the duration of a request.
+// CountCall records a request's outcome, token usage, cost and duration.
 func (m *Metrics) CountCall(model, outcome string, usage Usage, cost float64, latency time.Duration) {
 	m.calls.WithLabelValues(model, outcome).Inc()
 	m.tokens.WithLabelValues("input").Add(float64(usage.InputTokens))

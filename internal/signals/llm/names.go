@@ -18,7 +18,7 @@ import (
 // name is a name to replace in messages, and its placeholder.
 type name struct{ text, placeholder string }
 
-// names contains the names to replace in messages, longest first.
+// names lists the names to replace in messages, longest first.
 type names []name
 
 func namesOf(source candorv1alpha1.Source, namespace string) names {
@@ -32,7 +32,7 @@ func namesOf(source candorv1alpha1.Source, namespace string) names {
 	return all
 }
 
-// Reports about a whole workload do not list its containers, but the messages in these reports can contain the names of containers.
+// Reports about a whole workload do not list its containers, but their messages can still mention container names.
 var (
 	quotedContainer = regexp.MustCompile(`(?i)\b(container )(?:'[^']*(?:'|$)|"[^"]*(?:"|$))`)
 	bareContainer   = regexp.MustCompile(
@@ -58,7 +58,7 @@ func (n names) hide(message string) string {
 	return b.String()
 }
 
-// findAt returns the name that starts at a position and is a whole word.
+// findAt returns the name that appears as a whole word at position i.
 func (n names) findAt(message string, i int) (name, bool) {
 	for _, known := range n {
 		if strings.HasPrefix(message[i:], known.text) && !isInsideWord(message, i) && !isInsideWord(message, i+len(known.text)) {
@@ -68,7 +68,7 @@ func (n names) findAt(message string, i int) (name, bool) {
 	return name{}, false
 }
 
-// trimPartialName removes the start of a name from the end of a shortened message.
+// trimPartialName removes a name that was cut off at the end of a truncated message.
 func (n names) trimPartialName(message string) string {
 	body, isShortened := strings.CutSuffix(message, "…")
 	if !isShortened {

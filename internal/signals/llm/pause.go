@@ -5,8 +5,8 @@ package llm
 
 import "time"
 
-// pauseDelays contains the delays after errors that affect all requests. The first delay doubles after each additional error, up to the
-// longest delay.
+// pauseDelays holds the backoff for errors that affect all requests. The delay starts at first and doubles with each further error, up to
+// longest.
 var pauseDelays = map[Class]struct{ first, longest time.Duration }{
 	RateLimited:    {20 * time.Second, 10 * time.Minute},
 	Unavailable:    {15 * time.Second, 30 * time.Minute}, // a longer maximum, because these requests count towards the budgets
@@ -17,12 +17,12 @@ var pauseDelays = map[Class]struct{ first, longest time.Duration }{
 	QuotaExhausted: {time.Hour, time.Hour},
 }
 
-// Pause is a period without requests after errors that affect all requests to an LLM provider. The zero value means that requests are not
-// paused.
+// Pause is a period during which no requests are sent to an LLM provider, following an error that would affect them all. The zero value
+// means that requests are not paused.
 type Pause struct {
 	// Err is the latest error, or nil if requests are not paused.
 	Err *Error
-	// Until is the time when a single request can test whether the LLM provider responds again.
+	// Until is the time when a single request may be sent to check whether the LLM provider has recovered.
 	Until    time.Time
 	failures int
 }

@@ -16,19 +16,19 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// PromptVersion is the version of the prompt. Increase PromptVersion whenever Compose returns different text for the same evidence.
+// PromptVersion is the version of the prompt. Increment it whenever a change makes Compose return different text for the same evidence.
 const PromptVersion = "5"
 
 const (
-	// maxUserBytes is the maximum size of Prompt.User. The limit for a Finding is higher. Long names that Compose removes therefore do not
-	// reduce the number of entries in the prompt.
+	// maxUserBytes is the maximum size of Prompt.User. It is lower than a Finding's size limit, so that the length of the names that
+	// Compose removes does not affect how many entries end up in the prompt.
 	maxUserBytes = 4<<10 + 512
 	// maxEntries is the maximum number of entries in a prompt.
 	maxEntries = 25
-	// maxMessageBytes is the maximum size of the message of an entry. The limit in a Finding is higher. Long names that Compose removes
-	// therefore do not shorten the message.
+	// maxMessageBytes is the maximum size of an entry's message. It is lower than the limit in a Finding, so that the length of the names
+	// that Compose removes does not affect where the message is cut off.
 	maxMessageBytes = 160
-	// maxSubjectBytes is the maximum size of the result of Subject.
+	// maxSubjectBytes is the maximum size of the string that Subject returns.
 	maxSubjectBytes = 128
 )
 
@@ -63,9 +63,8 @@ type evidence struct {
 	More       int32                         `json:"more"`
 }
 
-// Compose returns the prompt for a Finding in a namespace. Findings with equal evidence have equal prompts, unless the sharing mode is
-// None, which adds the kind and the container of the workload. In messages, placeholders replace the names of the workload, the container
-// and the namespace.
+// Compose returns the prompt for a Finding in a namespace. Findings with the same evidence get the same prompt, unless the sharing mode is
+// None, which adds the workload's kind and container. In messages, placeholders replace the workload, container and namespace names.
 func Compose(spec candorv1alpha1.FindingSpec, namespace string, sharing candorv1alpha1.Sharing) Prompt {
 	reported := spec.Evidence
 	if reported == nil {
@@ -86,8 +85,8 @@ func Compose(spec candorv1alpha1.FindingSpec, namespace string, sharing candorv1
 	return Prompt{System: system, User: markAsData(encode(e))}
 }
 
-// Subject returns a human-readable summary of the evidence, such as "library/nginx: 2 critical, 3 high" or "KSV014, KSV118". The summary
-// contains nothing that Compose removes.
+// Subject returns a human-readable summary of the evidence, such as "library/nginx: 2 critical, 3 high" or "KSV014, KSV118". It never
+// includes anything that Compose removes.
 func Subject(spec candorv1alpha1.FindingSpec) string {
 	if spec.Evidence == nil {
 		return spec.Source.Provider
@@ -146,7 +145,7 @@ func withoutSecretPaths(source candorv1alpha1.Source, entries []candorv1alpha1.E
 	return cleaned
 }
 
-// describeEvidence returns the type of the evidence for the prompt, in words that are the same for all workloads.
+// describeEvidence returns the type of evidence for the prompt, in words that are the same for all workloads.
 func describeEvidence(source candorv1alpha1.Source, entries []candorv1alpha1.Entry) string {
 	switch {
 	case source.Provider == signals.ExposedSecrets:
@@ -164,7 +163,7 @@ func describeEvidence(source candorv1alpha1.Source, entries []candorv1alpha1.Ent
 	}
 }
 
-// repositoryOf returns the name of an image without the registry, the tag and the digest, which some scanners include.
+// repositoryOf returns an image name without the registry, tag or digest, which some scanners include.
 func repositoryOf(image string) string {
 	image, _, _ = strings.Cut(image, "@")
 	if tag := strings.LastIndexByte(image, ':'); tag > strings.LastIndexByte(image, '/') {
@@ -176,14 +175,13 @@ func repositoryOf(image string) string {
 	return printable(image, 256)
 }
 
-// encode returns JSON without the characters <, > and &, which encoding/json escapes.
+// encode returns JSON that has no literal <, > or &, because encoding/json escapes them.
 func encode(value any) string {
 	text, _ := json.Marshal(value)
 	return string(text)
 }
 
-// markAsData encloses data in markers that contain a hash of the data. The data cannot contain this hash or the first character of the
-// markers.
+// markAsData encloses data in markers that contain a hash of the data. The data cannot contain its own hash, or the < that starts a marker.
 func markAsData(data string) string {
 	hash := sha256.Sum256([]byte(data))
 	return fmt.Sprintf("Evidence:\n<evidence-%[1]s>\n%[2]s\n</evidence-%[1]s>\nReturn the JSON object with the hypotheses.", hex.EncodeToString(hash[:16]), data)

@@ -65,12 +65,11 @@ func checks(provider, kind, name string, messages ...string) candorv1alpha1.Find
 	return spec
 }
 
-// signalSpec returns the spec of a Finding for a signal.
 func signalSpec(name, summary string) candorv1alpha1.FindingSpec {
 	return signals.WebhookSpec(signals.WebhookIdentity("team-a", "default", "slow", "Deployment", name, ""), signals.High, summary)
 }
 
-// largest returns the spec of a Finding whose fields have the maximum size, both as text and as JSON.
+// largest returns the spec of a Finding whose fields are all at their maximum size, both as text and as JSON.
 func largest() candorv1alpha1.FindingSpec {
 	return image(func(s *candorv1alpha1.FindingSpec) {
 		s.Source.Container, s.Source.Kind = strings.Repeat("c", 253), strings.Repeat("K", 63)
@@ -100,7 +99,6 @@ func dataOf(t testing.TB, p Prompt) string {
 	return lines[2]
 }
 
-// evidenceOf returns the evidence in a prompt.
 func evidenceOf(t testing.TB, p Prompt) evidence {
 	t.Helper()
 	var e evidence
@@ -135,7 +133,7 @@ func TestPromptsMatchTheGoldenFiles(t *testing.T) {
 	})
 }
 
-// expectGolden compares a prompt with its golden file. The path contains PromptVersion, so that a changed prompt needs a new version.
+// expectGolden compares a prompt with its golden file. The path includes PromptVersion, so changing the prompt requires a new version.
 func expectGolden(t *testing.T, name, got string) {
 	t.Helper()
 	g := NewWithT(t)
@@ -309,7 +307,7 @@ func TestPromptForFiveThousandEntriesIsLimited(t *testing.T) {
 	g.Expect(e.Entries[9].Severity + " " + e.Entries[10].Severity).To(Equal("CRITICAL HIGH"))
 }
 
-// specOf returns the spec of the Finding for a report, with the minimum severity LOW.
+// specOf returns the spec of the Finding for a report, using a minimum severity of LOW.
 func specOf(t *testing.T, report *unstructured.Unstructured, owner string) candorv1alpha1.FindingSpec {
 	t.Helper()
 	classes := signals.Classes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets()}

@@ -32,7 +32,7 @@ func printable(text string, limit int) string {
 const (
 	// maxTextBytes is the maximum number of bytes that plainText reads.
 	maxTextBytes = 4 << 10
-	// maxNestedLinks is the maximum depth of nested Markdown links that are replaced with their text.
+	// maxNestedLinks is the maximum depth of nested Markdown links that can be replaced with their text.
 	maxNestedLinks = 3
 	// removedLink replaces URLs and email addresses.
 	removedLink = "(link removed)"
@@ -44,16 +44,16 @@ var (
 	address      = regexp.MustCompile(`(?i)[a-z][a-z0-9+.-]*://[^\s…()'"]*` +
 		`|(?:javascript|vbscript|mailto):[^\s…()'"]*|\bdata:[^\s…,]*,[^\s…()'"]*|\bwww\.[^\s…()'"]+` +
 		`|[a-z0-9._%+-]+@[a-z][a-z0-9-]*(?:\.[a-z0-9-]+)*\.[a-z]{2,}`)
-	// activeText matches text that a viewer can still turn into a link, a tag, a mention or an escaped character, unless a space follows the
-	// first character.
+	// activeText matches text that a viewer could still turn into a link, a tag, a mention or an escaped character, unless a space follows
+	// the first character.
 	activeText = regexp.MustCompile(`(\])(\()|(:)(//)|(<)([A-Za-z/!?@#])|(&)(#?[A-Za-z0-9]+;)`)
 )
 
-// plainText returns text from a model as one line without links, tags and mentions. The result has at most maxRunes characters and maxBytes
+// plainText returns text from a model as one line without links, tags or mentions. The result has at most maxRunes characters and maxBytes
 // bytes.
 //
-// Markdown links are replaced first, because their removal can create a tag or a URL, which the next steps remove. The last step disables
-// all remaining active text.
+// Markdown links are replaced first, because removing them can create a tag or a URL, which the next steps remove. The last step
+// neutralizes any remaining active text.
 func plainText(text string, maxRunes, maxBytes int) string {
 	text = printable(html.UnescapeString(text), maxTextBytes)
 	for range maxNestedLinks {

@@ -18,18 +18,18 @@ import (
 )
 
 const (
-	// alertInterval is the time after which all alerts are sent again.
+	// alertInterval is how often all alerts are resent.
 	alertInterval = 5 * time.Minute
-	// alertLifetime is the time after which Alertmanager resolves an alert that is not repeated.
+	// alertLifetime is the time after which Alertmanager resolves an alert that has not been resent.
 	alertLifetime = 30 * time.Minute
-	// maxClockSkew is the maximum time by which Alertmanager's clock can be behind. Alertmanager does not resolve alerts that end in the
+	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Alertmanager does not resolve alerts that end in the
 	// future.
 	maxClockSkew = time.Minute
 	// maxAlerts is the maximum number of alerts in a request.
 	maxAlerts = 200
 )
 
-// Alert is an alert in the format of Alertmanager's API v2. Alertmanager identifies alerts by their labels.
+// Alert is an alert in the Alertmanager API v2 format. Alertmanager identifies alerts by their labels.
 type Alert struct {
 	Labels      map[string]string `json:"labels"`
 	Annotations map[string]string `json:"annotations,omitempty"`
@@ -63,7 +63,7 @@ func (t Target) alertMessages(findings []candorv1alpha1.Finding, now time.Time) 
 	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
 	if exhausted != nil && t.wants(candorv1alpha1.EventBudgetExhausted) {
 		labels := t.labels("CandorBudgetExhausted", map[string]string{"policy": t.Policy.Name, "severity": "warning"})
-		annotations := map[string]string{"summary": "The LLM budget of namespace " + t.Policy.Namespace + " is exhausted."}
+		annotations := map[string]string{"summary": "The LLM budget for namespace " + t.Policy.Namespace + " is exhausted."}
 		changed := exhausted.LastTransitionTime.Time
 		if exhausted.Status == metav1.ConditionTrue {
 			alerts = append(alerts, firingAlert(labels, annotations, changed, now))
@@ -110,7 +110,7 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 	}
 }
 
-// labels adds the common labels to the labels of an alert, and removes labels without a value.
+// labels adds the common labels to an alert's own labels and drops empty ones.
 func (t Target) labels(name string, labels map[string]string) map[string]string {
 	labels["alertname"], labels["cluster"], labels["namespace"] = name, t.Cluster, t.Policy.Namespace
 	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })

@@ -111,7 +111,7 @@ func startAlertmanager(t *testing.T) string {
 	command.Stdout, command.Stderr = &log, &log
 	g.Expect(command.Start()).To(Succeed())
 	t.Cleanup(func() {
-		_ = command.Wait() // the context of the test has ended
+		_ = command.Wait() // the test's context has been canceled
 		if t.Failed() {
 			t.Log(log.String())
 		}

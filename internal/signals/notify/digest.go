@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// Summary contains the number of open Findings that are relevant to a sink.
+// Summary counts the open Findings that are relevant to a sink.
 type Summary struct {
 	// Open does not include suppressed Findings.
 	Open       int                             `json:"open"`
@@ -25,7 +25,7 @@ type Summary struct {
 	Overdue   int `json:"overdue,omitempty"`
 }
 
-// Digest is a Summary with the changes since the previous digest.
+// Digest is a Summary plus the changes since the previous digest.
 type Digest struct {
 	Summary
 	WindowSeconds int64 `json:"windowSeconds"`
@@ -35,9 +35,9 @@ type Digest struct {
 	Recurred     int `json:"recurred"`
 	Resolved     int `json:"resolved"`
 	Stale        int `json:"stale"`
-	// Changes contains the number of changes for each type of event.
+	// Changes counts the changes by event type.
 	Changes map[candorv1alpha1.EventType]int `json:"changes"`
-	// LLMUsage is the usage in the time window of the budget, which can differ from the period of the digest.
+	// LLMUsage is the usage in the budget window, which can differ from the digest period.
 	LLMUsage *candorv1alpha1.BudgetStatus `json:"llmUsage,omitempty"`
 }
 
@@ -105,7 +105,7 @@ func (t Target) digest(findings []candorv1alpha1.Finding, since, now time.Time) 
 	return d
 }
 
-// isRelevant reports whether the SignalPolicy selects a Finding and the severity of the Finding is high enough for the sink.
+// isRelevant reports whether the SignalPolicy selects a Finding and the Finding is severe enough for the sink.
 func (t Target) isRelevant(f *candorv1alpha1.Finding) bool {
 	return t.selects(f) && signals.RankOf(string(f.Status.Severity)) >= t.minRank(f)
 }

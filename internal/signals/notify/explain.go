@@ -12,8 +12,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Explain reports whether the sink was notified of the current state of a Finding, and returns a sentence with the reason. The rules are
-// the same as in DueMessages.
+// Explain reports whether the sink has been notified of a Finding's current state, and gives the reason as a sentence. It follows the same
+// rules as DueMessages.
 func (t Target) Explain(f *candorv1alpha1.Finding) (isNotified bool, reason string) {
 	status := StatusOf(t.Policy, t.Sink.Name)
 	ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady)
@@ -33,13 +33,13 @@ func (t Target) Explain(f *candorv1alpha1.Finding) (isNotified bool, reason stri
 		if isFailing {
 			return false, ready.Message
 		}
-		return false, "Candor sends a summary to the sink when the first scan of the namespace has finished."
+		return false, "Candor will send a summary to the sink when the first scan of the namespace has finished."
 	}
 	if pending := t.pendingEvents([]candorv1alpha1.Finding{*f}, status); len(pending) > 0 {
 		if isFailing {
 			return false, ready.Message
 		}
-		return false, fmt.Sprintf("The %s event is sent with the next message.", pending[0].Type)
+		return false, fmt.Sprintf("The %s event will be sent with the next message.", pending[0].Type)
 	}
 	switch {
 	case known != "":
@@ -51,7 +51,7 @@ func (t Target) Explain(f *candorv1alpha1.Finding) (isNotified bool, reason stri
 	}
 }
 
-// explainSilence returns the reason why no notification is sent about a Finding that the SignalPolicy selects.
+// explainSilence explains why no notification is sent about a Finding that the SignalPolicy selects.
 func (t Target) explainSilence(f *candorv1alpha1.Finding) string {
 	switch {
 	case isSuppressed(f):
@@ -59,8 +59,8 @@ func (t Target) explainSilence(f *candorv1alpha1.Finding) string {
 	case severityOf(StateOf(&f.Status)) == "":
 		return "The problem is no longer present."
 	case !t.isRelevant(f):
-		return fmt.Sprintf("The severity %s is lower than the minimum severity of the sink.", f.Status.Severity)
+		return fmt.Sprintf("Severity %s is below the sink's minimum severity.", f.Status.Severity)
 	default:
-		return "The sink does not receive events of this type. See the events field of the sink."
+		return "The sink does not receive events of this type. See the sink's events field."
 	}
 }

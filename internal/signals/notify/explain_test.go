@@ -36,9 +36,9 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 	}{
 		"a recorded notification": {finding: newFinding("a", "HIGH", recorded), isNotified: true, reason: "The sink has been notified of all relevant changes."},
 		"a summary":               {finding: newFinding("a", "HIGH", summarized), isNotified: true, reason: "The Finding was included in the summary sent at " + formatTime(before(time.Hour).Time) + "."},
-		"a pending notification":  {finding: newFinding("a", "HIGH"), reason: "The Created event is sent with the next message."},
+		"a pending notification":  {finding: newFinding("a", "HIGH"), reason: "The Created event will be sent with the next message."},
 		"a failing sink":          {finding: newFinding("a", "HIGH"), policy: failing, reason: "The connection was refused."},
-		"a low severity":          {finding: newFinding("a", "LOW"), reason: "The severity LOW is lower than the minimum severity of the sink."},
+		"a low severity":          {finding: newFinding("a", "LOW"), reason: "Severity LOW is below the sink's minimum severity."},
 		"a suppressed Finding":    {finding: newFinding("a", "HIGH", suppressedFinding), reason: "Candor sends no notifications about suppressed Findings."},
 		"another provider": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"webhook"} },
@@ -48,14 +48,14 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) {
 				p.Spec.Sinks[0].Events = []candorv1alpha1.EventType{candorv1alpha1.EventResolved}
 			},
-			reason: "The sink does not receive events of this type. See the events field of the sink.",
+			reason: "The sink does not receive events of this type. See the sink's events field.",
 		},
 		"a new sink": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks = nil },
-			reason: "Candor sends a summary to the sink when the first scan of the namespace has finished.",
+			reason: "Candor will send a summary to the sink when the first scan of the namespace has finished.",
 		},
 		"an alert":              {finding: newFinding("a", "HIGH"), policy: alertmanager, isNotified: true, reason: "The alert is sent every 5 minutes."},
-		"no alert for severity": {finding: newFinding("a", "LOW"), policy: alertmanager, reason: "The severity LOW is lower than the minimum severity of the sink."},
+		"no alert for severity": {finding: newFinding("a", "LOW"), policy: alertmanager, reason: "Severity LOW is below the sink's minimum severity."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			target := newTarget()

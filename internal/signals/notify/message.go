@@ -18,9 +18,9 @@ import (
 )
 
 const (
-	// maxEvents is the maximum number of events in a message, if the format allows several events.
+	// maxEvents is the maximum number of events in a message, if the format allows more than one.
 	maxEvents = 200
-	// maxSummary is the maximum length of the summary of a Finding, in bytes.
+	// maxSummary is the maximum length of a Finding's summary, in bytes.
 	maxSummary = 1024
 )
 
@@ -48,7 +48,7 @@ type Message struct {
 	Key  string
 	Time time.Time
 
-	// Only the field that belongs to Kind is set.
+	// Only the field that corresponds to Kind is set.
 	Events  []Event
 	Summary *Summary
 	Digest  *Digest
@@ -59,9 +59,9 @@ type Message struct {
 	replacesDigest bool
 }
 
-// Event is a change to a Finding. The JSON form of an Event is part of the Webhook and CloudEvents formats.
+// Event is a change to a Finding. Its JSON encoding is part of the Webhook and CloudEvents formats.
 type Event struct {
-	// Kind is the type of the event with the prefix Finding, such as FindingCreated.
+	// Kind is the event type prefixed with Finding, such as FindingCreated.
 	Kind      string                  `json:"kind"`
 	Cluster   string                  `json:"cluster,omitempty"`
 	Namespace string                  `json:"namespace"`
@@ -76,8 +76,8 @@ type Event struct {
 	Resource         Resource                `json:"resource"`
 	Summary          string                  `json:"summary"`
 	Fingerprint      string                  `json:"fingerprint,omitempty"`
-	// Exploited contains the vulnerabilities with known exploits. Events of type Exploited contain only the vulnerabilities that were added to
-	// the KEV catalog since the last notification.
+	// Exploited lists the vulnerabilities with known exploits. Events of type Exploited list only those added to the KEV catalog since the
+	// last notification.
 	Exploited []string `json:"exploited,omitempty"`
 	// DueTime is the time by which the problem should be resolved.
 	DueTime *time.Time `json:"dueTime,omitempty"`
@@ -162,7 +162,7 @@ func (m Message) withEvents(events []Event) Message {
 	return m
 }
 
-// Split splits a message with several events into two messages, and returns nil for other messages.
+// Split splits a message with several events in two. It returns nil for any other message.
 func (m Message) Split() []Message {
 	if len(m.Events) < 2 {
 		return nil
@@ -183,7 +183,7 @@ func (m Message) IsEmpty() bool {
 	}
 }
 
-// Record stores a successful delivery in the status of the sink and in the NotifiedState of each event.
+// Record stores a successful delivery in the sink's status and in each event's NotifiedState.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	now := metav1.NewTime(m.Time)
 	if m.replacesDigest {

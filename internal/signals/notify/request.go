@@ -19,7 +19,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// HTTP headers of notifications and signals.
+// HTTP headers used by notifications and signals.
 const (
 	HeaderKey       = "Idempotency-Key"
 	HeaderTimestamp = "X-Candor-Timestamp"
@@ -40,7 +40,7 @@ type Request struct {
 	path        string
 }
 
-// Request returns the request for the message, in the format of its sink.
+// Request returns the request for the message, in its sink's format.
 func (m Message) Request() (Request, error) {
 	r := Request{ContentType: contentTypeJSON, Key: m.Key}
 	var content any
@@ -66,7 +66,7 @@ func (m Message) Request() (Request, error) {
 	return r, nil
 }
 
-// URL returns the URL for the request to a sink. For Alertmanager, the URL includes the path of the API.
+// URL returns the URL to send the request to. For Alertmanager, it includes the API path.
 func (r Request) URL(sink *url.URL) *url.URL {
 	if r.path == "" || strings.HasSuffix(strings.TrimSuffix(sink.Path, "/"), r.path) {
 		return sink
@@ -74,7 +74,7 @@ func (r Request) URL(sink *url.URL) *url.URL {
 	return sink.JoinPath(r.path)
 }
 
-// Header returns the headers of the request, including a signature if signingKey is not empty.
+// Header returns the request headers, including a signature if signingKey is not empty.
 func (r Request) Header(signingKey []byte, now time.Time) http.Header {
 	h := http.Header{}
 	h.Set("Content-Type", r.ContentType)
@@ -86,7 +86,7 @@ func (r Request) Header(signingKey []byte, now time.Time) http.Header {
 	return h
 }
 
-// Signature returns the value of HeaderSignature: "sha256=", followed by the hexadecimal HMAC-SHA256 of TIMESTAMP.BODY. TIMESTAMP is the
+// Signature returns the value of HeaderSignature: "sha256=", followed by the hex-encoded HMAC-SHA256 of TIMESTAMP.BODY. TIMESTAMP is the
 // Unix time in seconds.
 func Signature(key []byte, now time.Time, body []byte) string {
 	mac := hmac.New(sha256.New, key)

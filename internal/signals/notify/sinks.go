@@ -14,7 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// SinksOf returns the sinks of a SignalPolicy, including the sink that spec.webhook defines.
+// SinksOf returns a SignalPolicy's sinks, including the one that spec.webhook defines.
 func SinksOf(p *candorv1alpha1.SignalPolicy) []candorv1alpha1.Sink {
 	if !p.DeletionTimestamp.IsZero() {
 		return nil
@@ -26,7 +26,7 @@ func SinksOf(p *candorv1alpha1.SignalPolicy) []candorv1alpha1.Sink {
 	return sinks
 }
 
-// StatusOf returns a copy of the status of a sink.
+// StatusOf returns a copy of a sink's status.
 func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkStatus {
 	for i := range p.Status.Sinks {
 		if p.Status.Sinks[i].Name == sink {
@@ -36,7 +36,7 @@ func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkSt
 	return candorv1alpha1.SinkStatus{Name: sink}
 }
 
-// StateKey returns the key for a sink in status.notifiedStates of a Finding.
+// StateKey returns the key for a sink in a Finding's status.notifiedStates.
 func StateKey(policy, sink string) string { return policy + "/" + sink }
 
 // StateKeys returns the StateKey of each sink in the SignalPolicies.
@@ -50,7 +50,7 @@ func StateKeys(policies []candorv1alpha1.SignalPolicy) []string {
 	return keys
 }
 
-// SetSinkStatus replaces the status of a sink of a SignalPolicy, and removes the status of sinks that no longer exist.
+// SetSinkStatus replaces a sink's status in a SignalPolicy and removes the status of sinks that no longer exist.
 func SetSinkStatus(p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkStatus) {
 	var statuses []candorv1alpha1.SinkStatus
 	for _, sink := range SinksOf(p) {
@@ -63,10 +63,10 @@ func SetSinkStatus(p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkSta
 	p.Status.Sinks = statuses
 }
 
-// reasonsByPriority contains the reasons of sink conditions that determine the Notifying condition, most important first.
+// reasonsByPriority lists the sink condition reasons that determine the Notifying condition, most important first.
 var reasonsByPriority = []string{candorv1alpha1.ReasonSinkMisconfigured, candorv1alpha1.ReasonDeliveryFailed, candorv1alpha1.ReasonSummaryPending}
 
-// NotifyingCondition summarizes the conditions of the sinks of a SignalPolicy.
+// NotifyingCondition summarizes the conditions of a SignalPolicy's sinks.
 func NotifyingCondition(sinks []candorv1alpha1.SinkStatus) metav1.Condition {
 	for _, reason := range reasonsByPriority {
 		var messages []string

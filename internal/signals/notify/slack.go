@@ -48,7 +48,7 @@ func (m Message) slackBody() slackMessage {
 	var sections []string
 	switch m.Kind {
 	case KindSummary:
-		title, sections = "Findings", []string{m.Summary.describe() + ". From now on, this channel is notified of changes."}
+		title, sections = "Findings", []string{m.Summary.describe() + ". From now on, this channel will be notified of changes."}
 	case KindDigest:
 		title, sections = "Digest", []string{m.Digest.describe()}
 	case KindBudgetExhausted:
@@ -82,7 +82,7 @@ func (m Message) slackBody() slackMessage {
 	return body
 }
 
-// eventNames contains a name for each type of event, in the order in which the title lists the types.
+// eventNames holds the display name of each event type, in the order used in titles.
 var eventNames = []struct {
 	event candorv1alpha1.EventType
 	name  string
@@ -108,7 +108,7 @@ func describeEvents(counts map[candorv1alpha1.EventType]int) string {
 	return strings.Join(parts, ", ")
 }
 
-// describeExploited returns a string for each vulnerability in events of type Exploited, with the workloads that contain it.
+// describeExploited returns a string for each vulnerability in the Exploited events, listing the workloads that it affects.
 func describeExploited(events []Event) []string {
 	workloads := map[string][]string{}
 	var ids []string
@@ -156,7 +156,7 @@ func (e Event) describe() string {
 		resource += ", container " + formatCode(e.Resource.Container, maxSlackName)
 	}
 	if e.Outcome == candorv1alpha1.OutcomeWorkloadGone {
-		name += ", since the workload was deleted"
+		name += " because the workload was deleted"
 	}
 	return fmt.Sprintf("*%s* %s\n%s\n%s\nFinding %s", severity, name, resource, formatCode(e.Summary, maxSlackSummary), formatCode(e.Finding, maxSlackName))
 }
@@ -194,7 +194,7 @@ func (d *Digest) describe() string {
 }
 
 func (b *ExhaustedBudget) describe() string {
-	text := "Findings are not explained until the budget resets"
+	text := "Findings will not be explained until the budget resets"
 	if b.ResetTime != nil {
 		text += " at " + formatTime(b.ResetTime.Time)
 	}
@@ -209,7 +209,8 @@ func describeUsage(b candorv1alpha1.BudgetStatus) string {
 	return text
 }
 
-// formatCode formats third-party text as code so that Slack does not interpret it. The text between the backticks has at most limit bytes.
+// formatCode formats third-party text as code so that Slack does not interpret it. The text between the backticks is at most limit bytes
+// long.
 func formatCode(text string, limit int) string {
 	return "`" + escapeSlack(strings.ReplaceAll(text, "`", "'"), limit) + "`"
 }

@@ -25,8 +25,8 @@ const (
 // overdueMark follows the due date in a state if the due date has passed.
 const overdueMark = "!"
 
-// state is the part of a Finding's state that triggers notifications. The text form contains the fields separated by slashes, without empty
-// fields at the end: HIGH/0, Resolved/0, Suppressed or HIGH/0/2026-03-01T12:00:00Z/2026-02-27/2026-03-08!.
+// state is the part of a Finding's state that triggers notifications. Its text form joins the fields with slashes and omits trailing empty
+// ones: HIGH/0, Resolved/0, Suppressed or HIGH/0/2026-03-01T12:00:00Z/2026-02-27/2026-03-08!.
 type state struct {
 	// status is the severity if the Finding is open, and Resolved or Suppressed otherwise. It is empty for a new Finding.
 	status string
@@ -36,7 +36,7 @@ type state struct {
 	suppressionEnd string
 	// exploited is the latest date on which a vulnerability was added to the KEV catalog.
 	exploited string
-	// deadline is the due date if it is near, followed by an exclamation mark if it has passed. Otherwise, deadline is empty.
+	// deadline is the due date if it is near, followed by an exclamation mark if it has passed. Otherwise, it is empty.
 	deadline string
 }
 
@@ -49,7 +49,7 @@ func (s state) String() string {
 	return strings.TrimRight(strings.Join([]string{s.status, s.recurrences, s.suppressionEnd, s.exploited, s.deadline}, "/"), "/")
 }
 
-// StateOf returns the state of a Finding. The outcomes Stale and OutOfPolicy do not change the state, because the problem can still be
+// StateOf returns the state of a Finding. The Stale and OutOfPolicy outcomes do not change the state, because the problem may still be
 // present.
 func StateOf(s *candorv1alpha1.FindingStatus) candorv1alpha1.NotifiedState {
 	outcome := s.VerificationOutcome
@@ -93,8 +93,8 @@ func severityOf(text candorv1alpha1.NotifiedState) candorv1alpha1.Severity {
 
 func (s state) isOverdue() bool { return strings.HasSuffix(s.deadline, overdueMark) }
 
-// eventBetween returns the most important event that a sink wants for the change from the last notified state to the current state. The
-// result is empty if there is no such event.
+// eventBetween returns the most important event between the last notified state and the current one, among the types that the sink
+// subscribes to. The result is empty if there is no such event.
 func eventBetween(knownText, currentText candorv1alpha1.NotifiedState, wants func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
 	known, current := parseState(knownText), parseState(currentText)
 	wasOpen, isOpen := known.severity() != "", current.severity() != ""

@@ -18,31 +18,31 @@ import (
 )
 
 const (
-	// quietPeriod is the time without changes after which the first scan of a namespace counts as finished.
+	// quietPeriod is how long Findings must stay unchanged before the first scan of a namespace counts as finished.
 	quietPeriod = 30 * time.Second
 	// maxSummaryDelay is the time after which the first summary is sent even if Findings are still changing.
 	maxSummaryDelay = 10 * time.Minute
-	// budgetInterval is the minimum time between two notifications about an exhausted budget. Because the window is sliding, a budget can
-	// be exhausted many times a day.
+	// budgetInterval is the minimum time between notifications about an exhausted budget. Because the window is sliding, a budget can be
+	// exhausted many times a day.
 	budgetInterval = 24 * time.Hour
-	// maxWait is the maximum time between two checks of a sink.
+	// maxWait is the maximum time between checks of a sink.
 	maxWait = 24 * time.Hour
 )
 
-// Target is a sink of a SignalPolicy.
+// Target is one of a SignalPolicy's sinks.
 type Target struct {
-	// Cluster is the name of the cluster in messages, which can be empty.
+	// Cluster is the cluster name shown in messages. It may be empty.
 	Cluster string
 	Policy  *candorv1alpha1.SignalPolicy
 	Sink    candorv1alpha1.Sink
-	// GroupingDelay is the time during which changes are collected for one message.
+	// GroupingDelay is how long to collect changes before sending them in one message.
 	GroupingDelay time.Duration
-	// DigestInterval is the time between two digests. Zero disables digests.
+	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
 }
 
 // DueMessages returns the messages to send now, and the time until the next check. A sink first receives a summary of the open Findings,
-// and later only changes.
+// and after that only changes.
 func (t Target) DueMessages(findings []candorv1alpha1.Finding, now time.Time) ([]Message, time.Duration) {
 	if t.Sink.Type == candorv1alpha1.SinkAlertmanager {
 		return t.alertMessages(findings, now), alertInterval
@@ -80,7 +80,7 @@ func (t Target) DueMessages(findings []candorv1alpha1.Finding, now time.Time) ([
 		}
 	}
 	if len(messages) > 0 {
-		wait = min(wait, quietPeriod) // Findings can change during the delivery
+		wait = min(wait, quietPeriod) // Findings can change during delivery
 	}
 	return messages, wait
 }
@@ -109,7 +109,7 @@ func (t Target) summaryDelay(findings []candorv1alpha1.Finding, now time.Time) t
 
 // pendingEvents returns the events that the sink has not been notified about yet, most severe first.
 func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1alpha1.SinkStatus) []Event {
-	// Candor sends the summary after a quiet period, so changes since the start of that period may be missing from the summary.
+	// Candor sends the summary after a quiet period, so changes since the start of that period may be missing from it.
 	summarized := status.SummaryTime.Add(-quietPeriod)
 	var events []Event
 	for i := range findings {
@@ -125,11 +125,11 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		case f.Status.FirstSeenTime.After(summarized) && severityOf(state) != "":
 			known = ""
 		default:
-			// The summary contained the Finding, or Candor was stopped before it recorded a notification.
+			// Either the summary included the Finding, or Candor was stopped before it recorded a notification.
 			known = f.Status.PreviousState
 		}
 		event, severity := eventBetween(known, state, t.wants), f.Status.Severity
-		if event == "" && !isRecorded { // the sink does not want Created events
+		if event == "" && !isRecorded { // the sink does not subscribe to Created events
 			known = f.Status.PreviousState
 			event = eventBetween(known, state, t.wants)
 		}
@@ -155,7 +155,7 @@ func (t Target) groupingDelay(events []Event, now time.Time) time.Duration {
 	return remaining(oldest.Time, t.GroupingDelay, now)
 }
 
-// selects reports whether the SignalPolicy selects the provider of a Finding.
+// selects reports whether the SignalPolicy selects a Finding's provider.
 func (t Target) selects(f *candorv1alpha1.Finding) bool {
 	return f.DeletionTimestamp.IsZero() && slices.Contains(t.Policy.Spec.Providers, f.Spec.Source.Provider)
 }
@@ -164,12 +164,12 @@ func (t Target) wants(event candorv1alpha1.EventType) bool {
 	return len(t.Sink.Events) == 0 || slices.Contains(t.Sink.Events, event)
 }
 
-// minRank returns the minimum severity of the sink for a Finding, which defaults to the minimum severity of the SignalPolicy.
+// minRank returns the sink's minimum severity for a Finding. It defaults to the SignalPolicy's minimum.
 func (t Target) minRank(f *candorv1alpha1.Finding) signals.Rank {
 	return cmp.Or(signals.RankOf(string(t.Sink.MinSeverity)), policy.MinRankFor(t.Policy, f))
 }
 
-// remaining returns the remaining time of a period that began at start, or zero if start is in the future because the clock was wrong.
+// remaining returns the time left in a period that began at start, or zero if start is in the future because the clock was wrong.
 func remaining(start time.Time, period time.Duration, now time.Time) time.Duration {
 	if start.After(now) {
 		return 0

@@ -70,10 +70,10 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.Drop{Reason: signals.DropNoResourceName, Detail: "a resource has no kind or no name"}},
 		"a resource is a string":             {odd("web"), signals.Drop{Reason: signals.DropMalformed, Detail: "a resource is not an object"}},
 		"the kind of a resource is a number": {odd(map[string]any{"kind": int64(1), "name": "web"}), signals.Drop{Reason: signals.DropMalformed, Detail: "in a resource, kind is not a string"}},
-		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.Drop{Reason: signals.DropMalformed, Detail: `"../../secrets" is not a valid name for the kind "Pod"`}},
-		"a kind contains a slash":            {odd(builder.Object("team-a", "apps/Pod", "web")), signals.Drop{Reason: signals.DropMalformed, Detail: `"web" is not a valid name for the kind "apps/Pod"`}},
-		"a name is too long":                 {odd(builder.Object("team-a", "Pod", strings.Repeat("x", 254))), signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf("%q is not a valid name for the kind %q", strings.Repeat("x", 254), "Pod")}},
-		"another namespace":                  {odd(builder.Object("team-b", "Pod", "web")), signals.Drop{Reason: signals.DropOtherNamespace, Detail: "Pod web is in the namespace team-b"}},
+		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.Drop{Reason: signals.DropMalformed, Detail: `"../../secrets" is not a valid name for kind "Pod"`}},
+		"a kind contains a slash":            {odd(builder.Object("team-a", "apps/Pod", "web")), signals.Drop{Reason: signals.DropMalformed, Detail: `"web" is not a valid name for kind "apps/Pod"`}},
+		"a name is too long":                 {odd(builder.Object("team-a", "Pod", strings.Repeat("x", 254))), signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf("%q is not a valid name for kind %q", strings.Repeat("x", 254), "Pod")}},
+		"another namespace":                  {odd(builder.Object("team-b", "Pod", "web")), signals.Drop{Reason: signals.DropOtherNamespace, Detail: "Pod web is in namespace team-b"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			reports, err := read(t, builder.PolicyReport("team-a", "r-1", []any{test.result, rest}))

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package openreports reads the common report format of policy engines and scanners: Report in openreports.io, and its predecessor
+// Package openreports reads the report format shared by policy engines and scanners: Report in openreports.io, and its predecessor
 // PolicyReport in wgpolicyk8s.io. The package also publishes Findings as Reports.
 package openreports
 
@@ -12,13 +12,13 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// Reports returns the class of the "openreports" provider. Each entry is a rule that failed for a workload or another resource.
+// Reports returns the class for the "openreports" provider. Each entry is a rule that failed for a workload or another resource.
 func Reports() signals.Class {
 	return class("openreports", schema.GroupVersionKind{Group: "openreports.io", Version: "v1alpha1", Kind: "Report"}, "reports",
 		"install a tool that writes Reports, such as Kyverno with --openreportsEnabled (https://openreports.io)")
 }
 
-// PolicyReports returns the class of the "policyreport" provider, which reads the predecessor of Reports.
+// PolicyReports returns the class for the "policyreport" provider, which reads the predecessor of Reports.
 func PolicyReports() signals.Class {
 	return class("policyreport", schema.GroupVersionKind{Group: "wgpolicyk8s.io", Version: "v1alpha2", Kind: "PolicyReport"}, "policyreports",
 		"install a tool that writes PolicyReports, such as Kyverno (https://kyverno.io)")

@@ -20,7 +20,7 @@ import (
 // maxObjects is the maximum number of resources in a report, each of which can result in a Finding.
 const maxObjects = 1000
 
-// object is a resource that a result refers to, in the namespace of the report.
+// object is a resource that a result refers to, in the report's namespace.
 type object struct{ kind, name string }
 
 // compactor collects the content of a report: a line for each entry and, for each object, the offsets of its entries. Each entry is stored
@@ -31,7 +31,7 @@ type compactor struct {
 	entries           strings.Builder
 	offsets           map[signals.Entry]string
 	objects           map[object][]string
-	// drop is the first reason why a part of the report cannot be used.
+	// drop is the first reason why part of the report cannot be used.
 	drop *signals.Drop
 }
 
@@ -42,7 +42,7 @@ func (r reader) compact(full *unstructured.Unstructured) string {
 	}
 	unusable := ""
 	if err := c.read(full.Object); err != nil {
-		// Discard all results, because an incomplete list would hide problems. The scope of the report remains a subject.
+		// Discard all results, because an incomplete list would hide problems. The report's scope remains a subject.
 		unusable, c.drop, c.objects = "unusable", &signals.Drop{Reason: signals.DropMalformed, Detail: err.Error()}, map[object][]string{}
 		c.entries.Reset()
 		c.add(nil, "")
@@ -68,7 +68,7 @@ func compareObjects(a, b object) int {
 	return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.name, b.name))
 }
 
-// read adds the results of a report, or returns an error if a field is invalid.
+// read adds a report's results, or returns an error if a field is invalid.
 func (c *compactor) read(report map[string]any) error {
 	f := packed.NewItem(report)
 	c.source = f.Text("source")
@@ -99,7 +99,7 @@ func (c *compactor) read(report map[string]any) error {
 	return nil
 }
 
-// offset returns the position of an entry in c.entries, and adds the entry if it is missing.
+// offset returns an entry's position in c.entries, adding the entry if necessary.
 func (c *compactor) offset(e signals.Entry) string {
 	offset, written := c.offsets[e]
 	if !written {
@@ -110,8 +110,8 @@ func (c *compactor) offset(e signals.Entry) string {
 	return offset
 }
 
-// add stores the offset of an entry, which can be empty, for the objects of a result. The objects default to the scope of the report. If
-// the report has no scope either, add returns false.
+// add records an entry's offset, which may be empty, for each object that a result refers to. If the result names no objects, add uses the
+// report's scope, and returns false if there is none.
 func (c *compactor) add(references []any, offset string) bool {
 	if len(references) == 0 {
 		if c.scope == nil {
@@ -133,9 +133,9 @@ func (c *compactor) add(references []any, offset string) bool {
 		case kind == "" || name == "":
 			c.recordDrop(signals.DropNoResourceName, "a resource has no kind or no name")
 		case !signals.ValidObject(kind, name):
-			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid name for the kind %q", name, kind))
+			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid name for kind %q", name, kind))
 		case namespace != "" && namespace != c.namespace:
-			c.recordDrop(signals.DropOtherNamespace, fmt.Sprintf("%s %s is in the namespace %s", kind, name, namespace))
+			c.recordDrop(signals.DropOtherNamespace, fmt.Sprintf("%s %s is in namespace %s", kind, name, namespace))
 		default:
 			o := object{kind, name}
 			c.objects[o] = append(c.objects[o], offset)

@@ -21,13 +21,13 @@ import (
 const (
 	// ownSource is the source of the Reports that Candor writes.
 	ownSource = "candor"
-	// maxResults is the maximum number of results in a Report, which must be smaller than 1 MiB.
+	// maxResults is the maximum number of results in a Report. It keeps the Report below 1 MiB.
 	maxResults = 500
-	// publishedMessageBytes is the maximum size of a message as JSON.
+	// publishedMessageBytes is the maximum JSON-encoded size of a message.
 	publishedMessageBytes = 512
 )
 
-// NewReport returns an empty Report with the name candor.
+// NewReport returns an empty Report named candor.
 func NewReport(namespace string) *unstructured.Unstructured {
 	report := &unstructured.Unstructured{}
 	report.SetGroupVersionKind(Reports().Kind)
@@ -37,8 +37,8 @@ func NewReport(namespace string) *unstructured.Unstructured {
 	return report
 }
 
-// Publish returns a Report with the open Findings of a namespace, or nil if the namespace has no open Findings. If the namespace has more
-// than maxResults open Findings, the results contain only the most urgent Findings, but the summary counts all Findings.
+// Publish returns a Report that lists a namespace's open Findings, or nil if there are none. If there are more than maxResults, the results
+// include only the most urgent ones, but the summary counts them all.
 func Publish(namespace string, findings []candorv1alpha1.Finding) *unstructured.Unstructured {
 	sorted := make([]*candorv1alpha1.Finding, len(findings))
 	for i := range findings {
@@ -68,7 +68,7 @@ func Publish(namespace string, findings []candorv1alpha1.Finding) *unstructured.
 	return report
 }
 
-// urgency sorts exploited Findings first, and suppressed Findings last.
+// urgency sorts exploited Findings first and suppressed Findings last.
 func urgency(f *candorv1alpha1.Finding) int {
 	switch {
 	case meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed):
@@ -81,7 +81,7 @@ func urgency(f *candorv1alpha1.Finding) int {
 }
 
 // ResultOf returns the result for a Finding, or nil if the Finding is not open or comes from a report that other tools can read themselves.
-// The result of a suppressed Finding is skip.
+// Suppressed Findings are reported as "skip".
 func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 	source := f.Spec.Source
 	if !verify.IsOpen(f.Status.VerificationOutcome) || source.Provider == Reports().Provider || source.Provider == PolicyReports().Provider {
@@ -114,7 +114,7 @@ func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 	}
 	return map[string]any{
 		"source": ownSource, "policy": source.Provider, "rule": f.Name, "severity": strings.ToLower(string(f.Status.Severity)), "result": outcome,
-		// Policy Reporter has a dashboard for each category. Without a category, the title of the dashboard is Other.
+		// Policy Reporter has a dashboard for each category. Without a category, the dashboard is titled "Other".
 		"category":   "Findings",
 		"message":    signals.TruncateJSON(f.Spec.Summary, publishedMessageBytes),
 		"timestamp":  map[string]any{"seconds": f.Status.LastChangeTime.Unix(), "nanos": int64(0)},

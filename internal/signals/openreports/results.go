@@ -15,7 +15,7 @@ import (
 // messageBytes is the maximum length of a message.
 const messageBytes = 256
 
-// result is an item of the results field.
+// result is an item in the results field.
 type result struct {
 	source string
 	// failed is false if the rule passed or was skipped.
@@ -24,7 +24,7 @@ type result struct {
 	objects []any
 }
 
-// readResult parses an item of the results field. If the item has no source, the source of the report applies.
+// readResult parses an item in the results field. If the item has no source, it inherits the report's.
 func readResult(item any, source string) (result, error) {
 	object, ok := item.(map[string]any)
 	if !ok {
@@ -53,13 +53,13 @@ func readResult(item any, source string) (result, error) {
 	return r, nil
 }
 
-// ranks contains the rank for each severity. Results with other severities have the rank Unknown.
+// ranks maps severities to ranks. Any other severity ranks as Unknown.
 var ranks = map[string]signals.Rank{
 	"critical": signals.Critical, "high": signals.High, "medium": signals.Medium, "low": signals.Low, "info": signals.Low,
 }
 
-// ruleID returns the ID of a rule. Kyverno generates rules for workloads from the rules for pods, and adds a prefix. ruleID removes this
-// prefix, because Candor would otherwise count the same problem in a Deployment and in its pods twice.
+// ruleID returns the ID of a rule. Kyverno generates workload rules from pod rules and prefixes their names. ruleID removes this prefix,
+// because Candor would otherwise count the same problem twice: once for a Deployment and once for its pods.
 func ruleID(source, policy, rule string) string {
 	if strings.HasPrefix(strings.ToLower(source), "kyverno") {
 		for _, mark := range []string{"autogen-cronjob-", "autogen-"} {

@@ -15,13 +15,12 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// objectMark starts the line of an object. Lines of entries start with a digit.
+// objectMark starts an object line. Entry lines start with a digit.
 const objectMark = "\n@\t"
 
 // reader reads the reports of one kind.
 type reader struct{ kind schema.GroupVersionKind }
 
-// compacted is the content of a compacted report.
 type compacted struct {
 	// entries contains a line for each entry. objects contains a line for each object, with the offsets of its entries.
 	entries, objects string
@@ -30,7 +29,7 @@ type compacted struct {
 	dropped    error
 }
 
-// read returns the content of a report, whether or not the report is compacted.
+// read returns a report's content, whether or not it has been compacted.
 func (r reader) read(report *unstructured.Unstructured) compacted {
 	text, ok := packed.Text(report)
 	if !ok && report.GroupVersionKind() == r.kind {

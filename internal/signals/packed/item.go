@@ -3,13 +3,13 @@
 
 package packed
 
-// Item reads the fields of an object in a report, and records the first invalid field.
+// Item reads the fields of an object in a report and records the first invalid field.
 type Item struct {
 	object  map[string]any
 	problem *string
 }
 
-// NewItem returns an Item for an object of a report.
+// NewItem returns an Item for an object in a report.
 func NewItem(object map[string]any) Item { return Item{object: object, problem: new(string)} }
 
 // Problem returns a description of the first invalid field, or an empty string if all fields were valid.

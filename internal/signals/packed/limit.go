@@ -16,12 +16,12 @@ import (
 const (
 	// droppedKey is the field that marks a report whose content was removed by a Limit.
 	droppedKey = "dropped"
-	// objectBytes is the estimated memory usage of a cached object, both for a report and for each of its Findings.
+	// objectBytes is the estimated memory usage of a cached object. It is counted once for a report and once for each of its Findings.
 	objectBytes = 4 << 10
 )
 
-// Limit limits the memory for the reports of each namespace so that a tenant cannot exhaust the memory of the manager. A report that
-// exceeds the limit is dropped until it changes or the manager restarts.
+// Limit caps the memory used by each namespace's reports so that a tenant cannot exhaust the manager's memory. A report that exceeds the
+// limit is dropped until it changes or the manager restarts.
 type Limit struct {
 	bytes int
 
@@ -38,7 +38,7 @@ func NewLimit(bytes int) *Limit {
 // Apply returns a copy of class that enforces the limit. The limit applies to the total memory of all classes that use the same Limit.
 func (l *Limit) Apply(class signals.Class) signals.Class {
 	limited, drop := class, &signals.Drop{
-		Reason: signals.DropNamespaceLimit, Detail: fmt.Sprintf("the reports of the namespace need more than %d MiB of memory; if the reports are legitimate, increase GOMEMLIMIT and the memory limit of the manager", l.bytes>>20),
+		Reason: signals.DropNamespaceLimit, Detail: fmt.Sprintf("the namespace's reports use more than %d MiB of memory; if they are legitimate, increase GOMEMLIMIT and the manager's memory limit", l.bytes>>20),
 	}
 	limited.Compact = func(object any) (any, error) {
 		if report, ok := object.(*unstructured.Unstructured); ok && isDropped(report) {
@@ -72,14 +72,14 @@ func (l *Limit) Apply(class signals.Class) signals.Class {
 	return limited
 }
 
-// Release subtracts a deleted report from the memory usage of its namespace.
+// Release subtracts a deleted report from its namespace's memory usage.
 func (l *Limit) Release(report *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.set(report, 0)
 }
 
-// reserve updates the memory usage for a new or changed report, and returns false if the report exceeds the limit.
+// reserve updates the memory usage for a new or changed report. It returns false if the report exceeds the limit.
 func (l *Limit) reserve(report *unstructured.Unstructured, bytes int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -19,7 +19,7 @@ import (
 	"github.com/candor-dev/candor/test/reports"
 )
 
-// reportOf returns a report that needs slightly more memory than the given number of KiB.
+// reportOf returns a report that uses slightly more memory than the given number of KiB.
 func reportOf(namespace, name string, kib int) *unstructured.Unstructured {
 	var results []any
 	for i := range kib * 4 {
@@ -45,7 +45,7 @@ func TestReportsBeyondTheLimitOfTheirNamespaceAreDropped(t *testing.T) {
 		return compacted.(*unstructured.Unstructured), err
 	}
 	tooMuch := BeComparableTo(&signals.Drop{
-		Reason: signals.DropNamespaceLimit, Detail: "the reports of the namespace need more than 1 MiB of memory; if the reports are legitimate, increase GOMEMLIMIT and the memory limit of the manager",
+		Reason: signals.DropNamespaceLimit, Detail: "the namespace's reports use more than 1 MiB of memory; if they are legitimate, increase GOMEMLIMIT and the manager's memory limit",
 	})
 
 	first, err := load(reportOf("team-a", "first", 600))

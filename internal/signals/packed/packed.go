@@ -26,7 +26,7 @@ const (
 )
 
 // Transform returns a function that replaces the content of a report with the string that compact returns. Compacted reports and other
-// objects are not changed, because informers can call the function several times for an object, and also for tombstones.
+// objects are returned unchanged, because informers can call the function several times for an object, and also for tombstones.
 func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstructured) string) func(any) (any, error) {
 	return func(object any) (any, error) {
 		full, ok := object.(*unstructured.Unstructured)
@@ -66,7 +66,7 @@ func Header(fields ...string) string {
 	return b.String()
 }
 
-// ReadHeader returns the n fields of the header, and the lines after the header. If the header does not have n fields, ok is false.
+// ReadHeader returns the header's n fields and the lines that follow it. If the header does not have n fields, ok is false.
 func ReadHeader(text string, n int) (fields []string, lines string, ok bool) {
 	first, lines, _ := strings.Cut(text, "\n")
 	fields = strings.Split(first, "\t")
@@ -91,7 +91,7 @@ func Line(e signals.Entry) string {
 	return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s\t%s\n", e.Rank, e.ID, e.Package, e.Installed, e.Fixed, e.Source, e.Message)
 }
 
-// Entries parses the result of Lines, or returns false for other text. The entries share the memory of the text.
+// Entries parses the result of Lines, or returns false for other text. The entries share memory with lines.
 func Entries(lines string) ([]signals.Entry, bool) {
 	entries := make([]signals.Entry, 0, strings.Count(lines, "\n"))
 	for line := range strings.Lines(lines) {

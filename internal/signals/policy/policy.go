@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package policy combines the SignalPolicies of a namespace.
+// Package policy combines the SignalPolicies in a namespace.
 package policy
 
 import (
@@ -21,7 +21,7 @@ type Filter struct {
 	MinExploitedRank signals.Rank
 	// IgnoreUnfixed excludes vulnerabilities without a fixed version.
 	IgnoreUnfixed bool
-	// UnknownRank is the severity of entries for which the scanner reported no severity, or Unknown to exclude these entries.
+	// UnknownRank is the severity assigned to entries that the scanner did not rate, or Unknown to exclude them.
 	UnknownRank signals.Rank
 	// IgnoreTrivy excludes entries that other tools copied from Trivy, because a SignalPolicy also selects Trivy's own reports.
 	IgnoreTrivy bool
@@ -29,7 +29,7 @@ type Filter struct {
 
 const trivy = "trivy"
 
-// FilterFor returns the most inclusive combination of all policies that select the provider, or false if no policy selects the provider.
+// FilterFor returns the most inclusive combination of all policies that select the provider, or false if none does.
 func FilterFor(policies []candorv1alpha1.SignalPolicy, provider string) (Filter, bool) {
 	filter, selected := Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false
 	for i := range policies {
@@ -56,7 +56,7 @@ func isTrivy(provider string) bool {
 	return provider == trivy || strings.HasPrefix(provider, trivy+"/")
 }
 
-// MinRank returns the minimum severity of a policy, which defaults to HIGH.
+// MinRank returns a policy's minimum severity, which defaults to HIGH.
 func MinRank(p *candorv1alpha1.SignalPolicy) signals.Rank {
 	if rank := signals.RankOf(string(p.Spec.MinSeverity)); rank != signals.Unknown {
 		return rank
@@ -64,7 +64,7 @@ func MinRank(p *candorv1alpha1.SignalPolicy) signals.Rank {
 	return signals.High
 }
 
-// MinRankFor returns the minimum severity at which a policy selects a Finding, which can be lower for Findings with known exploits.
+// MinRankFor returns the minimum severity at which a policy selects a Finding. It can be lower for Findings with known exploits.
 func MinRankFor(p *candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding) signals.Rank {
 	if rank := signals.RankOf(string(p.Spec.ExploitedMinSeverity)); rank != signals.Unknown && f.Spec.Evidence != nil && len(f.Spec.Evidence.Exploited) > 0 {
 		return min(rank, MinRank(p))

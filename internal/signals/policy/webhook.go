@@ -31,7 +31,7 @@ func StaleAfter(p *candorv1alpha1.SignalPolicy) time.Duration {
 	return staleAfterHours * time.Hour
 }
 
-// MaxFindings returns the maximum number of open Findings that the signals of a policy can create.
+// MaxFindings returns the maximum number of open Findings that signals sent to a policy can create.
 func MaxFindings(p *candorv1alpha1.SignalPolicy) int {
 	if r := p.Spec.WebhookReceiver; r != nil {
 		return int(cmp.Or(r.MaxFindings, maxFindings))

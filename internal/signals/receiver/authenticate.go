@@ -16,10 +16,10 @@ import (
 	"github.com/candor-dev/candor/internal/signals/notify"
 )
 
-// MaxClockSkew is the maximum difference between the time of a signature and the current time.
+// MaxClockSkew is the maximum difference between a signature's timestamp and the current time.
 const MaxClockSkew = 5 * time.Minute
 
-// Credentials authenticate the senders of signals for a SignalPolicy. Each field can be empty.
+// Credentials authenticate the senders of signals for a SignalPolicy. Either field may be empty.
 type Credentials struct {
 	// SigningKey is the key for HMAC signatures.
 	SigningKey []byte
@@ -27,8 +27,8 @@ type Credentials struct {
 	Token []byte
 }
 
-// authenticate checks the signature of a request or, if the request has no signature, its token. The results are the time of the signature,
-// which can be zero, and the reason for a rejection, which is empty for valid credentials.
+// authenticate checks a request's signature or, if it is unsigned, its token. It returns the signature's timestamp, if any, and the reason
+// for rejecting the request, which is empty if the credentials are valid.
 func authenticate(h http.Header, body []byte, credentials Credentials, now time.Time) (time.Time, Reason) {
 	signature, timestamp := strings.ToLower(h.Get(notify.HeaderSignature)), h.Get(notify.HeaderTimestamp)
 	if signature == "" {
@@ -37,7 +37,7 @@ func authenticate(h http.Header, body []byte, credentials Credentials, now time.
 	if len(credentials.SigningKey) == 0 {
 		return time.Time{}, ReasonUnknown
 	}
-	if timestamp == "" { // the request was signed by Candor v0.1.0
+	if timestamp == "" { // the signature is in the Candor v0.1.0 format
 		if !hmac.Equal([]byte(signature), []byte(signBody(credentials.SigningKey, body))) {
 			return time.Time{}, ReasonSignature
 		}
@@ -68,7 +68,7 @@ func checkToken(authorization string, token []byte) Reason {
 	}
 }
 
-// signBody returns a signature in the format of Candor v0.1.0, without a timestamp.
+// signBody returns a signature in the Candor v0.1.0 format, which has no timestamp.
 func signBody(key, body []byte) string {
 	mac := hmac.New(sha256.New, key)
 	mac.Write(body)

@@ -22,7 +22,7 @@ func isCloudEvent(h http.Header) bool {
 	return strings.HasPrefix(strings.ToLower(h.Get("Content-Type")), "application/cloudevents") || h.Get("Ce-Specversion") != ""
 }
 
-// parseCloudEvent parses a CloudEvent that contains a signal. The ID of the signal defaults to the subject of the event.
+// parseCloudEvent parses a CloudEvent that contains a signal. The signal's ID defaults to the event's subject.
 func parseCloudEvent(h http.Header, body []byte) (Signal, error) {
 	message := cehttp.NewMessage(h, io.NopCloser(bytes.NewReader(body)))
 	event, err := binding.ToEvent(context.Background(), message)

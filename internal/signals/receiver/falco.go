@@ -18,8 +18,8 @@ var falcoSeverities = map[string]candorv1alpha1.Severity{
 	"informational": candorv1alpha1.SeverityLow, "info": candorv1alpha1.SeverityLow, "debug": candorv1alpha1.SeverityLow,
 }
 
-// parseFalcoEvent parses an event from Falco or falcosidekick. The output of the rule is ignored, because the output can contain secrets,
-// and because its times and process IDs would change the Finding with each event.
+// parseFalcoEvent parses an event from Falco or falcosidekick. The rule's output is ignored because it can contain secrets, and because its
+// timestamps and process IDs would change the Finding with each event.
 func parseFalcoEvent(body []byte) (Signal, error) {
 	var event struct {
 		Rule     string   `json:"rule"`

@@ -22,23 +22,22 @@ import (
 )
 
 const (
-	// maxBodyBytes is the maximum size of a request. With the maximum number of connections, requests use up to 32 MiB of memory.
+	// maxBodyBytes is the maximum size of a request. At the connection limit, requests use up to 32 MiB of memory.
 	maxBodyBytes = 64 << 10
-	// rejectionTime is the minimum duration of a request with invalid credentials. Without this minimum, response times would reveal which
-	// SignalPolicies exist, because reading a Secret takes time.
+	// rejectionTime is the minimum time taken to reject invalid credentials. Without it, response times would reveal which SignalPolicies
+	// exist, because reading a Secret takes time.
 	rejectionTime = 250 * time.Millisecond
 	// backendTimeout is the timeout for reading the credentials and writing the Finding.
 	backendTimeout = 10 * time.Second
 	// signalsPerSecond and signalBurst limit the signals that a replica accepts for each SignalPolicy.
 	signalsPerSecond, signalBurst = 10, 50
-	// maxLimiters is the maximum number of rate limiters in memory. The least recently used rate limiter is removed first.
+	// maxLimiters is the maximum number of rate limiters in memory. The least recently used one is evicted first.
 	maxLimiters = 10_000
 )
 
-// Backend reads credentials from the Kubernetes API, and writes Findings to the Kubernetes API. After an error, the sender of the signal
-// should retry.
+// Backend reads credentials and writes Findings through the Kubernetes API. After an error, the signal's sender should retry.
 type Backend interface {
-	// GetCredentials returns the credentials for a SignalPolicy, which are empty if the SignalPolicy does not accept signals.
+	// GetCredentials returns a SignalPolicy's credentials, which are empty if it does not accept signals.
 	GetCredentials(ctx context.Context, policy types.NamespacedName) (Credentials, error)
 	// WriteSignal writes an authenticated signal to its Finding.
 	WriteSignal(ctx context.Context, policy types.NamespacedName, signal Signal) (Result, error)
@@ -100,8 +99,8 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	if reason != "" {
 		h.Metrics.countRefused(reason)
 		h.Clock.Sleep(max(0, rejectionTime-h.Clock.Since(startTime)))
-		return response{status: http.StatusUnauthorized, Error: "not authenticated: check the path, the signature or token, and the clock of the sender. " +
-			"The Receiving condition of the SignalPolicy must be True"}
+		return response{status: http.StatusUnauthorized, Error: "not authenticated: check the path, the signature or token, and the sender's clock. " +
+			"The SignalPolicy's Receiving condition must be True"}
 	}
 	signal, err := parseSignal(r.Header, body)
 	if err != nil {
@@ -109,7 +108,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 		return response{status: http.StatusBadRequest, Error: err.Error()}
 	}
 	if signal.Namespace != "" && signal.Namespace != policy.Namespace {
-		// Falco sends the events of all namespaces. Events from other namespaces must not count towards the limit of this SignalPolicy.
+		// Falco sends events from all namespaces. Those from other namespaces must not count towards this SignalPolicy's rate limit.
 		h.Metrics.countReceived(signal.Format, Filtered)
 		return response{status: http.StatusAccepted, Result: Filtered}
 	}

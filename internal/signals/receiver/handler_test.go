@@ -27,13 +27,13 @@ const (
 	signingKey = "s3cret-s3cret-s3cret"
 	token      = "t0ken-t0ken-t0ken-t0ken"
 	path       = "/webhook/team-a/signals"
-	// diskFull has no spaces, so that its signature can be created in a shell.
+	// diskFull has no spaces, so that its signature can be computed in a shell.
 	diskFull = `{"severity":"HIGH","kind":"Deployment","name":"web","id":"a"}`
 )
 
 var start = time.Unix(1700000000, 0)
 
-// fakeBackend contains the SignalPolicies signals and token in the namespace team-a.
+// fakeBackend has two SignalPolicies, "signals" and "token", in the team-a namespace.
 type fakeBackend struct {
 	result         Result
 	err, policyErr error
@@ -91,7 +91,6 @@ func signedAt(t time.Time, body string) []string {
 
 func withToken(token string) []string { return []string{"Authorization", "Bearer " + token} }
 
-// describe returns the status and the body of a response.
 func describe(r *httptest.ResponseRecorder) string {
 	return fmt.Sprint(r.Code, " ", strings.TrimSpace(r.Body.String()))
 }

@@ -8,14 +8,14 @@ import "github.com/prometheus/client_golang/prometheus"
 // Format is the format of a signal, for metrics.
 type Format string
 
-// Formats of signals.
+// Signal formats.
 const (
 	FormatCandor      Format = "candor"
 	FormatFalco       Format = "falco"
 	FormatCloudEvents Format = "cloudevents"
 )
 
-// Metrics contains the metrics of the signal receiver.
+// Metrics holds the signal receiver's metrics.
 type Metrics struct {
 	received, refused *prometheus.CounterVec
 	up                prometheus.GaugeFunc
@@ -42,7 +42,7 @@ func NewMetrics(isUp func() bool) *Metrics {
 	}
 }
 
-// Collectors returns the metrics for a registry.
+// Collectors returns all metrics for registration.
 func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{m.received, m.refused, m.up}
 }

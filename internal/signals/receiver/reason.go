@@ -3,11 +3,11 @@
 
 package receiver
 
-// Reason is the reason why a request was refused. Responses to clients without valid credentials do not contain the reason.
+// Reason describes why a request was refused. It is not disclosed to clients without valid credentials.
 type Reason string
 
 const (
-	// ReasonClock means that the time of the signature differs from the current time by more than five minutes.
+	// ReasonClock means that the signature's timestamp differs from the current time by more than five minutes.
 	ReasonClock Reason = "clock"
 	// ReasonInvalid means that the signal has an invalid field, which the response names.
 	ReasonInvalid Reason = "invalid"
@@ -21,7 +21,7 @@ const (
 	ReasonToken Reason = "token"
 	// ReasonUnavailable means that the Kubernetes API was not available.
 	ReasonUnavailable Reason = "unavailable"
-	// ReasonUnknown means that no SignalPolicy with this name accepts signals, or that the Secret of the SignalPolicy lacks the key or token.
+	// ReasonUnknown means that no SignalPolicy with this name accepts signals, or that the SignalPolicy's Secret lacks the key or token.
 	ReasonUnknown Reason = "unknown"
 	// ReasonUnsigned means that the request had neither a signature nor a token.
 	ReasonUnsigned Reason = "unsigned"

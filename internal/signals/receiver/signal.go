@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Maximum lengths of the fields of a signal, in bytes.
+// Maximum lengths of a signal's fields, in bytes.
 const (
 	maxIDBytes        = 128
 	maxContainerBytes = 253
@@ -24,23 +24,23 @@ const (
 // Signal is a problem that another tool reports. All strings are valid UTF-8 without control characters.
 type Signal struct {
 	Format Format
-	// Namespace is the namespace of the object, or empty if the signal contains no namespace.
+	// Namespace is the object's namespace, or empty if the signal does not specify one.
 	Namespace string
 	// Kind and Name identify the affected object, which does not have to exist. A signal about a Pod applies to its workload.
 	Kind, Name string
 	// Container can be empty.
 	Container string
-	// ID identifies the problem among the problems of the object.
+	// ID distinguishes the problem from the object's other problems.
 	ID       string
 	Severity candorv1alpha1.Severity
 	// Summary can be empty.
 	Summary  string
 	Resolved bool
-	// Time is the time of the signature in whole seconds, or zero if the signal has no signature with a time.
+	// Time is the signature's timestamp in whole seconds, or zero if the signal has no timestamped signature.
 	Time time.Time
 }
 
-// parseSignal parses the body of a request. Errors name the invalid field and its valid values.
+// parseSignal parses a request body. Errors name the invalid field and its valid values.
 func parseSignal(h http.Header, body []byte) (Signal, error) {
 	parse := parseData
 	if isCloudEvent(h) {
@@ -62,12 +62,12 @@ func parseSignal(h http.Header, body []byte) (Signal, error) {
 	case s.ID == "" || len(s.ID) > maxIDBytes:
 		return Signal{}, fmt.Errorf("id: must identify the problem in 1 to %d bytes", maxIDBytes)
 	case len(s.Container) > maxContainerBytes:
-		return Signal{}, fmt.Errorf("container: must have at most %d bytes", maxContainerBytes)
+		return Signal{}, fmt.Errorf("container: must be at most %d bytes", maxContainerBytes)
 	}
 	return s, nil
 }
 
-// parseData parses a signal in the format of Candor or of Falco.
+// parseData parses a signal in Candor's or Falco's format.
 func parseData(body []byte) (Signal, error) {
 	var falco struct {
 		Rule     json.RawMessage `json:"rule"`

@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// with returns the signal diskFull with changed fields. A nil value removes the field.
+// with returns the diskFull signal with the given fields changed. A nil value removes the field.
 func with(changes map[string]any) string {
 	fields := map[string]any{"severity": "HIGH", "kind": "Deployment", "name": "web", "id": "a"}
 	for name, value := range changes {
@@ -78,7 +78,7 @@ func TestErrorsNameTheInvalidFieldAndItsValidValues(t *testing.T) {
 		"no ID":              {with(map[string]any{"id": nil}), id},
 		"invisible ID":       {with(map[string]any{"id": " \u200b\a "}), id},
 		"long ID":            {with(map[string]any{"id": strings.Repeat("x", 129)}), id},
-		"long container":     {with(map[string]any{"container": strings.Repeat("x", 254)}), "container: must have at most 253 bytes"},
+		"long container":     {with(map[string]any{"container": strings.Repeat("x", 254)}), "container: must be at most 253 bytes"},
 		"unknown status":     {with(map[string]any{"status": "ended"}), "status: must be firing or resolved"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// dockerHubNames are the host names of Docker Hub. Scanners report index.docker.io, but users usually write docker.io.
+// dockerHubNames are Docker Hub's host names. Scanners report index.docker.io, but users usually write docker.io.
 var dockerHubNames = []string{"index.docker.io", "docker.io", "registry-1.docker.io"}
 
 // matchesImage reports whether one of the patterns matches an image. The pattern PREFIX/* matches all repositories that start with PREFIX/.
@@ -25,7 +25,7 @@ func matchesImage(patterns []string, image candorv1alpha1.Artifact) bool {
 }
 
 // imageNames returns the names that users can write for an image: with and without the registry and, for images on Docker Hub, also without
-// the prefix library/.
+// the library/ prefix.
 func imageNames(image candorv1alpha1.Artifact) []string {
 	if image.Repository == "" {
 		return nil

@@ -56,8 +56,7 @@ func Selects(s *candorv1alpha1.Suppression, f *candorv1alpha1.Finding) bool {
 	return len(s.Spec.ImageRepositories) == 0 || f.Spec.Evidence != nil && matchesImage(s.Spec.ImageRepositories, f.Spec.Evidence.Artifact)
 }
 
-// ForFinding returns the Suppression that applies to the whole Finding, or nil. If several Suppressions apply, the result is the
-// Suppression that expires last.
+// ForFinding returns the Suppression that applies to the whole Finding, or nil. If several apply, it returns the one that expires last.
 func ForFinding(suppressions []candorv1alpha1.Suppression, f *candorv1alpha1.Finding, maxAge time.Duration, now time.Time) *candorv1alpha1.Suppression {
 	var last *candorv1alpha1.Suppression
 	for i := range suppressions {
@@ -85,13 +84,13 @@ type EntryResult struct {
 	// Suppressed is the number of suppressed entries. Remaining contains the entries that are not suppressed.
 	Suppressed int
 	Remaining  []signals.Entry
-	// Names contains the names of up to 5 Suppressions that match entries.
+	// Names lists up to five Suppressions that match entries.
 	Names []string
 	// NextExpiration is the time when the first of the matching Suppressions expires. Zero means never.
 	NextExpiration time.Time
 }
 
-// ForEntries applies the Suppressions that select individual entries to the entries of a Finding.
+// ForEntries applies entry-level Suppressions to a Finding's entries.
 func ForEntries(suppressions []candorv1alpha1.Suppression, f *candorv1alpha1.Finding, entries []signals.Entry, maxAge time.Duration, now time.Time) EntryResult {
 	result := EntryResult{Remaining: entries}
 	// Only the first Suppression that matches an entry is reported, so sort the Suppressions to keep the reported names stable.

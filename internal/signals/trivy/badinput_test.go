@@ -51,20 +51,20 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	audit := func(checks []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 		return builder.CheckReport("ConfigAuditReport", "team-a", "Service", "web", checks, change...)
 	}
-	const nameless = "the report has neither the label or annotation trivy-operator.resource.name nor a controller"
+	const nameless = "the report has no trivy-operator.resource.name label or annotation, and no controller"
 	for name, test := range map[string]struct {
 		report *unstructured.Unstructured
 		want   *signals.Drop
 	}{
-		"no report":          {web(nil, remove("report")), malformed("the field report is missing or not an object")},
-		"report is null":     {web(nil, put(nil, "report")), malformed("the field report is missing or not an object")},
-		"report is a list":   {web(nil, put([]any{}, "report")), malformed("the field report is missing or not an object")},
-		"report is a string": {web(nil, put("clean", "report")), malformed("the field report is missing or not an object")},
+		"no report":          {web(nil, remove("report")), malformed("the report field is missing or not an object")},
+		"report is null":     {web(nil, put(nil, "report")), malformed("the report field is missing or not an object")},
+		"report is a list":   {web(nil, put([]any{}, "report")), malformed("the report field is missing or not an object")},
+		"report is a string": {web(nil, put("clean", "report")), malformed("the report field is missing or not an object")},
 
-		"no vulnerabilities":                       {web(nil, remove("report", "vulnerabilities")), malformed("the field report.vulnerabilities is missing or not a list")},
-		"vulnerabilities is null":                  {web(nil, put(nil, "report", "vulnerabilities")), malformed("the field report.vulnerabilities is missing or not a list")},
-		"vulnerabilities is an object":             {web(nil, put(map[string]any{}, "report", "vulnerabilities")), malformed("the field report.vulnerabilities is missing or not a list")},
-		"checks is a string":                       {audit(nil, put("x", "report", "checks")), malformed("the field report.checks is missing or not a list")},
+		"no vulnerabilities":                       {web(nil, remove("report", "vulnerabilities")), malformed("report.vulnerabilities is missing or not a list")},
+		"vulnerabilities is null":                  {web(nil, put(nil, "report", "vulnerabilities")), malformed("report.vulnerabilities is missing or not a list")},
+		"vulnerabilities is an object":             {web(nil, put(map[string]any{}, "report", "vulnerabilities")), malformed("report.vulnerabilities is missing or not a list")},
+		"checks is a string":                       {audit(nil, put("x", "report", "checks")), malformed("report.checks is missing or not a list")},
 		"an entry is a string":                     {web(append(entry(nil), "CVE-2026-2")), malformed("report.vulnerabilities[2] is not an object")},
 		"an entry is null":                         {web([]any{nil}), malformed("report.vulnerabilities[0] is not an object")},
 		"an entry has no ID":                       {web(entry(map[string]any{"vulnerabilityID": nil})), malformed("report.vulnerabilities[1].vulnerabilityID is empty")},
@@ -138,7 +138,7 @@ func malformed(detail string) *signals.Drop {
 	return &signals.Drop{Reason: signals.DropMalformed, Detail: detail}
 }
 
-// expectDropped asserts that a report is dropped, both in its original and in its compact form.
+// expectDropped asserts that a report is dropped, in both its original and compacted forms.
 func expectDropped(t *testing.T, report *unstructured.Unstructured, want *signals.Drop) {
 	t.Helper()
 	class := classOf(report)

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package trivy reads Trivy Operator reports without importing the Go types of Trivy Operator, and decodes only the necessary fields.
+// Package trivy reads Trivy Operator reports without importing the operator's Go types. It decodes only the fields that Candor uses.
 package trivy
 
 import (
@@ -11,29 +11,29 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// install names the vendor, because OpenShift's catalog contains a different product with a similar name.
+// install names the vendor because OpenShift's catalog contains a different product with a similar name.
 const install = "install Trivy Operator by Aqua Security (https://github.com/aquasecurity/trivy-operator; " +
 	"the community-trivy-operator in OpenShift's catalog is a different product)"
 
-// Vulnerabilities returns the class of the "trivy" provider. Each entry is a vulnerability of a package. Each container of a workload has
+// Vulnerabilities returns the class for the "trivy" provider. Each entry is a vulnerability in a package. Each container in a workload has
 // its own report.
 func Vulnerabilities() signals.Class {
 	return class(signals.Vulnerabilities, "VulnerabilityReport", "vulnerabilityreports", "vulnerability", "vulnerabilities", vulnerability)
 }
 
-// ConfigAudits returns the class of the "trivy/config" provider. Each entry is a failed configuration check of a workload or another
+// ConfigAudits returns the class for the "trivy/config" provider. Each entry is a failed configuration check on a workload or another
 // resource.
 func ConfigAudits() signals.Class {
 	return class("trivy/config", "ConfigAuditReport", "configauditreports", "failed check", "failed checks", failedCheck)
 }
 
-// RBACAssessments returns the class of the "trivy/rbac" provider. Each entry is a failed check of a Role.
+// RBACAssessments returns the class for the "trivy/rbac" provider. Each entry is a failed check on a Role.
 func RBACAssessments() signals.Class {
 	return class("trivy/rbac", "RbacAssessmentReport", "rbacassessmentreports", "failed check", "failed checks", failedCheck)
 }
 
-// ExposedSecrets returns the class of the "trivy/secrets" provider. Each entry is a secret in a file of an image. Candor reads the location
-// and the type of a secret, but never its value.
+// ExposedSecrets returns the class for the "trivy/secrets" provider. Each entry is a secret found in one of an image's files. Candor reads
+// a secret's location and type, but never its value.
 func ExposedSecrets() signals.Class {
 	c := class(signals.ExposedSecrets, "ExposedSecretReport", "exposedsecretreports", "exposed secret", "exposed secrets", exposedSecret)
 	c.NoFix = true

@@ -44,7 +44,7 @@ func (c compacter) compact(full *unstructured.Unstructured) string {
 	head.kind, head.name, head.container = subject.Kind, subject.Name, subject.Container
 	report, ok := full.Object["report"].(map[string]any)
 	if !ok && drop == nil {
-		drop = &signals.Drop{Reason: signals.DropMalformed, Detail: "the field report is missing or not an object"}
+		drop = &signals.Drop{Reason: signals.DropMalformed, Detail: "the report field is missing or not an object"}
 	}
 	entries, err := c.entry.readAll(report)
 	if err != nil && drop == nil {
@@ -80,7 +80,7 @@ func (h *header) line() string {
 	return packed.Header(values...)
 }
 
-// readHeader parses the header of a compacted report, and returns the lines after the header. For other text, ok is false.
+// readHeader parses a compacted report's header and returns the lines that follow it. For other text, ok is false.
 func readHeader(text string) (head header, lines string, ok bool) {
 	fields := head.fields()
 	values, lines, ok := packed.ReadHeader(text, len(fields))

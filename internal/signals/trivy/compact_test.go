@@ -32,7 +32,7 @@ func read(class signals.Class, report *unstructured.Unstructured) (signals.Repor
 	return class.Translate(report, subjects[0])
 }
 
-// web returns a report about the nginx container in a ReplicaSet of the web Deployment.
+// web returns a report about the nginx container in one of the web Deployment's ReplicaSets.
 func web(entries []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	return builder.VulnerabilityReport("team-a", "ReplicaSet", "web-7d9f8c6b5", "nginx", entries, change...)
 }
@@ -47,7 +47,7 @@ func compact(t *testing.T, class signals.Class, object any) any {
 	return slim
 }
 
-// expectFieldsSuffice asserts that compacting a report has the same result if only the fields of its class are decoded.
+// expectFieldsSuffice asserts that compacting a report gives the same result when only its class's Fields are decoded.
 func expectFieldsSuffice(t *testing.T, class signals.Class, full *unstructured.Unstructured, slim any) {
 	t.Helper()
 	g := NewWithT(t)

@@ -62,7 +62,7 @@ func kindOf(category, title string) string {
 func (r entryReader) readAll(report map[string]any) ([]signals.Entry, error) {
 	list, ok := report[r.list].([]any)
 	if !ok {
-		return nil, fmt.Errorf("the field report.%s is missing or not a list", r.list)
+		return nil, fmt.Errorf("report.%s is missing or not a list", r.list)
 	}
 	entries := make([]signals.Entry, 0, len(list))
 	for i, item := range list {
@@ -82,7 +82,7 @@ func (r entryReader) readAll(report map[string]any) ([]signals.Entry, error) {
 	return entries, nil
 }
 
-// message returns the first message of a check, or the title if the check has no messages.
+// message returns a check's first message, or its title if it has no messages.
 func message(item packed.Item) string {
 	if first := item.First("messages"); first != "" {
 		return first

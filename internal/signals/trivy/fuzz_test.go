@@ -55,7 +55,7 @@ func FuzzAnyObject(f *testing.F) {
 	})
 }
 
-// FuzzReport passes each class a report with arbitrary text in its fields, and arbitrary values in its entries.
+// FuzzReport passes each class a report with arbitrary text in its fields and arbitrary values in its entries.
 func FuzzReport(f *testing.F) {
 	f.Add("ReplicaSet", "web-7d9f8c6b5", "nginx", "0s", "severity", `"HIGH"`, "CVE-2026-1", uint8(3))
 	f.Add("Role", "", "", "", "checkID", `7`, "system::leader\tlocking\n", uint8(1))
@@ -109,7 +109,7 @@ func compareWithCompacted(t *testing.T, class signals.Class, report *unstructure
 	}
 }
 
-// expectValidReport checks the limits that the callers of a provider rely on.
+// expectValidReport checks the limits that a provider's callers rely on.
 func expectValidReport(t *testing.T, report signals.Report) {
 	t.Helper()
 	s, a := report.Subject, report.Artifact

@@ -20,7 +20,7 @@ import (
 // scanJob matches the Jobs that Trivy Operator itself runs.
 var scanJob = regexp.MustCompile(`^(scan-[a-z]+report|node-collector)-[a-z0-9]+$`)
 
-// read returns the header and the entries of a report, whether or not the report is compacted.
+// read returns a report's header and entries, whether or not it has been compacted.
 func (c compacter) read(object *unstructured.Unstructured) (head header, lines string, ok bool) {
 	text, ok := packed.Text(object)
 	if !ok && object.GroupVersionKind() == c.kind {
@@ -29,7 +29,7 @@ func (c compacter) read(object *unstructured.Unstructured) (head header, lines s
 	return readHeader(text)
 }
 
-// subjects returns the subject of a report. For an unusable report, the result is an error and the subject, if the subject is known.
+// subjects returns a report's subject. If the report is unusable, it returns an error along with the subject, if known.
 func (c compacter) subjects(object *unstructured.Unstructured) ([]signals.Subject, error) {
 	head, _, ok := c.read(object)
 	subject := signals.Subject{Namespace: object.GetNamespace(), Kind: head.kind, Name: head.name, Container: head.container}
@@ -72,7 +72,7 @@ func (c compacter) malformed() *signals.Drop {
 	return &signals.Drop{Reason: signals.DropMalformed, Detail: "the object is not a " + c.kind.Kind}
 }
 
-// parseTime parses a time in RFC 3339 format, and returns zero for other text.
+// parseTime parses an RFC 3339 timestamp. It returns the zero time if text is invalid.
 func parseTime(text string) time.Time {
 	at, err := time.Parse(time.RFC3339, text)
 	if err != nil {
@@ -81,8 +81,8 @@ func parseTime(text string) time.Time {
 	return at
 }
 
-// subjectOf returns the subject of a report from its labels, its annotation or its owner reference. Trivy Operator omits the label if the
-// name is too long, and removes the annotation when it marks a report as superseded.
+// subjectOf determines a report's subject from its labels, annotation or owner reference. Trivy Operator omits the label if the name is too
+// long, and removes the annotation when it marks a report as superseded.
 func subjectOf(report *unstructured.Unstructured) (signals.Subject, *signals.Drop) {
 	labels, owner := report.GetLabels(), metav1.GetControllerOfNoCopy(report)
 	subject := signals.Subject{
@@ -100,15 +100,15 @@ func subjectOf(report *unstructured.Unstructured) (signals.Subject, *signals.Dro
 	switch {
 	case subject.Kind == "" || subject.Name == "":
 		return subject, &signals.Drop{Reason: signals.DropNoResourceName, Detail: fmt.Sprintf(
-			"the report has neither the label or annotation %s nor a controller", labelName)}
+			"the report has no %s label or annotation, and no controller", labelName)}
 	case len(subject.Kind) > signals.MaxKind || len(subject.Name) > signals.MaxName:
 		return subject, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
 			"the kind has %d characters and the name has %d; the limits are %d and %d", len(subject.Kind), len(subject.Name), signals.MaxKind, signals.MaxName)}
 	case !signals.ValidObject(subject.Kind, subject.Name):
 		return signals.Subject{}, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
-			"%q is not a valid name for the kind %q", subject.Name, subject.Kind)}
+			"%q is not a valid name for kind %q", subject.Name, subject.Kind)}
 	case subject.Kind == "Job" && scanJob.MatchString(subject.Name):
-		return subject, &signals.Drop{Reason: signals.DropScanJob, Detail: "the resource is a Job of Trivy Operator"}
+		return subject, &signals.Drop{Reason: signals.DropScanJob, Detail: "the resource is a Trivy Operator Job"}
 	}
 	return subject, nil
 }

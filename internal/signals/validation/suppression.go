@@ -17,7 +17,7 @@ import (
 
 var fingerprintFormat = regexp.MustCompile(`^[0-9a-f]{64}$`)
 
-// idFormats contains the formats of IDs with a known prefix.
+// idFormats lists the expected formats of IDs with a known prefix.
 var idFormats = []struct {
 	prefix, format *regexp.Regexp
 	example        string
@@ -83,7 +83,7 @@ func checkExpiration(s *candorv1alpha1.Suppression, maxAge time.Duration, now ti
 	if expiration.Equal(suppression.ExpirationTime(s, 0)) {
 		return ""
 	}
-	return fmt.Sprintf("the Suppression expires at %s, because spec.suppression.maxDays of the OperatingPolicy is %d", expiration.UTC().Format(time.RFC3339), int(maxAge.Hours()/24))
+	return fmt.Sprintf("the Suppression expires at %s because the OperatingPolicy's spec.suppression.maxDays is %d", expiration.UTC().Format(time.RFC3339), int(maxAge.Hours()/24))
 }
 
 func checkID(id string) string {
@@ -108,7 +108,7 @@ func checkImage(image string) string {
 	case strings.Contains(lastSegment, ":"):
 		return "remove the tag"
 	case strings.Contains(strings.TrimSuffix(image, "/*"), "*") || image == "/*":
-		return "only the suffix /* is supported"
+		return "only the /* suffix is supported"
 	case strings.HasSuffix(image, "/"):
 		return "add * to select all repositories with this prefix"
 	default:

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package validation returns the warnings of the admission webhooks, for custom resources that are valid but probably wrong. The rules that
-// reject invalid resources are part of the CRDs.
+// Package validation returns admission warnings for custom resources that are valid but probably wrong. The rules that reject invalid
+// resources are part of the CRDs.
 package validation
 
 import (
@@ -34,7 +34,7 @@ func SignalPolicy(old, p *candorv1alpha1.SignalPolicy, knownProviders []string) 
 	}
 	if old != nil && selectsOtherEntries(old, p) {
 		warnings = append(warnings, "spec: changing minSeverity, exploitedMinSeverity, ignoreUnfixed or unknownSeverity changes the fingerprints of Findings; "+
-			"Suppressions by fingerprint no longer match, and explanations are requested again")
+			"Suppressions that select by fingerprint will no longer match, and explanations will be requested again")
 	}
 	return warnings
 }
@@ -56,13 +56,13 @@ func FieldsWithoutEffect(p *candorv1alpha1.SignalPolicy) []string {
 	return fields
 }
 
-// FieldsWithoutExploitData returns the fields of a SignalPolicy that have no effect because the OperatingPolicy, which can be nil,
-// configures no KEV catalog.
+// FieldsWithoutExploitData returns the fields of a SignalPolicy that have no effect because the OperatingPolicy does not configure a KEV
+// catalog. operating may be nil.
 func FieldsWithoutExploitData(p *candorv1alpha1.SignalPolicy, operating *candorv1alpha1.OperatingPolicy) []string {
 	if operating != nil && operating.Spec.ExploitData != nil && operating.Spec.ExploitData.KEV != nil {
 		return nil
 	}
-	const remedy = " (requires spec.exploitData.kev of the OperatingPolicy)"
+	const remedy = " (requires spec.exploitData.kev in the OperatingPolicy)"
 	var fields []string
 	if p.Spec.ExploitedMinSeverity != "" {
 		fields = append(fields, "spec.exploitedMinSeverity"+remedy)

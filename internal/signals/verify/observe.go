@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/policy"
 )
 
-// Snapshot contains the information about a possible problem that Observe needs.
+// Snapshot holds the information that Observe needs about a possible problem.
 type Snapshot struct {
 	// Selected is true if a SignalPolicy selects the provider. Filter combines all SignalPolicies that select the provider.
 	Selected bool
@@ -22,7 +22,7 @@ type Snapshot struct {
 	// HasFinding is true if a Finding exists. Observed is the value of spec.observed in the existing Finding.
 	HasFinding bool
 	Observed   candorv1alpha1.Outcome
-	// TopEntries are the entries in the existing Finding. Observe needs TopEntries only if NeedsTopEntries returns true.
+	// TopEntries are the entries in the existing Finding. Observe uses them only if NeedsTopEntries returns true.
 	TopEntries []candorv1alpha1.Entry
 	// WorkloadGone is true if the workload was deleted.
 	WorkloadGone bool
@@ -52,7 +52,7 @@ func Observe(s Snapshot) (candorv1alpha1.Outcome, signals.Evidence, bool) {
 	}
 }
 
-// IsMissingReport reports whether the grace period applies, because the problem of a Finding has not ended and no usable report exists.
+// IsMissingReport reports whether the grace period applies: the Finding's problem has not ended and no usable report exists.
 func (s Snapshot) IsMissingReport() bool {
 	return s.Selected && s.HasFinding && !s.hasConclusiveReport() && !s.hasEnded()
 }
@@ -70,8 +70,8 @@ func (s Snapshot) hasEnded() bool {
 	return s.Observed == candorv1alpha1.OutcomeResolved || s.Observed == candorv1alpha1.OutcomeWorkloadGone
 }
 
-// resolvedOrExcluded returns OutOfPolicy if the report still contains an entry of the existing Finding, and Resolved otherwise. For
-// example, a higher minSeverity does not resolve a problem.
+// resolvedOrExcluded returns OutOfPolicy if the report still contains an entry from the existing Finding, and Resolved otherwise. For
+// example, raising minSeverity does not resolve a problem.
 func (s Snapshot) resolvedOrExcluded() candorv1alpha1.Outcome {
 	if s.Observed == candorv1alpha1.OutcomeResolved {
 		return candorv1alpha1.OutcomeResolved

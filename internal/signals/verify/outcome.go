@@ -12,11 +12,11 @@ type State struct {
 	Outcome candorv1alpha1.Outcome
 	// Previous is the outcome before the Finding became OutOfPolicy.
 	Previous candorv1alpha1.Outcome
-	// TimesRecurred is the number of times that the problem returned after it was resolved.
+	// TimesRecurred is the number of times the problem has returned after being resolved.
 	TimesRecurred int32
 }
 
-// Next returns the state after an observation. A problem that is selected again after it was out of policy does not count as a recurrence.
+// Next returns the state after an observation. A problem that is selected again after being out of policy does not count as a recurrence.
 func Next(state State, observed candorv1alpha1.Outcome) State {
 	if observed == candorv1alpha1.OutcomeOutOfPolicy {
 		if state.Outcome != candorv1alpha1.OutcomeOutOfPolicy {
@@ -40,8 +40,8 @@ func Next(state State, observed candorv1alpha1.Outcome) State {
 	return state
 }
 
-// HasEnded reports whether the problem is resolved or its workload was deleted. A stale problem has not ended, because a later report can
-// still contain the problem.
+// HasEnded reports whether the problem is resolved or its workload was deleted. A stale problem has not ended, because a later report may
+// still list it.
 func HasEnded(outcome candorv1alpha1.Outcome) bool {
 	return outcome == candorv1alpha1.OutcomeResolved || outcome == candorv1alpha1.OutcomeWorkloadGone
 }

@@ -35,7 +35,7 @@ var (
 	outcomes     = []candorv1alpha1.Outcome{unseen, stillPresent, recurred, resolved, workloadGone, stale}
 )
 
-// table contains the next state for each outcome and each observation, except for OutOfPolicy.
+// table gives the next state for each outcome and observation, except for OutOfPolicy.
 var table = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.State{
 	unseen: {
 		present: {Outcome: stillPresent}, cleared: {Outcome: resolved}, missing: {Outcome: stale}, ownerGone: {Outcome: workloadGone},
@@ -57,7 +57,7 @@ var table = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.State{
 	},
 }
 
-// back contains the next outcome when a policy selects a Finding again. The keys are the outcome before OutOfPolicy, and the observation.
+// back gives the next outcome when a policy selects a Finding again. The keys are the outcome before OutOfPolicy and the observation.
 // Selecting a Finding again never counts as a recurrence.
 var back = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]candorv1alpha1.Outcome{
 	unseen:       {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},

@@ -5,7 +5,7 @@
 // the credentials in FLEET_USERNAME and FLEET_PASSWORD. Port 8080 serves the following endpoints over HTTP, without authentication, for the
 // tests:
 //
-//	GET  /pipelines, /collectors  returns all pipelines or collectors in the format of the API
+//	GET  /pipelines, /collectors  returns all pipelines or collectors in the API's format
 //	POST /pipelines, /collectors  creates or replaces a pipeline or collector
 //	POST /credentials             replaces the credentials with {"username": …, "password": …}
 //	GET  /calls                   returns the procedures of all API requests, in order
@@ -84,7 +84,7 @@ func testEndpoints(fake *fleetserver.Server) http.Handler {
 	return mux
 }
 
-// messages contains the received notifications, and is safe for concurrent use.
+// messages holds the received notifications, and is safe for concurrent use.
 type messages struct {
 	mu     sync.Mutex
 	bodies []json.RawMessage

@@ -1,4 +1,4 @@
-# test/e2e/fakefleet in a pod. The tests replace IMAGE and create the Secret.
+# Runs test/e2e/fakefleet in a pod. The tests replace IMAGE and create the Secret.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

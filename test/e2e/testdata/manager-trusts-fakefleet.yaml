@@ -1,6 +1,5 @@
-# A patch for the manager's Deployment. The manager trusts the certificate of fakefleet, polls it frequently, enforces TenantPolicies, and
-# allows ExternalAttributeSyncs to fetch from private networks. The certificate is in a ConfigMap, because the Secret with the credentials
-# is created later.
+# A patch for the manager's Deployment. The manager trusts fakefleet's certificate, polls it frequently, enforces TenantPolicies, and allows
+# ExternalAttributeSyncs to fetch from private networks. The certificate is in a ConfigMap because the credentials Secret is created later.
 spec:
   template:
     spec:

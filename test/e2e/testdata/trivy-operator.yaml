@@ -1,4 +1,4 @@
-# A package with the name and the CRDs of Trivy Operator. OLM would install this package if Candor depended on Trivy Operator.
+# A package with Trivy Operator's name and CRDs. OLM would install this package if Candor depended on Trivy Operator.
 schema: olm.package
 name: trivy-operator
 defaultChannel: stable

@@ -15,7 +15,7 @@ import (
 	"github.com/prometheus/alertmanager/pkg/labels"
 )
 
-// Limits of attributes and matchers. Lengths are in characters.
+// Limits on attributes and matchers. Lengths are in characters.
 const (
 	maxAttributes    = 100
 	maxAttributeName = 100
@@ -29,7 +29,7 @@ const reserved = "collector."
 // collectorID is an attribute that each collector has implicitly.
 const collectorID = "collector.ID"
 
-// attributes contains the attributes that matchers can select.
+// attributes holds the attributes that matchers can select.
 type attributes struct {
 	local, remote map[string]string
 	id            string
@@ -39,8 +39,8 @@ func attributesOf(collector *collectorv1.Collector) attributes {
 	return attributes{local: collector.GetLocalAttributes(), remote: collector.GetRemoteAttributes(), id: collector.GetId()}
 }
 
-// value returns the value of an attribute, or an empty string if the attribute does not exist. Remote attributes take precedence, except
-// for reserved names.
+// value returns the value of an attribute, or an empty string if it does not exist. Remote attributes take precedence, except for reserved
+// names.
 func (a attributes) value(name string) string {
 	if value, found := a.remote[name]; found && !strings.HasPrefix(name, reserved) {
 		return value
@@ -53,7 +53,7 @@ func (a attributes) value(name string) string {
 
 type matchers []*labels.Matcher
 
-// parseMatcher parses the documented syntax with the parser of Alertmanager. Values must be quoted if they contain special characters.
+// parseMatcher parses the documented syntax with Alertmanager's parser. Values must be quoted if they contain special characters.
 var parseMatcher = compat.UTF8MatcherParser(slog.New(slog.DiscardHandler))
 
 func parseMatchers(given []string) (matchers, error) {
@@ -80,7 +80,7 @@ func (m matchers) all(a attributes) bool {
 	return true
 }
 
-// checkRemote validates the remote attributes of a collector.
+// checkRemote validates a collector's remote attributes.
 func checkRemote(remote map[string]string) error {
 	if err := checkNumber(remote); err != nil {
 		return err

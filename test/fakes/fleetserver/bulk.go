@@ -33,7 +33,7 @@ const (
 	documentedPrefix = "remoteAttributes."
 )
 
-// BulkUpdateCollectors implements CollectorService. If one operation fails, no collector is changed.
+// BulkUpdateCollectors implements CollectorService. If any operation fails, no collector is changed.
 func (c collectorService) BulkUpdateCollectors(_ context.Context, request *connect.Request[collectorv1.BulkUpdateCollectorsRequest]) (*connect.Response[collectorv1.BulkUpdateCollectorsResponse], error) {
 	steps, err := c.server.stepsOf(request.Msg)
 	if err != nil {
@@ -44,18 +44,18 @@ func (c collectorService) BulkUpdateCollectors(_ context.Context, request *conne
 	now := c.server.now()
 	changed := make(map[string]*collectorv1.Collector, len(request.Msg.GetIds()))
 	for _, id := range request.Msg.GetIds() {
-		former, found := c.server.collectors.get(id)
+		existing, found := c.server.collectors.get(id)
 		if !found {
 			return nil, notFound("collector", id)
 		}
-		remote := maps.Clone(former.GetRemoteAttributes())
+		remote := maps.Clone(existing.GetRemoteAttributes())
 		if remote == nil {
 			remote = map[string]string{}
 		}
 		if err := apply(steps, id, remote); err != nil {
 			return nil, err
 		}
-		next := withRemote(former, remote)
+		next := withRemote(existing, remote)
 		next.UpdatedAt = now
 		changed[id] = next
 	}
@@ -75,10 +75,11 @@ func apply(steps []step, id string, remote map[string]string) error {
 }
 
 // withRemote returns a shallow copy of a collector that has the given remote attributes.
-func withRemote(former *collectorv1.Collector, remote map[string]string) *collectorv1.Collector {
+func withRemote(existing *collectorv1.Collector, remote map[string]string) *collectorv1.Collector {
 	return &collectorv1.Collector{
-		Id: former.Id, Name: former.Name, RemoteAttributes: remote, LocalAttributes: former.LocalAttributes, Enabled: former.Enabled,
-		CreatedAt: former.CreatedAt, UpdatedAt: former.UpdatedAt, MarkedInactiveAt: former.MarkedInactiveAt, CollectorType: former.CollectorType,
+		Id: existing.Id, Name: existing.Name, RemoteAttributes: remote, LocalAttributes: existing.LocalAttributes, Enabled: existing.Enabled,
+		CreatedAt: existing.CreatedAt, UpdatedAt: existing.UpdatedAt, MarkedInactiveAt: existing.MarkedInactiveAt,
+		CollectorType: existing.CollectorType,
 	}
 }
 
@@ -181,8 +182,8 @@ func transfer(from, to string, move bool) step {
 	}
 }
 
-// expect returns an error if an attribute does not exist or does not have the expected value. If value is nil, expect accepts all values.
-// If value is not nil, the error has the code failed_precondition.
+// expect returns an error if an attribute does not exist or does not have the expected value. If value is nil, any value is accepted.
+// Otherwise, the error has the code failed_precondition.
 func expect(id string, remote map[string]string, name string, value *string) error {
 	switch current, found := remote[name]; {
 	case found && (value == nil || *value == current):
@@ -194,7 +195,7 @@ func expect(id string, remote map[string]string, name string, value *string) err
 	}
 }
 
-// attributeName returns the key in the path of a remote attribute, and whether the server accepts the format of the path.
+// attributeName returns the key in the path of a remote attribute, and whether the server accepts the path's format.
 func (s *Server) attributeName(path string) (name string, accepted bool) {
 	name, documented := strings.CutPrefix(path, documentedPrefix)
 	if !documented {
@@ -215,7 +216,7 @@ func (s *Server) attributeName(path string) (name string, accepted bool) {
 	}
 }
 
-// unescape decodes a token of a JSON pointer.
+// unescape decodes a JSON pointer token.
 func unescape(token string) (name string, ok bool) {
 	rest := strings.NewReplacer("~0", "", "~1", "").Replace(token)
 	return strings.NewReplacer("~1", "/", "~0", "~").Replace(token), !strings.ContainsAny(rest, "~/")

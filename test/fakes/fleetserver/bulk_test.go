@@ -152,7 +152,7 @@ func TestBulkUpdateKeepsOtherFields(t *testing.T) {
 	NewWithT(t).Expect(proto.Equal(f.Collector("a"), want)).To(BeTrue())
 }
 
-// TestConcurrentClients finds data races in the server if the tests run with -race.
+// TestConcurrentClients finds data races in the server when run with -race.
 func TestConcurrentClients(t *testing.T) {
 	f := start(t, fleetserver.Options{})
 	f.PutCollectors(50, func(i int) *collectorv1.Collector { return collector(strconv.Itoa(i), pairs{"n": "0"}) })
@@ -200,7 +200,7 @@ func TestABulkUpdateAcceptsOnePathForEachKey(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		accepted fleetserver.AttributePaths
-		// applied maps accepted paths to the keys of attributes. rejected contains paths that the server must reject.
+		// applied maps accepted paths to attribute keys. rejected contains paths that the server must reject.
 		applied  map[string]string
 		rejected []string
 	}{

@@ -53,7 +53,7 @@ func (c collectorService) ListCollectors(_ context.Context, request *connect.Req
 	return connect.NewResponse(&collectorv1.Collectors{Collectors: listed}), nil
 }
 
-// CreateCollector implements CollectorService. CreateCollector ignores local attributes, which only collectors can set.
+// CreateCollector implements CollectorService. It ignores local attributes, which only collectors can set.
 func (c collectorService) CreateCollector(_ context.Context, request *connect.Request[collectorv1.CreateCollectorRequest]) (*connect.Response[collectorv1.Collector], error) {
 	given := request.Msg.GetCollector()
 	if err := checkCollector(given); err != nil {
@@ -83,11 +83,11 @@ func (c collectorService) UpdateCollector(_ context.Context, request *connect.Re
 	}
 	c.server.mutex.Lock()
 	defer c.server.mutex.Unlock()
-	former, found := c.server.collectors.get(given.GetId())
+	existing, found := c.server.collectors.get(given.GetId())
 	if !found {
 		return nil, notFound("collector", given.GetId())
 	}
-	next := proto.CloneOf(former)
+	next := proto.CloneOf(existing)
 	next.Name, next.RemoteAttributes, next.UpdatedAt = given.GetName(), proto.CloneOf(given).GetRemoteAttributes(), c.server.now()
 	if given.Enabled != nil || c.server.options.OmittedEnabledDisables {
 		next.Enabled = proto.Bool(given.GetEnabled())
@@ -118,7 +118,7 @@ func (c collectorService) BulkDeleteCollectors(_ context.Context, request *conne
 	return connect.NewResponse(&collectorv1.BulkDeleteCollectorsResponse{}), nil
 }
 
-// delete deletes the collectors with the given IDs. If one collector does not exist, delete returns an error and deletes no collector.
+// delete deletes the collectors with the given IDs. If any of them does not exist, delete returns an error and deletes nothing.
 func (c collectorService) delete(ids ...string) error {
 	c.server.mutex.Lock()
 	defer c.server.mutex.Unlock()

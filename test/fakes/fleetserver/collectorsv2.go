@@ -27,7 +27,7 @@ type CollectorState struct {
 	LastSeen time.Time
 	// Config is UNSET, APPLIED, APPLYING or FAILED. Defaults to APPLIED.
 	Config string
-	// ConfigError is the error message of a configuration with the status FAILED.
+	// ConfigError is the error message reported when Config is FAILED.
 	ConfigError string
 }
 

@@ -29,7 +29,7 @@ func checkPipeline(pipeline *pipelinev1.Pipeline) error {
 	return checkSource(pipeline.GetSource())
 }
 
-// reprint formats contents like Fleet Management, and returns an error if the contents are invalid. In Alloy configurations, reprint keeps
+// reprint formats contents as Fleet Management does and returns an error if they are invalid. In Alloy configurations, reprint keeps
 // comments and the order of blocks. reprint is not idempotent.
 func reprint(configType pipelinev1.ConfigType, contents string) (string, error) {
 	if !utf8.ValidString(contents) {
@@ -58,7 +58,7 @@ func reprint(configType pipelinev1.ConfigType, contents string) (string, error) 
 	}
 }
 
-// checkSource requires a namespace for each source, because SyncPipelines deletes pipelines by namespace.
+// checkSource requires a namespace for each source because SyncPipelines deletes pipelines by namespace.
 func checkSource(source *pipelinev1.PipelineSource) error {
 	switch kind := source.GetType(); {
 	case kind < 0 || kind > sourceTypeGrafana:

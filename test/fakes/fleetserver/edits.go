@@ -10,11 +10,11 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 )
 
-// The following methods simulate changes by other clients, and the registration of collectors. The methods do not validate their arguments,
-// are not subject to limits and rules, and do not appear in Calls. All arguments and results are copied.
+// The following methods simulate changes by other clients and collector registration. They do not validate their arguments, are not subject
+// to limits or rules, and do not appear in Calls. All arguments and results are copied.
 
-// PutPipeline creates a pipeline, or replaces the pipeline with the same ID or name, and returns the stored pipeline. PutPipeline sets a
-// missing ID and missing timestamps. By default, the pipeline is enabled and has the type Alloy.
+// PutPipeline creates a pipeline, or replaces the pipeline with the same ID or name, and returns the stored pipeline. It fills in the ID
+// and timestamps if they are missing. By default, the pipeline is enabled and has the type Alloy.
 func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -25,46 +25,46 @@ func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline
 	if next.ConfigType == pipelinev1.ConfigType_CONFIG_TYPE_UNSPECIFIED {
 		next.ConfigType = pipelinev1.ConfigType_CONFIG_TYPE_ALLOY
 	}
-	former := s.pipelines.find(next.GetId())
-	if former == nil {
-		former = s.pipelines.find(next.GetName())
+	existing := s.pipelines.find(next.GetId())
+	if existing == nil {
+		existing = s.pipelines.find(next.GetName())
 	}
 	created, updated := next.GetCreatedAt(), next.GetUpdatedAt()
-	s.pipelines.stamp(next, former, s.now())
+	s.pipelines.setIDAndTimestamps(next, existing, s.now())
 	if created != nil {
 		next.CreatedAt = created
 	}
 	if updated != nil {
 		next.UpdatedAt = updated
 	}
-	s.pipelines.store(next, former, s.now())
+	s.pipelines.store(next, existing, s.now())
 	return proto.CloneOf(next)
 }
 
-// EditPipeline changes a pipeline, except for its ID. EditPipeline panics if the pipeline does not exist, or if the new name is in use.
+// EditPipeline changes a pipeline, except for its ID. It panics if the pipeline does not exist, or if the new name is in use.
 func (s *Server) EditPipeline(idOrName string, edit func(*pipelinev1.Pipeline)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	former := s.pipelines.find(idOrName)
-	if former == nil {
+	existing := s.pipelines.find(idOrName)
+	if existing == nil {
 		panic("fleetserver: no pipeline has the ID or name " + idOrName)
 	}
-	next := proto.CloneOf(former)
+	next := proto.CloneOf(existing)
 	next.UpdatedAt = s.now()
 	edit(next)
-	next.Id = proto.String(former.GetId())
-	s.pipelines.store(next, former, s.now())
+	next.Id = proto.String(existing.GetId())
+	s.pipelines.store(next, existing, s.now())
 }
 
-// DeletePipeline deletes a pipeline, and reports whether the pipeline existed.
+// DeletePipeline deletes a pipeline and reports whether it existed.
 func (s *Server) DeletePipeline(idOrName string) bool {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	former := s.pipelines.find(idOrName)
-	if former != nil {
-		s.pipelines.remove(former, s.now())
+	existing := s.pipelines.find(idOrName)
+	if existing != nil {
+		s.pipelines.remove(existing, s.now())
 	}
-	return former != nil
+	return existing != nil
 }
 
 // Pipeline returns a pipeline, or nil if it does not exist.
@@ -90,15 +90,15 @@ func (s *Server) Revisions() []*pipelinev1.PipelineRevision {
 	return clones(listed)
 }
 
-// PutCollector creates a collector, or replaces the collector with the same ID, and sets missing timestamps. By default, the collector is
-// enabled. PutCollector panics if the collector has no ID.
+// PutCollector creates a collector, or replaces the collector with the same ID, and fills in missing timestamps. By default, the collector
+// is enabled. PutCollector panics if the collector has no ID.
 func (s *Server) PutCollector(collector *collectorv1.Collector) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.putCollector(proto.CloneOf(collector))
 }
 
-// PutCollectors stores the collectors that the function collector returns for the numbers from 0 to n-1.
+// PutCollectors stores collector(i) for each i from 0 to n-1.
 func (s *Server) PutCollectors(n int, collector func(i int) *collectorv1.Collector) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -123,22 +123,22 @@ func (s *Server) putCollector(next *collectorv1.Collector) {
 	s.collectors.put(next.GetId(), next)
 }
 
-// EditCollector changes a collector, except for its ID. EditCollector panics if the collector does not exist.
+// EditCollector changes a collector, except for its ID. It panics if the collector does not exist.
 func (s *Server) EditCollector(id string, edit func(*collectorv1.Collector)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
-	former, found := s.collectors.get(id)
+	existing, found := s.collectors.get(id)
 	if !found {
 		panic("fleetserver: no collector has the ID " + id)
 	}
-	next := proto.CloneOf(former)
+	next := proto.CloneOf(existing)
 	next.UpdatedAt = s.now()
 	edit(next)
 	next.Id = id
 	s.collectors.put(id, next)
 }
 
-// DeleteCollector deletes a collector, and reports whether the collector existed.
+// DeleteCollector deletes a collector and reports whether it existed.
 func (s *Server) DeleteCollector(id string) bool {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

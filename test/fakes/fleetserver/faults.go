@@ -13,10 +13,10 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Rule injects a failure. If several rules match a request, the server uses the first matching rule. After Delay and Hold, the server also
-// uses the next matching rule.
+// Rule injects a failure. If several rules match a request, the server uses the first one. After a Delay or Hold, it also uses the next
+// matching rule.
 type Rule struct {
-	// Procedure is the name of the procedure without the service, such as "UpsertPipeline". An empty name matches all procedures.
+	// Procedure is the procedure name without the service, such as "UpsertPipeline". An empty name matches all procedures.
 	Procedure string
 	// Times is the number of requests to which the rule applies. Zero means all requests until ClearFaults.
 	Times int
@@ -24,12 +24,12 @@ type Rule struct {
 	Respond Response
 	// AfterApplying makes the server process the request before Respond, to simulate a lost response.
 	AfterApplying bool
-	// Match selects requests. If Match is nil, the rule applies to all requests. The function must not change the request or call the server.
-	// The requests of GetLimits and of version 2 of the API are of type structpb.Struct.
+	// Match selects requests. If it is nil, the rule applies to all requests. The function must not change the request or call the server.
+	// GetLimits and v2 API requests are of type structpb.Struct.
 	Match func(proto.Message) bool
 }
 
-// Response is a simulated response to a request. After Delay and Hold, the next matching rule or the server responds.
+// Response is a simulated response to a request. After a Delay or Hold, the next matching rule or the server responds.
 type Response struct {
 	do func(context.Context, *exchange) error
 	// passes means that the next matching rule or the server responds after do.
@@ -84,7 +84,7 @@ func Delay(latency time.Duration) Response {
 	}}
 }
 
-// Fail adds a rule. Fail panics if the procedure does not exist or Respond is missing.
+// Fail adds a rule. It panics if the procedure does not exist or Respond is missing.
 func (s *Server) Fail(rule Rule) {
 	if rule.Procedure != "" {
 		mustKnow(rule.Procedure)
@@ -97,14 +97,14 @@ func (s *Server) Fail(rule Rule) {
 	s.rules = append(s.rules, &rule)
 }
 
-// ClearFaults removes all rules. Requests that a rule already delays are not affected.
+// ClearFaults removes all rules. Requests that are already being delayed are not affected.
 func (s *Server) ClearFaults() {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.rules = nil
 }
 
-// intercept applies the rules to the requests of a service.
+// intercept applies the rules to a service's requests.
 func (s *Server) intercept(next connect.UnaryFunc) connect.UnaryFunc {
 	return func(ctx context.Context, request connect.AnyRequest) (connect.AnyResponse, error) {
 		e := ctx.Value(exchangeKey{}).(*exchange)
@@ -122,7 +122,7 @@ func (s *Server) intercept(next connect.UnaryFunc) connect.UnaryFunc {
 	}
 }
 
-// take returns the responses for a request, and decrements Times of the matching rules.
+// take returns the responses for a request and decrements Times on the matching rules.
 func (s *Server) take(procedure string, message proto.Message) (before, after []Response) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -75,7 +75,7 @@ func inBothCodecs(t *testing.T, options fleetserver.Options, test func(t *testin
 	t.Run("JSON", func(t *testing.T) { test(t, start(t, options, connect.WithProtoJSON())) })
 }
 
-// call sends a request and returns the message of the response.
+// call sends a request and returns the response message.
 func call[Q, A any](t testing.TB, procedure func(context.Context, *connect.Request[Q]) (*connect.Response[A], error), request *Q) (*A, error) {
 	response, err := procedure(t.Context(), connect.NewRequest(request))
 	if err != nil {

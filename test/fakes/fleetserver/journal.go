@@ -18,20 +18,20 @@ import (
 
 // Call is a recorded request.
 type Call struct {
-	// Procedure is the name of the procedure without the service, such as "UpsertPipeline". For unknown paths, Procedure is the path.
+	// Procedure is the procedure name without the service, such as "UpsertPipeline". For unknown paths, Procedure is the path.
 	Procedure string
 	// At is the time when the request arrived.
 	At time.Time
 	// Status is the HTTP status, or zero if no response was sent.
 	Status int
-	// Header contains the headers of the request without the credentials.
+	// Header holds the request headers without the credentials.
 	Header http.Header
-	// Request is the message, which must not be changed. Request is nil if the server rejected the request without reading the message. For
-	// GetLimits and version 2 of the API, the type is structpb.Struct.
+	// Request is the message, which must not be changed. It is nil if the server rejected the request without reading it. For GetLimits and
+	// version 2 of the API, the type is structpb.Struct.
 	Request proto.Message
 }
 
-// Calls returns the requests since the last Reset, oldest first. If procedures are given, Calls returns only requests for these procedures.
+// Calls returns the requests since the last Reset, oldest first. If procedures are given, Calls returns only requests for those procedures.
 // Calls panics if a procedure does not exist.
 func (s *Server) Calls(procedures ...string) []Call {
 	mustKnow(procedures...)
@@ -49,7 +49,7 @@ func (s *Server) Calls(procedures ...string) []Call {
 // Count returns the number of requests that Calls returns.
 func (s *Server) Count(procedures ...string) int { return len(s.Calls(procedures...)) }
 
-// Active returns the number of requests without a response. Requests that a rule delays are not counted.
+// Active returns the number of requests awaiting a response. Requests delayed by a rule are not counted.
 func (s *Server) Active() int {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -100,7 +100,7 @@ var procedures = func() []string {
 	return names
 }()
 
-// mustKnow panics if a procedure does not exist, so that tests do not succeed because of a typo.
+// mustKnow panics if a procedure does not exist so that a typo cannot make a test pass.
 func mustKnow(names ...string) {
 	for _, name := range names {
 		if !slices.Contains(procedures, name) && !strings.HasPrefix(name, "/") {

@@ -15,7 +15,7 @@ import (
 
 const firstID = 1001
 
-// pipelines contains the pipelines by ID, and their revisions. Names are unique. Callers must hold the mutex of the server.
+// pipelines holds the pipelines by ID, and their revisions. Names are unique. Callers must hold the server's mutex.
 type pipelines struct {
 	table[*pipelinev1.Pipeline]
 	ids       map[string]string
@@ -39,28 +39,28 @@ func (p *pipelines) find(idOrName string) *pipelinev1.Pipeline {
 	return p.byName(idOrName)
 }
 
-// target returns the pipeline that an update changes. target searches for the ID, or for the name if the update has no ID. The new name
-// must not be in use by another pipeline.
+// target returns the pipeline that an update changes. It searches by ID, or by name if the update has no ID. The new name must not be in
+// use by another pipeline.
 func (p *pipelines) target(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
-	former := p.byName(next.GetName())
+	existing := p.byName(next.GetName())
 	if id := next.GetId(); id != "" {
-		former = p.byID(id)
+		existing = p.byID(id)
 	}
-	if former == nil {
+	if existing == nil {
 		return nil, notFound("pipeline", next.GetId()+next.GetName())
 	}
-	if other := p.byName(next.GetName()); other != nil && other.GetId() != former.GetId() {
+	if other := p.byName(next.GetName()); other != nil && other.GetId() != existing.GetId() {
 		return nil, nameTaken(next.GetName())
 	}
-	return former, nil
+	return existing, nil
 }
 
-// stamp sets the ID and the timestamps of next. If former is not nil, stamp copies the ID and the creation time from former.
-func (p *pipelines) stamp(next, former *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
+// setIDAndTimestamps fills in next's ID and timestamps, keeping the ID and creation time of existing if it is not nil.
+func (p *pipelines) setIDAndTimestamps(next, existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
 	next.CreatedAt, next.UpdatedAt = now, now
 	switch {
-	case former != nil:
-		next.Id, next.CreatedAt = proto.String(former.GetId()), former.GetCreatedAt()
+	case existing != nil:
+		next.Id, next.CreatedAt = proto.String(existing.GetId()), existing.GetCreatedAt()
 	case next.GetId() == "":
 		for p.byID(strconv.Itoa(p.nextID)) != nil {
 			p.nextID++
@@ -70,25 +70,25 @@ func (p *pipelines) stamp(next, former *pipelinev1.Pipeline, now *timestamppb.Ti
 	}
 }
 
-// store replaces former with next. former is nil for a new pipeline. next must have an ID and a valid name.
-func (p *pipelines) store(next, former *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
-	if other := p.byName(next.GetName()); other != nil && other != former {
+// store replaces existing, which is nil for a new pipeline, with next. next must have an ID and a valid name.
+func (p *pipelines) store(next, existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
+	if other := p.byName(next.GetName()); other != nil && other != existing {
 		panic("fleetserver: another pipeline is named " + next.GetName())
 	}
 	operation := pipelinev1.PipelineRevision_INSERT
-	if former != nil {
+	if existing != nil {
 		operation = pipelinev1.PipelineRevision_UPDATE
-		delete(p.ids, former.GetName())
+		delete(p.ids, existing.GetName())
 	}
 	p.ids[next.GetName()] = next.GetId()
 	p.put(next.GetId(), next)
 	p.record(next, operation, now)
 }
 
-func (p *pipelines) remove(former *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
-	delete(p.ids, former.GetName())
-	p.table.remove(former.GetId())
-	p.record(former, pipelinev1.PipelineRevision_DELETE, now)
+func (p *pipelines) remove(existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
+	delete(p.ids, existing.GetName())
+	p.table.remove(existing.GetId())
+	p.record(existing, pipelinev1.PipelineRevision_DELETE, now)
 }
 
 func (p *pipelines) record(snapshot *pipelinev1.Pipeline, operation pipelinev1.PipelineRevision_Operation, now *timestamppb.Timestamp) {

@@ -66,7 +66,7 @@ func (p pipelineService) ListPipelines(_ context.Context, request *connect.Reque
 	return connect.NewResponse(&pipelinev1.Pipelines{Pipelines: found}), nil
 }
 
-// CreatePipeline implements PipelineService. CreatePipeline ignores the ID in the request.
+// CreatePipeline implements PipelineService. It ignores the ID in the request.
 func (p pipelineService) CreatePipeline(_ context.Context, request *connect.Request[pipelinev1.CreatePipelineRequest]) (*connect.Response[pipelinev1.Pipeline], error) {
 	return p.write(request.Msg.GetPipeline(), request.Msg.GetValidateOnly(), func(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 		if p.server.pipelines.byName(next.GetName()) != nil {
@@ -81,38 +81,38 @@ func (p pipelineService) UpdatePipeline(_ context.Context, request *connect.Requ
 	return p.write(request.Msg.GetPipeline(), request.Msg.GetValidateOnly(), p.server.pipelines.target)
 }
 
-// UpsertPipeline implements PipelineService. UpsertPipeline finds the pipeline by its name and ignores the ID.
+// UpsertPipeline implements PipelineService. It finds the pipeline by its name and ignores the ID.
 func (p pipelineService) UpsertPipeline(_ context.Context, request *connect.Request[pipelinev1.UpsertPipelineRequest]) (*connect.Response[pipelinev1.Pipeline], error) {
 	return p.write(request.Msg.GetPipeline(), request.Msg.GetValidateOnly(), func(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 		return p.server.pipelines.byName(next.GetName()), nil
 	})
 }
 
-// write validates a pipeline, and stores the pipeline unless preview is true. choose returns the stored pipeline to replace, or nil to
-// create a pipeline.
-func (p pipelineService) write(given *pipelinev1.Pipeline, preview bool, choose func(next *pipelinev1.Pipeline) (former *pipelinev1.Pipeline, err error)) (*connect.Response[pipelinev1.Pipeline], error) {
+// write validates a pipeline and stores it unless preview is true. choose returns the stored pipeline to replace, or nil to create a new
+// one.
+func (p pipelineService) write(given *pipelinev1.Pipeline, preview bool, choose func(next *pipelinev1.Pipeline) (existing *pipelinev1.Pipeline, err error)) (*connect.Response[pipelinev1.Pipeline], error) {
 	next, err := p.server.accept(given)
 	if err != nil {
 		return nil, err
 	}
 	p.server.mutex.Lock()
 	defer p.server.mutex.Unlock()
-	former, err := choose(next)
+	existing, err := choose(next)
 	if err != nil {
 		return nil, err
 	}
 	next.Id = nil
-	if preview && former == nil {
+	if preview && existing == nil {
 		return connect.NewResponse(next), nil
 	}
-	p.server.pipelines.stamp(next, former, p.server.now())
+	p.server.pipelines.setIDAndTimestamps(next, existing, p.server.now())
 	if !preview {
-		p.server.pipelines.store(next, former, p.server.now())
+		p.server.pipelines.store(next, existing, p.server.now())
 	}
 	return connect.NewResponse(next), nil
 }
 
-// accept validates a pipeline from a client, and returns a copy with defaults.
+// accept validates a pipeline from a client and returns a copy with defaults applied.
 func (s *Server) accept(given *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 	if given == nil {
 		return nil, invalid("pipeline is required")
@@ -145,15 +145,15 @@ func (s *Server) accept(given *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error
 func (p pipelineService) DeletePipeline(_ context.Context, request *connect.Request[pipelinev1.DeletePipelineRequest]) (*connect.Response[pipelinev1.DeletePipelineResponse], error) {
 	p.server.mutex.Lock()
 	defer p.server.mutex.Unlock()
-	former := p.server.pipelines.byID(request.Msg.GetId())
-	if former == nil {
+	existing := p.server.pipelines.byID(request.Msg.GetId())
+	if existing == nil {
 		return nil, notFound("pipeline", request.Msg.GetId())
 	}
-	p.server.pipelines.remove(former, p.server.now())
+	p.server.pipelines.remove(existing, p.server.now())
 	return connect.NewResponse(&pipelinev1.DeletePipelineResponse{}), nil
 }
 
-// SyncPipelines implements PipelineService. SyncPipelines atomically replaces all pipelines of a source, and identifies pipelines by name.
+// SyncPipelines implements PipelineService. It atomically replaces all pipelines from a source, matching them by name.
 func (p pipelineService) SyncPipelines(_ context.Context, request *connect.Request[pipelinev1.SyncPipelinesRequest]) (*connect.Response[pipelinev1.SyncPipelinesResponse], error) {
 	source := request.Msg.GetSource()
 	if source.GetType() == pipelinev1.PipelineSource_SOURCE_TYPE_UNSPECIFIED {
@@ -180,16 +180,16 @@ func (p pipelineService) SyncPipelines(_ context.Context, request *connect.Reque
 	p.server.mutex.Lock()
 	defer p.server.mutex.Unlock()
 	state := &p.server.pipelines
-	for _, former := range slices.Clone(state.list()) {
-		if proto.Equal(former.GetSource(), source) && !accepted[former.GetName()] {
-			state.remove(former, p.server.now())
+	for _, existing := range slices.Clone(state.list()) {
+		if proto.Equal(existing.GetSource(), source) && !accepted[existing.GetName()] {
+			state.remove(existing, p.server.now())
 		}
 	}
 	for _, next := range nexts {
-		former := state.byName(next.GetName())
+		existing := state.byName(next.GetName())
 		next.Id = nil
-		state.stamp(next, former, p.server.now())
-		state.store(next, former, p.server.now())
+		state.setIDAndTimestamps(next, existing, p.server.now())
+		state.store(next, existing, p.server.now())
 	}
 	return connect.NewResponse(&pipelinev1.SyncPipelinesResponse{}), nil
 }

@@ -10,7 +10,7 @@ import (
 	pipelinev1 "github.com/grafana/fleet-management-api/api/gen/proto/go/pipeline/v1"
 )
 
-// ListPipelinesRevisions implements PipelineService. The response does not include the contents of pipelines.
+// ListPipelinesRevisions implements PipelineService. The response does not include pipeline contents.
 func (p pipelineService) ListPipelinesRevisions(context.Context, *connect.Request[pipelinev1.ListPipelinesRevisionsRequest]) (*connect.Response[pipelinev1.PipelineRevisions], error) {
 	revisions := p.server.Revisions()
 	for _, revision := range revisions {

@@ -1,9 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fleetserver is a fake Grafana Fleet Management server for tests. The server implements version 1 of PipelineService and
-// CollectorService over Connect, the collector list of version 2, and TenantService/GetLimits. The server records requests, and can
-// simulate failures:
+// Package fleetserver is a fake Grafana Fleet Management server for tests. It implements version 1 of PipelineService and CollectorService
+// over Connect, the version 2 collector list, and TenantService/GetLimits. It records requests and can simulate failures:
 //
 //	server := fleetserver.New(fleetserver.Options{Username: "123", Password: "secret"})
 //	defer server.Close()
@@ -12,8 +11,8 @@
 //	… requests …
 //	server.Count("BulkUpdateCollectors") // 2
 //
-// Where the API is not documented, the fake is strict: a pipeline without "enabled" is disabled, a REMOVE of a missing attribute fails
-// the whole bulk update, and a REPLACE needs an existing value.
+// Where the API is not documented, the fake is strict: a pipeline without "enabled" is disabled, a REMOVE of a missing attribute fails the
+// whole bulk update, and a REPLACE requires an existing value.
 package fleetserver
 
 import (
@@ -38,37 +37,34 @@ import (
 
 // Options configures a Server. The zero value requires no credentials and has no limits.
 type Options struct {
-	// Username and Password are the required credentials for basic authentication. If Username and Password are empty, the server requires no
-	// credentials.
+	// Username and Password are the required credentials for basic authentication. If both are empty, the server requires no credentials.
 	Username, Password string
 	// Clock is used for timestamps and for the rate limiter. Defaults to the real clock.
 	Clock clock.PassiveClock
-	// RPS is the maximum number of requests per second. Zero means that there is no limit.
+	// RPS is the maximum number of requests per second. Zero means no limit.
 	RPS float64
-	// Burst is the maximum number of requests at once. Defaults to RPS, rounded up.
+	// Burst is the maximum burst of requests. Defaults to RPS, rounded up.
 	Burst int
-	// Limited is the response to requests above the limit. Defaults to the Connect error resource_exhausted. To simulate the load balancer of
-	// Grafana Cloud, use PlainText(429, …) with Retry-After.
+	// Limited is the response to requests above the limit. Defaults to the Connect error resource_exhausted. To simulate Grafana Cloud's
+	// load balancer, use PlainText(429, …) with Retry-After.
 	Limited Response
-	// DropMetadata makes the server ignore the metadata of pipelines.
+	// DropMetadata makes the server ignore pipeline metadata.
 	DropMetadata bool
 	// OmitEnabled makes the server omit "enabled" from enabled pipelines in responses.
 	OmitEnabled bool
-	// OmittedEnabledDisables makes the server disable a collector if an update does not contain "enabled". By default, the previous value is
-	// kept.
+	// OmittedEnabledDisables makes the server disable a collector if an update omits "enabled". By default, the previous value is kept.
 	OmittedEnabledDisables bool
 	// AttributePaths is the path format for remote attributes that BulkUpdateCollectors accepts.
 	AttributePaths AttributePaths
-	// IgnoreOtherPaths makes the server ignore operations with paths in other formats. By default, the server rejects operations with paths in
-	// other formats.
+	// IgnoreOtherPaths makes the server ignore operations with paths in other formats. By default, they are rejected.
 	IgnoreOtherPaths bool
 	// WithoutV2 disables version 2 of the API.
 	WithoutV2 bool
-	// Limits is the response of GetLimits.
+	// Limits is the response to GetLimits.
 	Limits Limits
 }
 
-// Limits contains the limits of a stack. GetLimits omits limits that are zero. The server does not enforce the limits.
+// Limits contains a stack's limits. GetLimits omits limits that are zero. The server does not enforce the limits.
 type Limits struct {
 	Collectors, Pipelines                            int64
 	RequestsPerSecondCollector, RequestsPerSecondAPI int64
@@ -95,7 +91,7 @@ type Server struct {
 	states             map[string]CollectorState
 }
 
-// New starts a server with TLS on the loopback interface. The server runs until Close is called.
+// New starts a TLS server on the loopback interface. The server runs until Close is called.
 func New(options Options) *Server {
 	s := &Server{
 		options: options, clock: options.Clock, username: options.Username, password: options.Password,
@@ -128,15 +124,15 @@ func New(options Options) *Server {
 	return s
 }
 
-// URL returns the base URL of the API.
+// URL returns the API's base URL.
 func (s *Server) URL() string { return s.http.URL }
 
-// CA returns the CA certificate of the server in PEM format.
+// CA returns the server's CA certificate in PEM format.
 func (s *Server) CA() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.http.Certificate().Raw})
 }
 
-// Close stops the server, and aborts requests that wait for a response.
+// Close stops the server and aborts requests that are waiting for a response.
 func (s *Server) Close() {
 	s.close()
 	s.http.Close()
@@ -188,7 +184,7 @@ func (s *Server) authorize(r *http.Request, e *exchange) error {
 	return nil
 }
 
-// reject responds with a Connect error. The complete request is read first, so that the client receives the response.
+// reject responds with a Connect error. The complete request is read first so that the client receives the response.
 func (s *Server) reject(e *exchange, r *http.Request, err error) {
 	_, _ = io.Copy(io.Discard, r.Body)
 	if e.instead != nil {
@@ -202,12 +198,12 @@ func (s *Server) reject(e *exchange, r *http.Request, err error) {
 
 type exchangeKey struct{}
 
-// exchange is a request and its response. If instead is set, instead writes the response, and the response of the service is discarded.
+// exchange is a request and its response. If instead is set, it writes the response, and the service's response is discarded.
 type exchange struct {
 	http.ResponseWriter
 	server *Server
 	call   *Call
-	// gone is closed when the client disconnects. The context of the request can end earlier because of the timeout header.
+	// gone is closed when the client disconnects. The request context can end earlier because of the timeout header.
 	gone    <-chan struct{}
 	status  int
 	instead func(http.ResponseWriter)

@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// table contains immutable messages by ID. Updates replace the message, so readers do not need a copy.
+// table holds immutable messages by ID. Updates replace the message, so readers do not need a copy.
 type table[M any] struct {
 	rows map[string]row[M]
 	// last is the number of the most recently created row.

@@ -14,7 +14,7 @@ import (
 
 const getLimits = "/tenant.v1.TenantService/GetLimits"
 
-// tenantService serves GetLimits. Only JSON is supported, because the protobuf definitions of the messages are not public.
+// tenantService serves GetLimits. Only JSON is supported because the protobuf definitions for its messages are not public.
 func (s *Server) tenantService(options ...connect.HandlerOption) http.Handler {
 	procedure := connect.NewUnaryHandler(getLimits, func(context.Context, *connect.Request[structpb.Struct]) (*connect.Response[structpb.Struct], error) {
 		limits := map[string]*structpb.Value{}
@@ -32,8 +32,8 @@ func (s *Server) tenantService(options ...connect.HandlerOption) http.Handler {
 	return onlyJSON(procedure)
 }
 
-// onlyJSON rejects requests in protobuf. The server uses structpb.Struct for the messages, which is compatible with the original messages
-// only in JSON.
+// onlyJSON rejects protobuf requests. The server uses structpb.Struct for the messages, which is compatible with the original messages only
+// in JSON.
 func onlyJSON(procedure http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if media, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || media != "application/json" {

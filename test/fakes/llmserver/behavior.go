@@ -14,7 +14,7 @@ import (
 // Behavior writes the response to a valid request.
 type Behavior func(w http.ResponseWriter, r *http.Request, call *Call)
 
-// Good responds with one to three hypotheses that depend only on the body of the request.
+// Good responds with one to three hypotheses that depend only on the request body.
 func Good() Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) { Answer(Hypotheses(call))(w, r, call) }
 }
@@ -30,7 +30,7 @@ func Answer(text string) Behavior {
 	}
 }
 
-// Fenced responds with hypotheses in a Markdown code block, and with text before and after the code block.
+// Fenced responds with hypotheses in a Markdown code block surrounded by text.
 func Fenced() Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		Answer("Here you are:\n```json\n"+Hypotheses(call)+"\n```\nI hope that helps.")(w, r, call)
@@ -57,8 +57,7 @@ func Failure(status int, kind, code, message string) Behavior {
 	}
 }
 
-// RateLimited responds with a rate limit error. retryAfter is the value of the Retry-After header. If the value is empty, the header is
-// omitted.
+// RateLimited responds with a rate limit error. retryAfter is the value of the Retry-After header. If it is empty, the header is omitted.
 func RateLimited(retryAfter string) Behavior {
 	failure := perProtocol(Failure(http.StatusTooManyRequests, "rate_limit_error", "", "This request would exceed your organization's rate limit"),
 		Failure(http.StatusTooManyRequests, "tokens", "rate_limit_exceeded", "Rate limit reached on tokens per min (TPM)"))
@@ -86,18 +85,18 @@ func Overloaded() Behavior {
 		Failure(http.StatusServiceUnavailable, "server_error", "", "That model is currently overloaded with other requests."))
 }
 
-// Loading responds like llama.cpp while it loads the model.
+// Loading responds like llama.cpp while it is loading the model.
 func Loading() Behavior {
 	return Raw(http.StatusServiceUnavailable, "application/json", []byte(`{"error":{"message":"Loading model","type":"unavailable_error","code":503}}`))
 }
 
-// ContextExceeded responds like llama.cpp to a request that is longer than the context of the model.
+// ContextExceeded responds as llama.cpp does when a request exceeds the model's context window.
 func ContextExceeded() Behavior {
 	return Raw(http.StatusBadRequest, "application/json", []byte(`{"error":{"code":400,"message":"request (1400 tokens) exceeds the available `+
 		`context size (1024 tokens), try increasing it","type":"exceed_context_size_error","n_prompt_tokens":1400,"n_ctx":1024}}`))
 }
 
-// Forward forwards the request to another server with the same API, and returns the response.
+// Forward forwards the request to another server with the same API and returns the response.
 func Forward(baseURL string) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		request, err := http.NewRequestWithContext(r.Context(), r.Method, baseURL+"/chat/completions", bytes.NewReader(call.Body))
@@ -107,7 +106,7 @@ func Forward(baseURL string) Behavior {
 		request.Header = call.Header
 		response, err := http.DefaultClient.Do(request)
 		if err != nil {
-			panic(http.ErrAbortHandler) // the client also receives no response
+			panic(http.ErrAbortHandler) // the client gets no response either
 		}
 		defer func() { _ = response.Body.Close() }()
 		w.Header().Set("Content-Type", response.Header.Get("Content-Type"))
@@ -192,7 +191,7 @@ func NewGate() *Gate {
 // Arrived returns a channel that receives each request when it arrives.
 func (g *Gate) Arrived() <-chan *Call { return g.arrived }
 
-// Open releases all current and future requests. Call Open only once.
+// Open releases all current and future requests. Call it only once.
 func (g *Gate) Open() { close(g.open) }
 
 // Then returns a behavior that waits for Open before it responds.
@@ -216,7 +215,7 @@ func (c *Call) wait(ctx context.Context, release <-chan struct{}) bool {
 	return false
 }
 
-// respond sends the response of the model. The reported usage is one token for every four bytes.
+// respond sends the model's response. The reported usage is one token for every four bytes.
 func (c *Call) respond(w http.ResponseWriter, result reply) {
 	result.input, result.output = tokens(len(c.Body)), tokens(len(result.text))
 	c.server.bill(result.input, result.output)
@@ -236,7 +235,7 @@ func perProtocol(anthropic, openAI Behavior) Behavior {
 	}
 }
 
-// bodyOnly ignores the status, because the response has already started.
+// bodyOnly ignores the status because the response has already started.
 type bodyOnly struct{ http.ResponseWriter }
 
 func (bodyOnly) WriteHeader(int) {}

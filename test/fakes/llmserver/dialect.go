@@ -16,7 +16,6 @@ const invalidRequest = "invalid_request_error"
 
 type object = map[string]any
 
-// apiError is an error response from the API.
 type apiError struct {
 	status  int
 	kind    string
@@ -34,14 +33,13 @@ const (
 	stopRefused
 )
 
-// reply is the response of the model.
 type reply struct {
 	text          string
 	stop          stop
 	input, output int64
 }
 
-// dialect contains the differences between the APIs of Anthropic and OpenAI.
+// dialect captures the differences between the Anthropic and OpenAI APIs.
 type dialect interface {
 	protocol() Protocol
 	requestIDHeader() string
@@ -124,7 +122,7 @@ func bearer(r *http.Request) string {
 	return key
 }
 
-// texts joins the text in the content of a message, which is a string or a list of text blocks. ok is false if the content is empty or has
+// texts joins the text in a message's content, which is a string or a list of text blocks. ok is false if the content is empty or has
 // another type.
 func texts(content any) (joined string, ok bool) {
 	switch content := content.(type) {

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// unsupportedKeywords contains, for each schema type, the keywords that the Messages API does not support.
+// unsupportedKeywords lists, for each schema type, the keywords that the Messages API does not support.
 var unsupportedKeywords = map[string][]string{
 	"integer": {"exclusiveMaximum", "exclusiveMinimum", "maximum", "minimum", "multipleOf"},
 	"number":  {"exclusiveMaximum", "exclusiveMinimum", "maximum", "minimum", "multipleOf"},
@@ -19,7 +19,7 @@ var unsupportedKeywords = map[string][]string{
 	"object":  {"maxProperties", "minProperties", "patternProperties"},
 }
 
-// anthropicSchema returns the error of the Messages API for a schema, or an empty string if the schema is valid.
+// anthropicSchema returns the error that the Messages API reports for a schema, or an empty string if the schema is valid.
 func anthropicSchema(schema object) string {
 	kind, _ := schema["type"].(string)
 	var rejected []string
@@ -43,7 +43,8 @@ func anthropicSchema(schema object) string {
 	return firstMistake(schema, anthropicSchema)
 }
 
-// strictSchema returns the error of OpenAI's strict structured output for a schema, or an empty string if the schema is valid.
+// strictSchema returns the error that OpenAI's strict structured output mode reports for a schema, or an empty string if the schema is
+// valid.
 func strictSchema(schema object, path []string) string {
 	context := "In context=(" + strings.Join(path, ", ") + "), "
 	properties, _ := schema["properties"].(object)

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package llmserver is a fake LLM provider. The server implements Anthropic's Messages API and OpenAI's Chat Completions API, rejects
-// invalid requests with the error messages of the real APIs, counts requests, and can simulate failures:
+// Package llmserver is a fake LLM provider. It implements Anthropic's Messages API and OpenAI's Chat Completions API, rejects invalid
+// requests with the same error messages as the real APIs, counts requests, and can simulate failures:
 //
 //	server := llmserver.Start(llmserver.Options{Key: "secret"})
 //	defer server.Close()
@@ -11,8 +11,7 @@
 //	… two calls …
 //	server.Stats().Calls // 2
 //
-// By default, the server responds with one to three hypotheses that depend only on the body of the request. To delay a response, use a
-// Gate.
+// By default, the server responds with one to three hypotheses that depend only on the request body. To delay a response, use a Gate.
 package llmserver
 
 import (
@@ -32,9 +31,9 @@ const maxBody = 4 << 20
 
 // Options configures a Server.
 type Options struct {
-	// Key is the required API key. If Key is empty, all keys are valid, and requests to the OpenAI API need no key.
+	// Key is the required API key. If it is empty, all keys are valid, and requests to the OpenAI API need no key.
 	Key string
-	// Models contains the names of the available models. If Models is empty, all names are valid.
+	// Models lists the available models. If it is empty, all names are valid.
 	Models []string
 }
 
@@ -50,32 +49,32 @@ const (
 
 // Call is a request that the server received.
 type Call struct {
-	// Number is the position of the request, starting with 1.
+	// Number is the position of the request, starting at 1.
 	Number   int
 	Protocol Protocol
 	// Key is the hexadecimal SHA-256 of the body.
 	Key  string
 	Body []byte
-	// Header contains the headers of the request, including the credentials.
+	// Header holds the request headers, including the credentials.
 	Header http.Header
-	// Rejected is the reason why the server rejected the request, or empty for a valid request.
+	// Rejected is the reason the server rejected the request, or empty for a valid request.
 	Rejected string
 	// Model, System and User are the model and the prompts of a valid request.
 	Model, System, User string
-	// MaxTokens is the maximum length of the response in tokens, or zero if the request contains no maximum.
+	// MaxTokens is the maximum length of the response in tokens, or zero if the request sets none.
 	MaxTokens int64
 
 	dialect dialect
 	server  *Server
 }
 
-// Stats contains counters for the requests to a Server.
+// Stats holds counters for the requests to a Server.
 type Stats struct {
 	// Calls is the number of requests to the two APIs.
 	Calls int
 	// Rejected is the number of rejected requests.
 	Rejected int
-	// ByKey contains the number of requests by the SHA-256 of their body.
+	// ByKey counts requests by the SHA-256 of their body.
 	ByKey map[string]int
 	// InputTokens and OutputTokens are the sums of the reported usage.
 	InputTokens, OutputTokens int64
@@ -109,7 +108,7 @@ func Start(options Options) *Server {
 	return s
 }
 
-// Close stops the server and ends all requests. Call Close only once.
+// Close stops the server and ends all requests. Call it only once.
 func (s *Server) Close() {
 	close(s.closed)
 	if s.http != nil {

@@ -120,7 +120,7 @@ func TestServerReturnsValidResponses(t *testing.T) {
 			server := llmserver.Start(llmserver.Options{Key: key})
 			defer server.Close()
 			seen := map[int]bool{}
-			for range 2 { // the same request has the same response
+			for range 2 { // the same request gets the same response
 				for _, user := range []string{"CVE-2026-0001", "CVE-2026-0002 and CVE-2026-0003", "KSV001", "AVD-KSV-0014", "nothing", "GHSA-aaaa-bbbb-cccc"} {
 					request := requestOf(protocol)
 					request["messages"] = []any{object{"role": "user", "content": user}}

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// identifiers matches the IDs of vulnerabilities and checks in a request.
+// identifiers matches vulnerability and check IDs in a request.
 var identifiers = regexp.MustCompile(`\b(CVE-\d{4}-\d{4,7}|GHSA(?:-[0-9a-z]{4}){3}|(?:AVD-)?KSV-?\d{3,4})\b`)
 
 type hypothesis struct {
@@ -21,7 +21,7 @@ type hypothesis struct {
 	RecommendedAction string `json:"recommendedAction"`
 }
 
-// stories contains hypotheses about vulnerabilities. %s is replaced by the IDs of the vulnerabilities.
+// stories holds hypotheses about vulnerabilities. %s is replaced with the vulnerability IDs.
 var stories = []hypothesis{
 	{"The base image of the container is out of date", "%s are in packages of the distribution, and fixed versions are available. Rebuild the image with the current base image.", 78, "ProposePullRequest"},
 	{"A dependency is pinned to a version from before the fix", "%s are fixed in later patch releases. The installed version is older, for example because of an outdated lock file.", 71, "ProposePullRequest"},
@@ -30,15 +30,14 @@ var stories = []hypothesis{
 	{"The image is not rebuilt regularly", "%s were published after the installed versions. Regular rebuilds would include the fixes.", 63, "ProposePullRequest"},
 }
 
-// checks contains hypotheses about failed configuration checks.
+// checks holds hypotheses about failed configuration checks.
 var checks = []hypothesis{
 	{"The workload has no security context", "%s usually fail together if no security context is set.", 74, "ProposePullRequest"},
 	{"The workload has more privileges than it needs", "%s allow more than a container of this type usually needs.", 52, "Notify"},
 	{"The namespace enforces no Pod Security Standard", "%s violate the restricted profile, which would reject the pod.", 58, "Notify"},
 }
 
-// Hypotheses returns the response of Good as JSON: one to three hypotheses, most likely first. The hypotheses depend only on the body of
-// the request.
+// Hypotheses returns Good's response as JSON: one to three hypotheses, most likely first. The hypotheses depend only on the request body.
 func Hypotheses(call *Call) string {
 	found := identifiers.FindAllString(call.User, -1)
 	slices.Sort(found)

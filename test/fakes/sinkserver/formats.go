@@ -20,10 +20,10 @@ import (
 	"github.com/prometheus/alertmanager/api/v2/models"
 )
 
-// Format is the format of a notification. The path of the URL starts with the format.
+// Format is the format of a notification. The URL path starts with the format.
 type Format string
 
-// Formats of notifications.
+// Notification formats.
 const (
 	Webhook Format = "webhook"
 	// SingleEvent is the format of spec.webhook.
@@ -37,7 +37,7 @@ const alertmanagerPath = "/api/v2/alerts"
 
 var keyPattern = regexp.MustCompile(`^[0-9a-f]{32}$`)
 
-// parse parses a request, and records the reasons why the real service would reject it.
+// parse parses a request and records the reasons why the real service would reject it.
 func parse(r *http.Request, body []byte, options Options) *Request {
 	format, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 	request := &Request{Format: Format(format), Path: strings.TrimSuffix(r.URL.Path, alertmanagerPath), Header: r.Header.Clone(), Body: body}
@@ -114,7 +114,7 @@ func (r *Request) parseWebhook() error {
 
 var mentionPattern = regexp.MustCompile(`<[!@#]`)
 
-// parseSlack checks the limits in https://docs.slack.dev/reference/block-kit/blocks.
+// parseSlack checks the limits documented at https://docs.slack.dev/reference/block-kit/blocks.
 func (r *Request) parseSlack() error {
 	var message struct {
 		Text   string

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sinkserver is a fake receiver of notifications for all formats. The server validates requests as strictly as the real services,
+// Package sinkserver is a fake notification receiver that supports all formats. It validates requests as strictly as the real services,
 // records all requests, and can simulate failures:
 //
 //	server := sinkserver.Start(sinkserver.Options{})
@@ -23,11 +23,11 @@ import (
 
 const maxBodyBytes = 4 << 20
 
-// Options configures the requirements for requests.
+// Options configures how requests are authenticated.
 type Options struct {
-	// SigningKey is the key for the signature of requests. If SigningKey is empty, requests do not need a signature.
+	// SigningKey is the key that requests must be signed with. If it is empty, requests do not need a signature.
 	SigningKey string
-	// Token is the required value of the query parameter "token". If Token is empty, requests do not need this parameter.
+	// Token is the required value of the "token" query parameter. If it is empty, requests do not need this parameter.
 	Token string
 }
 
@@ -60,13 +60,13 @@ func Wait(until <-chan struct{}) Response {
 // Request is a request that the server received.
 type Request struct {
 	Format Format
-	// Path is the path of the URL. For Alertmanager, Path does not include the suffix /api/v2/alerts.
+	// Path is the URL path. For Alertmanager, Path does not include the /api/v2/alerts suffix.
 	Path   string
 	Header http.Header
 	Body   []byte
-	// Kind is the kind of the message, such as Events. For Slack, Kind is the title. For Alertmanager, Kind is empty.
+	// Kind is the message kind, such as Events. It is the title for Slack and empty for Alertmanager.
 	Kind string
-	// Events contains the changes to Findings in the message. For Slack, Events is empty.
+	// Events holds the changes to Findings in the message. It is empty for Slack.
 	Events []Event
 	// Problems are the reasons why the real service would reject the request.
 	Problems []string
@@ -86,7 +86,7 @@ type Event struct {
 	Severity string
 }
 
-// Server is a fake receiver of notifications that is safe for concurrent use.
+// Server is a fake notification receiver. It is safe for concurrent use.
 type Server struct {
 	options Options
 	http    *httptest.Server
@@ -118,7 +118,7 @@ func (s *Server) URL(format Format, path ...string) string {
 	return url
 }
 
-// CA returns the certificate of the server in PEM format.
+// CA returns the server's certificate in PEM format.
 func (s *Server) CA() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.http.Certificate().Raw})
 }
@@ -138,7 +138,7 @@ func (s *Server) RespondTo(respond func(*Request) Response) {
 	s.respond = respond
 }
 
-// Requests returns the received requests. If formats are given, Requests returns only requests with these formats.
+// Requests returns the received requests. If formats are given, Requests returns only requests in those formats.
 func (s *Server) Requests(formats ...Format) []*Request {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -130,7 +130,7 @@ func TestManagerKeepsWorkingWhileATenantAndAPodExhaustItsMemory(t *testing.T) {
 	g.Expect(manager.peakMiB(t)).To(BeNumerically("<", manager.limitMiB), "the kernel would kill the manager")
 }
 
-// inParallel calls create n times, with up to four calls in parallel, because the API server needs almost a second for each object.
+// inParallel calls create n times, with up to four calls in parallel, because the API server takes almost a second per object.
 func inParallel(g *WithT, n int, create func(i int) error) {
 	var all sync.WaitGroup
 	errs := make([]error, n)
@@ -161,7 +161,7 @@ func createLargeReports(ctx context.Context, g *WithT, c client.Client) {
 	})
 }
 
-// createLargeAnnotations creates Suppressions with annotations of 250 KiB. The API server accepts at most 256 KiB.
+// createLargeAnnotations creates Suppressions with 250 KiB annotations. The API server accepts at most 256 KiB.
 func createLargeAnnotations(ctx context.Context, g *WithT, c client.Client) {
 	inParallel(g, 80, func(i int) error {
 		return c.Create(ctx, builder.Suppression(attacker, fmt.Sprint("large-", i), strings.Repeat("a", 64), func(s *candorv1alpha1.Suppression) {
@@ -170,7 +170,7 @@ func createLargeAnnotations(ctx context.Context, g *WithT, c client.Client) {
 	})
 }
 
-// createLargePipelines creates as many Pipelines of the maximum size as the quota in docs/operations/hardening.md allows.
+// createLargePipelines creates as many maximum-size Pipelines as the quota in docs/operations/hardening.md allows.
 func createLargePipelines(ctx context.Context, g *WithT, c client.Client) {
 	inParallel(g, 50, func(i int) error {
 		return c.Create(ctx, &fleetmanagementv1alpha1.Pipeline{

@@ -26,7 +26,7 @@ import (
 // runManager is the environment variable that makes the test binary run the manager.
 const runManager = "RUN_MANAGER"
 
-// TestMain runs the manager instead of the tests if startManager started the process. The manager therefore needs no separate binary.
+// TestMain runs the manager instead of the tests if startManager started the process, so the manager needs no separate binary.
 func TestMain(m *testing.M) {
 	if os.Getenv(runManager) == "" {
 		os.Exit(m.Run())
@@ -50,7 +50,7 @@ type process struct {
 	ended    chan struct{}
 }
 
-// startManager starts the manager with the arguments and the Go runtime settings in config/manager, and with additional arguments. The
+// startManager starts the manager with the arguments and the Go runtime settings in config/manager, plus any additional arguments. The
 // manager is stopped after the test.
 func startManager(t *testing.T, arguments ...string) *process {
 	t.Helper()

@@ -20,7 +20,7 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 )
 
-// acceptor validates custom resources of a kind with the code of the API server.
+// acceptor validates custom resources of a kind using the API server's own code.
 type acceptor struct {
 	structural *structuralschema.Structural
 	schema     validation.SchemaValidator

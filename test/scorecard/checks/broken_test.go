@@ -276,7 +276,7 @@ func (b *Bundle) find(name string) *unstructured.Unstructured {
 
 func (b *Bundle) drop(name string) { b.find(name).SetKind("Nothing") }
 
-// editExample sets a field in the example of a kind, or removes it if value is nil.
+// editExample sets a field in the example for a kind, or removes it if value is nil.
 func (b *Bundle) editExample(kind string, value any, path ...string) {
 	examples, _ := b.Examples()
 	for _, object := range examples {

@@ -15,12 +15,12 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Bundle is an OLM bundle, which is a folder with the subfolders manifests and metadata.
+// Bundle is an OLM bundle: a directory with manifests and metadata subdirectories.
 type Bundle struct {
 	*manifests.Bundle
 	// Annotations are the annotations in metadata/annotations.yaml.
 	Annotations map[string]string
-	// Properties and Dependencies are from metadata/properties.yaml and metadata/dependencies.yaml.
+	// Properties and Dependencies come from metadata/properties.yaml and metadata/dependencies.yaml.
 	Properties, Dependencies []property
 }
 
@@ -30,7 +30,7 @@ type property struct {
 	Value json.RawMessage `json:"value"`
 }
 
-// Read reads the bundle in a folder.
+// Read reads the bundle in a directory.
 func Read(folder string) (*Bundle, error) {
 	read, err := manifests.GetBundleFromDir(folder)
 	if err != nil {

@@ -23,7 +23,7 @@ const (
 	committed = root + "/bundle"
 )
 
-// folder is the folder of the bundle that must pass the checks. make bundle-validate can set BUNDLE_DIR to another folder.
+// folder holds the bundle that must pass the checks. make bundle-validate can set BUNDLE_DIR to override it.
 var folder = cmp.Or(os.Getenv("BUNDLE_DIR"), committed)
 
 func bundle(t *testing.T) *Bundle {
@@ -110,8 +110,7 @@ func TestTheIconIsTheOneInTheDocumentation(t *testing.T) {
 	g.Expect(string(embedded)).To(Equal(string(icon)))
 }
 
-// The console would create the initialization resource in the namespace of the operator, but SignalPolicies belong in the namespaces of
-// workloads.
+// The console would create the initialization resource in the operator's namespace, but SignalPolicies belong in workload namespaces.
 func TestConsoleDoesNotOfferAnInitializationResource(t *testing.T) {
 	NewWithT(t).Expect(bundle(t).CSV.Annotations).NotTo(HaveKey("operatorframework.io/initialization-resource"))
 }

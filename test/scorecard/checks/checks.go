@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package checks contains Candor's own tests for its OLM bundle, in addition to the tests of Operator SDK. The tests need neither a cluster
-// nor a network.
+// Package checks contains Candor's own tests for its OLM bundle, in addition to Operator SDK's. The tests need neither a cluster nor a
+// network.
 package checks
 
 import (
@@ -15,7 +15,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// check is one test of the scorecard.
+// check is a single scorecard test.
 type check struct {
 	name string
 	find func(*Bundle, *notes)
@@ -33,7 +33,7 @@ var all = []check{
 	{"metadata", metadata},
 }
 
-// Names returns the names of the tests.
+// Names returns the test names.
 func Names() []string {
 	var names []string
 	for _, c := range all {
@@ -42,7 +42,7 @@ func Names() []string {
 	return names
 }
 
-// Run runs the named tests on the bundle in a folder. If names is empty, Run runs all tests.
+// Run runs the named tests on the bundle in a directory. If names is empty, Run runs all tests.
 func Run(folder string, names ...string) v1alpha3.TestStatus {
 	if len(names) == 0 {
 		names = Names()
@@ -81,7 +81,7 @@ func (n *notes) errorf(format string, arguments ...any) {
 	n.errors = append(n.errors, fmt.Sprintf(format, arguments...))
 }
 
-// remarkf adds a remark, which does not make the test fail.
+// remarkf adds a remark, which does not fail the test.
 func (n *notes) remarkf(format string, arguments ...any) {
 	n.remarks = append(n.remarks, fmt.Sprintf(format, arguments...))
 }

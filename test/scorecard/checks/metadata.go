@@ -17,7 +17,7 @@ const (
 	// internalAnnotation lists the CRDs whose custom resources only Candor creates. The console does not offer a form for these CRDs.
 	internalAnnotation = "operators.operatorframework.io/internal-objects"
 	internalObjects    = `["findings.candor.dev","explanations.candor.dev"]`
-	// behindOpenshift is the difference between the minor versions of Kubernetes and OpenShift 4. For example, OpenShift 4.17 contains
+	// behindOpenshift is the difference between the minor versions of Kubernetes and OpenShift 4. For example, OpenShift 4.17 ships
 	// Kubernetes 1.30.
 	behindOpenshift = 13
 )

@@ -107,7 +107,7 @@ func (b *Bundle) clusterRoles(n *notes) []rbacv1.ClusterRole {
 	return roles
 }
 
-// leastPrivilege checks that the bundle grants no wildcards, no access to Secrets and no privilege escalation.
+// leastPrivilege checks that the bundle grants no wildcards, Secret access or privilege escalation.
 func leastPrivilege(b *Bundle, n *notes) {
 	install := b.strategy()
 	for _, each := range install.ClusterPermissions {
@@ -130,8 +130,8 @@ func leastPrivilege(b *Bundle, n *notes) {
 // fleet is the API group for Fleet Management. The resources in this group affect the whole Fleet Management stack.
 const fleet = "fleetmanagement.grafana.com"
 
-// checkUserRole checks that a role does not add permissions for Fleet Management to standard roles, and that it does not combine
-// TenantPolicies with the resources that they restrict.
+// checkUserRole checks that a role does not add Fleet Management permissions to standard roles, and that it does not combine TenantPolicies
+// with the resources that they restrict.
 func (n *notes) checkUserRole(role rbacv1.ClusterRole) {
 	kinds := map[string]bool{}
 	for _, rule := range role.Rules {

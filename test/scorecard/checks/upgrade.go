@@ -14,7 +14,7 @@ const (
 	namePrefix          = "candor.v"
 )
 
-// upgrade checks that users can upgrade from all older versions, and from no other version, to the version of the bundle.
+// upgrade checks that users can upgrade to this bundle from every older version, and only from those.
 func upgrade(b *Bundle, n *notes) {
 	version := b.CSV.Spec.Version.Version
 	if want := namePrefix + version.String(); b.CSV.Name != want {

@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// webhooks checks that the webhooks match config/webhook, that OLM accepts them, and that the Deployment serves them. webhooks also checks
-// which controllers are enabled.
+// webhooks checks that the webhooks match config/webhook, that OLM accepts them, and that the Deployment serves them. It also checks which
+// controllers are enabled.
 func webhooks(b *Bundle, n *notes) {
 	want, err := configuredWebhooks()
 	if err != nil {
@@ -69,14 +69,14 @@ func configuredWebhooks() (map[string]admissionregistrationv1.ValidatingWebhook,
 	return found, nil
 }
 
-// withoutAddress removes the address of the server, because OLM sets it.
+// withoutAddress removes the server's address because OLM sets it.
 func withoutAddress(w admissionregistrationv1.ValidatingWebhook) admissionregistrationv1.ValidatingWebhook {
 	w.ClientConfig = admissionregistrationv1.WebhookClientConfig{Service: &admissionregistrationv1.ServiceReference{Path: w.ClientConfig.Service.Path}}
 	return w
 }
 
-// withoutMatchConditions removes the match conditions, because bundles do not support them. Without match conditions, the failure policy
-// must be Ignore, so that updates are not blocked while no replica serves the webhook.
+// withoutMatchConditions removes the match conditions because bundles do not support them. Without them, the failure policy must be Ignore,
+// so that updates are not blocked while no replica is serving the webhook.
 func withoutMatchConditions(w admissionregistrationv1.ValidatingWebhook) admissionregistrationv1.ValidatingWebhook {
 	if len(w.MatchConditions) > 0 {
 		w.MatchConditions, w.FailurePolicy = nil, new(admissionregistrationv1.Ignore)
@@ -107,8 +107,8 @@ func listens(deployment appsv1.DeploymentSpec, port int32) bool {
 	})
 }
 
-// optIn contains the environment variables that must be false in the bundle, so that Fleet Management is disabled by default.
-// OLM gives users with the edit role permission to create Pipelines, Collectors and other Fleet Management resources.
+// optIn holds the environment variables that must be false in the bundle so that Fleet Management is disabled by default. OLM gives users
+// with the edit role permission to create Pipelines, Collectors and other Fleet Management resources.
 var optIn = []string{
 	"CANDOR_ENABLE_COLLECTOR_CONTROLLER", "CANDOR_ENABLE_COLLECTOR_DISCOVERY_CONTROLLER", "CANDOR_ENABLE_EXTERNAL_SYNC_CONTROLLER",
 	"CANDOR_ENABLE_PIPELINE_CONTROLLER", "CANDOR_ENABLE_PIPELINE_DISCOVERY_CONTROLLER", "CANDOR_ENABLE_POLICY_CONTROLLER",

@@ -12,8 +12,8 @@ import (
 	"strings"
 )
 
-// ParseURL parses the URL of a source. If credentials is true, the URL must use https. Errors do not contain the URL, because it can
-// contain secrets. ParseURL does not check whether the host is allowed: use a netguard.Guard.
+// ParseURL parses a source URL. If credentials is true, the URL must use https. Errors do not contain the URL, because it can contain
+// secrets. ParseURL does not check whether the host is allowed; use a netguard.Guard for that.
 func ParseURL(address string, credentials bool) (*url.URL, error) {
 	u, err := url.Parse(address)
 	switch {
@@ -24,7 +24,7 @@ func ParseURL(address string, credentials bool) (*url.URL, error) {
 	case u.Hostname() == "":
 		return nil, errors.New("must contain a host, for example https://cmdb.example.com/api/hosts")
 	case u.User != nil:
-		return nil, errors.New("must not contain a username or password: store them in the Secret that secretRef refers to, under the keys username and password")
+		return nil, errors.New("must not contain a username or password: store them in the Secret that secretRef refers to, under the username and password keys")
 	case credentials && u.Scheme != "https":
 		return nil, errors.New("must start with https:// because secretRef is set")
 	}
@@ -45,7 +45,7 @@ func ParseRecordsPath(path string) ([]string, error) {
 	return steps, nil
 }
 
-// Elements of JSONPath that recordsPath does not support: the root, a name in brackets, and a selection of list items.
+// JSONPath elements that recordsPath does not support: the root, a name in brackets, and a selection of list items.
 var (
 	jsonPathRoot   = regexp.MustCompile(`^\$(\.|\[|$)`)
 	jsonPathMember = regexp.MustCompile(`\[['"]([^'"\]]*)['"]\]`)

@@ -33,11 +33,11 @@ func TestSpecsAreValidatedBeforeARequest(t *testing.T) {
 		"credentials without https":     {url: "http://cmdb.example.com", secret: token, kind: fault.Terminal, want: "source.http.url: must start with https:// because secretRef is set"},
 		"an empty field in recordsPath": {url: "https://cmdb.example.com", path: "a..b", kind: fault.Terminal, want: "source.http.recordsPath has an empty field name"},
 		"an invalid certificate":        {url: "https://cmdb.example.com", ca: "hunter2", kind: fault.Terminal, want: "source.http.caCertificates: contains no PEM certificate"},
-		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: secretOf("token", "hunter2"), kind: fault.Retry, want: "the Secret must contain the key bearer-token, or the keys username and password"},
-		"a Secret without data":         {url: "https://cmdb.example.com", secret: secretOf(), kind: fault.Retry, want: "the Secret must contain the key bearer-token"},
-		"a user without a password":     {url: "https://cmdb.example.com", secret: secretOf("username", "hunter2"), kind: fault.Retry, want: "the Secret must contain the key bearer-token"},
-		"a token with two lines":        {url: "https://cmdb.example.com", secret: secretOf("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, want: "key bearer-token of the Secret contains a character that is invalid in HTTP headers"},
-		"a user with a colon":           {url: "https://cmdb.example.com", secret: secretOf("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, want: "key username of the Secret contains a colon"},
+		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: secretOf("token", "hunter2"), kind: fault.Retry, want: "the Secret must contain the bearer-token key, or the username and password keys"},
+		"a Secret without data":         {url: "https://cmdb.example.com", secret: secretOf(), kind: fault.Retry, want: "the Secret must contain the bearer-token key"},
+		"a user without a password":     {url: "https://cmdb.example.com", secret: secretOf("username", "hunter2"), kind: fault.Retry, want: "the Secret must contain the bearer-token key"},
+		"a token with two lines":        {url: "https://cmdb.example.com", secret: secretOf("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, want: "the Secret's bearer-token key contains a character that is invalid in HTTP headers"},
+		"a user with a colon":           {url: "https://cmdb.example.com", secret: secretOf("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, want: "the Secret's username key contains a colon"},
 		"a private address":             {url: "https://10.0.0.1/?sig=hunter2", kind: fault.Terminal, want: "source.http.url: destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private): use another address, or allow a network inside 10.0.0.0/8 with --external-source-allow-cidrs"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -104,7 +104,7 @@ func TestTheAddressIsCheckedWhenConnecting(t *testing.T) {
 	requested := false
 	server := serve(t, (*httptest.Server).Start, func(http.ResponseWriter, *http.Request) { requested = true })
 	s := sourceOf(t, spec(server, ""), nil)
-	// The host name was public when the resource was created, and now resolves to a private address.
+	// The host name was public when the resource was created but now resolves to a private address.
 	strict, err := New(options(t), &fleetmanagementv1alpha1.HTTPSource{URL: "http://cmdb.example.com"}, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	s.client = strict.client
@@ -140,7 +140,7 @@ func TestRedirectsToHTTPOrDeniedNetworksAreRejected(t *testing.T) {
 	for name, test := range map[string]struct{ location, want string }{
 		"to http":              {plain.URL + "/?sig=hunter2", "redirects from https to http are not allowed"},
 		"to a private network": {"https://10.0.0.1/?sig=hunter2", "destination not allowed: 10.0.0.1 is in 10.0.0.0/8"},
-		"to itself":            {"/", "the limit of 3 redirects is exceeded"},
+		"to itself":            {"/", "the limit of 3 redirects was exceeded"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -17,7 +17,7 @@ const (
 	passwordKey = "password"
 )
 
-// credentials contains the value of the Authorization header.
+// credentials holds the value of the Authorization header.
 type credentials struct {
 	authorization string
 	// secrets are the strings that must not appear in errors.
@@ -36,16 +36,16 @@ func readCredentials(secret map[string][]byte) (credentials, error) {
 	switch {
 	case token != "":
 		if strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-			return credentials{}, source.SecretUnreadable("key %s of the Secret contains a character that is invalid in HTTP headers: check the Secret for line breaks", tokenKey)
+			return credentials{}, source.SecretUnreadable("the Secret's %s key contains a character that is invalid in HTTP headers: check the Secret for line breaks", tokenKey)
 		}
 		return credentials{authorization: "Bearer " + token, secrets: []string{token}}, nil
 	case username != "" && password != "":
 		if strings.Contains(username, ":") {
-			return credentials{}, source.SecretUnreadable("key %s of the Secret contains a colon, which Basic authentication does not support: use another username", usernameKey)
+			return credentials{}, source.SecretUnreadable("the Secret's %s key contains a colon, which Basic authentication does not support: use a different username", usernameKey)
 		}
 		basic := base64.StdEncoding.EncodeToString([]byte(username + ":" + password))
 		return credentials{authorization: "Basic " + basic, secrets: []string{password, basic}}, nil
 	default:
-		return credentials{}, source.SecretUnreadable("the Secret must contain the key %s, or the keys %s and %s; remove secretRef if the server needs no credentials", tokenKey, usernameKey, passwordKey)
+		return credentials{}, source.SecretUnreadable("the Secret must contain the %s key, or the %s and %s keys; remove secretRef if the server needs no credentials", tokenKey, usernameKey, passwordKey)
 	}
 }

@@ -31,18 +31,18 @@ const (
 	// maxRedirects is the maximum number of redirects in a fetch.
 	maxRedirects = 3
 	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum length of the response
-	// text in an error, in bytes.
+	// text quoted in an error, in bytes.
 	maxErrorMessage, maxErrorResponse = 200, 64 << 10
 )
 
 // Options contains the dependencies of a Source. Guard and Clock are required.
 type Options struct {
-	// Guard checks the address of the server.
+	// Guard checks the server's address.
 	Guard *netguard.Guard
-	// Proxy returns the proxy for a request. If Proxy is nil, no proxy is used. With a proxy, Guard can check only the URL, because the
+	// Proxy returns the proxy for a request. If nil, no proxy is used. When there is a proxy, Guard can check only the URL, because the
 	// proxy resolves the host name.
 	Proxy func(*http.Request) (*url.URL, error)
-	// ProxyGuard checks the address of the proxy. Defaults to Guard.
+	// ProxyGuard checks the proxy's address. Defaults to Guard.
 	ProxyGuard *netguard.Guard
 	Clock      clock.PassiveClock
 }
@@ -60,8 +60,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New returns the source that a spec defines, without sending any requests. secret is the data of the Secret with the credentials, or nil.
-// Errors are of type *fault.Fault.
+// New returns the source that a spec defines, without sending any requests. secret is the data from the credentials Secret, or nil. Errors
+// are of type *fault.Fault.
 func New(options Options, spec *fleetmanagementv1alpha1.HTTPSource, secret map[string][]byte) (*Source, error) {
 	credentials, err := readCredentials(secret)
 	if err != nil {
@@ -92,7 +92,7 @@ func New(options Options, spec *fleetmanagementv1alpha1.HTTPSource, secret map[s
 	return &Source{client: client, clock: options.Clock, timeout: timeout, method: method, address: address, path: path, credentials: credentials}, nil
 }
 
-// Target returns the scheme, host and port of the server, for rate limits.
+// Target returns the server's scheme, host and port, for rate limiting.
 func (s *Source) Target() string { return targetOf(s.address) }
 
 // Close closes idle connections.
@@ -149,7 +149,7 @@ func (s *Source) describeErrorResponse(response *http.Response) error {
 	return f
 }
 
-// redact replaces the secrets of the request in the text of a response, because some servers repeat the request in their error messages.
+// redact removes the request's secrets from the response text because some servers echo the request in their error messages.
 func (s *Source) redact(text string) string {
 	var pairs []string
 	hide := func(secret string) {

@@ -52,7 +52,6 @@ func serve(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc)
 	return server
 }
 
-// spec returns the spec for a test server.
 func spec(server *httptest.Server, path string) *fleetmanagementv1alpha1.HTTPSource {
 	s := &fleetmanagementv1alpha1.HTTPSource{URL: server.URL, Method: fleetmanagementv1alpha1.MethodGet, RecordsPath: path}
 	if certificate := server.Certificate(); certificate != nil {
@@ -319,7 +318,7 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		asked := spec(serve(t, (*httptest.Server).StartTLS, echo), "")
 		asked.CACertificates = ""
 		_, err := fetch(t.Context(), sourceOf(t, asked, secretOf("bearer-token", "hunter2")), "")
-		NewWithT(t).Expect(err).To(MatchError("the request failed: the certificate of the server is not trusted: x509: certificate signed by unknown authority"))
+		NewWithT(t).Expect(err).To(MatchError("the request failed: the server's certificate is not trusted: x509: certificate signed by unknown authority"))
 	})
 	t.Run("a server without TLS", func(t *testing.T) {
 		asked := spec(serve(t, (*httptest.Server).Start, echo), "")

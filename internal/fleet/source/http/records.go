@@ -17,8 +17,8 @@ import (
 // maxElement is the maximum size of a record, or of a string outside the records, in bytes.
 const maxElement = 1 << 20
 
-// decode calls take for each record while it reads the response, so a large response needs little memory. Numbers keep their notation.
-// decode returns the number of list elements that are not records. If decode returns an error, take might not have received all records.
+// decode calls take for each record as it reads the response, so a large response uses little memory. Numbers keep their original notation.
+// decode returns the number of list elements that are not records. If it returns an error, take might not have received all records.
 func decode(body io.Reader, path []string, take func(source.Record)) (skipped int, err error) {
 	limited := &elementReader{Reader: body}
 	buffered := bufio.NewReader(limited)
@@ -162,7 +162,7 @@ func (d *decoder) next() (json.Token, error) {
 	return d.Token()
 }
 
-// explain returns an error that can be shown to users, because it contains no data from the response.
+// explain returns an error that can be shown to users. It contains no data from the response.
 func (d *decoder) explain(err error) error {
 	var ours problem
 	switch {
@@ -201,7 +201,7 @@ func describe(token json.Token) string {
 
 var errLargeElement = fmt.Errorf("the response contains a record or value larger than %d bytes: configure the server to return only the mapped fields", maxElement)
 
-// elementReader reads a body and fails if one element needs more than maxElement bytes. The decoder sets read to zero after each element.
+// elementReader reads a body and fails if a single element exceeds maxElement bytes. The decoder resets read to zero after each element.
 type elementReader struct {
 	io.Reader
 	read int

@@ -21,15 +21,15 @@ import (
 type Opener struct {
 	// Guard checks the addresses of sources.
 	Guard *netguard.Guard
-	// Proxy returns the proxy for an HTTP request. If Proxy is nil, no proxy is used. Connections to databases never use a proxy.
+	// Proxy returns the proxy for an HTTP request. If nil, no proxy is used. Database connections never use a proxy.
 	Proxy func(*http.Request) (*url.URL, error)
-	// ProxyGuard checks the address of the proxy. Defaults to Guard.
+	// ProxyGuard checks the proxy's address. Defaults to Guard.
 	ProxyGuard *netguard.Guard
 	Clock      clock.PassiveClock
 }
 
-// Open returns a source, and a name that identifies its server for rate limits. Open does not connect to the source. secret is the data of
-// the Secret in spec.SecretRef. Errors are of type *fault.Fault, and do not contain secrets. The caller must close the source.
+// Open returns a source and a name that identifies its server for rate limiting. It does not connect to the source. secret is the data from
+// the Secret that spec.SecretRef refers to. Errors are of type *fault.Fault and do not contain secrets. The caller must close the source.
 func (o *Opener) Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (source.Source, string, error) {
 	switch {
 	case spec.SecretRef == nil:

@@ -31,7 +31,7 @@ func TestSourcesAreCreatedFromASpecAndASecret(t *testing.T) {
 	}{
 		"HTTP":                      {fleetmanagementv1alpha1.ExternalSource{HTTP: web}, nil, "https://cmdb.example.com:443", ""},
 		"HTTP with a token":         {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, map[string][]byte{"bearer-token": []byte("hunter2")}, "https://cmdb.example.com:443", ""},
-		"HTTP with an empty Secret": {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, nil, "", "the Secret must contain the key bearer-token"},
+		"HTTP with an empty Secret": {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, nil, "", "the Secret must contain the bearer-token key"},
 		"SQL":                       {fleetmanagementv1alpha1.ExternalSource{SQL: database, SecretRef: ref}, dsn, "sql:postgres@db.example.com:5432", ""},
 		"SQL without a Secret":      {fleetmanagementv1alpha1.ExternalSource{SQL: database}, dsn, "", "secretRef is required"},
 		"neither HTTP nor SQL":      {fleetmanagementv1alpha1.ExternalSource{Kind: fleetmanagementv1alpha1.SourceHTTP}, nil, "", "set source.http if source.kind is HTTP, or source.sql if source.kind is SQL"},

@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// limitedDialer limits the total amount of data that the connections of a fetch can receive, because the drivers do not limit the amount.
+// limitedDialer caps the total amount of data received during a fetch because the drivers have no such limit.
 type limitedDialer struct {
 	dialer   *net.Dialer
 	maxBytes int64
@@ -45,11 +45,11 @@ func (c limitedConn) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// checkAddress returns an error if the guard denies the host of an address.
+// checkAddress returns an error if the guard denies the host in an address.
 func checkAddress(guard *netguard.Guard, address string) error {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return errors.New("must contain the host and port of the server")
+		return errors.New("must contain the server's host and port")
 	}
 	return guard.CheckHost(host)
 }

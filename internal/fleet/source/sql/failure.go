@@ -20,9 +20,8 @@ import (
 // maxMessage is the maximum length in bytes of a database message in an error.
 const maxMessage = 200
 
-// describeError returns a fault that can be shown to users. The text of driver errors is omitted, because the text can contain usernames,
-// database names and addresses. Messages from the database are included only for errors in the query, because other messages can contain
-// data.
+// describeError returns a fault that can be shown to users. The text of driver errors is omitted because it can contain usernames, database
+// names and addresses. Messages from the database are included only for errors in the query because other messages can contain data.
 func describeError(err error, limits limits) *fault.Fault {
 	var (
 		known         problem
@@ -89,7 +88,7 @@ func describeMySQLError(e *mysql.MySQLError, limits limits) string {
 	case 1049:
 		return missingDatabase
 	case 1142, 1143, 1227, 1370: // the message contains the username
-		return fmt.Sprintf("the user in the dsn lacks a permission for the query (error %d)", e.Number)
+		return fmt.Sprintf("the user in the dsn lacks a permission that the query requires (error %d)", e.Number)
 	case 1052, 1054, 1055, 1060, 1064, 1066, 1109, 1146, 1149, 1305:
 		return fmt.Sprintf("%s%s (error %d)", invalidQuery, message, e.Number)
 	default:

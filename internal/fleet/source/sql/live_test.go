@@ -25,7 +25,6 @@ import (
 
 func TestMain(m *testing.M) { os.Exit(databases.Run(m)) }
 
-// testDatabase is a running database.
 type testDatabase struct {
 	driver, dsn string
 	exec        func(t *testing.T, statements ...string)
@@ -75,14 +74,14 @@ func newMariaDB(t *testing.T) testDatabase {
 	return db
 }
 
-// each runs a test with PostgreSQL and with MariaDB.
+// each runs a test against both PostgreSQL and MariaDB.
 func each(t *testing.T, test func(*testing.T, testDatabase)) {
 	for name, of := range map[string]func(*testing.T) testDatabase{"PostgreSQL": newPostgres, "MariaDB": newMariaDB} {
 		t.Run(name, func(t *testing.T) { test(t, of(t)) })
 	}
 }
 
-// query returns a source for a query. Tests can change the limits of the source.
+// query returns a source for a query. Tests can change its limits.
 func (db testDatabase) query(t *testing.T, query string) *Source {
 	t.Helper()
 	s, err := New(Options{Guard: loopback(t)}, spec(db.driver, query), map[string][]byte{"dsn": []byte(db.dsn)})
@@ -249,7 +248,7 @@ func TestErrorsForBinaryValuesNameTheColumn(t *testing.T) {
 func TestDuplicateColumnNamesAreRejected(t *testing.T) {
 	each(t, func(t *testing.T, db testDatabase) {
 		_, err := db.fetch(t, "SELECT 1 AS id, 2 AS id")
-		NewWithT(t).Expect(err).To(MatchError(`the query returns two columns with the name "id": rename one of them with AS`))
+		NewWithT(t).Expect(err).To(MatchError(`the query returns two columns named "id": rename one of them with AS`))
 	})
 }
 

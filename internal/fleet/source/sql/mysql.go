@@ -20,14 +20,14 @@ import (
 )
 
 var (
-	// mysqlOptions are the allowed options in a DSN, in addition to session variables.
+	// mysqlOptions are the options allowed in a DSN, in addition to session variables.
 	mysqlOptions = []string{
 		"allowCleartextPasswords", "allowFallbackToPlaintext", "allowNativePasswords", "charset", "checkConnLiveness", "clientFoundRows", "collation",
 		"columnsWithAlias", "connectionAttributes", "interpolateParams", "loc", "maxAllowedPacket", "parseTime", "readTimeout", "rejectReadOnly",
 		"timeTruncate", "timeout", "tls", "writeTimeout", "autocommit",
 	}
 	mysqlVariable = regexp.MustCompile(`^[a-z]+(_[a-z0-9]+)+$`)
-	// mysqlUnsupported are options of the driver that Candor does not support.
+	// mysqlUnsupported are driver options that Candor does not support.
 	mysqlUnsupported = []string{"allowAllFiles", "allowOldPasswords", "compress", "multiStatements", "serverPubKey", "strict"}
 )
 
@@ -112,8 +112,7 @@ func (m *mysqlDatabase) query(ctx context.Context, dialer *limitedDialer, query 
 	return readMySQLRows(result, rows)
 }
 
-// configureSession limits the duration of statements, and sets the time zone to UTC. MariaDB and MySQL use different variables for the
-// maximum duration.
+// configureSession sets a statement timeout and sets the time zone to UTC. MariaDB and MySQL use different variables for the timeout.
 func configureSession(ctx context.Context, connection *sql.Conn, limits limits) error {
 	_, err := connection.ExecContext(ctx, "SET SESSION max_statement_time = "+strconv.FormatFloat(limits.statement.Seconds(), 'f', 3, 64))
 	if mysqlError := (*mysql.MySQLError)(nil); errors.As(err, &mysqlError) && mysqlError.Number == errorUnknownVariable {

@@ -20,7 +20,7 @@ import (
 	"github.com/jackc/pgx/v5/pgtype"
 )
 
-// postgresOptions are the allowed options in a DSN. Options that refer to files are not allowed.
+// postgresOptions are the options allowed in a DSN. Options that refer to files are excluded.
 var postgresOptions = []string{
 	"host", "port", "dbname", "user", "password", "sslmode", "ssl", "sslnegotiation", "sslsni", "connect_timeout", "channel_binding",
 	"require_auth", "target_session_attrs", "min_protocol_version", "max_protocol_version", "application_name", "options", "search_path",
@@ -34,7 +34,7 @@ type postgres struct{ config *pgconn.Config }
 // openPostgres parses a DSN. Errors do not contain the DSN.
 func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	if found := postgresFileOptions.FindStringSubmatch(dsn); found != nil {
-		return nil, fmt.Errorf("contains the option %s, which is not supported: remove it. To trust a certificate authority, store its certificate in the Secret under the key %s", found[1], caKey)
+		return nil, fmt.Errorf("contains the option %s, which is not supported: remove it. To trust a certificate authority, store its certificate in the Secret under the %s key", found[1], caKey)
 	}
 	allowed := pgconn.ParseConfigOptions{ConnStringAllowedKeys: postgresOptions}
 	if _, err := pgconn.ParseConfigWithOptions(dsn, allowed); err != nil {
@@ -53,7 +53,7 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	p := &postgres{config}
 	for _, address := range p.addresses() {
 		if strings.ContainsAny(address, `/\@`) {
-			return nil, errors.New("must contain the host of the server: sockets are not supported")
+			return nil, errors.New("must contain the server's host: sockets are not supported")
 		}
 	}
 	return p, nil
@@ -105,7 +105,7 @@ func (p *postgres) addresses() (addresses []string) {
 	return addresses
 }
 
-// beginTransaction begins a read-only transaction. The settings limit the duration of statements and determine the format of values.
+// beginTransaction begins a read-only transaction. The settings apply a statement timeout and determine how values are formatted.
 const beginTransaction = `BEGIN READ ONLY; SET LOCAL statement_timeout = %d; SET LOCAL client_encoding = 'UTF8'; SET LOCAL datestyle = 'ISO'; ` +
 	`SET LOCAL timezone = 'UTC'; SET LOCAL bytea_output = 'hex'; SET LOCAL standard_conforming_strings = on`
 
@@ -116,7 +116,7 @@ func (p *postgres) query(ctx context.Context, dialer *limitedDialer, query strin
 	if err != nil {
 		return err
 	}
-	// Closing the connection also rolls back the transaction. The timeout is necessary for servers that do not respond.
+	// Closing the connection also rolls back the transaction. The timeout guards against unresponsive servers.
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 		defer cancel()

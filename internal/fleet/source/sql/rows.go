@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// problem is an error that can be shown to users, because it contains no data from the database.
+// problem is an error that can be shown to users because it contains no data from the database.
 type problem struct{ error }
 
 func problemf(format string, args ...any) error { return problem{fmt.Errorf(format, args...)} }
@@ -33,7 +33,7 @@ func (r *rowReader) setColumns(columns []string) error {
 	seen := make(map[string]bool, len(columns))
 	for _, column := range columns {
 		if seen[column] {
-			return problemf("the query returns two columns with the name %.60q: rename one of them with AS", column)
+			return problemf("the query returns two columns named %.60q: rename one of them with AS", column)
 		}
 		seen[column] = true
 	}

@@ -26,17 +26,17 @@ const (
 // Keys in the Secret that secretRef refers to.
 const (
 	dsnKey = "dsn"
-	// caKey is an optional key with the PEM certificates of additional certificate authorities.
+	// caKey is an optional key that holds additional PEM-encoded CA certificates.
 	caKey = "ca.crt"
 )
 
-// limits restricts the duration and the size of a fetch.
+// limits restricts the duration and size of a fetch.
 type limits struct {
-	// fetch and statement are the maximum durations of a fetch and of its query. statement is shorter, so that the database itself cancels
-	// a slow query.
+	// fetch and statement are the timeouts for a fetch and for its query. statement is shorter, so that the database itself cancels a slow
+	// query.
 	fetch, statement time.Duration
-	// records is the maximum number of records, and bytes is their maximum total size. received is the maximum number of bytes from the
-	// server.
+	// records is the maximum number of records, and bytes is their maximum total size. received is the maximum number of bytes read from
+	// the server.
 	records         int
 	bytes, received int64
 }
@@ -52,7 +52,6 @@ type Options struct {
 }
 
 type database interface {
-	// query runs a query and passes its rows to a rowReader.
 	query(ctx context.Context, dialer *limitedDialer, query string, limits limits, rows *rowReader) error
 	// addresses returns the host and port of each server.
 	addresses() []string
@@ -69,8 +68,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New returns the source that a spec defines, without connecting to the database. secret is the data of the Secret with the credentials.
-// Errors are of type *fault.Fault.
+// New returns the source that a spec defines, without connecting to the database. secret is the data from the credentials Secret. Errors
+// are of type *fault.Fault.
 func New(options Options, spec *fleetmanagementv1alpha1.SQLSource, secret map[string][]byte) (*Source, error) {
 	if spec.Driver != postgresDriver && spec.Driver != mysqlDriver {
 		return nil, source.Invalid("source.sql.driver must be %s or %s", postgresDriver, mysqlDriver)
@@ -80,19 +79,19 @@ func New(options Options, spec *fleetmanagementv1alpha1.SQLSource, secret map[st
 	}
 	dsn := strings.TrimSpace(string(secret[dsnKey]))
 	if dsn == "" {
-		return nil, source.SecretUnreadable("secretRef is required, and its Secret must contain the key %s", dsnKey)
+		return nil, source.SecretUnreadable("secretRef is required, and its Secret must contain the %s key", dsnKey)
 	}
 	roots, err := egress.Roots(secret[caKey])
 	if err != nil {
-		return nil, source.SecretUnreadable("key %s of the Secret: %w", caKey, err)
+		return nil, source.SecretUnreadable("the Secret's %s key: %w", caKey, err)
 	}
 	database, err := open(spec.Driver, dsn, roots)
 	if err != nil {
-		return nil, source.SecretUnreadable("key %s of the Secret %w", dsnKey, err)
+		return nil, source.SecretUnreadable("the Secret's %s key %w", dsnKey, err)
 	}
 	for _, address := range database.addresses() {
 		if err := checkAddress(options.Guard, address); err != nil {
-			return nil, source.Failed("key %s of the Secret: %w", dsnKey, err)
+			return nil, source.Failed("the Secret's %s key: %w", dsnKey, err)
 		}
 	}
 	target := "sql:" + spec.Driver + "@" + strings.ToLower(strings.Join(database.addresses(), ","))
@@ -106,13 +105,13 @@ func open(driver, dsn string, roots *x509.CertPool) (database, error) {
 	return openMySQL(dsn, roots)
 }
 
-// Target returns the driver and the addresses of the servers, for rate limits.
+// Target returns the driver and the server addresses, for rate limiting.
 func (s *Source) Target() string { return s.target }
 
 // Close does nothing, because each fetch closes its connection.
 func (s *Source) Close() error { return nil }
 
-// Fetch implements source.Source. The known version is ignored, because query results have no version.
+// Fetch implements source.Source. The known version is ignored because query results have no version.
 func (s *Source) Fetch(ctx context.Context, _ string, take func(source.Record)) (source.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.fetch)
 	defer cancel()

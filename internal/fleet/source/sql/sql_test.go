@@ -32,7 +32,7 @@ func guard(t *testing.T, options netguard.Options) *netguard.Guard {
 
 func tenant(t *testing.T) *netguard.Guard { return guard(t, netguard.Options{}) }
 
-// loopback returns a guard that allows loopback and private addresses, because the test databases use them.
+// loopback returns a guard that allows loopback and private addresses because the test databases use them.
 func loopback(t *testing.T) *netguard.Guard {
 	return guard(t, netguard.Options{Allow: []string{"127.0.0.0/8", "::1/128", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"}})
 }
@@ -49,11 +49,11 @@ func with(t *testing.T, g *netguard.Guard, driver, dsn string) (*Source, error) 
 
 func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 	const (
-		unreadablePG = "key dsn of the Secret is invalid: use postgres://user:password@host:5432/database?sslmode=verify-full"
-		unreadableMy = "key dsn of the Secret is invalid: use user:password@tcp(host:3306)/database?tls=true"
-		unknownMy    = "key dsn of the Secret contains an unknown option"
+		unreadablePG = "the Secret's dsn key is invalid: use postgres://user:password@host:5432/database?sslmode=verify-full"
+		unreadableMy = "the Secret's dsn key is invalid: use user:password@tcp(host:3306)/database?tls=true"
+		unknownMy    = "the Secret's dsn key contains an unknown option"
 		files        = "which is not supported"
-		host         = "must contain the host of the server"
+		host         = "must contain the server's host"
 		networks     = "must contain the server in the form tcp(host:3306)"
 		forbidden    = "which is not supported"
 	)
@@ -67,7 +67,7 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		"a DSN for MySQL":                  {"mysql", "u:hunter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
 		"a DSN for MySQL with options":     {"mysql", "u:hunter2@tcp(DB.example.com:3307)/inventory?tls=true&parseTime=true&loc=Local&charset=utf8mb4&sql_mode=ANSI", "sql:mysql@db.example.com:3307", ""},
 		"a slash in the password":          {"mysql", "u:hun/ter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
-		"no DSN":                           {"postgres", " \n", "", "secretRef is required, and its Secret must contain the key dsn"},
+		"no DSN":                           {"postgres", " \n", "", "secretRef is required, and its Secret must contain the dsn key"},
 		"an invalid DSN":                   {"postgres", "hunter2", "", unreadablePG},
 		"a DSN for the other driver":       {"postgres", "u:hunter2@tcp(db.example.com:3306)/inventory", "", unreadablePG},
 		"a URL for MySQL":                  {"mysql", "mysql://u:hunter2@db.example.com:3306/inventory", "", ""},
@@ -99,7 +99,7 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		"compression":                          {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "contains the option compress, " + forbidden},
 		"an unknown option for MySQL":          {"mysql", "u:p@tcp(db.example.com)/x?hunter2=1", "", unknownMy},
 		"a password that looks like an option": {"mysql", "u:p/a?hunter2=x@tcp(db.example.com)", "", unknownMy},
-		"a private address":                    {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "key dsn of the Secret: destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private)"},
+		"a private address":                    {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "the Secret's dsn key: destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private)"},
 		"a metadata service after a server":    {"postgres", "postgres://u:hunter2@db.example.com,169.254.169.254/x", "", "destination not allowed: 169.254.169.254 is in"},
 		"loopback, for MySQL":                  {"mysql", "u:hunter2@tcp(localhost)/x", "", "destination not allowed: localhost (127.0.0.1) is in"},
 		"no address, for MySQL":                {"mysql", "u:hunter2@/x", "", "destination not allowed: 127.0.0.1 is in"},
@@ -212,7 +212,7 @@ func TestCertificatesInTheSecretAreTrusted(t *testing.T) {
 
 			secret["ca.crt"] = []byte("hunter2")
 			_, err = New(Options{Guard: tenant(t)}, spec(test.driver, "SELECT 1"), secret)
-			g.Expect(err).To(MatchError(HavePrefix("key ca.crt of the Secret: contains no PEM certificate")))
+			g.Expect(err).To(MatchError(HavePrefix("the Secret's ca.crt key: contains no PEM certificate")))
 		})
 	}
 }
@@ -230,8 +230,8 @@ func authority(t *testing.T) string {
 	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
 }
 
-// secured starts a server that performs a TLS handshake like PostgreSQL and then closes the connection. secured returns the address and the
-// certificate of the server.
+// secured starts a server that performs a PostgreSQL-style TLS handshake and then closes the connection. It returns the server's address
+// and certificate.
 func secured(t *testing.T) (string, string) {
 	t.Helper()
 	server := httptest.NewTLSServer(nil)
@@ -258,8 +258,8 @@ func secured(t *testing.T) (string, string) {
 func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 	address, certificate := secured(t)
 	for name, test := range map[string]struct{ mode, ca, want string }{
-		"verify-full without the certificate": {"verify-full", "", "the connection to the database failed: the certificate of the server is not trusted: x509: "},
-		"verify-ca without the certificate":   {"verify-ca", "", "the connection to the database failed: the certificate of the server is not trusted: x509: "},
+		"verify-full without the certificate": {"verify-full", "", "the connection to the database failed: the server's certificate is not trusted: x509: "},
+		"verify-ca without the certificate":   {"verify-ca", "", "the connection to the database failed: the server's certificate is not trusted: x509: "},
 		"verify-full with the certificate":    {"verify-full", certificate, "the connection to the database failed: the server closed the connection"},
 		"verify-ca with the certificate":      {"verify-ca", certificate, "the connection to the database failed: the server closed the connection"},
 	} {

@@ -22,14 +22,14 @@ const (
 	apiVersion     = "2023-06-01"
 )
 
-// Backend is a client for the Messages API, and is safe for concurrent use.
+// Backend is a client for the Messages API. It is safe for concurrent use.
 type Backend struct {
 	options llm.Options
 }
 
 var _ llm.Backend = (*Backend)(nil)
 
-// New returns a Backend. If options contains no base URL, the Backend sends requests to https://api.anthropic.com.
+// New returns a Backend. The base URL defaults to https://api.anthropic.com.
 func New(options llm.Options) *Backend {
 	options.BaseURL = cmp.Or(options.BaseURL, defaultBaseURL)
 	return &Backend{options: options}
@@ -102,7 +102,7 @@ func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 		return llm.Response{}, err
 	}
 	if r.Type != "message" {
-		return llm.Response{}, llm.UnusableResponse(llm.InvalidOutput, llm.Usage{}, "the response does not have the format of the Messages API; check model.provider and model.baseURL")
+		return llm.Response{}, llm.UnusableResponse(llm.InvalidOutput, llm.Usage{}, "the response is not in the Messages API format; check model.provider and model.baseURL")
 	}
 	usage := llm.Usage{
 		InputTokens:  llm.Tokens(r.Usage.InputTokens) + llm.Tokens(r.Usage.CacheCreationInputTokens) + llm.Tokens(r.Usage.CacheReadInputTokens),
@@ -114,7 +114,7 @@ func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 	case "max_tokens":
 		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, "the response reached the maximum length; increase model.maxOutputTokens")
 	case "model_context_window_exceeded":
-		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, "request and response exceed the context window; choose a model with a larger context window")
+		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, "the request and response exceed the context window; choose a model with a larger context window")
 	case "tool_use", "pause_turn":
 		return llm.Response{}, llm.UnusableResponse(llm.InvalidOutput, usage, "the model called a tool instead of responding; try another model")
 	}

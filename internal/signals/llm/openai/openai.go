@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package openai sends requests to OpenAI's Chat Completions API, and to compatible servers.
+// Package openai sends requests to OpenAI's Chat Completions API and to compatible servers.
 package openai
 
 import (
@@ -20,14 +20,14 @@ const (
 	schemaName     = "hypotheses"
 )
 
-// Backend is a client for the Chat Completions API, and is safe for concurrent use.
+// Backend is a client for the Chat Completions API. It is safe for concurrent use.
 type Backend struct {
 	options llm.Options
 }
 
 var _ llm.Backend = (*Backend)(nil)
 
-// New returns a Backend. If options contains no base URL, the Backend sends requests to https://api.openai.com/v1.
+// New returns a Backend. The base URL defaults to https://api.openai.com/v1.
 func New(options llm.Options) *Backend {
 	options.BaseURL = cmp.Or(options.BaseURL, defaultBaseURL)
 	return &Backend{options: options}
@@ -98,7 +98,8 @@ func (*Backend) Render(prompt llm.Prompt, model *candorv1alpha1.Model) ([]byte, 
 	return body, nil
 }
 
-// Call implements llm.Backend. Without an API key, Call sends no Authorization header, because many servers in a cluster need no key.
+// Call implements llm.Backend. If there is no API key, it omits the Authorization header, because many in-cluster servers do not require
+// one.
 func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 	exchange, err := llm.NewExchange(b.options)
 	if err != nil {
@@ -122,7 +123,7 @@ func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 		return llm.Response{}, llm.UnusableResponse(llm.Refused, usage, "the model or a content filter declined to respond; try another model")
 	case choice.FinishReason == "length":
 		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, fmt.Sprintf(
-			"the response was truncated after %d tokens; increase model.maxOutputTokens, or the context size of the server", usage.OutputTokens))
+			"the response was truncated after %d tokens; increase model.maxOutputTokens or the server's context size", usage.OutputTokens))
 	case choice.FinishReason == "tool_calls", choice.FinishReason == "function_call":
 		return llm.Response{}, llm.UnusableResponse(llm.InvalidOutput, usage, "the model called a tool instead of responding; try another model")
 	}

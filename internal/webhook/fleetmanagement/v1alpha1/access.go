@@ -19,9 +19,9 @@ import (
 
 // +kubebuilder:rbac:groups=authorization.k8s.io,resources=subjectaccessreviews,verbs=create
 
-// Access checks permissions of users.
+// Access checks user permissions.
 type Access interface {
-	// Create sends a SubjectAccessReview, and stores the result in its status.
+	// Create sends a SubjectAccessReview and stores the result in its status.
 	Create(ctx context.Context, review client.Object, opts ...client.CreateOption) error
 }
 
@@ -34,8 +34,8 @@ type targetAccess[T client.Object] struct {
 	spec   func(T) any
 }
 
-// authorizer returns a function that rejects a discovery if its user has no permission in the target namespace, or if the permission
-// cannot be checked.
+// authorizer returns a function that rejects a discovery if the requesting user lacks permission in the target namespace, or if the
+// permission cannot be checked.
 func (a targetAccess[T]) authorizer(o Options) authorize[T] {
 	if o.Access == nil {
 		return nil
@@ -47,7 +47,7 @@ func (a targetAccess[T]) authorizer(o Options) authorize[T] {
 		}
 		request, err := admission.RequestFromContext(ctx)
 		if err != nil {
-			return nil, checkFailed("the user of the request", err)
+			return nil, checkFailed("the requesting user", err)
 		}
 		review := &authorizationv1.SubjectAccessReview{Spec: newReviewSpec(request.UserInfo)}
 		review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
@@ -63,7 +63,7 @@ func (a targetAccess[T]) authorizer(o Options) authorize[T] {
 			return nil, nil
 		}
 		return field.ErrorList{field.Forbidden(spec.Child("targetNamespace"), fmt.Sprintf(
-			"%s must have permission to create %s in the namespace %s: request a Role in this namespace, or remove targetNamespace",
+			"%s must have permission to create %s in the namespace %s: request a Role in that namespace, or remove targetNamespace",
 			request.UserInfo.Username, a.resource, target))}, nil
 	}
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
 )
 
-// remoteTimeout is the timeout of a validation by Fleet Management, including the wait for the rate limiter. The API server waits 5
-// seconds for the webhook.
+// remoteTimeout is the timeout for validation by Fleet Management, including the wait for the rate limiter. The API server waits 5 seconds
+// for the webhook.
 const remoteTimeout = 2 * time.Second
 
 // Checker validates Pipelines in Fleet Management.
@@ -27,8 +27,8 @@ type Checker interface {
 	Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error
 }
 
-// validateRemotely lets Fleet Management validate new Pipelines, and updates that change the pipeline in Fleet Management. Without a
-// response, it accepts the Pipeline with a warning.
+// validateRemotely sends a Pipeline to Fleet Management for validation when it is created, or when an update changes the resulting
+// pipeline. If there is no response, it accepts the Pipeline with a warning.
 func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, o Options) ([]string, field.ErrorList) {
 	if o.Checker == nil || pipelines.IsMirror(p) || old != nil && hashOf(old) == hashOf(p) {
 		return nil, nil
@@ -42,7 +42,7 @@ func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipel
 	if f := fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed); f.Kind != fault.Terminal || f.Reason != fleetmanagementv1alpha1.ReasonValidationError {
 		return []string{path.String() + ": Fleet Management could not validate the configuration: " + err.Error()}, nil
 	}
-	message := "Fleet Management rejects the configuration: " + messageOf(err)
+	message := "Fleet Management rejected the configuration: " + messageOf(err)
 	if o.Enforce {
 		return nil, field.ErrorList{field.Invalid(path, field.OmitValueType{}, message)}
 	}
@@ -54,7 +54,7 @@ func hashOf(p *fleetmanagementv1alpha1.Pipeline) string {
 	return pipelines.Hash(pipelines.Desired(p, nameOf(p)))
 }
 
-// messageOf returns the message from Fleet Management in err or, if there is none, the complete text of err.
+// messageOf returns the Fleet Management message in err, or the full error text if there is none.
 func messageOf(err error) string {
 	if e := (*client.Error)(nil); errors.As(err, &e) && e.Message != "" {
 		return e.Message

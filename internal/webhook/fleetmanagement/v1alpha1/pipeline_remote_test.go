@@ -19,7 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// checker returns a fixed result for each Pipeline.
+// checker returns the same result for every Pipeline.
 type checker struct {
 	err error
 	// hangs means that Check does not return until ctx is canceled.
@@ -45,7 +45,7 @@ var rejection = &fault.Fault{
 
 func TestRemoteValidation(t *testing.T) {
 	const (
-		rejected     = "spec.contents: Fleet Management rejects the configuration: no such component"
+		rejected     = "spec.contents: Fleet Management rejected the configuration: no such component"
 		notValidated = "spec.contents: Fleet Management could not validate the configuration: "
 	)
 	wait := func(reason string) error {
@@ -62,10 +62,10 @@ func TestRemoteValidation(t *testing.T) {
 		"rejected":               {err: rejection, warning: rejected},
 		"rejected with enforcement": {
 			err: rejection, enforce: true,
-			message: `Pipeline.fleetmanagement.grafana.com "logs" is invalid: spec.contents: Invalid value: Fleet Management rejects the configuration: no such component`,
+			message: `Pipeline.fleetmanagement.grafana.com "logs" is invalid: spec.contents: Invalid value: Fleet Management rejected the configuration: no such component`,
 		},
 		"rejected without a message": {
-			err: &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errors.New("413")}, warning: "spec.contents: Fleet Management rejects the configuration: 413",
+			err: &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errors.New("413")}, warning: "spec.contents: Fleet Management rejected the configuration: 413",
 		},
 		"rate limit":           {err: wait("RateLimited"), enforce: true, warning: notValidated + "RateLimited"},
 		"missing credentials":  {err: wait("NoCredentials"), enforce: true, warning: notValidated + "NoCredentials"},

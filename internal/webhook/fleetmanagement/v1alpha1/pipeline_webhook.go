@@ -22,7 +22,7 @@ import (
 
 // Names finds Pipelines by their name in Fleet Management.
 type Names interface {
-	// Taken returns the namespace and name of another Pipeline in this cluster that needs the same name in Fleet Management as p, or an
+	// Taken returns the namespace and name of another Pipeline in this cluster that uses the same name in Fleet Management as p, or an
 	// empty string.
 	Taken(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (by string, err error)
 }
@@ -48,7 +48,7 @@ func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 	}
 }
 
-// checkName rejects a Pipeline that needs the same name as another Pipeline. Mirrors are always allowed. If the names cannot be listed, the
+// checkName rejects a Pipeline that uses the same name as another Pipeline. Mirrors are always allowed. If the names cannot be listed, the
 // controller reports the conflict later. names can be nil.
 func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, names Names) field.ErrorList {
 	if names == nil || pipelines.IsMirror(p) || old != nil && sameName(old, p) && !pipelines.IsMirror(old) {
@@ -56,7 +56,7 @@ func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, na
 	}
 	by, err := names.Taken(ctx, p)
 	if err != nil {
-		log.FromContext(ctx).V(1).Info("Cannot check whether the name of a Pipeline is in use", "error", err.Error())
+		log.FromContext(ctx).V(1).Info("Cannot check whether a Pipeline's name is in use", "error", err.Error())
 		return nil
 	}
 	if by == "" {

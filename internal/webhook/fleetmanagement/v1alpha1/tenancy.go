@@ -25,29 +25,29 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// authorizeTimeout is the timeout of each check of TenantPolicies or permissions. The API server waits 5 seconds for the webhook.
+// authorizeTimeout is the timeout for each TenantPolicy or permission check. The API server waits 5 seconds for the webhook.
 const authorizeTimeout = 2 * time.Second
 
 // namespacePollInterval is the interval at which the cache is checked for a new namespace.
 const namespacePollInterval = 50 * time.Millisecond
 
-// Tenancy returns the rules in TenantPolicies.
+// Tenancy provides the rules that TenantPolicies define.
 type Tenancy interface {
 	// RulesFor returns the rules for requests from a user in a namespace.
 	RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error)
 }
 
-// tenantRule checks whether TenantPolicies allow an object of a kind.
+// tenantRule checks whether TenantPolicies allow an object of type T.
 type tenantRule[T client.Object] struct {
 	// relevant returns the parts of an object that the rule checks. Updates that do not change these parts are allowed.
 	relevant func(T) any
-	// target returns the second namespace whose policies apply, or an empty string. It can be nil.
+	// target returns an additional namespace whose policies apply, or an empty string. It can be nil.
 	target func(T) string
-	// check returns the violations of the rules. old is nil for a new object.
+	// check returns any rule violations. old is nil for a new object.
 	check func(old, now T, rules tenant.Rules) field.ErrorList
 }
 
-// authorizer returns a function that rejects an object if TenantPolicies do not allow it, or if the TenantPolicies cannot be read.
+// authorizer returns a function that rejects an object if TenantPolicies do not allow it or cannot be read.
 func (r tenantRule[T]) authorizer(o Options) authorize[T] {
 	if o.Tenancy == nil {
 		return nil
@@ -58,7 +58,7 @@ func (r tenantRule[T]) authorizer(o Options) authorize[T] {
 		}
 		request, err := admission.RequestFromContext(ctx)
 		if err != nil {
-			return nil, checkFailed("the user of the request", err)
+			return nil, checkFailed("the requesting user", err)
 		}
 		user := tenant.User{Name: request.UserInfo.Username, Groups: request.UserInfo.Groups}
 		if user.Name == o.Self && o.Self != "" {
@@ -83,7 +83,7 @@ func (r tenantRule[T]) authorizer(o Options) authorize[T] {
 	}
 }
 
-// rulesFor returns the rules for requests from a user in a namespace. It waits until the cache contains the namespace, because users often
+// rulesFor returns the rules for requests from a user in a namespace. It waits until the cache contains the namespace because users often
 // create a namespace together with its resources.
 func rulesFor(ctx context.Context, tenancy Tenancy, user tenant.User, namespace string) (rules tenant.Rules, err error) {
 	_ = wait.PollUntilContextCancel(ctx, namespacePollInterval, true, func(ctx context.Context) (bool, error) {
@@ -121,14 +121,14 @@ func checkSelector(path *field.Path, matchers, ids []string, rules tenant.Rules)
 	return append(forbidden(path.Child("matchers"), rules.CheckMatchers(matchers)), forbidden(path.Child("collectorIDs"), rules.CheckIDs(ids))...)
 }
 
-// checkAttributeSelector checks the selector of a resource that sets attributes of collectors.
+// checkAttributeSelector checks the selector of a resource that sets attributes on collectors.
 func checkAttributeSelector(s fleetmanagementv1alpha1.PolicySelector, rules tenant.Rules) field.ErrorList {
 	path := spec.Child("selector")
 	return append(checkSelector(path, s.Matchers, s.CollectorIDs, rules), forbidden(path, rules.CheckUnknownCollectors())...)
 }
 
-// pipelineTenancy checks the matchers of a Pipeline. It also checks whether the Pipeline refers to an existing pipeline in Fleet
-// Management, whose matchers are unknown during admission, and whether a mirror becomes a managed Pipeline.
+// pipelineTenancy checks a Pipeline's matchers. It also checks whether the Pipeline refers to an existing pipeline in Fleet Management,
+// whose matchers are unknown during admission, and whether a mirror is becoming a managed Pipeline.
 var pipelineTenancy = tenantRule[*fleetmanagementv1alpha1.Pipeline]{
 	relevant: func(p *fleetmanagementv1alpha1.Pipeline) any { return []any{p.Spec, existingPipeline(p)} },
 	check: func(old, now *fleetmanagementv1alpha1.Pipeline, rules tenant.Rules) field.ErrorList {
@@ -175,8 +175,8 @@ var collectorTenancy = tenantRule[*fleetmanagementv1alpha1.Collector]{
 	},
 }
 
-// checkCollector returns the reason why rules do not allow a collector, or an empty string. It uses the attributes in the status, which
-// users cannot change with the same request. If the collector is not registered yet, only its ID is known.
+// checkCollector returns the reason the rules do not allow a collector, or an empty string. It uses the attributes in the status, which
+// users cannot change in the same request. If the collector is not registered yet, only its ID is known.
 func checkCollector(old, now *fleetmanagementv1alpha1.Collector, rules tenant.Rules) string {
 	switch {
 	case old != nil && old.Status.Registered:
@@ -205,7 +205,7 @@ func valueWithoutCandor(status fleetmanagementv1alpha1.CollectorStatus, key stri
 	return status.LocalAttributes[key]
 }
 
-// policyTenancy and syncTenancy also check unchanged attributes, because a changed selector can set these attributes on other collectors.
+// policyTenancy and syncTenancy also check unchanged attributes because a changed selector can apply them to other collectors.
 var policyTenancy = tenantRule[*fleetmanagementv1alpha1.RemoteAttributePolicy]{
 	relevant: func(p *fleetmanagementv1alpha1.RemoteAttributePolicy) any { return p.Spec },
 	check: func(_, now *fleetmanagementv1alpha1.RemoteAttributePolicy, rules tenant.Rules) field.ErrorList {
@@ -240,7 +240,7 @@ var collectorDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.CollectorDis
 	},
 }
 
-// pipelineDiscoveryTenancy rejects each PipelineDiscovery of a tenant, because a PipelineDiscovery lists all pipelines of the stack.
+// pipelineDiscoveryTenancy rejects any PipelineDiscovery from a tenant because it would list every pipeline in the stack.
 var pipelineDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.PipelineDiscovery]{
 	relevant: func(d *fleetmanagementv1alpha1.PipelineDiscovery) any { return d.Spec },
 	target:   func(d *fleetmanagementv1alpha1.PipelineDiscovery) string { return d.Spec.TargetNamespace },

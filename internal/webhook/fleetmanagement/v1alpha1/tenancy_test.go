@@ -30,7 +30,7 @@ const operator = "system:serviceaccount:candor:manager"
 type policies struct {
 	all []tenant.Policy
 	err error
-	// missing is a namespace that the first missingRequests requests do not find.
+	// missing is a namespace that is reported as not found for the first missingRequests lookups.
 	missing         string
 	missingRequests int
 	requests        []string
@@ -46,7 +46,7 @@ func (p *policies) RulesFor(_ context.Context, user tenant.User, namespace strin
 }
 
 // tenancy returns a TenantPolicy for ann and all service accounts. It requires team="a", and allows the region attribute and collectors
-// whose ID starts with a.
+// whose ID starts with "a".
 func tenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicySpec)) *policies {
 	t.Helper()
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
@@ -64,7 +64,7 @@ func tenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicy
 	return &policies{all: []tenant.Policy{compiled}}
 }
 
-// requestFrom returns a context with a request from a user.
+// requestFrom returns a context that carries an admission request from a user.
 func requestFrom(t *testing.T, name string, groups ...string) context.Context {
 	t.Helper()
 	return admission.NewContextWithRequest(t.Context(), admission.Request{AdmissionRequest: admissionv1.AdmissionRequest{
@@ -72,7 +72,6 @@ func requestFrom(t *testing.T, name string, groups ...string) context.Context {
 	}})
 }
 
-// validate calls ValidateCreate if old is nil, and ValidateUpdate otherwise.
 func validate[T client.Object](ctx context.Context, v validator[T], old, now T) error {
 	if isNew(old) {
 		_, err := v.ValidateCreate(ctx, now)
@@ -124,7 +123,7 @@ func pipelineDiscovery(target string) *fleetmanagementv1alpha1.PipelineDiscovery
 	return &fleetmanagementv1alpha1.PipelineDiscovery{ObjectMeta: meta(), Spec: fleetmanagementv1alpha1.PipelineDiscoverySpec{TargetNamespace: target}}
 }
 
-// registered adds a status with the os attribute.
+// registered marks a Collector as registered and sets its local os attribute.
 func registered(c *fleetmanagementv1alpha1.Collector, os string) *fleetmanagementv1alpha1.Collector {
 	c.Status.Registered, c.Status.LocalAttributes = true, map[string]string{"os": os}
 	return c
@@ -186,7 +185,7 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 		"CollectorDiscovery with a required matcher":            {validate: validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", a, nil))},
 		"CollectorDiscovery with collector IDs":                 {validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", a, []string{"a-1"})), []string{ids}},
 		"CollectorDiscovery without a selector":                 {validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", nil, nil)), []string{matchers}},
-		"PipelineDiscovery":                                     {validating(pipelineDiscoveryValidator, noMirrors, pipelineDiscovery("")), []string{"spec: Forbidden: TenantPolicy a: you are not allowed to list all pipelines of the stack"}},
+		"PipelineDiscovery":                                     {validating(pipelineDiscoveryValidator, noMirrors, pipelineDiscovery("")), []string{"spec: Forbidden: TenantPolicy a: you are not allowed to list all pipelines in the stack"}},
 		"unchanged PipelineDiscovery":                           {validate: validating(pipelineDiscoveryValidator, pipelineDiscovery(""), pipelineDiscovery(""))},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -221,7 +220,7 @@ func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
 	})
 	t.Run("request without a user", func(t *testing.T) {
 		g := NewWithT(t)
-		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: tenancy(t)}), nil, now)).To(MatchError(ContainSubstring("cannot check the user of the request")))
+		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: tenancy(t)}), nil, now)).To(MatchError(ContainSubstring("cannot check the requesting user")))
 	})
 	t.Run("unknown user name of Candor", func(t *testing.T) {
 		g := NewWithT(t)

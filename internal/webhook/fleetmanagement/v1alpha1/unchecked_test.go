@@ -16,7 +16,6 @@ import (
 
 type pipelineEdit = func(*fleetmanagementv1alpha1.Pipeline)
 
-// newPipeline returns a Pipeline with the matcher team=a.
 func newPipeline(edits ...pipelineEdit) *fleetmanagementv1alpha1.Pipeline {
 	p := pipelineWithMatchers("team=a")
 	p.Annotations = map[string]string{}
@@ -63,8 +62,8 @@ func TestValuesThatAreNotCheckedLaterAreRejected(t *testing.T) {
 	}
 	region, mine := attributes{"region": "eu"}, []string{"team=a"}
 	const (
-		existing   = "spec: Forbidden: TenantPolicy a: Candor cannot check the matchers of the existing pipeline"
-		collector  = "spec.id: Forbidden: TenantPolicy a: Candor cannot check the attributes of the collector"
+		existing   = "spec: Forbidden: TenantPolicy a: Candor cannot check the existing pipeline's matchers"
+		collector  = "spec.id: Forbidden: TenantPolicy a: Candor cannot check the collector's attributes"
 		collectors = "spec.selector: Forbidden: TenantPolicy a: Candor cannot check the attributes of the selected collectors"
 		values     = "spec.mapping.attributeFields[region]: Forbidden: TenantPolicy a: Candor cannot check the values from the source"
 	)

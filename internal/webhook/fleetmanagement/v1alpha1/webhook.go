@@ -22,35 +22,35 @@ import (
 // Options configures the webhooks.
 type Options struct {
 	validation.Options
-	// ControllerOff means that the controller of the kind is disabled. The webhook then returns a warning for each request.
+	// ControllerOff means that the controller for this kind is disabled. The webhook then returns a warning for each request.
 	ControllerOff bool
 	// Names finds Pipelines with the same name. If it is nil, names are not checked.
 	Names Names
-	// Checker validates Pipelines in Fleet Management. If Checker is nil, Fleet Management does not validate Pipelines.
+	// Checker validates Pipelines in Fleet Management. If it is nil, remote validation is skipped.
 	Checker Checker
 	// Enforce rejects Pipelines that Fleet Management rejects. By default, users get a warning.
 	Enforce bool
 	// CollectorIDs finds Collectors with the same ID. If it is nil, IDs are not checked.
 	CollectorIDs CollectorIDs
-	// Tenancy returns the rules in TenantPolicies. If it is nil, TenantPolicies are not enforced.
+	// Tenancy provides the rules that TenantPolicies define. If it is nil, TenantPolicies are not enforced.
 	Tenancy Tenancy
-	// Self is the username of the manager. TenantPolicies do not apply to this user.
+	// Self is the manager's username. TenantPolicies do not apply to this user.
 	Self string
-	// Access checks permissions in the target namespace of discoveries. If it is nil, permissions are not checked.
+	// Access checks permissions in a discovery's target namespace. If it is nil, permissions are not checked.
 	Access Access
 }
 
-// authorize returns the reasons why the user of a request must not create or update an object. old is nil for a new object. An error means
-// that the check failed.
+// authorize returns the reasons the requesting user must not create or update an object. old is nil for a new object. An error means that
+// the check could not be completed.
 type authorize[T client.Object] func(ctx context.Context, old, now T) (field.ErrorList, error)
 
 // validator implements admission.Validator for a kind. In all functions, old is nil for a new object.
 type validator[T client.Object] struct {
 	kind          string
 	controllerOff bool
-	// validate checks the object itself. The following checks require a valid object.
+	// validate checks the object itself. The checks below run only if it is valid.
 	validate func(old, now T) ([]string, field.ErrorList)
-	// authorize contains the checks of the user, in order. Elements can be nil.
+	// authorize lists the authorization checks in the order they run. Elements can be nil.
 	authorize []authorize[T]
 	// validateExternal compares the object with other resources or with Fleet Management. It can be nil.
 	validateExternal func(ctx context.Context, old, now T) ([]string, field.ErrorList)
@@ -109,7 +109,7 @@ func (v validator[T]) ValidateDelete(context.Context, T) (admission.Warnings, er
 
 func (v validator[T]) response(now T, warnings admission.Warnings, errs field.ErrorList) (admission.Warnings, error) {
 	if v.controllerOff && now.GetDeletionTimestamp() == nil {
-		warnings = append(warnings, "the controller for this kind is disabled: ask an administrator to enable the controller")
+		warnings = append(warnings, "the controller for this kind is disabled: ask an administrator to enable it")
 	}
 	if len(errs) == 0 {
 		return warnings, nil

@@ -15,7 +15,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-// lookup returns a fixed result for each object.
+// lookup returns the same result for every object.
 type lookup[T any] struct {
 	by  string
 	err error
@@ -35,7 +35,7 @@ func pipeline(contents string) *fleetmanagementv1alpha1.Pipeline {
 	}
 }
 
-const off = "the controller for this kind is disabled: ask an administrator to enable the controller"
+const off = "the controller for this kind is disabled: ask an administrator to enable it"
 
 func TestPipelineNamesMustBeUnique(t *testing.T) {
 	mirror := pipeline("loki.echo \"a\" { }")

@@ -1,4 +1,4 @@
-# The documented fields and validation rules of wgpolicyk8s.io/v1alpha2, without descriptions and columns.
+# The documented fields and validation rules of wgpolicyk8s.io/v1alpha2, without descriptions or columns.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -1,4 +1,4 @@
-# The documented fields and validation rules of openreports.io/v1alpha1, without descriptions and columns.
+# The documented fields and validation rules of openreports.io/v1alpha1, without descriptions or columns.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

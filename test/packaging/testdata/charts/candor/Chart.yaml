@@ -1,4 +1,4 @@
-# A replacement for the chart of Candor v0.1.0, which installs the CRDs as templates.
+# A stand-in for the Candor v0.1.0 chart, which installs the CRDs as templates.
 apiVersion: v2
 name: candor
 version: 0.1.0

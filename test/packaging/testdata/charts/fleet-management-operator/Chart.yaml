@@ -1,4 +1,4 @@
-# A replacement for the chart of fleet-management-operator, which installs the CRDs from the folder crds.
+# A stand-in for the fleet-management-operator chart, which installs the CRDs from the crds directory.
 apiVersion: v2
 name: fleet-management-operator
 version: 0.1.0

@@ -1,4 +1,4 @@
-// Package v1 replaces the Ansible plugin of operator-sdk. Candor does not need the plugin, and some module proxies do not have it.
+// Package v1 replaces operator-sdk's Ansible plugin. Candor does not need the plugin, and some module proxies do not have it.
 package v1
 
 import (
