@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -50,6 +51,8 @@ const (
 	maxSendingTime = 2 * time.Minute
 	// maxDelayForOthers caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
 	maxDelayForOthers = 5 * time.Minute
+	// maxRejections is the number of consecutive rejections after which a sink is assumed to reject every message.
+	maxRejections = 32
 )
 
 // SinkKey identifies one of a SignalPolicy's sinks. The work queue holds sinks so that a slow sink does not delay others.
@@ -72,10 +75,20 @@ type NotificationReconciler struct {
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
+
+	// retries maps the SinkKey of each failing sink to its scheduledRetry.
+	retries sync.Map
+}
+
+// scheduledRetry is the time of the next delivery attempt. It applies only to one generation of the SignalPolicy.
+type scheduledRetry struct {
+	at         time.Time
+	generation int64
 }
 
 // Reconcile sends all notifications that are due for a sink.
 func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, error) {
+	scheduled, _ := r.retries.LoadAndDelete(key)
 	var policy candorv1alpha1.SignalPolicy
 	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Policy}, &policy); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
@@ -93,8 +106,11 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 		Cluster: r.Cluster, Policy: &policy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 	}
 	status, now := notify.StatusOf(&policy, key.Sink), r.Clock.Now()
-	wasFailing := isFailing(status)
 	messages, wait := target.DueMessages(findings.Items, now)
+	if next, ok := scheduled.(scheduledRetry); ok && now.Before(next.at) && next.generation == policy.Generation {
+		r.retries.Store(key, next)
+		return ctrl.Result{RequeueAfter: next.at.Sub(now)}, r.storeUndelivered(ctx, key, messages)
+	}
 
 	destination, err := r.Sinks.Resolve(ctx, key.Namespace, target.Sink)
 	if err == nil {
@@ -113,37 +129,49 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 			// A rejected message must not delay other notifications, and alerts expire if they are not sent again.
 			wait = min(wait, maxDelayForOthers)
 		}
-		// The next change to a Finding replaces its previousState, so store the last state that the sink was notified about.
-		for _, message := range messages {
-			if err := r.storeNotifiedStates(ctx, key, message.Events); err != nil {
-				return ctrl.Result{}, err
-			}
-		}
-	} else if wasFailing {
-		wait = min(wait, minRetryDelay) // while the sink was failing, changes did not enqueue it
+		r.retries.Store(key, scheduledRetry{now.Add(wait), policy.Generation})
+		err = r.storeUndelivered(ctx, key, messages)
+	} else {
+		err = r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings.Items, messages))
 	}
-	return ctrl.Result{RequeueAfter: wait}, r.updatePolicy(ctx, &policy, status)
+	return ctrl.Result{RequeueAfter: wait}, errors.Join(err, r.updatePolicy(ctx, &policy, status))
+}
+
+// storeUndelivered stores the last state that the sink was notified about for each Finding in messages. That state may only be known from
+// status.previousState, which the next change to the Finding overwrites.
+func (r *NotificationReconciler) storeUndelivered(ctx context.Context, key SinkKey, messages []notify.Message) error {
+	for _, message := range messages {
+		if err := r.storeNotifiedStates(ctx, key, message.Events); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // deliver sends messages until the sink fails. If the sink rejects a message, deliver sends its events in smaller messages so that one
 // Finding cannot block notifications about others.
 func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to Destination, messages []notify.Message, status *candorv1alpha1.SinkStatus) error {
 	var rejection error
-	for _, message := range messages {
+	for rejections := 0; len(messages) > 0 && rejections < maxRejections; {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		err := r.deliverMessage(ctx, key, to, message, status)
-		if isRejection(err) && len(message.Events) > 1 {
-			err = r.deliver(ctx, key, to, message.Split(), status)
-		}
-		if isRejection(err) {
+		message := messages[0]
+		messages = messages[1:]
+		switch err := r.deliverMessage(ctx, key, to, message, status); {
+		case err == nil:
+			rejections = 0
+		case !isRejection(err):
+			return err
+		case len(message.Events) > 1:
+			rejections++
+			messages = append(message.Split(), messages...)
+		default:
 			if len(message.Events) == 0 {
 				message.Record(status) // a summary or digest that the sink never accepts must not delay later notifications
 			}
+			rejections++
 			rejection = err
-		} else if err != nil {
-			return err
 		}
 	}
 	return rejection
@@ -199,7 +227,7 @@ func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key Si
 		if err != nil {
 			return fmt.Errorf("encoding a patch: %w", err)
 		}
-		// A merge patch for individual keys does not conflict with writes by the finding controller.
+		// The patch has no resourceVersion, so it cannot fail with a conflict.
 		patched := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: f.Name}}
 		if err := r.Client.Status().Patch(ctx, patched, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {
 			errs = append(errs, fmt.Errorf("recording the notification for Finding %s/%s: %w", f.Namespace, f.Name, err))
@@ -282,8 +310,7 @@ func sinkKeys(_ context.Context, p *candorv1alpha1.SignalPolicy) []SinkKey {
 	return keys
 }
 
-// enqueueSinks enqueues the namespace's sinks when the state of a Finding changes. It delays them by GroupingDelay so that one message can
-// carry several changes. Failing sinks are not enqueued, because they are retried anyway.
+// enqueueSinks enqueues a namespace's sinks when a Finding changes state. The delay lets one message cover several changes.
 func (r *NotificationReconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.Finding], queue workqueue.TypedRateLimitingInterface[SinkKey]) {
 	before, after := &e.ObjectOld.Status, &e.ObjectNew.Status
 	if before.VerificationOutcome == after.VerificationOutcome && notify.StateOf(before) == notify.StateOf(after) {
@@ -297,15 +324,9 @@ func (r *NotificationReconciler) enqueueSinks(ctx context.Context, e event.Typed
 	for i := range policies.Items {
 		p := &policies.Items[i]
 		for _, sink := range notify.SinksOf(p) {
-			if !isFailing(notify.StatusOf(p, sink.Name)) {
-				queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, r.GroupingDelay)
-			}
+			queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, r.GroupingDelay)
 		}
 	}
-}
-
-func isFailing(status candorv1alpha1.SinkStatus) bool {
-	return meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady)
 }
 
 func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, failure *SinkError) metav1.Condition {

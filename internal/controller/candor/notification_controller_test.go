@@ -311,3 +311,50 @@ func TestAlertmanagerReceivesAlertsEveryFiveMinutes(t *testing.T) {
 	n.Expect(n.writes).To(BeZero())
 	n.Expect(n.notifying()).To(Equal("Delivering: All sinks are ready."))
 }
+
+func hasSeverity(severity candorv1alpha1.Severity) func(*candorv1alpha1.FindingStatus) {
+	return func(s *candorv1alpha1.FindingStatus) { s.Severity = severity }
+}
+
+func TestEachEscalationIsSentWithItsOwnKey(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	n.reconcileAfter(time.Minute)
+	for _, severity := range []candorv1alpha1.Severity{"CRITICAL", "HIGH", "CRITICAL", "LOW"} {
+		n.change("f0", hasSeverity(severity))
+		n.reconcileAfter(time.Minute)
+		n.reconcileAfter(time.Minute)
+	}
+	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+	n.reconcileAfter(time.Minute)
+	n.Expect(n.received()).To(Equal([]string{"Summary", "f0 FindingEscalated", "f0 FindingEscalated", "f0 FindingResolved"}))
+	n.Expect(n.server.Requests()[1].Key()).NotTo(Equal(n.server.Requests()[2].Key()))
+	n.Expect(n.writes).To(Equal(5), "one write per change")
+}
+
+func TestChangesBetweenRetriesAreSentWithTheNextRetry(t *testing.T) {
+	n := newNotificationTest(t, 2)
+	n.change("f1", hasSeverity("MEDIUM"))
+	n.reconcileAfter(time.Minute)
+	n.server.Respond(sinkserver.Status(429, "Retry-After", "3600"))
+	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+	n.reconcileAfter(time.Minute)
+	n.server.Respond(nil)
+
+	n.change("f1", hasSeverity("CRITICAL"))
+	n.Expect(n.reconcileAfter(time.Minute)).To(Equal(59 * time.Minute))
+	n.change("f1", hasSeverity("HIGH"))
+	n.reconcileAfter(time.Hour)
+	n.Expect(n.received()[2:]).To(Equal([]string{"f0 FindingResolved, f1 FindingEscalated"}))
+}
+
+func TestASinkThatRejectsEverythingIsNotFlooded(t *testing.T) {
+	n := newNotificationTest(t, 0)
+	n.reconcileAfter(time.Minute)
+	n.server.Respond(sinkserver.Status(400))
+	for i := range 100 {
+		n.createFinding(fmt.Sprint("f", i))
+	}
+	n.reconcileAfter(time.Minute)
+	n.Expect(n.server.Requests()).To(HaveLen(maxRejections))
+	n.Expect(n.notifying()).To(HavePrefix(candorv1alpha1.ReasonDeliveryFailed))
+}

@@ -112,6 +112,9 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 		Key:  hash(string(f.UID), t.Policy.Name, t.Sink.Name, string(state)),
 		Time: f.Status.LastChangeTime.UTC(), Type: event, NotifiedState: known, State: state,
 	}
+	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
+		e.Key = hash(e.Key, formatTime(e.Time))
+	}
 	if event == candorv1alpha1.EventResolved {
 		return e
 	}

@@ -136,13 +136,35 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		if event == candorv1alpha1.EventResolved {
 			severity = cmp.Or(severityOf(known), severity)
 		}
-		if event != "" && signals.RankOf(string(severity)) >= t.minRank(f) {
+		// A sink that was notified about a problem is also notified about the fix, even if the severity has decreased since.
+		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && severityOf(known) != ""
+		if isFollowUp || event != "" && signals.RankOf(string(severity)) >= t.minRank(f) {
 			events = append(events, t.newEvent(f, event, known, state))
 		}
 	}
 	slices.SortStableFunc(events, func(a, b Event) int {
 		return cmp.Compare(signals.RankOf(string(b.Severity)), signals.RankOf(string(a.Severity)))
 	})
+	return events
+}
+
+// SeverityDecreases returns an event for each Finding that has become less severe since the sink was notified, unless it is part of a
+// delivered message. These events are stored but not sent, so that a later increase counts as an escalation.
+func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered []Message) []Event {
+	var events []Event
+	for i := range findings {
+		f := &findings[i]
+		known := parseState(f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)])
+		if signals.RankOf(string(f.Status.Severity)) < signals.RankOf(known.status) && severityOf(StateOf(&f.Status)) != "" {
+			known.status = string(f.Status.Severity)
+			events = append(events, Event{Finding: f.Name, UID: f.UID, NotifiedState: candorv1alpha1.NotifiedState(known.String())})
+		}
+	}
+	for _, message := range delivered {
+		for _, sent := range message.Events {
+			events = slices.DeleteFunc(events, func(e Event) bool { return e.UID == sent.UID })
+		}
+	}
 	return events
 }
 
