@@ -96,6 +96,34 @@ var _ = Describe("Explanation controller", func() {
 		Expect(server.Stats().Calls).To(Equal(2))
 	})
 
+	It("releases Explanations after a rollback and after the Finding is deleted", func(ctx SpecContext) {
+		startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) {
+			s.Budget = &candorv1alpha1.Budget{MaxCalls: new(int32(1))}
+		})
+		usage := func() map[string]int32 {
+			settleExplanations(ctx)
+			findings := map[string]int32{}
+			for _, e := range listExplanations(ctx) {
+				if e.Status.Findings > 0 {
+					findings[e.Spec.Subject] = e.Status.Findings
+				}
+			}
+			return findings
+		}
+		t := newTeam(ctx)
+		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		Eventually(explained(ctx, t, "web")).Should(Equal("True/Explained"))
+		t.scan(ctx, "web", builder.Vulnerabilities(4, "HIGH"))
+		Eventually(usage).Should(Equal(map[string]int32{"library/nginx: 4 high": 1}))
+		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		Eventually(usage).Should(Equal(map[string]int32{"library/nginx: 3 high": 1}))
+
+		t.scan(ctx, "web", []any{})
+		settleExplanations(ctx)
+		t.delete(ctx, t.finding(ctx, "web")())
+		Eventually(usage).Should(BeEmpty())
+	})
+
 	It("shows in mode Audit exactly what mode Active sends", func(ctx SpecContext) {
 		server := startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit })
 		t := newTeam(ctx)

@@ -75,6 +75,19 @@ func (x *Explainer) updateExplanation(ctx context.Context, f *candorv1alpha1.Fin
 			}
 			f.Status.Explanation = &candorv1alpha1.FindingExplanation{Name: e.Name, InputsHash: inputsHash}
 		}
+	} else if !isCurrent && meta.IsStatusConditionFalse(f.Status.Conditions, candorv1alpha1.ConditionExplained) {
+		// The workload was rolled back before its new content was explained. Refer to the earlier Explanation again if it still exists.
+		earlier, err := x.buildExplanation(ctx, f, sharing, model)
+		if err != nil {
+			return err
+		}
+		if e, err = x.getExplanation(ctx, earlier.Name); err != nil {
+			return err
+		}
+		f.Status.Explanation = nil
+		if e != nil {
+			f.Status.Explanation = &candorv1alpha1.FindingExplanation{Name: e.Name, InputsHash: inputsHash}
+		}
 	}
 	if e != nil && meta.IsStatusConditionTrue(e.Status.Conditions, candorv1alpha1.ConditionReady) {
 		f.Status.Hypotheses, f.Status.EnrichedFingerprint = e.Status.Hypotheses, f.Status.Fingerprint
@@ -121,8 +134,8 @@ func (x *Explainer) getExplanation(ctx context.Context, name string) (*candorv1a
 	return &e, nil
 }
 
-// createExplanation creates the request and the Explanation for a Finding, unless the same Explanation already exists.
-func (x *Explainer) createExplanation(ctx context.Context, cached *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
+// buildExplanation returns the Explanation for a Finding's current content without storing it.
+func (x *Explainer) buildExplanation(ctx context.Context, cached *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
 	var f candorv1alpha1.Finding
 	if err := x.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), &f); err != nil {
 		return nil, fmt.Errorf("reading the evidence of Finding %s/%s: %w", cached.Namespace, cached.Name, err)
@@ -131,7 +144,15 @@ func (x *Explainer) createExplanation(ctx context.Context, cached *candorv1alpha
 	if err != nil {
 		return nil, fmt.Errorf("composing the request for Finding %s/%s: %w", f.Namespace, f.Name, err)
 	}
-	e := explanation.New(&f, sharing, model, request)
+	return explanation.New(&f, sharing, model, request), nil
+}
+
+// createExplanation creates the Explanation for a Finding, unless it already exists.
+func (x *Explainer) createExplanation(ctx context.Context, f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
+	e, err := x.buildExplanation(ctx, f, sharing, model)
+	if err != nil {
+		return nil, err
+	}
 	if existing, err := x.getExplanation(ctx, e.Name); existing != nil || err != nil {
 		return existing, err
 	}
@@ -159,13 +180,13 @@ func (x *Explainer) watch(b *builder.Builder) *builder.Builder {
 		}), builder.WithPredicates(responded))
 }
 
-// explanationReferenceChanged selects Finding updates that change the Explanation's name.
+// explanationReferenceChanged matches events in which a Finding starts or stops referring to an Explanation.
 var explanationReferenceChanged = predicate.Funcs{
 	CreateFunc: func(event.CreateEvent) bool { return false },
 	UpdateFunc: func(e event.UpdateEvent) bool {
 		return explanationName(e.ObjectOld.(*candorv1alpha1.Finding)) != explanationName(e.ObjectNew.(*candorv1alpha1.Finding))
 	},
-	DeleteFunc: func(event.DeleteEvent) bool { return false },
+	DeleteFunc: func(e event.DeleteEvent) bool { return explanationName(e.Object.(*candorv1alpha1.Finding)) != "" },
 }
 
 // explanationName returns the name of the Explanation that a Finding refers to, or an empty string.
