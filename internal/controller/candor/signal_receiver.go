@@ -144,7 +144,7 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 		if desired, result = applySignal(current, id, signal, p, r.Clock.Now()); desired == nil {
 			return nil
 		}
-		if current == nil || verify.HasEnded(current.Spec.Observed) {
+		if verify.IsOpen(desired.Spec.Observed) && (current == nil || !verify.IsOpen(current.Spec.Observed)) {
 			counts, err := r.countFindings(ctx, p)
 			if err != nil {
 				return err

@@ -205,6 +205,16 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		Eventually(func() string { return sendNow(signal{"id": "three"}) }).Should(Equal("202 created"))
 	})
 
+	It("does not count stale Findings towards maxFindings", func(ctx SpecContext) {
+		for _, id := range []string{"one", "two"} {
+			Expect(sendNow(signal{"id": id})).To(Equal("202 created"))
+		}
+		settle(ctx)
+		clock.Step(169 * time.Hour)
+		Eventually(outcome(finding(ctx, "one"))).Should(Equal(candorv1alpha1.OutcomeStale))
+		Expect(sendNow(signal{"id": "three"})).To(Equal("202 created"))
+	})
+
 	It("marks a Finding stale when its signal is not repeated, and excludes it when the policy changes", func(ctx SpecContext) {
 		Expect(sendNow(nil)).To(Equal("202 created"))
 		Eventually(outcome(finding(ctx, "disk"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))

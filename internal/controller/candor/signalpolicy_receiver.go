@@ -124,7 +124,7 @@ func countSignalFindings(findings []candorv1alpha1.Finding, p *candorv1alpha1.Si
 	for i := range findings {
 		if f := &findings[i]; signals.IdentityOf(f).Policy() == p.Name {
 			counts.total++
-			if !verify.HasEnded(f.Spec.Observed) {
+			if verify.IsOpen(f.Spec.Observed) {
 				counts.open++
 			}
 		}
