@@ -179,7 +179,7 @@ type FindingStatus struct {
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
 	// deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. It is reset when the problem
-	// recurs or becomes more severe, and is pushed back by any time the Finding spends suppressed.
+	// recurs, and is pushed back by any time the Finding spends suppressed.
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 

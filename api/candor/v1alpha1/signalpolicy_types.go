@@ -95,7 +95,7 @@ type SignalPolicySpec struct {
 }
 
 // Deadlines defines the number of days within which Findings should be resolved, by severity. Days are counted from when the problem is
-// detected, recurs or becomes more severe. Time during which a Finding is suppressed does not count.
+// detected or recurs. Time during which a Finding is suppressed does not count.
 type Deadlines struct {
 	// criticalDays is the deadline in days for Findings with severity CRITICAL. If unset, these Findings have no deadline.
 	// +optional

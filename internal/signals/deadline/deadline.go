@@ -39,18 +39,14 @@ func OpenFor(s *candorv1alpha1.FindingStatus, now time.Time) time.Duration {
 	return max(now.Sub(StartTime(s)), 0)
 }
 
-// NextStartTime returns the new StartTime of a Finding after a status change. The period restarts if the problem recurred or became more
-// severe. When a suppression ends, the start time is postponed by as long as the suppression lasted.
+// NextStartTime returns the new StartTime of a Finding after a status change. The period restarts if the problem recurred.
+// When a suppression ends, the start time is postponed by as long as the suppression lasted.
 func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Time) time.Time {
 	start, wasSuppressed := StartTime(previous), isSuppressed(previous)
 	switch {
 	case previous.VerificationOutcome == "":
 		return current.FirstSeenTime.Time
 	case current.TimesRecurred > previous.TimesRecurred:
-		return now
-	case !wasSuppressed && isSuppressed(current):
-		return start // the severity of a suppressed Finding includes the suppressed entries, so it can be higher
-	case signals.RankOf(string(current.Severity)) > signals.RankOf(string(previous.Severity)):
 		return now
 	case wasSuppressed && !isSuppressed(current):
 		since := meta.FindStatusCondition(previous.Conditions, candorv1alpha1.ConditionSuppressed).LastTransitionTime.Time

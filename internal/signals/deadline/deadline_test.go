@@ -83,7 +83,7 @@ func TestDeadlinesStartAgain(t *testing.T) {
 		"when the problem is detected":                                  {candorv1alpha1.FindingStatus{}, open(candorv1alpha1.SeverityHigh), start},
 		"not when nothing changes":                                      {postponed, postponed, onDay(5)},
 		"when the problem recurs":                                       {open(candorv1alpha1.SeverityHigh), recurred, onDay(20)},
-		"when the problem becomes more severe":                          {open(candorv1alpha1.SeverityHigh), open(candorv1alpha1.SeverityCritical), onDay(20)},
+		"not when it becomes more severe":                               {open(candorv1alpha1.SeverityHigh), open(candorv1alpha1.SeverityCritical), start},
 		"not when it becomes less severe":                               {open(candorv1alpha1.SeverityCritical), open(candorv1alpha1.SeverityHigh), start},
 		"later by the time of a suppression":                            {suppressedOn(12, open(candorv1alpha1.SeverityHigh)), open(candorv1alpha1.SeverityHigh), onDay(8)},
 		"later by the time of each suppression":                         {suppressedOn(12, postponed), postponed, onDay(13)},
