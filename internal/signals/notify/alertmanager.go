@@ -105,9 +105,20 @@ func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1
 }
 
 func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
-	return map[string]string{
+	annotations := map[string]string{
 		"summary": signals.Clean(f.Spec.Summary, maxSummary), "outcome": string(f.Status.VerificationOutcome), "fingerprint": f.Status.Fingerprint,
 	}
+	if evidence := f.Spec.Evidence; evidence != nil && len(evidence.Exploited) > 0 {
+		var ids []string
+		for _, v := range evidence.Exploited {
+			ids = append(ids, v.ID)
+		}
+		annotations["exploited"] = strings.Join(ids, ", ")
+	}
+	if !f.Status.DueTime.IsZero() {
+		annotations["due"] = formatTime(f.Status.DueTime.Time)
+	}
+	return annotations
 }
 
 // labels adds the common labels to an alert's own labels and drops empty ones.
