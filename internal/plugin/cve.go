@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -65,10 +66,10 @@ Findings, which list up to 25 vulnerabilities each.`,
 // searchCluster searches all reports and Findings that the user can read. The warnings explain why the result may be incomplete.
 func searchCluster(ctx context.Context, c client.Client, namespace string, search *Search) (warnings []string, err error) {
 	in := client.InNamespace(namespace)
-	for _, kind := range []string{"ReplicaSet", "Job"} {
-		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(listKind(signals.WorkloadKinds[kind]))
-		err := eachItem(ctx, c, list, func(o *metav1.PartialObjectMetadata) { search.AddOwned(kind, o) }, in)
+	jobs := &metav1.PartialObjectMetadataList{}
+	jobs.SetGroupVersionKind(listKind(signals.WorkloadKinds["Job"]))
+	for kind, list := range map[string]client.ObjectList{"ReplicaSet": &appsv1.ReplicaSetList{}, "Job": jobs} {
+		err := eachItem(ctx, c, list, func(o client.Object) { search.AddOwned(kind, o) }, in)
 		if err != nil && !apierrors.IsForbidden(err) { // without permission, the result contains ReplicaSets instead of Deployments
 			return nil, err
 		}
@@ -133,13 +134,14 @@ type Search struct {
 	owners map[string]owner
 	// reported holds, for each container, the result for the newest revision that has a report.
 	reported map[container]revision
-	// shown holds the occurrences listed in Findings.
-	shown []Occurrence
+	// current holds the occurrences in Findings and in ReplicaSets that have pods.
+	current []Occurrence
 }
 
 type owner struct {
 	workload string
 	revision int
+	hasPods  bool
 }
 
 type revision struct {
@@ -156,7 +158,9 @@ func NewSearch(id string) *Search {
 // AddOwned adds a ReplicaSet or a Job. Reports refer to the ReplicaSet or Job instead of its controller, so call AddOwned before AddReport.
 func (s *Search) AddOwned(kind string, o metav1.Object) {
 	if controller := metav1.GetControllerOfNoCopy(o); controller != nil {
-		s.owners[o.GetNamespace()+"/"+kind+"/"+o.GetName()] = owner{controller.Kind + "/" + controller.Name, signals.RevisionNumber(o)}
+		replicaSet, ok := o.(*appsv1.ReplicaSet)
+		hasPods := ok && replicaSet.Status.Replicas > 0
+		s.owners[o.GetNamespace()+"/"+kind+"/"+o.GetName()] = owner{controller.Kind + "/" + controller.Name, signals.RevisionNumber(o), hasPods}
 	}
 }
 
@@ -171,18 +175,12 @@ func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 	if err != nil {
 		return false
 	}
-	if content.Superseded {
-		return true
-	}
 	workload := owner{workload: subject.Kind + "/" + subject.Name}
 	if controller, isOwned := s.owners[subject.Namespace+"/"+workload.workload]; isOwned {
 		workload = controller
 	}
 	id := container{subject.Namespace, workload.workload, subject.Container}
 	found := revision{number: workload.revision, scanned: content.Updated}
-	if newest, exists := s.reported[id]; exists && cmp.Or(cmp.Compare(newest.number, found.number), newest.scanned.Compare(found.scanned)) > 0 {
-		return true
-	}
 	for _, e := range content.Entries {
 		if strings.EqualFold(e.ID, s.id) {
 			found.occurrences = append(found.occurrences, Occurrence{
@@ -191,7 +189,13 @@ func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 			})
 		}
 	}
-	s.reported[id] = found
+	if workload.hasPods { // if a rollout is stuck, an old revision keeps running
+		s.current = append(s.current, found.occurrences...)
+	}
+	newest, exists := s.reported[id]
+	if !content.Superseded && (!exists || cmp.Or(cmp.Compare(found.number, newest.number), found.scanned.Compare(newest.scanned)) >= 0) {
+		s.reported[id] = found
+	}
 	return true
 }
 
@@ -209,7 +213,7 @@ func (s *Search) AddFinding(f *candorv1alpha1.Finding) bool {
 		hasPackages = hasPackages || e.InstalledVersion != ""
 		if strings.EqualFold(e.ID, s.id) {
 			isShown = true
-			s.shown = append(s.shown, Occurrence{
+			s.current = append(s.current, Occurrence{
 				Namespace: id.namespace, Workload: id.workload, Container: id.name, Severity: e.Severity,
 				Package: e.Package, Installed: e.InstalledVersion, Fixed: e.FixedVersion,
 			})
@@ -220,7 +224,7 @@ func (s *Search) AddFinding(f *candorv1alpha1.Finding) bool {
 
 // Occurrences returns all occurrences of the vulnerability, sorted by namespace and workload.
 func (s *Search) Occurrences() []Occurrence {
-	all := append([]Occurrence{}, s.shown...)
+	all := append([]Occurrence{}, s.current...)
 	for _, r := range s.reported {
 		all = append(all, r.occurrences...)
 	}

@@ -104,3 +104,15 @@ func TestAnInvalidReportIsNotSearched(t *testing.T) {
 	report.Object["report"] = "invalid"
 	NewWithT(t).Expect(NewSearch(xz).AddReport(report)).To(BeFalse())
 }
+
+func TestSearchIncludesOldRevisionsThatStillHavePods(t *testing.T) {
+	g, search, web := NewWithT(t), NewSearch(xz), builder.Deployment("team-a", "web")
+	web.UID = "web"
+	old := builder.ReplicaSet(web, "team-a", "web-1", 1)
+	old.Status.Replicas = 3
+	search.AddOwned("ReplicaSet", old)
+	search.AddOwned("ReplicaSet", builder.ReplicaSet(web, "team-a", "web-2", 2))
+	g.Expect(search.AddReport(scanned("ReplicaSet", "web-2", "CVE-1"))).To(BeTrue())
+	g.Expect(search.AddReport(scanned("ReplicaSet", "web-1", xz))).To(BeTrue())
+	g.Expect(search.Occurrences()).To(ConsistOf(HaveField("Workload", "Deployment/web")))
+}

@@ -43,6 +43,13 @@ the same content share one row.`,
 			if err != nil {
 				return explainError(err)
 			}
+			operatingPolicy := &candorv1alpha1.OperatingPolicy{}
+			if c.Get(cmd.Context(), client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, operatingPolicy) != nil {
+				operatingPolicy = nil
+			}
+			if reason := explainMissingExploitData(operatingPolicy); reason != "" {
+				cmd.PrintErrf("Known exploits may be missing. %s\n", reason)
+			}
 			problems := RankProblems(findings, o.clock.Now())
 			if o.output != "" {
 				return printJSON(cmd.OutOrStdout(), map[string]any{"items": problems})
@@ -60,13 +67,6 @@ the same content share one row.`,
 			}
 			if omitted > 0 {
 				cmd.PrintErrf("%d more. To show all rows, add --limit=0.\n", omitted)
-			}
-			operatingPolicy := &candorv1alpha1.OperatingPolicy{}
-			if c.Get(cmd.Context(), client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, operatingPolicy) != nil {
-				operatingPolicy = nil
-			}
-			if reason := explainMissingExploitData(operatingPolicy); reason != "" {
-				cmd.PrintErrf("Known exploits may be missing. %s\n", reason)
 			}
 			return nil
 		},

@@ -53,11 +53,11 @@ func (o *options) newWhyCommand() *cobra.Command {
 				return explainError(err)
 			}
 			steps := history.Steps(o.clock.Now())
-			if o.output != "" {
-				return printJSON(cmd.OutOrStdout(), map[string]any{"items": steps})
-			}
 			if len(unreadable) > 0 {
 				cmd.PrintErrf("Warning: some reasons may be missing because you do not have permission to read %s.\n", strings.Join(unreadable, ", "))
+			}
+			if o.output != "" {
+				return printJSON(cmd.OutOrStdout(), map[string]any{"items": steps})
 			}
 			return printSteps(cmd.OutOrStdout(), f, steps)
 		},
@@ -168,6 +168,9 @@ func (h *History) exploited() Step {
 	}
 	if reason := explainMissingExploitData(h.OperatingPolicy); reason != "" {
 		return Step{"Exploited", unknown, reason}
+	}
+	if !verify.IsOpen(h.Finding.Status.VerificationOutcome) || h.Finding.Spec.Source.Provider != signals.Vulnerabilities {
+		return Step{"Exploited", unknown, "Only open Findings from the trivy provider are checked against each new KEV catalog."}
 	}
 	if evidence := h.Finding.Spec.Evidence; evidence != nil && evidence.Suppressed > 0 {
 		return Step{"Exploited", unknown, "No known exploits in the entries that are not suppressed."}

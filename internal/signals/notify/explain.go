@@ -22,6 +22,8 @@ func (t Target) Explain(f *candorv1alpha1.Finding) (isNotified bool, reason stri
 	switch {
 	case !t.selects(f):
 		return false, fmt.Sprintf("SignalPolicy %s does not select the %s provider.", t.Policy.Name, f.Spec.Source.Provider)
+	case f.Status.VerificationOutcome == candorv1alpha1.OutcomeOutOfPolicy:
+		return false, "No SignalPolicy selects the Finding."
 	case t.Sink.Type == candorv1alpha1.SinkAlertmanager && isFailing:
 		return false, ready.Message
 	case t.Sink.Type == candorv1alpha1.SinkAlertmanager:
