@@ -61,12 +61,15 @@ func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile
 		return ctrl.Result{}, nil
 	case err != nil:
 		err = r.Client.Create(ctx, desired)
+	case !openreports.IsManaged(current):
+		logf.FromContext(ctx).Info("Cannot publish Findings because another tool's Report is named candor. Rename or delete that Report")
+		return ctrl.Result{}, nil
 	case desired == nil:
 		err = client.IgnoreNotFound(r.Client.Delete(ctx, current))
 	case reflect.DeepEqual(current.Object["results"], desired.Object["results"]) && reflect.DeepEqual(current.Object["summary"], desired.Object["summary"]):
 		return ctrl.Result{}, nil
 	default:
-		desired.SetResourceVersion(current.GetResourceVersion())
+		desired.Object["metadata"] = current.Object["metadata"]
 		err = r.Client.Update(ctx, desired)
 	}
 	if err != nil && !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {

@@ -95,6 +95,12 @@ var _ = Describe("Publishing Findings as Reports", func() {
 		})).To(Equal([]string{"delete reports"}))
 	})
 
+	It("does not overwrite another tool's Report with the same name", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.apply(ctx, builder.OpenReport(t.name, "candor", []any{}))
+		Expect(t.publications(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })).To(BeEmpty())
+	})
+
 	It("creates no Finding from the Report", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy", "openreports")
 		dropped := metric("candor_reports_dropped_total", "provider", "openreports", "reason", signals.DropOwnReport)
