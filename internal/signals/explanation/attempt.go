@@ -141,7 +141,7 @@ func findAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time) int {
 // removeOldAttempts removes attempts that no longer count towards any budget.
 func removeOldAttempts(e *candorv1alpha1.Explanation, now time.Time) {
 	e.Status.Attempts = slices.DeleteFunc(e.Status.Attempts, func(a candorv1alpha1.ExplanationAttempt) bool {
-		return a.StartTime.Add(maxWindow).Before(now)
+		return a.StartTime.Add(MaxWindow).Before(now)
 	})
 }
 
@@ -238,5 +238,5 @@ func ExpirationTime(e *candorv1alpha1.Explanation) time.Time {
 	if len(e.Status.Attempts) == 0 {
 		return lastUsed.Add(unusedRetention)
 	}
-	return lastUsed.Add(maxWindow)
+	return lastUsed.Add(MaxWindow)
 }

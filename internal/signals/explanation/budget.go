@@ -20,8 +20,8 @@ import (
 // unlimited is the limit for Cost.Money in budgets without maxCost.
 const unlimited = math.MaxInt64
 
-// maxWindow is the longest possible budget window, and therefore how long attempts are kept.
-const maxWindow = 31 * 24 * time.Hour
+// MaxWindow is the longest possible budget window, and therefore how long attempts are kept.
+const MaxWindow = 31 * 24 * time.Hour
 
 // Cost is either the cost of requests or the limit of a budget.
 type Cost struct {
@@ -170,7 +170,7 @@ func (b Budget) override(limits *candorv1alpha1.Budget) Budget {
 		b.Limit.Money = parseAmount(*limits.MaxCost)
 	}
 	if limits.WindowSeconds > 0 {
-		b.Window = min(time.Duration(limits.WindowSeconds)*time.Second, maxWindow)
+		b.Window = min(time.Duration(limits.WindowSeconds)*time.Second, MaxWindow)
 	}
 	return b
 }

@@ -9,9 +9,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/signals/explanation"
 	"github.com/candor-dev/candor/internal/signals/policy"
 )
 
@@ -52,6 +54,9 @@ func FieldsWithoutEffect(p *candorv1alpha1.SignalPolicy) []string {
 	}
 	if p.Spec.PullRequestBudget != nil {
 		fields = append(fields, "spec.pullRequestBudget")
+	}
+	if p.Spec.Budget != nil && time.Duration(p.Spec.Budget.WindowSeconds)*time.Second > explanation.MaxWindow {
+		fields = append(fields, "spec.budget.windowSeconds (the maximum of 31 days applies instead)")
 	}
 	return fields
 }
