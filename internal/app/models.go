@@ -148,37 +148,32 @@ func (o *ModelOptions) readKey(provider candorv1alpha1.ModelProvider) string {
 	return cmp.Or(strings.TrimSpace(string(content)), o.keys[provider])
 }
 
-func newExplainer(b *builder) (*candorcontroller.Explainer, error) {
-	models, err := b.options.Models.newModels()
-	if err != nil {
-		return nil, err
-	}
-	return &candorcontroller.Explainer{Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Models: models, Clock: b.parts.Clock}, nil
-}
-
 func addExplanations(b *builder, workers int) error {
 	metrics := llm.NewMetrics()
 	if err := register(b.parts.Registry, metrics.Collectors()); err != nil {
 		return err
 	}
-	err := candorcontroller.SetupExplanations(b.mgr, controller.TypedOptions[candorcontroller.CallSlot]{
-		NewQueue: lifecycle.NewQueue[candorcontroller.CallSlot](b.parts.Clock),
-	}, &candorcontroller.ExplanationReconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Models: b.explainer.Models,
+	r := &candorcontroller.ExplanationReconciler{
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Models: b.models,
 		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock, Metrics: metrics,
+	}
+	err := r.SetupWithManager(b.mgr, controller.TypedOptions[candorcontroller.CallSlot]{
+		NewQueue: lifecycle.NewQueue[candorcontroller.CallSlot](b.parts.Clock),
 	})
 	if err != nil {
 		return err
 	}
-	return candorcontroller.SetupExplanationUsage(b.mgr, b.controllerOptions(workers), &candorcontroller.ExplanationUsageReconciler{
+	usage := &candorcontroller.ExplanationUsageReconciler{
 		Client: b.mgr.GetClient(), Clock: b.parts.Clock,
-	})
+	}
+	return usage.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 
 func addOperatingPolicies(b *builder, workers int) error {
-	err := candorcontroller.SetupOperatingPolicies(b.mgr, b.controllerOptions(workers), &candorcontroller.OperatingPolicyReconciler{
-		Client: b.mgr.GetClient(), Models: b.explainer.Models, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock,
-	})
+	r := &candorcontroller.OperatingPolicyReconciler{
+		Client: b.mgr.GetClient(), Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock,
+	}
+	err := r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 	if err != nil {
 		return err
 	}

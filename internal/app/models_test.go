@@ -66,10 +66,10 @@ func TestBlockedBaseURLIsReported(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	operatingPolicy := &candorv1alpha1.OperatingPolicy{}
 	operatingPolicy.Spec.Model = &candorv1alpha1.Model{Provider: candorv1alpha1.ModelProviderAnthropic, Name: "m", BaseURL: "http://169.254.169.254"}
-	reason, message := models.FindProblem(models.Get(operatingPolicy))
+	reason, message := models.CheckModel(models.Get(operatingPolicy))
 	g.Expect(reason).To(Equal(candorv1alpha1.ReasonModelInvalid))
 	g.Expect(message).To(ContainSubstring("169.254.169.254"))
 	operatingPolicy.Spec.Model.BaseURL = ""
-	reason, _ = models.FindProblem(models.Get(operatingPolicy))
+	reason, _ = models.CheckModel(models.Get(operatingPolicy))
 	g.Expect(reason).To(BeEmpty())
 }

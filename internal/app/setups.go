@@ -115,7 +115,7 @@ type builder struct {
 	providers *candorcontroller.Providers
 	workloads *candorcontroller.WorkloadResolver
 	metrics   *candorcontroller.Metrics
-	explainer *candorcontroller.Explainer
+	models    *candorcontroller.Models
 	exploits  *exploits.Store
 	// reports is nil if the report controller is disabled.
 	reports *candorcontroller.ReportReconciler
@@ -148,8 +148,8 @@ func newBuilder(mgr manager.Manager, options Options, parts Parts) (*builder, er
 		providerChanged: make(chan event.GenericEvent),
 	}
 	// Without the operatingpolicy controller, there are no sources of exploit data.
-	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, WasRead: true})
-	b.explainer, err = newExplainer(b)
+	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
+	b.models, err = options.Models.newModels()
 	return b, err
 }
 
@@ -260,23 +260,26 @@ func (b *builder) gate(class signals.Class, r *candorcontroller.ReportReconciler
 }
 
 func addFindings(b *builder, workers int) error {
-	return candorcontroller.SetupFindings(b.mgr, b.controllerOptions(workers), &candorcontroller.FindingReconciler{
+	r := &candorcontroller.FindingReconciler{
 		Client: b.mgr.GetClient(), Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock,
-		Retention: b.options.FindingRetention, Metrics: b.metrics, Explainer: b.explainer,
-	})
+		Retention: b.options.FindingRetention, Metrics: b.metrics, APIReader: b.mgr.GetAPIReader(), Models: b.models,
+	}
+	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 
 func addSignalPolicies(b *builder, workers int) error {
-	return candorcontroller.SetupSignalPolicies(b.mgr, b.controllerOptions(workers), &candorcontroller.SignalPolicyReconciler{
-		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.explainer.Models, Recorder: b.mgr.GetEventRecorder("candor"),
+	r := &candorcontroller.SignalPolicyReconciler{
+		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
 		Clock: b.parts.Clock, Receiver: b.receiver,
-	}, b.providerChanged)
+	}
+	return r.SetupWithManager(b.mgr, b.controllerOptions(workers), b.providerChanged)
 }
 
 func addSuppressions(b *builder, workers int) error {
-	return candorcontroller.SetupSuppressions(b.mgr, b.controllerOptions(workers), &candorcontroller.SuppressionReconciler{
+	r := &candorcontroller.SuppressionReconciler{
 		Client: b.mgr.GetClient(), Clock: b.parts.Clock,
-	})
+	}
+	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 
 func addOpenReports(b *builder, workers int) error {

@@ -6,15 +6,16 @@ package lifecycle
 import (
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 
 // NewQueue returns a value for controller.Options.NewQueue that measures requeue delays with the given clock, so that tests can use a fake
-// one. For the real clock, it returns nil, which selects controller-runtime's default queue.
+// one. For the real clock, it creates controller-runtime's default queue.
 func NewQueue[T comparable](c clock.WithTicker) func(string, workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
-	if _, isReal := c.(clock.RealClock); isReal {
-		return nil
-	}
 	return func(name string, limiter workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
+		if _, isReal := c.(clock.RealClock); isReal {
+			return priorityqueue.New(name, func(o *priorityqueue.Opts[T]) { o.RateLimiter = limiter })
+		}
 		return workqueue.NewTypedRateLimitingQueueWithConfig(limiter, workqueue.TypedRateLimitingQueueConfig[T]{Name: name, Clock: c})
 	}
 }

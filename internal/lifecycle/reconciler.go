@@ -67,8 +67,8 @@ type Outcome struct {
 	Silent bool
 	// Gone means that Sync deleted the object, so the status is not updated.
 	Gone bool
-	// Then is called after the status has been updated. It can be nil.
-	Then func()
+	// AfterStatusUpdate is called after the status has been updated. It can be nil.
+	AfterStatusUpdate func()
 }
 
 // Reconciler reconciles the objects of a kind.
@@ -160,8 +160,8 @@ func (r *Reconciler[T]) report(ctx context.Context, before, obj T, result result
 	if changed {
 		result.sendEvent(r.Recorder, obj)
 	}
-	if result.Then != nil {
-		result.Then()
+	if result.AfterStatusUpdate != nil {
+		result.AfterStatusUpdate()
 	}
 	return result.reconcileResult()
 }

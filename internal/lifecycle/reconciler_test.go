@@ -33,7 +33,7 @@ func TestSuccessUpdatesTheStatusAndRecordsAnEvent(t *testing.T) {
 	f := newFixture(t, newObject())
 	succeeds := syncer(func(o *testObject) (Outcome, error) {
 		o.Status.Seen = "what Sync saw"
-		return Outcome{Reason: "Active", Message: "It works.", PollAfter: time.Hour, Then: func() { f.actions = append(f.actions, "then") }}, nil
+		return Outcome{Reason: "Active", Message: "It works.", PollAfter: time.Hour, AfterStatusUpdate: func() { f.actions = append(f.actions, "then") }}, nil
 	})
 	result, err := f.reconcile(succeeds)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -157,7 +157,7 @@ func TestFailedStatusUpdateCausesNoEvent(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
 			f.statusErr = test.statusErr
-			result, err := f.reconcile(syncer(returns(Outcome{Reason: "Active", Then: func() { t.Error("Then was called before the status was stored") }})))
+			result, err := f.reconcile(syncer(returns(Outcome{Reason: "Active", AfterStatusUpdate: func() { t.Error("Then was called before the status was stored") }})))
 			if test.err == nil {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {

@@ -121,7 +121,7 @@ func getFinding(ctx context.Context, c client.Client, namespace, name string) (*
 	if apierrors.IsNotFound(err) {
 		return nil, fmt.Errorf("namespace %s has no Finding %s. To search all namespaces, run: kubectl get findings -A", namespace, name)
 	}
-	return &f, explainError(err)
+	return &f, withHint(err)
 }
 
 // eachItem lists resources page by page and calls visit for each one. list only determines the resource type; it is not populated.
@@ -141,9 +141,9 @@ func listKind(kind schema.GroupVersionKind) schema.GroupVersionKind {
 	return kind.GroupVersion().WithKind(kind.Kind + "List")
 }
 
-// explainError adds the next step to an error if the Candor CRDs are missing or the user lacks permissions. Other errors are returned
+// withHint adds the next step to an error if the Candor CRDs are missing or the user lacks permissions. Other errors are returned
 // unchanged.
-func explainError(err error) error {
+func withHint(err error) error {
 	switch {
 	case meta.IsNoMatchError(err):
 		return fmt.Errorf("the Candor CRDs are not installed in this cluster. Select another cluster with --context, or install Candor: https://candor-dev.github.io/candor/operations/install/")

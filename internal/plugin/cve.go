@@ -42,7 +42,7 @@ Findings, which list up to 25 vulnerabilities each.`,
 			search := NewSearch(args[0])
 			warnings, err := searchCluster(cmd.Context(), c, namespace, search)
 			if err != nil {
-				return explainError(err)
+				return withHint(err)
 			}
 			occurrences := search.Occurrences()
 			if o.output != "" {

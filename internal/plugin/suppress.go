@@ -58,7 +58,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 			if apierrors.IsAlreadyExists(err) {
 				return fmt.Errorf("the Suppression %[1]s already exists. If it has expired, first run: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
 			} else if err != nil {
-				return explainError(err)
+				return withHint(err)
 			}
 			switch o.output {
 			case "json":

@@ -41,13 +41,13 @@ the same content share one row.`,
 				findings = append(findings, *f)
 			}, client.InNamespace(namespace), openFindings)
 			if err != nil {
-				return explainError(err)
+				return withHint(err)
 			}
 			operatingPolicy := &candorv1alpha1.OperatingPolicy{}
 			if c.Get(cmd.Context(), client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, operatingPolicy) != nil {
 				operatingPolicy = nil
 			}
-			if reason := explainMissingExploitData(operatingPolicy); reason != "" {
+			if reason := describeMissingExploitData(operatingPolicy); reason != "" {
 				cmd.PrintErrf("Known exploits may be missing. %s\n", reason)
 			}
 			problems := RankProblems(findings, o.clock.Now())
@@ -178,14 +178,14 @@ func compareProblems(a, b Problem) int {
 	)
 }
 
-// describeUrgency returns the value of Problem.Reason, such as "overdue for 5d; 1 high; 1 fixable".
+// describeUrgency returns the value of Problem.Reason, such as "overdue by 5d; 1 high; 1 fixable".
 func describeUrgency(p Problem, now time.Time) string {
 	var parts []string
 	if len(p.Exploited) > 0 {
 		parts = append(parts, "exploited: "+p.Exploited[0]+andMore(len(p.Exploited)-1))
 	}
 	if p.IsOverdue {
-		parts = append(parts, "overdue for "+duration.HumanDuration(now.Sub(p.DueTime.Time)))
+		parts = append(parts, "overdue by "+duration.HumanDuration(now.Sub(p.DueTime.Time)))
 	} else if !p.DueTime.IsZero() {
 		parts = append(parts, "due in "+duration.HumanDuration(p.DueTime.Sub(now)))
 	}

@@ -86,7 +86,7 @@ func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 		"a-exploited-and-overdue", "b-exploited", "c-overdue", "d-critical", "e-likely", "f-fixable", "g-shared", "h-due", "i-old", "j-new",
 	}))
 	g.Expect(reasons).To(Equal([]string{
-		"exploited: CVE-1 and 1 more; overdue for 2d; 2 high", "exploited: CVE-1; 2 high", "overdue for 2d; 2 high", "2 high",
+		"exploited: CVE-1 and 1 more; overdue by 2d; 2 high", "exploited: CVE-1; 2 high", "overdue for 2d; 2 high", "2 high",
 		"EPSS percentile 95; 2 high", "2 high; 1 fixable", "2 high; same in 1 other workload", "due in 5d; 2 high", "2 high", "2 high",
 	}))
 }

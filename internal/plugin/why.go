@@ -50,7 +50,7 @@ func (o *options) newWhyCommand() *cobra.Command {
 			}
 			history, unreadable, err := readHistory(cmd.Context(), c, f)
 			if err != nil {
-				return explainError(err)
+				return withHint(err)
 			}
 			steps := history.Steps(o.clock.Now())
 			if len(unreadable) > 0 {
@@ -166,7 +166,7 @@ func (h *History) exploited() Step {
 	if len(known) > 0 {
 		return Step{"Exploited", yes, strings.Join(known, "; ") + "."}
 	}
-	if reason := explainMissingExploitData(h.OperatingPolicy); reason != "" {
+	if reason := describeMissingExploitData(h.OperatingPolicy); reason != "" {
 		return Step{"Exploited", unknown, reason}
 	}
 	if !verify.IsOpen(h.Finding.Status.VerificationOutcome) || h.Finding.Spec.Source.Provider != signals.Vulnerabilities {
@@ -178,8 +178,8 @@ func (h *History) exploited() Step {
 	return Step{"Exploited", no, "No known exploits."}
 }
 
-// explainMissingExploitData explains why known exploits may be missing from Findings, or returns an empty string if the data is current.
-func explainMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
+// describeMissingExploitData explains why known exploits may be missing from Findings, or returns an empty string if the data is current.
+func describeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
 	if operatingPolicy == nil {
 		return "The OperatingPolicy is missing or not readable."
 	}
@@ -200,7 +200,7 @@ func (h *History) notified() []Step {
 	var steps []Step
 	for i := range h.Policies {
 		for _, sink := range notify.SinksOf(&h.Policies[i]) {
-			isNotified, reason := notify.Target{Policy: &h.Policies[i], Sink: sink}.Explain(h.Finding)
+			isNotified, reason := notify.Target{Policy: &h.Policies[i], Sink: sink}.DescribeDelivery(h.Finding)
 			result := no
 			if isNotified {
 				result = yes

@@ -36,8 +36,8 @@ func Fingerprint(sig Signal) string {
 	return digest(sig.Provider, sig.Namespace, sig.Kind, sig.Name, string(sig.Severity), sig.Summary)
 }
 
-// NeedsExplanation reports whether a Finding has no hypotheses for its current content, regardless of whether an LLM request is allowed.
-func NeedsExplanation(f *candorv1alpha1.Finding) bool {
+// NeedsEnrichment reports whether a Finding has no hypotheses for its current content, regardless of whether an LLM request is allowed.
+func NeedsEnrichment(f *candorv1alpha1.Finding) bool {
 	return f.Status.Fingerprint != f.Status.EnrichedFingerprint
 }
 

@@ -77,18 +77,18 @@ func TestExplanationIsKeptUntilTheContentChanges(t *testing.T) {
 	f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a"}}
 
 	ingest(f, id, "replicaset-web-1-nginx", entries)
-	g.Expect(NeedsExplanation(f)).To(BeTrue(), "new content")
+	g.Expect(NeedsEnrichment(f)).To(BeTrue(), "new content")
 	enrich(f)
 	for range 1000 {
 		ingest(f, id, "replicaset-web-2-nginx", entries)
-		g.Expect(NeedsExplanation(f)).To(BeFalse(), noRepeatedRequests)
+		g.Expect(NeedsEnrichment(f)).To(BeFalse(), noRepeatedRequests)
 	}
 
 	entries[0].Fixed = "3.0.2"
 	ingest(f, id, "replicaset-web-2-nginx", entries)
-	g.Expect(NeedsExplanation(f)).To(BeTrue(), "a fix is available")
+	g.Expect(NeedsEnrichment(f)).To(BeTrue(), "a fix is available")
 	enrich(f)
-	g.Expect(NeedsExplanation(f)).To(BeFalse(), noRepeatedRequests)
+	g.Expect(NeedsEnrichment(f)).To(BeFalse(), noRepeatedRequests)
 }
 
 func TestRescansCauseNoFurtherRequests(t *testing.T) {
@@ -99,7 +99,7 @@ func TestRescansCauseNoFurtherRequests(t *testing.T) {
 		f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace}}
 		for range rescans {
 			ingest(f, id, "report-"+strings.Repeat("y", rand.IntN(9)), []Entry{{Rank: High, ID: "CVE-2026-2", Package: "zlib"}})
-			if NeedsExplanation(f) {
+			if NeedsEnrichment(f) {
 				calls++
 				enrich(f)
 			}
@@ -108,7 +108,7 @@ func TestRescansCauseNoFurtherRequests(t *testing.T) {
 	NewWithT(t).Expect(calls).To(Equal(results), noRepeatedRequests)
 }
 
-func TestNeedsExplanation(t *testing.T) {
+func TestNeedsEnrichment(t *testing.T) {
 	for name, test := range map[string]struct {
 		status candorv1alpha1.FindingStatus
 		want   bool
@@ -123,7 +123,7 @@ func TestNeedsExplanation(t *testing.T) {
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(NeedsExplanation(&candorv1alpha1.Finding{Status: test.status})).To(Equal(test.want), noRepeatedRequests)
+			NewWithT(t).Expect(NeedsEnrichment(&candorv1alpha1.Finding{Status: test.status})).To(Equal(test.want), noRepeatedRequests)
 		})
 	}
 }

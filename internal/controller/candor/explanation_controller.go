@@ -38,9 +38,9 @@ const (
 	maxCallSlots = 32
 	// collectDelay is how long new requests are collected so that the most urgent request is sent first.
 	collectDelay = 2 * time.Second
-	// maxSendDelay is the maximum time between recording an attempt and sending its request. A longer delay means that the process was
+	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A longer delay means that the process was
 	// suspended and that another replica might have become the leader.
-	maxSendDelay = 10 * time.Second
+	maxAttemptAge = 10 * time.Second
 	// storeTimeout is how long the controller keeps trying to store a response. A leader that cannot renew its lease exits sooner.
 	storeTimeout = 2 * time.Minute
 	// keyCheckInterval is the time between API key checks. Changes to the mounted Secret do not trigger events.
@@ -102,7 +102,7 @@ func (r *ExplanationReconciler) Reconcile(ctx context.Context, slot CallSlot) (c
 func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.Request, time.Duration, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if reason, _ := r.Models.FindProblem(model); reason != "" {
+	if reason, _ := r.Models.CheckModel(model); reason != "" {
 		return nil, keyCheckInterval, nil
 	}
 	now := r.Clock.Now()
@@ -132,7 +132,7 @@ func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlo
 		return nil, untilTime(recheck, now), nil
 	}
 	request.Explanation = request.Explanation.DeepCopy()
-	explanation.StartAttempt(request.Explanation, request.Finding.Namespace, request.MaxCost, now, now.Add(maxSendDelay+time.Duration(model.TimeoutSeconds)*time.Second+storeTimeout))
+	explanation.StartAttempt(request.Explanation, request.Finding.Namespace, request.MaxCost, now, now.Add(maxAttemptAge+time.Duration(model.TimeoutSeconds)*time.Second+storeTimeout))
 	if err := r.Client.Status().Update(ctx, request.Explanation); err != nil {
 		return nil, 0, fmt.Errorf("recording an attempt in Explanation %s: %w", request.Explanation.Name, err)
 	}
@@ -184,7 +184,7 @@ func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *exp
 		return nil, errors.New("the OperatingPolicy no longer allows LLM requests")
 	case !explanation.IsRequested(&f, policies.Items, model) || explanationName(&f) != request.Explanation.Name:
 		return nil, errors.New("the Finding no longer needs this explanation")
-	case r.Clock.Now().Round(0).Sub(startTime) > maxSendDelay: // Round removes the monotonic clock, which can stop while the process is suspended
+	case r.Clock.Now().Round(0).Sub(startTime) > maxAttemptAge: // Round removes the monotonic clock, which can stop while the process is suspended
 		return nil, errors.New("the process was suspended")
 	}
 	return model, nil
@@ -240,7 +240,7 @@ func (r *ExplanationReconciler) updatePauseCondition(ctx context.Context, pause 
 		}
 		err = r.Client.Status().Update(ctx, operatingPolicy)
 		if err == nil && hasStarted {
-			announceCondition(r.Recorder, operatingPolicy, candorv1alpha1.ConditionLLMPaused)
+			recordConditionEvent(r.Recorder, operatingPolicy, candorv1alpha1.ConditionLLMPaused)
 		}
 		return err
 	})
@@ -250,8 +250,8 @@ func (r *ExplanationReconciler) updatePauseCondition(ctx context.Context, pause 
 	return nil
 }
 
-// SetupExplanations registers the explanation controller.
-func SetupExplanations(mgr manager.Manager, options controller.TypedOptions[CallSlot], r *ExplanationReconciler) error {
+// SetupWithManager registers the explanation controller.
+func (r *ExplanationReconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[CallSlot]) error {
 	options.MaxConcurrentReconciles = maxCallSlots
 	enqueueSlots := enqueueAfter(collectDelay, func(ctx context.Context, _ client.Object) []CallSlot {
 		operatingPolicy, err := getOperatingPolicy(ctx, r.Client)

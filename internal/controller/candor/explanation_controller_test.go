@@ -42,10 +42,10 @@ type explanationTest struct {
 	*testing.T
 	WithT
 	*ExplanationReconciler
-	explainer *Explainer
-	clock     *clocktesting.FakeClock
-	server    *llmserver.Server
-	apiKey    string
+	findingReconciler *FindingReconciler
+	clock             *clocktesting.FakeClock
+	server            *llmserver.Server
+	apiKey            string
 	// onUpdate is called before each Explanation status update. If it returns an error, the update fails.
 	onUpdate func(*candorv1alpha1.Explanation) error
 	// afterUpdate is called after each Explanation status update.
@@ -86,7 +86,7 @@ func newExplanationTest(t *testing.T) *explanationTest {
 			return anthropic.New(llm.Options{BaseURL: baseURL, Key: func() string { return e.apiKey }, HTTP: http.DefaultClient})
 		},
 	}
-	e.explainer = &Explainer{Client: c, APIReader: c, Models: models, Clock: e.clock}
+	e.findingReconciler = &FindingReconciler{Client: c, APIReader: c, Models: models, Clock: e.clock}
 	e.restart()
 	e.setOperatingPolicy(func(*candorv1alpha1.OperatingPolicySpec) {})
 	return e
@@ -95,7 +95,7 @@ func newExplanationTest(t *testing.T) *explanationTest {
 // restart replaces the reconciler with a new one, which has no state.
 func (e *explanationTest) restart() {
 	e.ExplanationReconciler = &ExplanationReconciler{
-		Client: e.explainer.Client, APIReader: e.explainer.APIReader, Models: e.explainer.Models,
+		Client: e.findingReconciler.Client, APIReader: e.findingReconciler.APIReader, Models: e.findingReconciler.Models,
 		Recorder: events.NewFakeRecorder(1000), Clock: e.clock, Metrics: llm.NewMetrics(),
 	}
 }
@@ -133,7 +133,7 @@ func (e *explanationTest) addFinding(namespace, name string, severity candorv1al
 func (e *explanationTest) explain(f *candorv1alpha1.Finding) {
 	e.Helper()
 	f.Status.Fingerprint = signals.Fingerprint(signals.Of(f))
-	e.Expect(e.explainer.updateExplanation(e.Context(), f)).To(Succeed())
+	e.Expect(e.findingReconciler.updateExplanation(e.Context(), f)).To(Succeed())
 	e.Expect(e.Client.Status().Update(e.Context(), f)).To(Succeed())
 }
 
@@ -199,7 +199,7 @@ func TestEqualContentInFiftyNamespacesIsRequestedOnce(t *testing.T) {
 	for _, f := range findings {
 		e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonExplained))
 		e.Expect(f.Status.Hypotheses).NotTo(BeEmpty())
-		e.Expect(signals.NeedsExplanation(f)).To(BeFalse())
+		e.Expect(signals.NeedsEnrichment(f)).To(BeFalse())
 	}
 }
 

@@ -30,7 +30,7 @@ const (
 )
 
 var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered, ContinueOnFailure, func() {
-	const patience = 3 * time.Minute
+	const responseTimeout = 3 * time.Minute
 	var program string
 
 	BeforeAll(func() {
@@ -80,8 +80,8 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		teams[0].scan(ctx, "cache", builder.Vulnerabilities(1, "CRITICAL"))
 		Expect(server.Resume()).To(Succeed())
 		for _, t := range teams {
-			Eventually(explained(ctx, t, "db")).WithTimeout(patience).Should(Equal("True/Explained"))
-			Eventually(explained(ctx, t, "web")).WithTimeout(patience).Should(Equal("True/Explained"))
+			Eventually(explained(ctx, t, "db")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
+			Eventually(explained(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
 		}
 		settleExplanations(ctx)
 		Expect(explained(ctx, teams[0], "cache")()).To(Equal("False/Pending"), "the budget is exhausted")
@@ -103,7 +103,7 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		})
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
-		Eventually(explained(ctx, t, "web")).WithTimeout(patience).Should(Equal("False/Failed"))
+		Eventually(explained(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("False/Failed"))
 		Expect(t.finding(ctx, "web")().Status.Conditions).To(ContainElement(HaveField("Message", ContainSubstring(message))))
 		Expect(counter.Stats().Calls).To(Equal(calls))
 	},
@@ -132,7 +132,7 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		server = start(512, hypothesesTemplate)
 		counter.Script(func(*llmserver.Call) llmserver.Behavior { return llmserver.Forward(server.URL) })
 		clock.Step(time.Hour)
-		Eventually(explained(ctx, t, "web")).WithTimeout(patience).Should(Equal("True/Explained"))
+		Eventually(explained(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
 		Expect(outcomes(ctx)).To(Equal([]string{"Timeout", "Unavailable", "Succeeded"}))
 		Expect(condition(ctx, operatingPolicy(), candorv1alpha1.ConditionLLMPaused)()).To(BeEmpty())
 	})

@@ -62,8 +62,8 @@ func (r *ExplanationUsageReconciler) Reconcile(ctx context.Context, e *candorv1a
 	return ctrl.Result{RequeueAfter: earliest(untilTime(expiration, now), untilTime(deadline, now))}, nil
 }
 
-// SetupExplanationUsage registers the explanation-usage controller.
-func SetupExplanationUsage(mgr manager.Manager, options controller.Options, r *ExplanationUsageReconciler) error {
+// SetupWithManager registers the explanation-usage controller.
+func (r *ExplanationUsageReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	explanationOf := func(_ context.Context, o client.Object) []reconcile.Request {
 		if name := explanationName(o.(*candorv1alpha1.Finding)); name != "" {
 			return []reconcile.Request{{NamespacedName: client.ObjectKey{Name: name}}}

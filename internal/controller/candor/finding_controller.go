@@ -39,16 +39,18 @@ import (
 // maxReasonBytes is the maximum number of bytes of a Suppression's reason that are copied to its Findings.
 const maxReasonBytes = 256
 
-// FindingReconciler writes the status of Findings, except for notifiedStates. It deletes Findings that are no longer open once the
-// retention period has passed.
+// FindingReconciler writes Finding.status, except for notifiedStates, and creates the Explanations that Findings need. It deletes closed
+// Findings after the retention period.
 type FindingReconciler struct {
-	Client   client.Client
-	Recorder events.EventRecorder
-	Clock    clock.PassiveClock
+	Client client.Client
+	// APIReader reads the entries of Findings, which are not cached.
+	APIReader client.Reader
+	Recorder  events.EventRecorder
+	Clock     clock.PassiveClock
 	// Retention is how long Findings are kept once they are no longer open. Zero keeps them forever.
 	Retention time.Duration
 	Metrics   *Metrics
-	Explainer *Explainer
+	Models    *Models
 }
 
 // Sync implements lifecycle.Syncer.
@@ -94,13 +96,13 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 			return r.delete(ctx, f)
 		}
 	}
-	if err := r.Explainer.updateExplanation(ctx, f); err != nil {
+	if err := r.updateExplanation(ctx, f); err != nil {
 		return lifecycle.Outcome{}, err
 	}
 
 	outcome := verifiedCondition(f, previous.VerificationOutcome, isManaged)
 	outcome.PollAfter = earliest(earliest(untilTime(expiration, now), untilTime(suppressedUntil, now)), untilTime(deadlineCheck, now))
-	outcome.Then = func() {
+	outcome.AfterStatusUpdate = func() {
 		if previous.VerificationOutcome != "" && previous.VerificationOutcome != next.Outcome {
 			r.Metrics.countTransition(f, deadline.OpenFor(previous, now))
 		}
@@ -247,8 +249,8 @@ func formatUntil(t time.Time) string {
 	return " until " + t.UTC().Format(time.RFC3339)
 }
 
-// SetupFindings registers the finding controller.
-func SetupFindings(mgr manager.Manager, options controller.Options, r *FindingReconciler) error {
+// SetupWithManager registers the finding controller.
+func (r *FindingReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "finding", &candorv1alpha1.Finding{}, predicate.AnnotationChangedPredicate{}).
 		Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.requestsForSuppression), specChanged).
@@ -258,7 +260,7 @@ func SetupFindings(mgr manager.Manager, options controller.Options, r *FindingRe
 		Watches(&candorv1alpha1.OperatingPolicy{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{})
 		}), specChanged)
-	b = r.Explainer.watch(b)
+	b = r.watchExplanations(b)
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
 

@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -29,30 +28,20 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=get;list;watch;create
 
-// Explainer creates the Explanations that Findings need, and copies the responses to the Findings. The explanation controller sends the
-// requests.
-type Explainer struct {
-	Client client.Client
-	// APIReader reads the entries of Findings, which the cache does not contain.
-	APIReader client.Reader
-	Models    *Models
-	Clock     clock.PassiveClock
-}
-
 // updateExplanation sets the Explained condition, the hypotheses and the reference to the Explanation. It creates the Explanation if the
 // Finding's current content has not been explained yet, the Finding is open and not suppressed, and explanations are not disabled.
-func (x *Explainer) updateExplanation(ctx context.Context, f *candorv1alpha1.Finding) error {
-	operatingPolicy, err := getOperatingPolicy(ctx, x.Client)
+func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1alpha1.Finding) error {
+	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return err
 	}
-	model := x.Models.Get(operatingPolicy)
+	model := r.Models.Get(operatingPolicy)
 	if model == nil {
 		lifecycle.RemoveCondition(f, candorv1alpha1.ConditionExplained)
 		return nil
 	}
 	var policies candorv1alpha1.SignalPolicyList
-	if err := x.Client.List(ctx, &policies, client.InNamespace(f.Namespace), client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.List(ctx, &policies, client.InNamespace(f.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("listing the SignalPolicies in namespace %s: %w", f.Namespace, err)
 	}
 	mode, sharing := policy.ExplanationSettings(policies.Items, f.Spec.Source.Provider)
@@ -61,27 +50,27 @@ func (x *Explainer) updateExplanation(ctx context.Context, f *candorv1alpha1.Fin
 	var e *candorv1alpha1.Explanation
 	isCurrent := f.Status.Explanation != nil && f.Status.Explanation.InputsHash == inputsHash
 	if isCurrent {
-		if e, err = x.getExplanation(ctx, f.Status.Explanation.Name); err != nil {
+		if e, err = r.getExplanation(ctx, f.Status.Explanation.Name); err != nil {
 			return err
 		}
 	}
 	isRetry := f.Annotations[candorv1alpha1.AnnotationRetry] != "" && !isCurrent
-	if signals.NeedsExplanation(f) || isRetry {
-		if mode == candorv1alpha1.ExplanationModeDisabled || !explanation.IsWanted(f) {
+	if signals.NeedsEnrichment(f) || isRetry {
+		if mode == candorv1alpha1.ExplanationModeDisabled || !explanation.IsOpenAndUnsuppressed(f) {
 			f.Status.Explanation, e = nil, nil
 		} else if e == nil {
-			if e, err = x.createExplanation(ctx, f, sharing, model); err != nil {
+			if e, err = r.createExplanation(ctx, f, sharing, model); err != nil {
 				return err
 			}
 			f.Status.Explanation = &candorv1alpha1.FindingExplanation{Name: e.Name, InputsHash: inputsHash}
 		}
 	} else if !isCurrent && meta.IsStatusConditionFalse(f.Status.Conditions, candorv1alpha1.ConditionExplained) {
 		// The workload was rolled back before its new content was explained. Refer to the earlier Explanation again if it still exists.
-		earlier, err := x.buildExplanation(ctx, f, sharing, model)
+		earlier, err := r.buildExplanation(ctx, f, sharing, model)
 		if err != nil {
 			return err
 		}
-		if e, err = x.getExplanation(ctx, earlier.Name); err != nil {
+		if e, err = r.getExplanation(ctx, earlier.Name); err != nil {
 			return err
 		}
 		f.Status.Explanation = nil
@@ -92,7 +81,7 @@ func (x *Explainer) updateExplanation(ctx context.Context, f *candorv1alpha1.Fin
 	if e != nil && meta.IsStatusConditionTrue(e.Status.Conditions, candorv1alpha1.ConditionReady) {
 		f.Status.Hypotheses, f.Status.EnrichedFingerprint = e.Status.Hypotheses, f.Status.Fingerprint
 	}
-	lifecycle.SetCondition(f, x.Clock.Now(), explainedCondition(f, e, mode))
+	lifecycle.SetCondition(f, r.Clock.Now(), explainedCondition(f, e, mode))
 	return nil
 }
 
@@ -101,7 +90,7 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 	c := metav1.Condition{Type: candorv1alpha1.ConditionExplained, Status: metav1.ConditionFalse}
 	last := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionExplained)
 	switch {
-	case !signals.NeedsExplanation(f):
+	case !signals.NeedsEnrichment(f):
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExplained, "The hypotheses explain the current content."
 		if e != nil && e.Status.Model != "" {
 			c.Message = fmt.Sprintf("Explained by %s.", e.Status.Model)
@@ -110,7 +99,7 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 		}
 	case meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed):
 		c.Reason, c.Message = candorv1alpha1.ReasonSuppressed, "Suppressed Findings are not explained."
-	case !explanation.IsWanted(f):
+	case !explanation.IsOpenAndUnsuppressed(f):
 		c.Reason, c.Message = candorv1alpha1.ReasonNotOpen, "Only open Findings are explained."
 	case mode == candorv1alpha1.ExplanationModeDisabled:
 		c.Reason, c.Message = candorv1alpha1.ReasonDisabled, "A SignalPolicy in this namespace disables explanations in spec.explanations.mode."
@@ -123,9 +112,9 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 }
 
 // getExplanation returns an Explanation from the cache, or nil if it does not exist.
-func (x *Explainer) getExplanation(ctx context.Context, name string) (*candorv1alpha1.Explanation, error) {
+func (r *FindingReconciler) getExplanation(ctx context.Context, name string) (*candorv1alpha1.Explanation, error) {
 	var e candorv1alpha1.Explanation
-	err := x.Client.Get(ctx, client.ObjectKey{Name: name}, &e)
+	err := r.Client.Get(ctx, client.ObjectKey{Name: name}, &e)
 	if apierrors.IsNotFound(err) {
 		return nil, nil
 	} else if err != nil {
@@ -135,12 +124,12 @@ func (x *Explainer) getExplanation(ctx context.Context, name string) (*candorv1a
 }
 
 // buildExplanation returns the Explanation for a Finding's current content without storing it.
-func (x *Explainer) buildExplanation(ctx context.Context, cached *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
+func (r *FindingReconciler) buildExplanation(ctx context.Context, cached *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
 	var f candorv1alpha1.Finding
-	if err := x.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), &f); err != nil {
+	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), &f); err != nil {
 		return nil, fmt.Errorf("reading the evidence of Finding %s/%s: %w", cached.Namespace, cached.Name, err)
 	}
-	request, err := x.Models.NewBackend(model.Provider, model.BaseURL).Render(llm.Compose(f.Spec, f.Namespace, sharing), model)
+	request, err := r.Models.NewBackend(model.Provider, model.BaseURL).Render(llm.Compose(f.Spec, f.Namespace, sharing), model)
 	if err != nil {
 		return nil, fmt.Errorf("composing the request for Finding %s/%s: %w", f.Namespace, f.Name, err)
 	}
@@ -148,22 +137,22 @@ func (x *Explainer) buildExplanation(ctx context.Context, cached *candorv1alpha1
 }
 
 // createExplanation creates the Explanation for a Finding, unless it already exists.
-func (x *Explainer) createExplanation(ctx context.Context, f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
-	e, err := x.buildExplanation(ctx, f, sharing, model)
+func (r *FindingReconciler) createExplanation(ctx context.Context, f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
+	e, err := r.buildExplanation(ctx, f, sharing, model)
 	if err != nil {
 		return nil, err
 	}
-	if existing, err := x.getExplanation(ctx, e.Name); existing != nil || err != nil {
+	if existing, err := r.getExplanation(ctx, e.Name); existing != nil || err != nil {
 		return existing, err
 	}
-	if err := x.Client.Create(ctx, e); err != nil && !apierrors.IsAlreadyExists(err) {
+	if err := r.Client.Create(ctx, e); err != nil && !apierrors.IsAlreadyExists(err) {
 		return nil, fmt.Errorf("creating Explanation %s: %w", e.Name, err)
 	}
 	return e, nil
 }
 
-// watch adds watches for the resources that a Finding's explanation depends on.
-func (x *Explainer) watch(b *builder.Builder) *builder.Builder {
+// watchExplanations adds watches for the resources that a Finding's explanation depends on.
+func (r *FindingReconciler) watchExplanations(b *builder.Builder) *builder.Builder {
 	responded := predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
 		UpdateFunc: func(e event.UpdateEvent) bool {
@@ -176,7 +165,7 @@ func (x *Explainer) watch(b *builder.Builder) *builder.Builder {
 	return b.
 		Watches(&candorv1alpha1.Finding{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(explanationReferenceChanged)).
 		Watches(&candorv1alpha1.Explanation{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-			return lifecycle.Requests(ctx, x.Client, &candorv1alpha1.FindingList{}, client.MatchingFields{indexExplanation: o.GetName()})
+			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{}, client.MatchingFields{indexExplanation: o.GetName()})
 		}), builder.WithPredicates(responded))
 }
 

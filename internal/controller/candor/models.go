@@ -49,9 +49,9 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	return &spec
 }
 
-// FindProblem returns the reason and message for the Ready condition if no requests can be sent to a model. The reason is empty if requests
+// CheckModel returns the reason and message for the Ready condition if no requests can be sent to a model. The reason is empty if requests
 // can be sent.
-func (m *Models) FindProblem(model *candorv1alpha1.Model) (reason, message string) {
+func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string) {
 	if err := m.CheckURL(model.BaseURL); err != nil {
 		return candorv1alpha1.ReasonModelInvalid, fmt.Sprintf("spec.model.baseURL: %v.", err)
 	}

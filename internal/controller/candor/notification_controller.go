@@ -46,11 +46,11 @@ const (
 	// recordTimeout is the maximum time for sending a message and recording its delivery. Shutting down the manager does not interrupt
 	// these steps.
 	recordTimeout = time.Minute
-	// maxSendingTime is the maximum time between creating and sending a message. Because this is shorter than the default lease duration of
+	// maxMessageAge is the maximum time between creating and sending a message. Because this is shorter than the default lease duration of
 	// 137 seconds, a process that was suspended cannot send messages after another replica has become the leader.
-	maxSendingTime = 2 * time.Minute
-	// maxDelayForOthers caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
-	maxDelayForOthers = 5 * time.Minute
+	maxMessageAge = 2 * time.Minute
+	// shortRetryLimit caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
+	shortRetryLimit = 5 * time.Minute
 	// maxRejections is the number of consecutive rejections after which a sink is assumed to reject every message.
 	maxRejections = 32
 )
@@ -127,7 +127,7 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 		wait = failure.retryDelay(now.Sub(status.Conditions[0].LastTransitionTime.Time))
 		if failure.IsRejection || target.Sink.Type == candorv1alpha1.SinkAlertmanager {
 			// A rejected message must not delay other notifications, and alerts expire if they are not sent again.
-			wait = min(wait, maxDelayForOthers)
+			wait = min(wait, shortRetryLimit)
 		}
 		r.retries.Store(key, scheduledRetry{now.Add(wait), policy.Generation})
 		err = r.storeUndelivered(ctx, key, messages)
@@ -181,8 +181,8 @@ func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to De
 func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey, to Destination, message notify.Message, status *candorv1alpha1.SinkStatus) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
-	if r.Clock.Now().Round(0).Sub(message.Time) > maxSendingTime { // Round removes the monotonic clock, which can stop while the process is suspended
-		return fmt.Errorf("the messages for sink %s are older than %s and must be recreated", key.Sink, maxSendingTime)
+	if r.Clock.Now().Round(0).Sub(message.Time) > maxMessageAge { // Round removes the monotonic clock, which can stop while the process is suspended
+		return fmt.Errorf("the messages for sink %s are older than %s and must be recreated", key.Sink, maxMessageAge)
 	}
 	if !message.IsEmpty() {
 		err := r.Sinks.Send(ctx, to, message)

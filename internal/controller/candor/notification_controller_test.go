@@ -189,7 +189,7 @@ func TestASinkThatWasUnavailableForADayReceivesOneMessageWithTheLatestStates(t *
 	for range 23 {
 		n.reconcileAfter(time.Hour)
 	}
-	n.Expect(n.notifying()).To(Equal("DeliveryFailed: Sink hook: The receiver responded with 503 Service Unavailable. Candor will retry."))
+	n.Expect(n.notifying()).To(Equal("DeliveryFailed: Sink hook: The sink responded with 503 Service Unavailable. Candor will retry."))
 	n.change("f2", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityHigh })
 	n.reconcileAfter(time.Hour)
 
@@ -250,7 +250,7 @@ func TestARejectedFindingDoesNotPreventNotificationsOfOthers(t *testing.T) {
 	}
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.writes).To(Equal(20), "19 deliveries, and the last notified state of f7")
-	n.Expect(n.notifying()).To(HavePrefix("DeliveryFailed: Sink hook: The receiver responded with 400 Bad Request."))
+	n.Expect(n.notifying()).To(HavePrefix("DeliveryFailed: Sink hook: The sink responded with 400 Bad Request."))
 	n.server.Respond(nil)
 	before := len(n.server.Requests())
 	n.reconcileAfter(time.Minute)

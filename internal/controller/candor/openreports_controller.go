@@ -49,7 +49,7 @@ func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile
 	if err := r.Client.List(ctx, &findings, client.InNamespace(namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return ctrl.Result{}, fmt.Errorf("listing the Findings in namespace %s: %w", namespace, err)
 	}
-	desired, current := openreports.Publish(namespace, findings.Items), openreports.NewReport(namespace)
+	desired, current := openreports.BuildReport(namespace, findings.Items), openreports.NewReport(namespace)
 	err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(current), current)
 	switch {
 	case meta.IsNoMatchError(err):

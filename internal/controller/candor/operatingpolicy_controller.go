@@ -52,7 +52,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	budget := explanation.NewBudgets(p, nil, explanations.Items, now).Cluster()
 	p.Status.Budget = budget.Status()
 	outcome := lifecycle.Outcome{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings are not explained."}
-	isExhausted, isWaiting := false, false
+	becameExhausted, isWaiting := false, false
 	if model := r.Models.Get(p); model != nil {
 		outcome.Message = fmt.Sprintf("Findings are explained by %s (%s API).", model.Name, model.Provider)
 		var exhausted *explanation.Budget
@@ -61,8 +61,8 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		if !budget.Allows(cost) {
 			exhausted = &budget
 		}
-		isExhausted = updateBudgetExhausted(p, isWaiting && !isAudit(p), exhausted, now)
-		if reason, message := r.Models.FindProblem(model); reason != "" {
+		becameExhausted = updateBudgetExhausted(p, isWaiting && !isAudit(p), exhausted, now)
+		if reason, message := r.Models.CheckModel(model); reason != "" {
 			outcome = lifecycle.Outcome{Status: metav1.ConditionFalse, Reason: reason, Message: message}
 		}
 	}
@@ -81,9 +81,9 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	p.Status.ExploitedVulnerabilities = exploited
 
 	outcome.PollAfter = earliest(keyCheckInterval, untilTime(budget.ResetTime, now))
-	outcome.Then = func() {
-		if isExhausted {
-			announceCondition(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
+	outcome.AfterStatusUpdate = func() {
+		if becameExhausted {
+			recordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
 		}
 		if nowExploited != "" {
 			lifecycle.RecordEvent(r.Recorder, p, corev1.EventTypeWarning, string(candorv1alpha1.EventExploited), nowExploited)
@@ -92,8 +92,8 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	return outcome, nil
 }
 
-// SetupOperatingPolicies registers the operatingpolicy controller.
-func SetupOperatingPolicies(mgr manager.Manager, options controller.Options, r *OperatingPolicyReconciler) error {
+// SetupWithManager registers the operatingpolicy controller.
+func (r *OperatingPolicyReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	operatingPolicy := func(context.Context, client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: candorv1alpha1.OperatingPolicyName}}}
 	}

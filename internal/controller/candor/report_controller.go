@@ -61,7 +61,7 @@ type ReportReconciler struct {
 	Grace   time.Duration
 	Metrics *Metrics
 
-	queue chan identityQueue
+	queue identityQueue
 
 	mu sync.Mutex
 	// missingSince records when this process first noticed that a Finding had no conclusive report.
@@ -96,7 +96,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	if finding != nil {
 		snapshot.Observed = finding.Spec.Observed
 	}
-	if finding != nil && id.Provider == signals.Vulnerabilities && snapshot.Filter.MinExploitedRank != signals.Unknown && !r.Exploits.Get().WasRead {
+	if finding != nil && id.Provider == signals.Vulnerabilities && snapshot.Filter.MinExploitedRank != signals.Unknown && !r.Exploits.Get().ReadAttempted {
 		// Without the KEV catalog, the filter would remove suppressed vulnerabilities with known exploits from the Finding, which would change
 		// its fingerprint. ExploitDataChanged enqueues the identity again.
 		return ctrl.Result{}, nil
@@ -112,7 +112,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 				return ctrl.Result{}, err
 			}
 			if snapshot.Report != nil {
-				r.Exploits.Get().Mark(snapshot.Report.Entries, evidenceOf(finding))
+				r.Exploits.Get().AnnotateEntries(snapshot.Report.Entries, evidenceOf(finding))
 			}
 		}
 		if snapshot.NeedsTopEntries() {
@@ -148,7 +148,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 		}
 		return ctrl.Result{RequeueAfter: requeueAfter}, nil
 	}
-	desired := newFinding(finding, id)
+	desired := copyOrNewFinding(finding, id)
 	setObserved(desired, observed)
 	if observed == candorv1alpha1.OutcomeStillPresent {
 		desired.Spec = signals.Spec(class, id, *snapshot.Report, evidence)
@@ -176,12 +176,8 @@ func (r *ReportReconciler) enqueueWorkloadOfPod(ctx context.Context, id signals.
 	if err != nil || !exists || workload == pod {
 		return err
 	}
-	queue, err := r.waitForQueue(ctx)
-	if err != nil {
-		return err
-	}
 	id.Kind, id.Name = workload.kind, workload.name
-	queue.Add(id)
+	r.queue.Add(id)
 	return nil
 }
 
@@ -341,8 +337,8 @@ func getFinding(ctx context.Context, reader client.Reader, id signals.Identity) 
 	return &finding, nil
 }
 
-// newFinding returns a copy of the current Finding, or a new one.
-func newFinding(current *candorv1alpha1.Finding, id signals.Identity) *candorv1alpha1.Finding {
+// copyOrNewFinding returns a copy of the current Finding, or a new one.
+func copyOrNewFinding(current *candorv1alpha1.Finding, id signals.Identity) *candorv1alpha1.Finding {
 	if current != nil {
 		return current.DeepCopy()
 	}

@@ -63,7 +63,10 @@ func (p *Providers) State(provider string) (crdgate.State, bool) {
 // SetupWithManager registers the report controller. It does not watch reports, because their CRDs may be missing. Call WatchReports when a
 // CRD is installed.
 func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[signals.Identity]) error {
-	r.queue, r.missingSince = make(chan identityQueue, 1), map[signals.Identity]time.Time{}
+	r.missingSince = map[signals.Identity]time.Time{}
+	// Watches on reports start and stop with their CRDs, independently of the controller, so the queue must exist up front.
+	r.queue = options.NewQueue("report", workqueue.NewTypedItemExponentialFailureRateLimiter[signals.Identity](5*time.Millisecond, 15*time.Minute))
+	options.NewQueue = func(string, workqueue.TypedRateLimiter[signals.Identity]) identityQueue { return r.queue }
 	options.LogConstructor = func(id *signals.Identity) logr.Logger {
 		log := mgr.GetLogger().WithValues("controller", "report")
 		if id == nil {
@@ -72,10 +75,6 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 		return log.WithValues("identity", id.String())
 	}
 	b := builder.TypedControllerManagedBy[signals.Identity](mgr).Named("report").WithOptions(options).
-		WatchesRawSource(source.TypedFunc[signals.Identity](func(_ context.Context, queue identityQueue) error {
-			r.queue <- queue
-			return nil
-		})).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.Finding{}, r.identitiesForFinding, func(before, after *candorv1alpha1.Finding) bool {
 			return before.Generation != after.Generation || before.Labels[candorv1alpha1.LabelState] != after.Labels[candorv1alpha1.LabelState]
 		})).
@@ -114,38 +113,34 @@ func (r *ReportReconciler) WatchReports(ctx context.Context, class signals.Class
 	if err := c.IndexField(ctx, report, indexSubject, func(o client.Object) []string { return subjectKeys(class, o.(*unstructured.Unstructured)) }); err != nil {
 		return fmt.Errorf("indexing %s: %w", class.Kind.Kind, err)
 	}
-	queue, err := r.waitForQueue(ctx)
-	if err != nil {
-		return err
-	}
 	enqueue := func(ctx context.Context, report *unstructured.Unstructured, queue identityQueue) {
 		subjects, _ := class.Subjects(report)
 		for _, id := range r.resolveSubjects(ctx, class, subjects) {
 			queue.Add(id)
 		}
 	}
-	err = source.TypedKind(c, report, handler.TypedFuncs[*unstructured.Unstructured, signals.Identity]{
+	err := source.TypedKind(c, report, handler.TypedFuncs[*unstructured.Unstructured, signals.Identity]{
 		CreateFunc: func(ctx context.Context, e event.TypedCreateEvent[*unstructured.Unstructured], queue identityQueue) {
-			r.reportProblems(ctx, class, e.Object)
+			r.recordDroppedReport(ctx, class, e.Object)
 			enqueue(ctx, e.Object, queue)
 		},
 		UpdateFunc: func(ctx context.Context, e event.TypedUpdateEvent[*unstructured.Unstructured], queue identityQueue) {
-			r.reportProblems(ctx, class, e.ObjectNew)
+			r.recordDroppedReport(ctx, class, e.ObjectNew)
 			enqueue(ctx, e.ObjectOld, queue)
 			enqueue(ctx, e.ObjectNew, queue)
 		},
 		DeleteFunc: func(ctx context.Context, e event.TypedDeleteEvent[*unstructured.Unstructured], queue identityQueue) {
 			enqueue(ctx, e.Object, queue)
 		},
-	}).Start(ctx, queue)
+	}).Start(ctx, r.queue)
 	if err != nil {
 		return fmt.Errorf("watching %s: %w", class.Kind.Kind, err)
 	}
 	return nil
 }
 
-// reportProblems logs and counts a report that Candor fully or partially ignores.
-func (r *ReportReconciler) reportProblems(ctx context.Context, class signals.Class, report *unstructured.Unstructured) {
+// recordDroppedReport logs and counts a report that Candor fully or partially ignores.
+func (r *ReportReconciler) recordDroppedReport(ctx context.Context, class signals.Class, report *unstructured.Unstructured) {
 	_, err := class.Subjects(report)
 	var drop *signals.Drop
 	if !errors.As(err, &drop) {
@@ -175,26 +170,11 @@ func (r *ReportReconciler) ExploitDataChanged(ctx context.Context) {
 }
 
 func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string) {
-	queue, err := r.waitForQueue(ctx)
-	if err != nil {
-		return
-	}
 	class, _ := r.Providers.Classes.ByProvider(provider)
 	for _, id := range r.listIdentities(ctx, signals.Classes{class}, listOptions{}, listOptions{}) {
 		if id.Provider == provider {
-			queue.Add(id)
+			r.queue.Add(id)
 		}
-	}
-}
-
-// waitForQueue waits until the controller has started, and returns its work queue.
-func (r *ReportReconciler) waitForQueue(ctx context.Context) (identityQueue, error) {
-	select {
-	case queue := <-r.queue:
-		r.queue <- queue
-		return queue, nil
-	case <-ctx.Done():
-		return nil, fmt.Errorf("waiting for the report controller: %w", ctx.Err())
 	}
 }
 

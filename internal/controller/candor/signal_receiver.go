@@ -191,7 +191,7 @@ func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal re
 	if signalledAt.Before(lastSignal) {
 		return nil, receiver.Late
 	}
-	desired := newFinding(current, id)
+	desired := copyOrNewFinding(current, id)
 	metav1.SetMetaDataAnnotation(&desired.ObjectMeta, candorv1alpha1.AnnotationSignalTime, signalledAt.UTC().Format(time.RFC3339))
 
 	rank := signals.RankOf(string(signal.Severity))

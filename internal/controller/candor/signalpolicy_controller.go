@@ -80,12 +80,12 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 
 	outcome := r.updateProviders(p, receiver)
 	outcome.PollAfter = earliest(untilTime(budgetReset, r.Clock.Now()), receiver.recheckAfter)
-	outcome.Then = func() {
+	outcome.AfterStatusUpdate = func() {
 		if receiverFull {
-			announceCondition(r.Recorder, p, candorv1alpha1.ConditionReceiverFull)
+			recordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionReceiverFull)
 		}
 		if budgetExhausted {
-			announceCondition(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
+			recordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
 		}
 	}
 	return outcome, nil
@@ -120,7 +120,7 @@ func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alph
 
 // updateBudget sets status.budget and a SignalPolicy's BudgetExhausted condition. It returns the time when the budget resets, and whether
 // the condition became True.
-func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy) (resetTime time.Time, isExhausted bool, err error) {
+func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy) (resetTime time.Time, becameExhausted bool, err error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return time.Time{}, false, err
@@ -236,16 +236,16 @@ func updateFieldsWithoutEffect(o lifecycle.Object, fields []string, now time.Tim
 	})
 }
 
-// announceCondition records a warning event for a condition.
-func announceCondition(recorder events.EventRecorder, o lifecycle.Object, condition string) {
+// recordConditionEvent records a warning event for a condition.
+func recordConditionEvent(recorder events.EventRecorder, o lifecycle.Object, condition string) {
 	if c := meta.FindStatusCondition(*o.StatusConditions(), condition); c != nil {
 		lifecycle.RecordEvent(recorder, o, corev1.EventTypeWarning, condition, c.Message)
 	}
 }
 
-// SetupSignalPolicies registers the signalpolicy controller. providerChanged triggers reconciliation of all SignalPolicies when a
+// SetupWithManager registers the signalpolicy controller. providerChanged triggers reconciliation of all SignalPolicies when a
 // provider's CRD changes.
-func SetupSignalPolicies(mgr manager.Manager, options controller.Options, r *SignalPolicyReconciler, providerChanged <-chan event.GenericEvent) error {
+func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options controller.Options, providerChanged <-chan event.GenericEvent) error {
 	all := func(ctx context.Context, _ client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SignalPolicyList{})
 	}

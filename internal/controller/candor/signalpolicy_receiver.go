@@ -25,9 +25,9 @@ import (
 const (
 	// secretRecheck is the interval at which receivers and misconfigured sinks are checked because Candor does not watch Secrets.
 	secretRecheck = time.Minute
-	// maxEndedFactor caps a SignalPolicy's Findings, including those that are no longer open, at a multiple of maxFindings. Otherwise,
+	// maxTotalFactor caps a SignalPolicy's Findings, including those that are no longer open, at a multiple of maxFindings. Otherwise,
 	// signals with new IDs could fill etcd within the retention period.
-	maxEndedFactor = 10
+	maxTotalFactor = 10
 )
 
 type receiverState struct {
@@ -101,7 +101,7 @@ func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1
 	if counts.open < policy.MaxFindings(p) {
 		message = fmt.Sprintf("New signals are rejected because the SignalPolicy has %d Findings, including those that are no longer open. The limit is %d "+
 			"(%d times spec.webhookReceiver.maxFindings). Increase maxFindings, or wait until old Findings are deleted after --finding-retention.",
-			counts.total, maxEndedFactor*policy.MaxFindings(p), maxEndedFactor)
+			counts.total, maxTotalFactor*policy.MaxFindings(p), maxTotalFactor)
 	}
 	return lifecycle.SetCondition(p, r.Clock.Now(), metav1.Condition{
 		Type: candorv1alpha1.ConditionReceiverFull, Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonMaxFindings, Message: message,
@@ -134,5 +134,5 @@ func countSignalFindings(findings []candorv1alpha1.Finding, p *candorv1alpha1.Si
 
 func (c signalFindings) isFull(p *candorv1alpha1.SignalPolicy) bool {
 	limit := policy.MaxFindings(p)
-	return c.open >= limit || c.total >= maxEndedFactor*limit
+	return c.open >= limit || c.total >= maxTotalFactor*limit
 }

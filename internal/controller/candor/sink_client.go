@@ -153,7 +153,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	if status >= 200 && status <= 299 {
 		return nil
 	}
-	failure := notDelivered("The receiver responded with %s. Candor will retry.", strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status))))
+	failure := notDelivered("The sink responded with %s. Candor will retry.", strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status))))
 	failure.RetryAfter = fault.RetryAfter(response.Header.Get("Retry-After"), c.Clock.Now())
 	failure.IsRejection = status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge || status == http.StatusUnprocessableEntity
 	return failure
@@ -170,20 +170,20 @@ func (c *SinkClient) connectionError(err error) error {
 	case errors.Is(err, netguard.ErrDisallowed):
 		return c.blocked()
 	case errors.Is(err, egress.ErrRedirect):
-		return notDelivered("The receiver responded with a redirect. Set the URL to the redirect target.")
+		return notDelivered("The sink responded with a redirect. Set the URL to the redirect target.")
 	case errors.As(err, &certificate):
-		return notDelivered("The receiver's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.")
+		return notDelivered("The sink's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.")
 	case errors.As(err, &name) && name.IsNotFound:
-		return notDelivered("The receiver's host name does not exist. Check the URL.")
+		return notDelivered("The sink's host name does not exist. Check the URL.")
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
-		return notDelivered("The receiver did not respond within %s. Candor will retry.", c.Timeout)
+		return notDelivered("The sink did not respond within %s. Candor will retry.", c.Timeout)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return notDelivered("The receiver refused the connection. Check the port in the URL.")
+		return notDelivered("The sink refused the connection. Check the port in the URL.")
 	default:
-		return notDelivered("The connection to the receiver failed. Candor will retry.")
+		return notDelivered("The connection to the sink failed. Candor will retry.")
 	}
 }
 
 func (c *SinkClient) blocked() error {
-	return misconfigured("The receiver is in a network that is blocked for notifications. An administrator can allow the network with %s.", c.AllowSetting)
+	return misconfigured("The sink is in a network that is blocked for notifications. An administrator can allow the network with %s.", c.AllowSetting)
 }

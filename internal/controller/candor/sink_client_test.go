@@ -63,14 +63,14 @@ func TestOnlyAStatusBelow300IsSuccess(t *testing.T) {
 		"200":                 {status(200), "", false},
 		"299":                 {status(299), "", false},
 		"an endless body":     {endless, "", false},
-		"302":                 {status(302), "The receiver responded with a redirect. Set the URL to the redirect target.", false},
-		"400":                 {status(400), "The receiver responded with 400 Bad Request. Candor will retry.", true},
-		"401":                 {status(401), "The receiver responded with 401 Unauthorized. Candor will retry.", false},
-		"413":                 {status(413), "The receiver responded with 413 Request Entity Too Large. Candor will retry.", true},
-		"an unknown 520":      {status(520), "The receiver responded with 520. Candor will retry.", false},
-		"no response":         {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "The receiver did not respond within 300ms. Candor will retry.", false},
-		"a long header":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }, "The connection to the receiver failed. Candor will retry.", false},
-		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "The connection to the receiver failed. Candor will retry.", false},
+		"302":                 {status(302), "The sink responded with a redirect. Set the URL to the redirect target.", false},
+		"400":                 {status(400), "The sink responded with 400 Bad Request. Candor will retry.", true},
+		"401":                 {status(401), "The sink responded with 401 Unauthorized. Candor will retry.", false},
+		"413":                 {status(413), "The sink responded with 413 Request Entity Too Large. Candor will retry.", true},
+		"an unknown 520":      {status(520), "The sink responded with 520. Candor will retry.", false},
+		"no response":         {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "The sink did not respond within 300ms. Candor will retry.", false},
+		"a long header":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }, "The connection to the sink failed. Candor will retry.", false},
+		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "The connection to the sink failed. Candor will retry.", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -99,16 +99,16 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 		err          error
 		want, reason string
 	}{
-		"blocked network": {netguard.ErrDisallowed, "The receiver is in a network that is blocked for notifications. An administrator can allow the network with ALLOW.", candorv1alpha1.ReasonSinkMisconfigured},
-		"redirect":        {egress.ErrRedirect, "The receiver responded with a redirect. Set the URL to the redirect target.", candorv1alpha1.ReasonDeliveryFailed},
+		"blocked network": {netguard.ErrDisallowed, "The sink is in a network that is blocked for notifications. An administrator can allow the network with ALLOW.", candorv1alpha1.ReasonSinkMisconfigured},
+		"redirect":        {egress.ErrRedirect, "The sink responded with a redirect. Set the URL to the redirect target.", candorv1alpha1.ReasonDeliveryFailed},
 		"certificate": {
 			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{}}},
-			"The receiver's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.", candorv1alpha1.ReasonDeliveryFailed,
+			"The sink's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.", candorv1alpha1.ReasonDeliveryFailed,
 		},
-		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "The receiver's host name does not exist. Check the URL.", candorv1alpha1.ReasonDeliveryFailed},
-		"timeout":            {context.DeadlineExceeded, "The receiver did not respond within 300ms. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
-		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "The receiver refused the connection. Check the port in the URL.", candorv1alpha1.ReasonDeliveryFailed},
-		"anything else":      {errors.New("EOF"), "The connection to the receiver failed. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
+		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "The sink's host name does not exist. Check the URL.", candorv1alpha1.ReasonDeliveryFailed},
+		"timeout":            {context.DeadlineExceeded, "The sink did not respond within 300ms. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
+		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "The sink refused the connection. Check the port in the URL.", candorv1alpha1.ReasonDeliveryFailed},
+		"anything else":      {errors.New("EOF"), "The connection to the sink failed. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -124,7 +124,7 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
 	const (
 		invalid = "urlSecretRef: The value is not a valid URL. It must start with https:// or http:// and contain a host name."
-		blocked = "The receiver is in a network that is blocked for notifications. An administrator can allow the network with ALLOW."
+		blocked = "The sink is in a network that is blocked for notifications. An administrator can allow the network with ALLOW."
 	)
 	for name, test := range map[string]struct{ url, want string }{
 		"a password":                 {"https://user:secret@hooks.example/x", ""},

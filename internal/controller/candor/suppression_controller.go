@@ -95,8 +95,8 @@ func (r *SuppressionReconciler) updateExpired(s *candorv1alpha1.Suppression, isE
 	lifecycle.SetCondition(s, r.Clock.Now(), condition)
 }
 
-// SetupSuppressions registers the suppression controller.
-func SetupSuppressions(mgr manager.Manager, options controller.Options, r *SuppressionReconciler) error {
+// SetupWithManager registers the suppression controller.
+func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	b := lifecycle.BuilderFor(mgr, options, "suppression", &candorv1alpha1.Suppression{}).
 		Watches(&candorv1alpha1.Finding{}, handler.EnqueueRequestsFromMapFunc(r.requestsForFinding), builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool { return e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() },

@@ -170,7 +170,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	// A discovery can create thousands of Collectors, so no Synced event is recorded for new Collectors. After a change, the AttributesUpdated
 	// event is sufficient.
 	outcome.Silent = isNew || changed > 0
-	outcome.Then = func() {
+	outcome.AfterStatusUpdate = func() {
 		s.Writer.Recorded(c.Spec.ID)
 		if changed > 0 {
 			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", count(changed, "remote attribute")))

@@ -367,7 +367,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 			"%s cannot be created, for example for %s %s: %v", count(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
 	}
 	outcome := lifecycle.Outcome{
-		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, Then: func() { r.reportConflicts(plan.Conflicts, isKnown) },
+		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, AfterStatusUpdate: func() { r.reportConflicts(plan.Conflicts, isKnown) },
 		Message: fmt.Sprintf("This discovery manages %ss for %d of %s.", r.kind.resource, plan.Managed, count(int(plan.Observed), r.kind.remote)),
 	}
 	truncated := metav1.Condition{
@@ -400,7 +400,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 		}
 	}
 	if failure != nil {
-		outcome.Then()
+		outcome.AfterStatusUpdate()
 		return lifecycle.Outcome{}, failure
 	}
 	return outcome, nil

@@ -181,7 +181,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	if schedule.IsTooShort && outcome.Reason == fleetmanagementv1alpha1.ReasonSynced {
 		outcome.Message += shortScheduleNote
 	}
-	outcome.Then = func() {
+	outcome.AfterStatusUpdate = func() {
 		if plan.AppliesRecords { // after the status update so that the next leader does not restore the previous attributes
 			s.Attributes.SetFetched(o.UID, state.Records.Attributes)
 			state.Applied = true

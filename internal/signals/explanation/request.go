@@ -58,8 +58,8 @@ func hash(fields ...string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// IsWanted reports whether a Finding should be explained, that is, whether it is open and not suppressed.
-func IsWanted(f *candorv1alpha1.Finding) bool {
+// IsOpenAndUnsuppressed reports whether a Finding should be explained, that is, whether it is open and not suppressed.
+func IsOpenAndUnsuppressed(f *candorv1alpha1.Finding) bool {
 	isObserved := f.Spec.Observed == "" || f.Spec.Observed == candorv1alpha1.OutcomeStillPresent
 	return isObserved && verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 }
@@ -68,7 +68,7 @@ func IsWanted(f *candorv1alpha1.Finding) bool {
 // the request. After a change to the content or the model, the Finding needs a new Explanation.
 func IsRequested(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, model *candorv1alpha1.Model) bool {
 	mode, sharing := policy.ExplanationSettings(policies, f.Spec.Source.Provider)
-	return mode == candorv1alpha1.ExplanationModeActive && IsWanted(f) &&
+	return mode == candorv1alpha1.ExplanationModeActive && IsOpenAndUnsuppressed(f) &&
 		f.Status.Explanation != nil && f.Status.Explanation.InputsHash == InputsHash(f, sharing, model)
 }
 

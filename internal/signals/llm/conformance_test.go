@@ -247,7 +247,7 @@ func TestTimeoutsCanBeBilled(t *testing.T) {
 				defer server.Close()
 				ctx, gate, plain := newDeadline(test.cause), llmserver.NewGate(), client(t)
 				gate.Open()
-				server.Queue(gate.Then(test.behave))
+				server.Queue(gate.AfterStatusUpdate(test.behave))
 				if test.gate {
 					go func() {
 						<-gate.Arrived()

@@ -172,3 +172,12 @@ func TestAlertmanagerFiresForOpenFindings(t *testing.T) {
 	send(newFinding("ends", "HIGH", changedFrom("Resolved/0")), newFinding("falls", "CRITICAL", changedFrom("HIGH/0")))
 	g.Eventually(firing).Should(Equal([]string{"ends high", "falls critical", "rises critical", "stays high"}))
 }
+
+func TestAlertsShowExploitsAndTheDeadline(t *testing.T) {
+	f := newFinding("f", "HIGH")
+	f.Spec.Evidence = &candorv1alpha1.Evidence{Exploited: []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-2024-3094"}, {ID: "CVE-2021-44228"}}}
+	f.Status.DueTime = metav1.NewTime(noon)
+	messages, _ := alertmanagerTarget().DueMessages([]candorv1alpha1.Finding{f}, noon)
+	NewWithT(t).Expect(messages[0].Alerts[0].Annotations).To(And(
+		HaveKeyWithValue("exploited", "CVE-2024-3094, CVE-2021-44228"), HaveKeyWithValue("due", noon.Format(time.RFC3339))))
+}

@@ -12,9 +12,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Explain reports whether the sink has been notified of a Finding's current state, and gives the reason as a sentence. It follows the same
+// DescribeDelivery reports whether the sink has been notified of a Finding's current state, and gives the reason as a sentence. It follows the same
 // rules as DueMessages.
-func (t Target) Explain(f *candorv1alpha1.Finding) (isNotified bool, reason string) {
+func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, reason string) {
 	status := StatusOf(t.Policy, t.Sink.Name)
 	ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady)
 	known := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
@@ -28,7 +28,7 @@ func (t Target) Explain(f *candorv1alpha1.Finding) (isNotified bool, reason stri
 		return false, ready.Message
 	case t.Sink.Type == candorv1alpha1.SinkAlertmanager:
 		if severityOf(StateOf(&f.Status)) == "" || !t.isRelevant(f) || !t.wants(candorv1alpha1.EventCreated) {
-			return false, t.explainSilence(f)
+			return false, t.describeSkipReason(f)
 		}
 		return true, "The alert is sent every 5 minutes."
 	case status.SummaryTime.IsZero():
@@ -47,14 +47,14 @@ func (t Target) Explain(f *candorv1alpha1.Finding) (isNotified bool, reason stri
 	case known != "":
 		return true, "The sink has been notified of all relevant changes."
 	case f.Status.FirstSeenTime.After(status.SummaryTime.Add(-quietPeriod)) || !t.isRelevant(f):
-		return false, t.explainSilence(f)
+		return false, t.describeSkipReason(f)
 	default:
 		return true, fmt.Sprintf("The Finding was included in the summary sent at %s.", formatTime(status.SummaryTime.Time))
 	}
 }
 
-// explainSilence explains why no notification is sent about a Finding that the SignalPolicy selects.
-func (t Target) explainSilence(f *candorv1alpha1.Finding) string {
+// describeSkipReason explains why no notification is sent about a Finding that the SignalPolicy selects.
+func (t Target) describeSkipReason(f *candorv1alpha1.Finding) string {
 	switch {
 	case isSuppressed(f):
 		return "Candor sends no notifications about suppressed Findings."

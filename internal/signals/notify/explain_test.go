@@ -62,7 +62,7 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 			if test.policy != nil {
 				target = newTarget(test.policy)
 			}
-			isNotified, reason := target.Explain(&test.finding)
+			isNotified, reason := target.DescribeDelivery(&test.finding)
 			g := NewWithT(t)
 			g.Expect(reason).To(Equal(test.reason))
 			g.Expect(isNotified).To(Equal(test.isNotified))

@@ -42,9 +42,9 @@ func IsManaged(report *unstructured.Unstructured) bool {
 	return report.GetLabels()["app.kubernetes.io/managed-by"] == ownSource
 }
 
-// Publish returns a Report that lists a namespace's open Findings, or nil if there are none. If there are more than maxResults, the results
+// BuildReport returns a Report that lists a namespace's open Findings, or nil if there are none. If there are more than maxResults, the results
 // include only the most urgent ones, but the summary counts them all.
-func Publish(namespace string, findings []candorv1alpha1.Finding) *unstructured.Unstructured {
+func BuildReport(namespace string, findings []candorv1alpha1.Finding) *unstructured.Unstructured {
 	sorted := make([]*candorv1alpha1.Finding, len(findings))
 	for i := range findings {
 		sorted[i] = &findings[i]

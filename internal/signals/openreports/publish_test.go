@@ -49,7 +49,7 @@ func of(provider string) func(*candorv1alpha1.Finding) {
 
 func TestAReportContainsTheOpenFindings(t *testing.T) {
 	g := NewWithT(t)
-	report := Publish("team-a", []candorv1alpha1.Finding{
+	report := BuildReport("team-a", []candorv1alpha1.Finding{
 		finding("b", "HIGH", urgent), finding("c", "HIGH", suppressed), finding("a", "CRITICAL"),
 		finding("resolved", "HIGH", func(f *candorv1alpha1.Finding) { f.Status.VerificationOutcome = candorv1alpha1.OutcomeResolved }),
 		finding("kyverno", "HIGH", of("openreports")), finding("old-kyverno", "HIGH", of("policyreport")),
@@ -70,7 +70,7 @@ func TestAReportContainsTheOpenFindings(t *testing.T) {
 }
 
 func TestANamespaceWithoutOpenFindingsHasNoReport(t *testing.T) {
-	NewWithT(t).Expect(Publish("team-a", []candorv1alpha1.Finding{finding("kyverno", "HIGH", of("openreports"))})).To(BeNil())
+	NewWithT(t).Expect(BuildReport("team-a", []candorv1alpha1.Finding{finding("kyverno", "HIGH", of("openreports"))})).To(BeNil())
 }
 
 func TestALargeNamespaceHasAReportOfTheMostSevereFindings(t *testing.T) {
@@ -82,7 +82,7 @@ func TestALargeNamespaceHasAReportOfTheMostSevereFindings(t *testing.T) {
 		findings = append(findings, f)
 	}
 	findings = append(findings, finding("a", "CRITICAL"))
-	report := Publish("team-a", findings)
+	report := BuildReport("team-a", findings)
 	g.Expect(report.Object["results"]).To(And(HaveLen(500), ContainElement(HaveKeyWithValue("rule", "a"))))
 	g.Expect(report.Object["summary"]).To(HaveKeyWithValue("fail", int64(2001)))
 	text, err := json.Marshal(report.Object)

@@ -107,3 +107,11 @@ func fieldsOf(warnings []string) []string {
 	}
 	return fields
 }
+
+func TestABudgetWindowOver31DaysIsReported(t *testing.T) {
+	g, p := NewWithT(t), builder.Policy("team-a", "default", nil)
+	p.Spec.Budget = &candorv1alpha1.Budget{WindowSeconds: 31 * 24 * 3600}
+	g.Expect(FieldsWithoutEffect(p)).To(BeEmpty())
+	p.Spec.Budget.WindowSeconds++
+	g.Expect(FieldsWithoutEffect(p)).To(ConsistOf(HavePrefix("spec.budget.windowSeconds")))
+}
