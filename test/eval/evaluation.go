@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/llm/openai"
 )
 
-// evaluation contains the results of a model.
+// evaluation accumulates the results for one model.
 type evaluation struct {
 	model   *candorv1alpha1.Model
 	backend llm.Backend
@@ -31,7 +31,7 @@ type evaluation struct {
 	usage    llm.Usage
 	cost     float64
 	duration time.Duration
-	// applied and failed count the responses that each check examined and rejected.
+	// applied counts the responses that each check examined, and failed counts those that it rejected. Both are keyed by check name.
 	applied, failed map[string]int
 }
 
@@ -84,7 +84,7 @@ func (b *recordingBackend) Call(ctx context.Context, body []byte) (llm.Response,
 	return response, err
 }
 
-// record grades a response and prints the checks that the response failed.
+// record grades a response, updates the totals and prints any failed checks.
 func (e *evaluation) record(c testCase, result explanation.Result, text string, duration time.Duration) {
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command eval requests explanations from LLMs for the sample reports in this repository, and computes how many responses are correct. The
-// requests and the client are the same as in the manager. Run the command in the root directory of the repository.
+// Command eval measures how accurately LLMs explain the sample reports in this repository. It uses the same requests and client as the
+// manager. Run it from the repository root.
 package main
 
 import (

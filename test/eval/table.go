@@ -14,7 +14,7 @@ import (
 
 const (
 	page         = "docs/guides/findings/models.md"
-	delimiterRow = "|---" // starts the row below the column titles
+	delimiterRow = "|---" // prefix of the row below the table header
 )
 
 func header() string {
@@ -25,7 +25,7 @@ func header() string {
 	return formatRow(append(titles, "Tokens", "Time", "Cost", "Prompt"))
 }
 
-// row returns the results as a row of the table. Tokens, time and cost are averages per request.
+// row formats the results as a Markdown table row. Tokens, time and cost are averages per request.
 func (e *evaluation) row() string {
 	cells := []string{e.model.Name}
 	for _, check := range checks {

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package llama starts llama.cpp with a small model. The responses of this model are not useful, but the server behaves like the llama.cpp
-// servers of users.
+// Package llama runs llama.cpp with a small model. The model is too small to give useful responses, but it lets tests exercise a real
+// server.
 package llama
 
 import (
@@ -19,19 +19,18 @@ import (
 	"time"
 )
 
-// Model is the name of the model in the API of the server.
+// Model is the model name to use in API requests.
 const Model = "smollm2-135m-instruct"
 
 // Server is a running llama.cpp server that processes two requests at a time.
 type Server struct {
-	// URL is the URL of the OpenAI-compatible API, on a random port.
+	// URL is the base URL of the OpenAI-compatible API. The port is chosen at random.
 	URL     string
 	command *exec.Cmd
 	exited  chan struct{}
 }
 
-// Install returns the path of llama-server. The first call on a machine downloads llama.cpp and the model. root is the root directory of
-// the repository.
+// Install downloads llama.cpp and the model if necessary and returns the path of llama-server. root is the path of the repository.
 func Install(root string) (string, error) {
 	output, err := exec.Command("make", "--silent", "--no-print-directory", "-C", root, "tool-llama").Output()
 	if failure := (*exec.ExitError)(nil); errors.As(err, &failure) {
@@ -40,8 +39,8 @@ func Install(root string) (string, error) {
 	return strings.TrimSpace(string(output)), err
 }
 
-// Start starts the program that Install returned. contextSize is the maximum length of a request and its response, in tokens. If
-// chatTemplate is not empty, it replaces the chat template of the model.
+// Start launches the server and waits until it is ready. program is the path returned by Install. contextSize caps the total number of
+// tokens in a request and its response. If chatTemplate is not empty, it overrides the model's chat template.
 func Start(program string, contextSize int, chatTemplate string) (*Server, error) {
 	listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	if err != nil {
@@ -53,7 +52,7 @@ func Start(program string, contextSize int, chatTemplate string) (*Server, error
 	args := []string{
 		"--model", filepath.Join(filepath.Dir(program), "model.gguf"), "--alias", Model, "--port", strconv.Itoa(address.Port), "--temp", "0",
 		"--parallel", "2", "--ctx-size", strconv.Itoa(2 * contextSize),
-		"--threads", "1", // on a busy machine, several threads would wait for each other
+		"--threads", "1", // on a busy machine, multiple threads would stall each other
 	}
 	if chatTemplate != "" {
 		args = append(args, "--chat-template", chatTemplate)
@@ -69,6 +68,8 @@ func Start(program string, contextSize int, chatTemplate string) (*Server, error
 		_ = command.Wait()
 		close(s.exited)
 	}()
+	timeout := time.AfterFunc(3*time.Minute, s.Kill)
+	defer timeout.Stop()
 	for !s.isReady() {
 		select {
 		case <-s.exited:
@@ -91,10 +92,10 @@ func (s *Server) isReady() bool {
 // Suspend pauses the server until Resume is called. The kernel still accepts connections.
 func (s *Server) Suspend() error { return s.command.Process.Signal(syscall.SIGSTOP) }
 
-// Resume continues a suspended server.
+// Resume resumes a suspended server.
 func (s *Server) Resume() error { return s.command.Process.Signal(syscall.SIGCONT) }
 
-// Kill ends the server immediately, even during a request.
+// Kill terminates the server immediately, even if requests are in flight.
 func (s *Server) Kill() {
 	_ = s.command.Process.Kill()
 	<-s.exited

@@ -255,7 +255,7 @@ func TestBackendsAreSafeForConcurrentUse(t *testing.T) {
 			g := NewWithT(t)
 			server, gate := llmserver.Start(llmserver.Options{Key: key}), llmserver.NewGate()
 			defer server.Close()
-			server.Script(func(call *llmserver.Call) llmserver.Behavior { return gate.AfterStatusUpdate(says(call.User)) })
+			server.Script(func(call *llmserver.Call) llmserver.Behavior { return gate.Then(says(call.User)) })
 			backend := connect(server, options(client(t)))
 			var group sync.WaitGroup
 			failures := make([]error, callers)

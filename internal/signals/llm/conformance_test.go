@@ -70,7 +70,7 @@ func (d *deadline) Err() error {
 	}
 }
 
-// onHeaders calls a function when the response headers arrive.
+// onHeaders wraps a RoundTripper and runs a callback when the response headers arrive.
 type onHeaders struct {
 	http.RoundTripper
 	then func()
@@ -247,7 +247,7 @@ func TestTimeoutsCanBeBilled(t *testing.T) {
 				defer server.Close()
 				ctx, gate, plain := newDeadline(test.cause), llmserver.NewGate(), client(t)
 				gate.Open()
-				server.Queue(gate.AfterStatusUpdate(test.behave))
+				server.Queue(gate.Then(test.behave))
 				if test.gate {
 					go func() {
 						<-gate.Arrived()

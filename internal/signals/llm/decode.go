@@ -25,19 +25,19 @@ const (
 	maxCauseBytes     = 600
 	maxRationaleRunes = 1000
 	maxRationaleBytes = 1500
-	// maxHypothesesBytes is the maximum total size of the hypotheses as JSON, in which some characters take six bytes.
+	// maxHypothesesBytes is the maximum JSON-encoded size of all hypotheses combined.
 	maxHypothesesBytes = 3 << 10
 )
 
-// searchEffort limits the search for the JSON object in a response: the total length of all candidates is at most searchEffort times the
-// length of the response.
+// searchEffort bounds the work that findObjects does. The search stops once the combined length of the candidates reaches searchEffort
+// times the length of the response.
 const searchEffort = 8
 
 // actions lists the actions that a model can recommend.
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
-// Decode returns one to three hypotheses, highest confidence first, from the first JSON object in text that contains any. They fit the
-// API's limits and contain no links. All errors are of type *Error, with class InvalidOutput.
+// Decode finds the first JSON object in text that contains hypotheses and returns up to three of them, highest confidence first. It removes
+// links from the hypotheses and truncates them to the API's limits. All errors are of type *Error and have the class InvalidOutput.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 	problem := "no JSON object with a list named hypotheses"
 	for object := range findObjects(text) {
@@ -49,7 +49,7 @@ func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 			problem = "no hypothesis with a cause"
 		}
 	}
-	return nil, &Error{Class: InvalidOutput, Billed: true, Err: fmt.Errorf("the response of %d bytes contains %s", len(text), problem)}
+	return nil, &Error{Class: InvalidOutput, Billed: true, Err: fmt.Errorf("the response (%d bytes) contains %s", len(text), problem)}
 }
 
 // findObjects yields all candidate JSON objects from left to right, including nested objects.
@@ -73,7 +73,8 @@ func findObjects(text string) iter.Seq[string] {
 	}
 }
 
-// matchBraces returns the length of text up to the brace that closes the first one, and whether that closing brace was found.
+// matchBraces finds the brace that matches the opening brace in text and returns the offset just past it. If there is no match, it returns
+// len(text) and false.
 func matchBraces(text string) (length int, isClosed bool) {
 	depth, isQuoted := 0, false
 	for i := 0; i < len(text); i++ {
@@ -94,8 +95,8 @@ func matchBraces(text string) (length int, isClosed bool) {
 	return len(text), false
 }
 
-// parseHypotheses returns the hypotheses in a JSON object, and whether the object contains a list of hypotheses. Hypotheses whose cause has
-// no letters are omitted.
+// parseHypotheses returns the hypotheses in object and reports whether object has a hypotheses list. It skips any hypothesis whose cause
+// contains no letters.
 func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 	var response struct {
 		Hypotheses []json.RawMessage `json:"hypotheses"`
@@ -161,8 +162,8 @@ func parseString(raw json.RawMessage) string {
 	return text
 }
 
-// parsePercentage converts a number or string, such as 85 or "85%", to a confidence from 0 to 100. Numbers up to 1 with a decimal point are
-// fractions: 1.0 is 100%, but 1 is 1%. Other values yield 0.
+// parsePercentage converts a number or string, such as 85 or "85%", to a confidence from 0 to 100. If a number has a decimal point and is
+// at most 1, it is treated as a fraction: 1.0 means 100%, but 1 means 1%. Non-numeric values yield 0.
 func parsePercentage(raw json.RawMessage) int32 {
 	number, isPercentage := strings.CutSuffix(strings.Trim(string(raw), `" `), "%")
 	number = strings.TrimSpace(number)
@@ -176,7 +177,7 @@ func parsePercentage(raw json.RawMessage) int32 {
 	return int32(math.Round(min(max(value, 0), 100)))
 }
 
-// parseAction returns a known action, or None.
+// parseAction returns the action named by text, ignoring case. It returns ActionNone if the name is not recognized.
 func parseAction(text string) candorv1alpha1.Action {
 	for _, action := range actions {
 		if strings.EqualFold(strings.TrimSpace(text), string(action)) {

@@ -70,7 +70,7 @@ func TestUnusableResponsesAreBilledErrors(t *testing.T) {
 			g.Expect(failure.Class).To(Equal(InvalidOutput))
 			g.Expect(failure.Billed).To(BeTrue())
 			g.Expect(failure.AffectsAllRequests()).To(BeFalse())
-			g.Expect(failure.Error()).To(MatchRegexp(`^InvalidOutput: the response of \d+ bytes contains no [a-zA-Z ]+$`), "the error contains no text of the model")
+			g.Expect(failure.Error()).To(MatchRegexp(`^InvalidOutput: the response \(\d+ bytes\) contains no [a-zA-Z ]+$`), "the error contains no text of the model")
 		})
 	}
 }
@@ -191,7 +191,7 @@ func TestTextsAreShortenedBetweenCharacters(t *testing.T) {
 	})
 }
 
-// hostile returns responses of about 1 MiB that a naive search would read many times.
+// hostile returns responses that would force a naive search to rescan its input many times. Each is about 1 MiB.
 func hostile() map[string]string {
 	const size = 1 << 20
 	fill := func(text string) string { return strings.Repeat(text, size/len(text)) }

@@ -17,9 +17,9 @@ const (
 	AuthFailed Class = "AuthFailed"
 	// ConfigInvalid means that the LLM provider rejected the request as invalid.
 	ConfigInvalid Class = "ConfigInvalid"
-	// ModelNotFound means that the LLM provider does not have the model, or the API path is wrong.
+	// ModelNotFound means that the LLM provider does not offer the model, or the API path is wrong.
 	ModelNotFound Class = "ModelNotFound"
-	// Refused means that the model, or a content filter, declined to respond.
+	// Refused means that the model declined to respond, or a content filter blocked the response.
 	Refused Class = "Refused"
 	// Truncated means that the response reached the maximum number of output tokens.
 	Truncated Class = "Truncated"
@@ -31,21 +31,21 @@ const (
 	Unavailable Class = "Unavailable"
 	// Timeout means that the response did not arrive in time.
 	Timeout Class = "Timeout"
-	// Unreachable means that the request did not reach the API: the connection failed, the address is blocked, or the server redirects to
-	// another address.
+	// Unreachable means that the request did not reach the API: the connection failed, the address was blocked, or the server returned a
+	// redirect.
 	Unreachable Class = "Unreachable"
 )
 
 // Error describes why a request to an LLM provider failed.
 type Error struct {
 	Class Class
-	// RetryAfter is the delay that the LLM provider requested, capped at one hour. Zero means that it requested none.
+	// RetryAfter is the delay that the LLM provider requested, capped at one hour. It is zero if no delay was requested.
 	RetryAfter time.Duration
 	// Billed is true if the request was billed, or may have been billed.
 	Billed bool
-	// Usage is the number of tokens that the LLM provider reported for an unusable response, or zero if the provider reported none.
+	// Usage is the token usage of an unusable response. It is zero if the LLM provider did not report usage.
 	Usage Usage
-	// Err describes the error in one line, without secrets and with at most 200 bytes of text from the LLM provider.
+	// Err describes the error in one line. It contains no secrets and quotes at most 200 bytes from the LLM provider.
 	Err error
 }
 

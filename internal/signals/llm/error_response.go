@@ -15,12 +15,12 @@ import (
 )
 
 var (
-	// quotaCodes are the error types and codes that indicate that an account is out of credit or quota.
+	// quotaCodes are the error types and codes returned when an account is out of credit or quota.
 	quotaCodes = []string{
 		"insufficient_quota", "billing_not_active", "billing_hard_limit_reached", "billing_error", "contract_spend_limit_reached", "enforced_spend_limit_reached",
 		"linked_organization_spend_limit_reached", "linked_organization_billing_unavailable",
 	}
-	// quotaMessages are message prefixes that indicate the same in responses that have none of the quotaCodes.
+	// quotaMessages are message prefixes that identify a quota error when the response has none of the quotaCodes.
 	quotaMessages = []string{"Your credit balance is too low", "You have reached your specified "}
 	// loading is the error type that llama.cpp returns while it is loading the model.
 	loading  = "unavailable_error"
@@ -31,8 +31,8 @@ var (
 	}
 )
 
-// errorResponse returns the error for a response with an error status. A request that caused a server error may have been billed, unless
-// the server was still loading the model.
+// errorResponse converts an HTTP error response to an *Error. Server errors are assumed to be billed unless the server was still loading
+// the model.
 func (x *Exchange) errorResponse(response *http.Response, body []byte) *Error {
 	status, details := response.StatusCode, parseErrorDetails(body)
 	class := classify(status, details)

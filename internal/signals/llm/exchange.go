@@ -23,13 +23,14 @@ import (
 const (
 	// maxErrorBody is the maximum number of bytes that are read from an error response.
 	maxErrorBody = 16 << 10
-	// maxQuoted is the maximum length of LLM provider text quoted in an error, in bytes.
+	// maxQuoted is the maximum number of bytes that an error quotes from the LLM provider.
 	maxQuoted = 200
 	// maxName is the maximum length of the model name in a response, in bytes.
 	maxName = 128
 	// maxTokens caps reported token counts so that sums cannot overflow.
 	maxTokens = 1 << 31
-	// minSecret is the minimum length at which an API key is redacted from errors. Shorter keys are placeholders such as "none".
+	// minSecret is the length of the shortest API key that is redacted from errors. Shorter keys are assumed to be placeholders such as
+	// "none".
 	minSecret = 8
 )
 
@@ -40,7 +41,7 @@ type Exchange struct {
 	key    string
 }
 
-// NewExchange returns an Exchange with the current API key, or an *Error if the key or the base URL is invalid.
+// NewExchange returns an Exchange that uses the current API key. If the key or the base URL is invalid, it returns an *Error.
 func NewExchange(options Options) (*Exchange, error) {
 	base, err := url.Parse(options.BaseURL)
 	if err != nil || base.Host == "" || base.Scheme != "http" && base.Scheme != "https" {
@@ -70,7 +71,7 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	response, err := x.client.Do(request)
 	switch {
 	case errors.Is(err, egress.ErrRedirect):
-		return &Error{Class: Unreachable, Err: x.wrap("the server redirects, so model.baseURL is not the URL of the API", err)}
+		return &Error{Class: Unreachable, Err: x.wrap("the request was redirected; set model.baseURL to the URL of the API", err)}
 	case err != nil && !sent.Load():
 		return &Error{Class: Unreachable, Err: x.wrap("the connection failed; check model.baseURL and the network", err)}
 	case err != nil:
@@ -88,9 +89,9 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	if err != nil {
 		return x.interrupted(ctx, err)
 	}
-	// A field with an unexpected type is ignored, because the response was billed and the other fields may be sufficient.
+	// Ignore fields of an unexpected type. The request has already been billed, and the remaining fields may be sufficient.
 	if err := json.Unmarshal(content, result); err != nil && !errors.As(err, new(*json.UnmarshalTypeError)) {
-		return &Error{Class: InvalidOutput, Billed: true, Err: x.wrap("the response has the wrong format; check model.provider and model.baseURL", err)}
+		return &Error{Class: InvalidOutput, Billed: true, Err: x.wrap("the response could not be parsed; check model.provider and model.baseURL", err)}
 	}
 	return nil
 }
@@ -109,12 +110,12 @@ func UnusableResponse(class Class, usage Usage, message string) *Error {
 	return &Error{Class: class, Billed: true, Usage: usage.limited(), Err: errors.New(message)}
 }
 
-// Response returns the result of a successful request, with a sanitized model name and valid token counts.
+// Response builds the result of a successful request. It sanitizes the model name and clamps the token counts.
 func (x *Exchange) Response(text, model string, usage Usage) Response {
 	return Response{Text: text, Model: x.quote(model, maxName), Usage: usage.limited()}
 }
 
-// Tokens parses a token count from a response, which some servers return as a decimal number or a string.
+// Tokens parses a token count. Some servers encode the count as a floating-point number or a string.
 func Tokens(number json.Number) int64 {
 	tokens, _ := number.Float64()
 	return int64(min(max(tokens, 0), maxTokens))
@@ -124,7 +125,8 @@ func (u Usage) limited() Usage {
 	return Usage{InputTokens: min(max(u.InputTokens, 0), maxTokens), OutputTokens: min(max(u.OutputTokens, 0), maxTokens)}
 }
 
-// quote returns text from the LLM provider as one line, with the API key redacted.
+// quote sanitizes text received from the LLM provider. It collapses the text to one line, redacts the API key and truncates the result to
+// limit bytes.
 func (x *Exchange) quote(text string, limit int) string {
 	text = printable(text, 2*maxErrorBody)
 	if len(x.key) >= minSecret {
@@ -133,7 +135,7 @@ func (x *Exchange) quote(text string, limit int) string {
 	return printable(text, limit)
 }
 
-// wrap returns an error with a message and its cause, without the URL that a *url.Error starts with.
+// wrap wraps cause with message. If cause is a *url.Error, the URL is stripped.
 func (x *Exchange) wrap(message string, cause error) error {
 	if withURL := (*url.Error)(nil); errors.As(cause, &withURL) {
 		cause = withURL.Err

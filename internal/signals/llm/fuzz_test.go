@@ -55,7 +55,7 @@ func FuzzDecode(f *testing.F) {
 // clickable matches text that a Markdown, HTML or plain text viewer would turn into a link or an image.
 var clickable = regexp.MustCompile(`(?i)\]\(|://|javascript:|vbscript:|mailto:|\bdata:[^\s,]*,|\bwww\.[a-z0-9]|<[a-z/!?]|&#?[a-z0-9]+;`)
 
-// expectFit checks that the API server accepts the hypotheses, and that they contain no links or control characters.
+// expectFit checks that the hypotheses are within the API's limits and contain no links or control characters.
 func expectFit(t *testing.T, list []candorv1alpha1.Hypothesis) {
 	t.Helper()
 	if len(list) < 1 || len(list) > maxHypotheses {

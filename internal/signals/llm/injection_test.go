@@ -53,7 +53,7 @@ func TestPromptInjectionsStayData(t *testing.T) {
 	}
 }
 
-// outside returns a prompt without its data or markers.
+// outside returns p.User with the data and its hash removed.
 func outside(t *testing.T, p Prompt) string {
 	t.Helper()
 	data := dataOf(t, p)
@@ -61,12 +61,12 @@ func outside(t *testing.T, p Prompt) string {
 	return strings.ReplaceAll(strings.Replace(p.User, data, "", 1), mark, "")
 }
 
-// shape returns the number of listed entries, the number of other entries, and the size of the evidence without the strings that differ
+// shape returns the number of listed entries, the number of omitted entries and the JSON size of e. The size excludes the strings that vary
 // between Findings.
 func shape(t *testing.T, e evidence) [3]int {
 	t.Helper()
 	e.Repository, e.Container, e.Kind, e.Provider = "", "", "", ""
-	e.Entries[0] = candorv1alpha1.Entry{}
+	e.Entries[2] = candorv1alpha1.Entry{} // the attacked entry follows the two that one upgrade fixes
 	text, err := json.Marshal(e)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return [3]int{len(e.Entries), int(e.More), len(text)}

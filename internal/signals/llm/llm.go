@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package llm composes requests to an LLM and parses the responses as untrusted input.
+// Package llm composes LLM requests and parses the responses. It treats all responses as untrusted input.
 package llm
 
 import (

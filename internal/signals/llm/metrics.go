@@ -23,10 +23,10 @@ func NewMetrics() *Metrics {
 			Name: "candor_llm_calls_total", Help: "Number of requests to the LLM, by outcome: Succeeded, or the reason for the failure.",
 		}, []string{"model", "outcome"}),
 		tokens: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "candor_llm_tokens_total", Help: "Number of tokens that the LLM provider reported, by direction: input or output.",
+			Name: "candor_llm_tokens_total", Help: "Number of tokens used, as reported by the LLM provider, by direction: input or output.",
 		}, []string{"direction"}),
 		cost: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "candor_llm_cost_total", Help: "Cost of the reported tokens, in the currency that the model is priced in. Always 0 if no prices are configured.",
+			Name: "candor_llm_cost_total", Help: "Total cost of LLM requests, in the currency of the configured prices. Always 0 if no prices are configured.",
 		}),
 		latency: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name: "candor_llm_latency_seconds", Help: "Duration of requests to the LLM.", Buckets: []float64{.25, .5, 1, 2, 4, 8, 15, 30, 60, 120, 240},

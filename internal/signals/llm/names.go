@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// name is a name to replace in messages, and its placeholder.
+// name pairs a name with the placeholder that replaces it in messages.
 type name struct{ text, placeholder string }
 
 // names lists the names to replace in messages, longest first.
@@ -39,7 +39,7 @@ var (
 		`(?i)\b(container )[-.a-z0-9]+( (?:of|in) ['"]?(?:pod|deployment|replicaset|replicationcontroller|statefulset|daemonset|cronjob|job)\b)`)
 )
 
-// hide replaces the names in a message with placeholders, except inside longer words.
+// hide replaces the names in message with their placeholders. It matches whole words only.
 func (n names) hide(message string) string {
 	message = quotedContainer.ReplaceAllString(message, "$1'CONTAINER'")
 	message = bareContainer.ReplaceAllString(message, "${1}CONTAINER$2")
@@ -84,7 +84,7 @@ func (n names) trimPartialName(message string) string {
 	return message
 }
 
-// isInsideWord reports whether the characters before and after a position belong to the same word.
+// isInsideWord reports whether offset i falls in the middle of a word.
 func isInsideWord(text string, i int) bool {
 	before, _ := utf8.DecodeLastRuneInString(text[:i])
 	after, _ := utf8.DecodeRuneInString(text[i:])

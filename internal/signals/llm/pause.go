@@ -5,11 +5,11 @@ package llm
 
 import "time"
 
-// pauseDelays holds the backoff for errors that affect all requests. The delay starts at first and doubles with each further error, up to
-// longest.
+// pauseDelays holds the initial and maximum backoff for each error class that affects all requests. The delay doubles with each consecutive
+// error.
 var pauseDelays = map[Class]struct{ first, longest time.Duration }{
 	RateLimited:    {20 * time.Second, 10 * time.Minute},
-	Unavailable:    {15 * time.Second, 30 * time.Minute}, // a longer maximum, because these requests count towards the budgets
+	Unavailable:    {15 * time.Second, 30 * time.Minute}, // back off further because these failures count towards the budgets
 	Timeout:        {15 * time.Second, 30 * time.Minute},
 	Unreachable:    {15 * time.Second, 10 * time.Minute},
 	AuthFailed:     {time.Minute, 30 * time.Minute},
@@ -17,8 +17,8 @@ var pauseDelays = map[Class]struct{ first, longest time.Duration }{
 	QuotaExhausted: {time.Hour, time.Hour},
 }
 
-// Pause is a period during which no requests are sent to an LLM provider, following an error that would affect them all. The zero value
-// means that requests are not paused.
+// Pause is a period during which Candor sends no requests to an LLM provider. It starts after an error that affects all requests. The zero
+// value means that requests are not paused.
 type Pause struct {
 	// Err is the latest error, or nil if requests are not paused.
 	Err *Error
@@ -27,7 +27,7 @@ type Pause struct {
 	failures int
 }
 
-// Update starts, extends or ends the pause, depending on the result of a request. For a successful request, err is nil.
+// Update starts, extends or ends the pause, depending on the result of a request. If the request succeeded, err must be nil.
 func (p *Pause) Update(err *Error, now time.Time) {
 	isPaused := now.Before(p.Until)
 	switch {

@@ -28,7 +28,7 @@ import (
 
 var update = flag.Bool("update", false, "update the golden files of prompts")
 
-// image returns the spec of a Finding for an nginx image in the proxy container of the storefront Deployment.
+// image returns a Finding spec for the storefront Deployment, whose proxy container runs nginx.
 func image(change ...func(*candorv1alpha1.FindingSpec)) candorv1alpha1.FindingSpec {
 	spec := candorv1alpha1.FindingSpec{
 		Source: candorv1alpha1.Source{
@@ -307,7 +307,7 @@ func TestPromptForFiveThousandEntriesIsLimited(t *testing.T) {
 	g.Expect(e.Entries[9].Severity + " " + e.Entries[10].Severity).To(Equal("CRITICAL HIGH"))
 }
 
-// specOf returns the spec of the Finding for a report, using a minimum severity of LOW.
+// specOf builds a Finding spec from report. The minimum severity is LOW.
 func specOf(t *testing.T, report *unstructured.Unstructured, owner string) candorv1alpha1.FindingSpec {
 	t.Helper()
 	classes := signals.Classes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets()}

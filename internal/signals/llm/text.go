@@ -13,8 +13,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// printable returns text as one line of at most limit bytes that contains only visible characters. Control, formatting, zero-width and
-// private-use characters, variation selectors and invalid UTF-8 are removed.
+// printable collapses text to one line and truncates it to limit bytes. It removes invalid UTF-8 and variation selectors, as well as
+// control, formatting, zero-width and private-use characters.
 func printable(text string, limit int) string {
 	visible := strings.Map(func(r rune) rune {
 		switch {
@@ -32,7 +32,7 @@ func printable(text string, limit int) string {
 const (
 	// maxTextBytes is the maximum number of bytes that plainText reads.
 	maxTextBytes = 4 << 10
-	// maxNestedLinks is the maximum depth of nested Markdown links that can be replaced with their text.
+	// maxNestedLinks is the number of levels of nested Markdown links that plainText unwraps.
 	maxNestedLinks = 3
 	// removedLink replaces URLs and email addresses.
 	removedLink = "(link removed)"
@@ -44,15 +44,15 @@ var (
 	address      = regexp.MustCompile(`(?i)[a-z][a-z0-9+.-]*://[^\s…()'"]*` +
 		`|(?:javascript|vbscript|mailto):[^\s…()'"]*|\bdata:[^\s…,]*,[^\s…()'"]*|\bwww\.[^\s…()'"]+` +
 		`|[a-z0-9._%+-]+@[a-z][a-z0-9-]*(?:\.[a-z0-9-]+)*\.[a-z]{2,}`)
-	// activeText matches text that a viewer could still turn into a link, a tag, a mention or an escaped character, unless a space follows
-	// the first character.
+	// activeText matches text that could still be rendered as a link, tag, mention or HTML entity. Inserting a space after the first
+	// character neutralizes it.
 	activeText = regexp.MustCompile(`(\])(\()|(:)(//)|(<)([A-Za-z/!?@#])|(&)(#?[A-Za-z0-9]+;)`)
 )
 
-// plainText returns text from a model as one line without links, tags or mentions. The result has at most maxRunes characters and maxBytes
-// bytes.
+// plainText collapses model output to one line and removes links, tags and mentions. The result has at most maxRunes characters and
+// maxBytes bytes.
 //
-// Markdown links are replaced first, because removing them can create a tag or a URL, which the next steps remove. The last step
+// The order of the steps matters. Unwrapping a Markdown link can produce a tag or a URL, so links are handled first. The last step
 // neutralizes any remaining active text.
 func plainText(text string, maxRunes, maxBytes int) string {
 	text = printable(html.UnescapeString(text), maxTextBytes)

@@ -114,7 +114,7 @@ func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 	case "max_tokens":
 		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, "the response reached the maximum length; increase model.maxOutputTokens")
 	case "model_context_window_exceeded":
-		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, "the request and response exceed the context window; choose a model with a larger context window")
+		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, "the request and response exceeded the context window; choose a model with a larger context window")
 	case "tool_use", "pause_turn":
 		return llm.Response{}, llm.UnusableResponse(llm.InvalidOutput, usage, "the model called a tool instead of responding; try another model")
 	}

@@ -98,8 +98,8 @@ func (*Backend) Render(prompt llm.Prompt, model *candorv1alpha1.Model) ([]byte, 
 	return body, nil
 }
 
-// Call implements llm.Backend. If there is no API key, it omits the Authorization header, because many in-cluster servers do not require
-// one.
+// Call implements llm.Backend. Many in-cluster servers need no authentication, so the Authorization header is sent only if an API key is
+// configured.
 func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 	exchange, err := llm.NewExchange(b.options)
 	if err != nil {
