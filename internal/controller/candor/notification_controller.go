@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -46,21 +47,21 @@ const (
 	// recordTimeout is the maximum time for sending a message and recording its delivery. Shutting down the manager does not interrupt
 	// these steps.
 	recordTimeout = time.Minute
-	// maxMessageAge is the maximum time between creating and sending a message. Because this is shorter than the default lease duration of
-	// 137 seconds, a process that was suspended cannot send messages after another replica has become the leader.
+	// maxMessageAge is the maximum time between creating and sending a message. It is shorter than the default lease duration of 137
+	// seconds. This prevents a suspended process from resuming and sending messages after another replica has become the leader.
 	maxMessageAge = 2 * time.Minute
-	// shortRetryLimit caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
-	shortRetryLimit = 5 * time.Minute
-	// maxRejections is the number of consecutive rejections after which a sink is assumed to reject every message.
-	maxRejections = 32
+	// maxShortRetryDelay caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
+	maxShortRetryDelay = 5 * time.Minute
+	// maxConsecutiveRejections is the number of consecutive rejections after which a sink is assumed to reject every message.
+	maxConsecutiveRejections = 32
 )
 
-// SinkKey identifies one of a SignalPolicy's sinks. The work queue holds sinks so that a slow sink does not delay others.
+// SinkKey identifies one of a SignalPolicy's sinks. Each sink is queued separately so that a slow sink does not delay the others.
 type SinkKey struct{ Namespace, Policy, Sink string }
 
-// NotificationReconciler notifies sinks about changes to Findings. It compares the state of each Finding with the last state that the sink
-// was notified about, and sends the differences. It writes status.notifiedStates on Findings, and status.sinks and the Notifying condition
-// on SignalPolicies.
+// NotificationReconciler notifies sinks about changes to Findings. It compares each Finding's current state with the state last delivered
+// to the sink and sends the differences. On Findings, it writes status.notifiedStates. On SignalPolicies, it writes status.sinks and the
+// Notifying condition.
 type NotificationReconciler struct {
 	// Client must read its own writes. Otherwise, a notification could be sent twice.
 	Client    client.Client
@@ -71,7 +72,7 @@ type NotificationReconciler struct {
 	Metrics   *Metrics
 	// Cluster is the cluster name shown in messages.
 	Cluster string
-	// GroupingDelay is how long changes are collected for one message.
+	// GroupingDelay is how long the controller waits so that it can group several changes into one message.
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
@@ -80,7 +81,7 @@ type NotificationReconciler struct {
 	retries sync.Map
 }
 
-// scheduledRetry is the time of the next delivery attempt. It applies only to one generation of the SignalPolicy.
+// scheduledRetry holds the time of the next delivery attempt. It is ignored once the SignalPolicy's generation changes.
 type scheduledRetry struct {
 	at         time.Time
 	generation int64
@@ -107,7 +108,7 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 	}
 	status, now := notify.StatusOf(&policy, key.Sink), r.Clock.Now()
 	messages, wait := target.DueMessages(findings.Items, now)
-	if next, ok := scheduled.(scheduledRetry); ok && now.Before(next.at) && next.generation == policy.Generation {
+	if next, ok := scheduled.(scheduledRetry); ok && now.Before(next.at) && next.generation == policy.Generation && len(status.Conditions) > 0 {
 		r.retries.Store(key, next)
 		return ctrl.Result{RequeueAfter: next.at.Sub(now)}, r.storeUndelivered(ctx, key, messages)
 	}
@@ -126,19 +127,23 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 	if failure != nil {
 		wait = failure.retryDelay(now.Sub(status.Conditions[0].LastTransitionTime.Time))
 		if failure.IsRejection || target.Sink.Type == candorv1alpha1.SinkAlertmanager {
-			// A rejected message must not delay other notifications, and alerts expire if they are not sent again.
-			wait = min(wait, shortRetryLimit)
+			// Retry soon. A rejected message must not hold up other notifications, and Alertmanager alerts expire unless they are resent.
+			wait = min(wait, maxShortRetryDelay)
 		}
 		r.retries.Store(key, scheduledRetry{now.Add(wait), policy.Generation})
 		err = r.storeUndelivered(ctx, key, messages)
-	} else {
-		err = r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings.Items, messages))
 	}
-	return ctrl.Result{RequeueAfter: wait}, errors.Join(err, r.updatePolicy(ctx, &policy, status))
+	if failure == nil || failure.IsRejection {
+		err = errors.Join(err, r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings.Items, messages)))
+	}
+	if err := errors.Join(err, r.updatePolicy(ctx, &policy, status)); err != nil {
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{RequeueAfter: wait}, nil
 }
 
-// storeUndelivered stores the last state that the sink was notified about for each Finding in messages. That state may only be known from
-// status.previousState, which the next change to the Finding overwrites.
+// storeUndelivered persists the last delivered state of each Finding in messages. Otherwise, the only copy of that state might be
+// status.previousState, which is overwritten when the Finding next changes.
 func (r *NotificationReconciler) storeUndelivered(ctx context.Context, key SinkKey, messages []notify.Message) error {
 	for _, message := range messages {
 		if err := r.storeNotifiedStates(ctx, key, message.Events); err != nil {
@@ -148,31 +153,33 @@ func (r *NotificationReconciler) storeUndelivered(ctx context.Context, key SinkK
 	return nil
 }
 
-// deliver sends messages until the sink fails. If the sink rejects a message, deliver sends its events in smaller messages so that one
-// Finding cannot block notifications about others.
+// deliver sends messages in order and stops if the sink fails. If the sink only rejects a message, deliver splits the message and sends the
+// parts. This prevents one Finding from blocking notifications about the others.
 func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to Destination, messages []notify.Message, status *candorv1alpha1.SinkStatus) error {
 	var rejection error
-	for rejections := 0; len(messages) > 0 && rejections < maxRejections; {
+	for rejections := 0; len(messages) > 0; {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 		message := messages[0]
 		messages = messages[1:]
-		switch err := r.deliverMessage(ctx, key, to, message, status); {
-		case err == nil:
+		err := r.deliverMessage(ctx, key, to, message, status)
+		if err == nil {
 			rejections = 0
-		case !isRejection(err):
+			continue
+		}
+		if rejections++; !isRejection(err) || rejections == maxConsecutiveRejections {
 			return err
-		case len(message.Events) > 1:
-			rejections++
-			messages = append(message.Split(), messages...)
-		default:
-			if len(message.Events) == 0 {
-				message.Record(status) // a summary or digest that the sink never accepts must not delay later notifications
-			}
-			rejections++
+		}
+		if len(message.Events) == 0 {
+			message.Record(status) // a summary or digest that the sink never accepts must not delay later notifications
+		}
+		if len(message.Events) <= 1 {
 			rejection = err
 		}
+		// In a fixed order, every retry would give up at the same events and never reach the rest.
+		messages = slices.Concat(messages, message.Split())
+		rand.Shuffle(len(messages), func(i, j int) { messages[i], messages[j] = messages[j], messages[i] })
 	}
 	return rejection
 }
@@ -181,7 +188,7 @@ func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to De
 func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey, to Destination, message notify.Message, status *candorv1alpha1.SinkStatus) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
-	if r.Clock.Now().Round(0).Sub(message.Time) > maxMessageAge { // Round removes the monotonic clock, which can stop while the process is suspended
+	if r.Clock.Now().Round(0).Sub(message.Time) > maxMessageAge { // Round strips the monotonic clock, which can stop during suspension
 		return fmt.Errorf("the messages for sink %s are older than %s and must be recreated", key.Sink, maxMessageAge)
 	}
 	if !message.IsEmpty() {
@@ -195,8 +202,8 @@ func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey
 	return r.storeNotifiedStates(ctx, key, message.Events)
 }
 
-// storeNotifiedStates records on each Finding the state that the sink was notified about. It also deletes the states of sinks that no
-// longer exist.
+// storeNotifiedStates copies each event's NotifiedState to status.notifiedStates of the corresponding Finding. It also prunes the entries
+// for sinks that no longer exist.
 func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key SinkKey, events []notify.Event) error {
 	if len(events) == 0 {
 		return nil
@@ -298,7 +305,7 @@ func (r *NotificationReconciler) SetupWithManager(mgr manager.Manager, options c
 	return nil
 }
 
-// sinkKeys returns the keys of all sinks in a SignalPolicy, including those removed from the spec, so that their status is deleted.
+// sinkKeys returns the keys of p's sinks. It includes sinks that remain only in the status, so that Reconcile can clean them up.
 func sinkKeys(_ context.Context, p *candorv1alpha1.SignalPolicy) []SinkKey {
 	var keys []SinkKey
 	for _, sink := range notify.SinksOf(p) {
@@ -310,7 +317,8 @@ func sinkKeys(_ context.Context, p *candorv1alpha1.SignalPolicy) []SinkKey {
 	return keys
 }
 
-// enqueueSinks enqueues a namespace's sinks when a Finding changes state. The delay lets one message cover several changes.
+// enqueueSinks enqueues the sinks in a Finding's namespace when the Finding changes state. They are enqueued after GroupingDelay so that
+// one message can cover several changes.
 func (r *NotificationReconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.Finding], queue workqueue.TypedRateLimitingInterface[SinkKey]) {
 	before, after := &e.ObjectOld.Status, &e.ObjectNew.Status
 	if before.VerificationOutcome == after.VerificationOutcome && notify.StateOf(before) == notify.StateOf(after) {
@@ -337,7 +345,7 @@ func readyCondition(sink candorv1alpha1.Sink, status candorv1alpha1.SinkStatus, 
 	case status.SummaryTime.IsZero() && sink.Type != candorv1alpha1.SinkAlertmanager:
 		c.Status, c.Reason, c.Message = metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "Waiting for the first scan of the namespace to finish."
 	default:
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering, "All notifications were delivered."
+		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonDelivering, "All notifications have been delivered."
 	}
 	return c
 }

@@ -39,11 +39,13 @@ type notificationTest struct {
 	server *sinkserver.Server
 	// writes is the number of writes to Findings.
 	writes int
-	// failAfter is the number of writes after which all others fail, as if the manager had been killed. If it is negative, no write fails.
+	// failAfter is the number of writes that succeed. Later writes fail, as if the manager had been killed. A negative value disables the
+	// failures.
 	failAfter int
 }
 
-// newNotificationTest creates a SignalPolicy with a sink named "hook", and HIGH severity Findings named f0, f1 and so on.
+// newNotificationTest creates a SignalPolicy whose sink is named "hook". It also creates the given number of HIGH severity Findings, named
+// f0, f1 and so on.
 func newNotificationTest(t *testing.T, findings int) *notificationTest {
 	t.Helper()
 	n := &notificationTest{
@@ -102,7 +104,7 @@ func (n *notificationTest) createFinding(name string) {
 	})
 }
 
-// change changes a Finding's status in the same way as the finding controller.
+// change updates the named Finding's status as the finding controller would.
 func (n *notificationTest) change(name string, change func(*candorv1alpha1.FindingStatus)) {
 	n.Helper()
 	var f candorv1alpha1.Finding
@@ -126,7 +128,8 @@ func (n *notificationTest) reconcileAfter(d time.Duration) time.Duration {
 	return result.RequeueAfter
 }
 
-// received returns the events in each message, such as "f0 FindingCreated", or the kind of a message without events.
+// received returns one string for each message that the sink received. The string lists the message's events, for example "f0
+// FindingCreated". If the message has no events, the string is its kind.
 func (n *notificationTest) received() []string {
 	var messages []string
 	for _, r := range n.server.Requests() {
@@ -355,6 +358,26 @@ func TestASinkThatRejectsEverythingIsNotFlooded(t *testing.T) {
 		n.createFinding(fmt.Sprint("f", i))
 	}
 	n.reconcileAfter(time.Minute)
-	n.Expect(n.server.Requests()).To(HaveLen(maxRejections))
+	n.Expect(n.server.Requests()).To(HaveLen(maxConsecutiveRejections))
 	n.Expect(n.notifying()).To(HavePrefix(candorv1alpha1.ReasonDeliveryFailed))
+}
+
+func TestManyRejectedFindingsDoNotBlockLessSevereOnes(t *testing.T) {
+	n := newNotificationTest(t, 0)
+	n.reconcileAfter(time.Minute)
+	n.server.RespondTo(func(r *sinkserver.Request) sinkserver.Response {
+		if strings.Contains(string(r.Body), "CRITICAL") {
+			return sinkserver.Status(400)
+		}
+		return nil
+	})
+	for i := range 20 {
+		n.createFinding(fmt.Sprint("f", i))
+		n.change(fmt.Sprint("f", i), hasSeverity("CRITICAL"))
+	}
+	n.createFinding("high")
+	for range 30 {
+		n.reconcileAfter(5 * time.Minute)
+	}
+	n.Expect(n.received()).To(ContainElement("high FindingCreated"))
 }

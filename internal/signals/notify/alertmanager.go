@@ -22,8 +22,8 @@ const (
 	alertInterval = 5 * time.Minute
 	// alertLifetime is the time after which Alertmanager resolves an alert that has not been resent.
 	alertLifetime = 30 * time.Minute
-	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Alertmanager does not resolve alerts that end in the
-	// future.
+	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated to allow for this, because
+	// an alert keeps firing until its end time.
 	maxClockSkew = time.Minute
 	// maxAlerts is the maximum number of alerts in a request.
 	maxAlerts = 200
@@ -37,8 +37,8 @@ type Alert struct {
 	EndsAt      time.Time         `json:"endsAt"`
 }
 
-// alertMessages returns a firing alert for each open Finding, and the alerts that were resolved within the last alertLifetime. Alertmanager
-// has already resolved older alerts.
+// alertMessages returns the messages for an Alertmanager sink. They contain the firing alerts and any alerts resolved within the last
+// alertLifetime. Older alerts have already expired in Alertmanager.
 func (t Target) alertMessages(findings []candorv1alpha1.Finding, now time.Time) []Message {
 	var alerts []Alert
 	for i := range findings {

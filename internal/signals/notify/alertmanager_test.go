@@ -29,7 +29,7 @@ func alertmanagerTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {
 	return target
 }
 
-// alertsOf returns the alerts in messages, such as "web high firing".
+// alertsOf returns a description of each alert in messages, for example "web high firing".
 func alertsOf(messages []Message) []string {
 	alerts := []string{}
 	for _, m := range messages {

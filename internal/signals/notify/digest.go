@@ -29,8 +29,8 @@ type Summary struct {
 type Digest struct {
 	Summary
 	WindowSeconds int64 `json:"windowSeconds"`
-	// StillPresent, Recurred, Resolved and Stale are the numbers of Findings with these outcomes, excluding suppressed Findings. Resolved
-	// includes Findings whose workload was deleted.
+	// StillPresent, Recurred, Resolved and Stale count the unsuppressed Findings by outcome. Resolved includes Findings whose workload was
+	// deleted.
 	StillPresent int `json:"stillPresent"`
 	Recurred     int `json:"recurred"`
 	Resolved     int `json:"resolved"`
@@ -105,7 +105,7 @@ func (t Target) digest(findings []candorv1alpha1.Finding, since, now time.Time) 
 	return d
 }
 
-// isRelevant reports whether the SignalPolicy selects a Finding and the Finding is severe enough for the sink.
+// isRelevant reports whether f is selected by the SignalPolicy and meets the sink's minimum severity.
 func (t Target) isRelevant(f *candorv1alpha1.Finding) bool {
 	return t.selects(f) && signals.RankOf(string(f.Status.Severity)) >= t.minRank(f)
 }

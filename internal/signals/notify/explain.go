@@ -12,7 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// DescribeDelivery reports whether the sink has been notified of a Finding's current state, and gives the reason as a sentence. It follows the same
+// DescribeDelivery reports whether the sink has been notified of f's current state and returns a human-readable reason. It follows the same
 // rules as DueMessages.
 func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, reason string) {
 	status := StatusOf(t.Policy, t.Sink.Name)
@@ -53,16 +53,16 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	}
 }
 
-// describeSkipReason explains why no notification is sent about a Finding that the SignalPolicy selects.
+// describeSkipReason returns the reason why the sink is not notified about f. It assumes that the SignalPolicy selects f.
 func (t Target) describeSkipReason(f *candorv1alpha1.Finding) string {
 	switch {
 	case isSuppressed(f):
-		return "Candor sends no notifications about suppressed Findings."
+		return "Candor does not send notifications for suppressed Findings."
 	case severityOf(StateOf(&f.Status)) == "":
 		return "The problem is no longer present."
 	case !t.isRelevant(f):
 		return fmt.Sprintf("Severity %s is below the sink's minimum severity.", f.Status.Severity)
 	default:
-		return "The sink does not receive events of this type. See the sink's events field."
+		return "The sink is not subscribed to this event type. Check the sink's events field."
 	}
 }

@@ -39,7 +39,7 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 		"a pending notification":  {finding: newFinding("a", "HIGH"), reason: "The Created event will be sent with the next message."},
 		"a failing sink":          {finding: newFinding("a", "HIGH"), policy: failing, reason: "The connection was refused."},
 		"a low severity":          {finding: newFinding("a", "LOW"), reason: "Severity LOW is below the sink's minimum severity."},
-		"a suppressed Finding":    {finding: newFinding("a", "HIGH", suppressedFinding), reason: "Candor sends no notifications about suppressed Findings."},
+		"a suppressed Finding":    {finding: newFinding("a", "HIGH", suppressedFinding), reason: "Candor does not send notifications for suppressed Findings."},
 		"another provider": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"webhook"} },
 			reason: "SignalPolicy default does not select the trivy provider.",
@@ -48,7 +48,7 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) {
 				p.Spec.Sinks[0].Events = []candorv1alpha1.EventType{candorv1alpha1.EventResolved}
 			},
-			reason: "The sink does not receive events of this type. See the sink's events field.",
+			reason: "The sink is not subscribed to this event type. Check the sink's events field.",
 		},
 		"a new sink": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks = nil },

@@ -111,7 +111,7 @@ func TestTheFormatsMatchTheFilesInTestdata(t *testing.T) {
 	}
 }
 
-// post sends messages to a server and returns the problems that it found.
+// post sends messages to server and returns any problems that the server detected.
 func post(t *testing.T, server *sinkserver.Server, format sinkserver.Format, messages []Message) []string {
 	t.Helper()
 	g := NewWithT(t)

@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// maxEvents is the maximum number of events in a message, if the format allows more than one.
+	// maxEvents is the maximum number of events per message for formats that support batching.
 	maxEvents = 200
 	// maxSummary is the maximum length of a Finding's summary, in bytes.
 	maxSummary = 1024
@@ -55,7 +55,7 @@ type Message struct {
 	Budget  *ExhaustedBudget
 	Alerts  []Alert
 
-	// replacesDigest means that the next digest is skipped.
+	// replacesDigest is true if this message is sent in place of a digest that is due.
 	replacesDigest bool
 }
 
@@ -133,7 +133,8 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 	return e
 }
 
-// newMessage returns a message without content. The strings in key must identify the content.
+// newMessage returns an empty message. Its idempotency key is derived from key, so key must uniquely identify the content that the caller
+// adds.
 func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
 	return Message{
 		Kind: kind, Cluster: t.Cluster, Namespace: t.Policy.Namespace, Policy: t.Policy.Name, Sink: t.Sink, Time: now.UTC(),
@@ -165,7 +166,7 @@ func (m Message) withEvents(events []Event) Message {
 	return m
 }
 
-// Split splits a message with several events in two. It returns nil for any other message.
+// Split divides m's events evenly between two messages. If m has fewer than two events, it returns nil.
 func (m Message) Split() []Message {
 	if len(m.Events) < 2 {
 		return nil
@@ -174,7 +175,7 @@ func (m Message) Split() []Message {
 	return []Message{m.withEvents(m.Events[:middle]), m.withEvents(m.Events[middle:])}
 }
 
-// IsEmpty reports whether the message has no content and does not need to be sent.
+// IsEmpty reports whether m has no content. Empty messages do not need to be sent.
 func (m Message) IsEmpty() bool {
 	switch m.Kind {
 	case KindSummary:
@@ -186,7 +187,7 @@ func (m Message) IsEmpty() bool {
 	}
 }
 
-// Record stores a successful delivery in the sink's status and in each event's NotifiedState.
+// Record marks m as delivered by updating status and each event's NotifiedState.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	now := metav1.NewTime(m.Time)
 	if m.replacesDigest {

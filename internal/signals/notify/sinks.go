@@ -39,7 +39,7 @@ func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkSt
 // StateKey returns the key for a sink in a Finding's status.notifiedStates.
 func StateKey(policy, sink string) string { return policy + "/" + sink }
 
-// StateKeys returns the StateKey of each sink in the SignalPolicies.
+// StateKeys returns the StateKey of every sink that the given policies define.
 func StateKeys(policies []candorv1alpha1.SignalPolicy) []string {
 	var keys []string
 	for i := range policies {
@@ -63,7 +63,7 @@ func SetSinkStatus(p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkSta
 	p.Status.Sinks = statuses
 }
 
-// reasonsByPriority lists the sink condition reasons that determine the Notifying condition, most important first.
+// reasonsByPriority lists the reasons that propagate from a sink's Ready condition to the Notifying condition, highest priority first.
 var reasonsByPriority = []string{candorv1alpha1.ReasonSinkMisconfigured, candorv1alpha1.ReasonDeliveryFailed, candorv1alpha1.ReasonSummaryPending}
 
 // NotifyingCondition summarizes the conditions of a SignalPolicy's sinks.

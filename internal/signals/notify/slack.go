@@ -69,7 +69,7 @@ func (m Message) slackBody() slackMessage {
 	}
 	title += " in " + m.Namespace
 	if m.Cluster != "" {
-		title = m.Cluster + ": " + title // first, because long titles are truncated
+		title = m.Cluster + ": " + title // the cluster comes first because long titles are truncated
 	}
 	title = escapeSlack(title, maxSlackHeader)
 	body := slackMessage{
@@ -108,7 +108,7 @@ func describeEvents(counts map[candorv1alpha1.EventType]int) string {
 	return strings.Join(parts, ", ")
 }
 
-// describeExploited returns a string for each vulnerability in the Exploited events, listing the workloads that it affects.
+// describeExploited returns one line per vulnerability in the Exploited events. Each line lists the affected workloads.
 func describeExploited(events []Event) []string {
 	workloads := map[string][]string{}
 	var ids []string

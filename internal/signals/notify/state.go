@@ -22,11 +22,11 @@ const (
 	suppressed = "Suppressed"
 )
 
-// overdueMark follows the due date in a state if the due date has passed.
+// overdueMark is appended to a state's due date once the deadline has passed.
 const overdueMark = "!"
 
-// state is the part of a Finding's state that triggers notifications. Its text form joins the fields with slashes and omits trailing empty
-// ones: HIGH/0, Resolved/0, Suppressed or HIGH/0/2026-03-01T12:00:00Z/2026-02-27/2026-03-08!.
+// state is the part of a Finding's status that triggers notifications. In its text form, the fields are separated by slashes and trailing
+// empty fields are omitted. Examples include "HIGH/0", "Resolved/0", "Suppressed" and "HIGH/0/2026-03-01T12:00:00Z/2026-02-27/2026-03-08!".
 type state struct {
 	// status is the severity if the Finding is open, and Resolved or Suppressed otherwise. It is empty for a new Finding.
 	status string
@@ -34,9 +34,9 @@ type state struct {
 	recurrences string
 	// suppressionEnd is the time when the latest suppression ended.
 	suppressionEnd string
-	// exploited is the latest date on which a vulnerability was added to the KEV catalog.
+	// exploited is the most recent date on which any of the Finding's vulnerabilities was added to the KEV catalog.
 	exploited string
-	// deadline is the due date if it is near, followed by an exclamation mark if it has passed. Otherwise, it is empty.
+	// deadline is the due date. It is set only if the Finding is due soon or overdue. If the Finding is overdue, it ends with overdueMark.
 	deadline string
 }
 
@@ -93,8 +93,8 @@ func severityOf(text candorv1alpha1.NotifiedState) candorv1alpha1.Severity {
 
 func (s state) isOverdue() bool { return strings.HasSuffix(s.deadline, overdueMark) }
 
-// eventBetween returns the most important event between the last notified state and the current one, among the types that the sink
-// subscribes to. The result is empty if there is no such event.
+// eventBetween returns the most important event in the transition from knownText to currentText. It considers only event types for which
+// wants returns true. If there is no such event, the result is empty.
 func eventBetween(knownText, currentText candorv1alpha1.NotifiedState, wants func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
 	known, current := parseState(knownText), parseState(currentText)
 	wasOpen, isOpen := known.severity() != "", current.severity() != ""

@@ -41,8 +41,8 @@ type Target struct {
 	DigestInterval time.Duration
 }
 
-// DueMessages returns the messages to send now, and the time until the next check. A sink first receives a summary of the open Findings,
-// and after that only changes.
+// DueMessages returns the messages to send now and the time to wait before checking again. A new sink first receives a summary of the open
+// Findings. From then on, it is notified of changes.
 func (t Target) DueMessages(findings []candorv1alpha1.Finding, now time.Time) ([]Message, time.Duration) {
 	if t.Sink.Type == candorv1alpha1.SinkAlertmanager {
 		return t.alertMessages(findings, now), alertInterval
@@ -121,6 +121,9 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		state := StateOf(&f.Status)
 		known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
 		switch {
+		case isRecorded && known == "" && verify.HasEnded(outcome):
+			// The delivery of the Created event seemed to fail, but the sink may have received it.
+			known = candorv1alpha1.NotifiedState(f.Status.Severity)
 		case isRecorded:
 		case f.Status.FirstSeenTime.After(summarized) && severityOf(state) != "":
 			known = ""
@@ -136,7 +139,7 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		if event == candorv1alpha1.EventResolved {
 			severity = cmp.Or(severityOf(known), severity)
 		}
-		// A sink that was notified about a problem is also notified about the fix, even if the severity has decreased since.
+		// If the sink was notified about a problem, notify it about the fix too, even if the severity has since decreased.
 		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && severityOf(known) != ""
 		if isFollowUp || event != "" && signals.RankOf(string(severity)) >= t.minRank(f) {
 			events = append(events, t.newEvent(f, event, known, state))
@@ -148,8 +151,8 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 	return events
 }
 
-// SeverityDecreases returns an event for each Finding that has become less severe since the sink was notified, unless it is part of a
-// delivered message. These events are stored but not sent, so that a later increase counts as an escalation.
+// SeverityDecreases returns an event for each Finding that has become less severe since the sink was last notified. It skips Findings that
+// appear in the delivered messages. The events are never sent. The caller stores them so that a later increase counts as an escalation.
 func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered []Message) []Event {
 	var events []Event
 	for i := range findings {
@@ -191,7 +194,8 @@ func (t Target) minRank(f *candorv1alpha1.Finding) signals.Rank {
 	return cmp.Or(signals.RankOf(string(t.Sink.MinSeverity)), policy.MinRankFor(t.Policy, f))
 }
 
-// remaining returns the time left in a period that began at start, or zero if start is in the future because the clock was wrong.
+// remaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the period
+// is treated as over.
 func remaining(start time.Time, period time.Duration, now time.Time) time.Duration {
 	if start.After(now) {
 		return 0

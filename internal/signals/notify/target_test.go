@@ -54,7 +54,7 @@ func newFinding(name string, severity candorv1alpha1.Severity, change ...func(*c
 	return f
 }
 
-// changedFrom sets the state before the last change.
+// changedFrom sets a Finding's previous state and makes the Finding 30 days old.
 func changedFrom(state candorv1alpha1.NotifiedState) func(*candorv1alpha1.Finding) {
 	return func(f *candorv1alpha1.Finding) {
 		f.Status.PreviousState, f.Status.FirstSeenTime = state, before(30*24*time.Hour)
@@ -78,7 +78,7 @@ func changed(ago time.Duration) func(*candorv1alpha1.Finding) {
 
 func withoutSummary(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks = nil }
 
-// eventsOf returns the events in messages, such as "web Created".
+// eventsOf returns a description of each event in messages, for example "web Created".
 func eventsOf(messages []Message) []string {
 	var events []string
 	for _, m := range messages {
@@ -152,22 +152,23 @@ func TestASinkIsNotifiedOfWhatChanged(t *testing.T) {
 		want    candorv1alpha1.EventType
 	}{
 		"a new Finding": {newFinding("f", "HIGH"), candorv1alpha1.EventCreated},
-		"a Finding that was more severe at first":  {newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Status.PreviousState = "CRITICAL/0" }), candorv1alpha1.EventCreated},
-		"a Finding that the sink was notified of":  {newFinding("f", "HIGH", notified("HIGH/0")), ""},
-		"a Finding from the summary":               {newFinding("f", "HIGH", changed(time.Hour+quietPeriod)), ""},
-		"a Finding that the summary missed":        {newFinding("f", "HIGH", changed(time.Hour+quietPeriod-time.Second)), candorv1alpha1.EventCreated},
-		"a Finding from the summary is resolved":   {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
-		"a Finding becomes more severe":            {newFinding("f", "CRITICAL", changedFrom("HIGH/0")), candorv1alpha1.EventEscalated},
-		"a Finding exceeds the minimum severity":   {newFinding("f", "HIGH", changedFrom("MEDIUM/0")), candorv1alpha1.EventEscalated},
-		"a Finding below the minimum severity":     {newFinding("f", "MEDIUM"), ""},
-		"a Finding becomes less severe":            {newFinding("f", "MEDIUM", changedFrom("HIGH/0"), notified("HIGH/0")), ""},
-		"a less severe Finding is resolved":        {newFinding("f", "MEDIUM", changedFrom("MEDIUM/0"), notified("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
-		"a Finding becomes stale":                  {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)), ""},
-		"a stale Finding becomes more severe":      {newFinding("f", "CRITICAL", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)), ""},
-		"a Finding that Candor does not manage":    {newFinding("f", "HIGH", outcome(candorv1alpha1.OutcomeStale)), ""},
-		"a Finding of another provider":            {newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = "trivy/config" }), ""},
-		"a Finding that was resolved and recurred": {newFinding("f", "HIGH", changedFrom("Resolved/0"), notified("HIGH/0"), func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = 1 }), candorv1alpha1.EventRecurred},
-		"a change that was reverted":               {newFinding("f", "HIGH", changedFrom("CRITICAL/0"), notified("HIGH/0")), ""},
+		"a Finding that was more severe at first":       {newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Status.PreviousState = "CRITICAL/0" }), candorv1alpha1.EventCreated},
+		"a Finding that the sink was notified of":       {newFinding("f", "HIGH", notified("HIGH/0")), ""},
+		"a Finding from the summary":                    {newFinding("f", "HIGH", changed(time.Hour+quietPeriod)), ""},
+		"a Finding that the summary missed":             {newFinding("f", "HIGH", changed(time.Hour+quietPeriod-time.Second)), candorv1alpha1.EventCreated},
+		"a Finding from the summary is resolved":        {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
+		"a Finding becomes more severe":                 {newFinding("f", "CRITICAL", changedFrom("HIGH/0")), candorv1alpha1.EventEscalated},
+		"a Finding exceeds the minimum severity":        {newFinding("f", "HIGH", changedFrom("MEDIUM/0")), candorv1alpha1.EventEscalated},
+		"a Finding below the minimum severity":          {newFinding("f", "MEDIUM"), ""},
+		"a Finding becomes less severe":                 {newFinding("f", "MEDIUM", changedFrom("HIGH/0"), notified("HIGH/0")), ""},
+		"a Finding is resolved after a failed delivery": {newFinding("f", "HIGH", changedFrom("HIGH/0"), notified(""), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
+		"a less severe Finding is resolved":             {newFinding("f", "MEDIUM", changedFrom("MEDIUM/0"), notified("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
+		"a Finding becomes stale":                       {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)), ""},
+		"a stale Finding becomes more severe":           {newFinding("f", "CRITICAL", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)), ""},
+		"a Finding that Candor does not manage":         {newFinding("f", "HIGH", outcome(candorv1alpha1.OutcomeStale)), ""},
+		"a Finding of another provider":                 {newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = "trivy/config" }), ""},
+		"a Finding that was resolved and recurred":      {newFinding("f", "HIGH", changedFrom("Resolved/0"), notified("HIGH/0"), func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = 1 }), candorv1alpha1.EventRecurred},
+		"a change that was reverted":                    {newFinding("f", "HIGH", changedFrom("CRITICAL/0"), notified("HIGH/0")), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			messages, _ := newTarget().DueMessages([]candorv1alpha1.Finding{test.finding}, noon)
