@@ -29,20 +29,20 @@ import (
 // +kubebuilder:rbac:groups=openreports.io,resources=reports,verbs=get;create;update;delete
 
 const (
-	// publishDelay is how long changes to a namespace's Findings are collected before its Report is updated.
+	// publishDelay is how long the controller batches changes to Findings before it updates the namespace's Report.
 	publishDelay = 30 * time.Second
-	// missingCRDRecheck is the delay before the next attempt if the Report CRD is not installed.
-	missingCRDRecheck = 10 * time.Minute
+	// publishRetryDelay is the retry delay for problems that an administrator has to fix, such as a missing CRD.
+	publishRetryDelay = 10 * time.Minute
 )
 
-// OpenReportsReconciler publishes the open Findings in each namespace as a single openreports.io Report, for tools such as Policy Reporter.
+// OpenReportsReconciler publishes open Findings for tools such as Policy Reporter. It writes one openreports.io Report per namespace.
 type OpenReportsReconciler struct {
 	Client client.Client
-	// APIReader reads the Report. The cache does not contain Report results.
+	// APIReader is used to read the Report, because the cache omits its results.
 	APIReader client.Reader
 }
 
-// Reconcile creates, updates or deletes a namespace's Report, depending on the open Findings. The name in the request is the namespace.
+// Reconcile creates, updates or deletes a namespace's Report to match the open Findings. request.Name is the name of the namespace.
 func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile.Request) (ctrl.Result, error) {
 	namespace := request.Name
 	var findings candorv1alpha1.FindingList
@@ -54,7 +54,7 @@ func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile
 	switch {
 	case meta.IsNoMatchError(err):
 		logf.FromContext(ctx).Info("Cannot publish Findings because the Report CRD is not installed. Install the CRD from https://openreports.io")
-		return ctrl.Result{RequeueAfter: missingCRDRecheck}, nil
+		return ctrl.Result{RequeueAfter: publishRetryDelay}, nil
 	case client.IgnoreNotFound(err) != nil:
 		return ctrl.Result{}, fmt.Errorf("reading the Report in namespace %s: %w", namespace, err)
 	case err != nil && desired == nil:
@@ -63,7 +63,7 @@ func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile
 		err = r.Client.Create(ctx, desired)
 	case !openreports.IsManaged(current):
 		logf.FromContext(ctx).Info("Cannot publish Findings because another tool's Report is named candor. Rename or delete that Report")
-		return ctrl.Result{}, nil
+		return ctrl.Result{RequeueAfter: publishRetryDelay}, nil
 	case desired == nil:
 		err = client.IgnoreNotFound(r.Client.Delete(ctx, current))
 	case reflect.DeepEqual(current.Object["results"], desired.Object["results"]) && reflect.DeepEqual(current.Object["summary"], desired.Object["summary"]):
