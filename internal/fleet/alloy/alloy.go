@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package alloy checks the syntax of Grafana Alloy configurations and formats them.
+// Package alloy formats Grafana Alloy configurations and checks their syntax.
 package alloy
 
 import (
@@ -18,8 +18,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// Check returns up to lint.MaxProblems syntax errors in a configuration. Components and their arguments are not checked, because they
-// depend on the Alloy version.
+// Check returns the syntax errors in contents, up to lint.MaxProblems. It does not validate components or their arguments, which vary
+// between Alloy versions.
 func Check(contents string) []lint.Problem {
 	src := []byte(contents)
 	tokens := scan(src)
@@ -42,7 +42,7 @@ func Check(contents string) []lint.Problem {
 	return describeSyntaxErrors(contents, problemsOf(diags))
 }
 
-// tokenNames replaces token names in the parser's errors with readable names.
+// tokenNames makes parser errors readable by replacing token names such as IDENT with plain words.
 var tokenNames = strings.NewReplacer("TERMINATOR", "end of line", "IDENT", "identifier", "EOF", "end of file", "STRING", "string",
 	"NUMBER", "number", "FLOAT", "number", "BOOL", "boolean", "ILLEGAL", "invalid token")
 
@@ -61,14 +61,14 @@ func problemAt(at token.Position, message string) lint.Problem {
 	return lint.Problem{Line: at.Line, Column: at.Column, Message: message}
 }
 
-// maxKey is the maximum length of a YAML key in an error, in characters.
+// maxKey is the maximum number of characters that an error quotes from a YAML key.
 const maxKey = 120
 
 // yamlKey matches the start of a YAML mapping. No valid Alloy configuration matches it.
 var yamlKey = regexp.MustCompile(`\A(?:\x{FEFF}|\s|#[^\n]*(?:\n|\z)|---[^\n]*(?:\n|\z))*("?[A-Za-z_][\w./-]*"?)\s*:(?:\s|\z)`)
 
-// describeSyntaxErrors adds the affected lines to syntax errors. For a YAML configuration, it returns a single error instead of one per
-// line.
+// describeSyntaxErrors adds an excerpt of the offending line to each problem. If contents looks like YAML, it instead returns a single
+// problem that points to spec.configType.
 func describeSyntaxErrors(contents string, problems []lint.Problem) []lint.Problem {
 	if key := yamlKey.FindStringSubmatch(contents); key != nil {
 		first := problems[0]
@@ -81,7 +81,7 @@ func describeSyntaxErrors(contents string, problems []lint.Problem) []lint.Probl
 	for i, p := range problems {
 		p.Excerpt = lint.Excerpt(visible, p.Line)
 		if i > 0 && p.Excerpt == "" {
-			continue // the end of the file, where the parser stopped because of an earlier error
+			continue // skip follow-on errors at the end of the file
 		}
 		p.Message = "Alloy syntax error: " + p.Message
 		described = append(described, p)

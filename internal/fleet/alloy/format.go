@@ -11,12 +11,11 @@ import (
 	"github.com/grafana/alloy/syntax/printer"
 )
 
-// maxFormatRounds limits how many times the printer reformats its own output. For some multi-line values, each round changes the output
-// again.
+// maxFormatRounds caps the number of formatting passes. The output for some multi-line values never stabilizes.
 const maxFormatRounds = 5
 
-// Format formats a configuration like `alloy fmt`, repeating up to maxFormatRounds times until the text stops changing. It returns false if
-// the configuration is invalid or too complex.
+// Format formats contents as `alloy fmt` does, then reformats the result until it is stable or maxFormatRounds is reached. It returns false
+// if contents is invalid or too complex.
 func Format(contents string) (string, bool) {
 	text := []byte(strings.ReplaceAll(contents, "\r\n", "\n"))
 	if scan(text).tooComplex != nil {

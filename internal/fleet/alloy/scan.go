@@ -14,11 +14,11 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// The parser is recursive, and a stack overflow would crash the process.
+// These limits protect the process from the recursive parser, which could otherwise overflow the stack or exhaust memory.
 const (
 	maxNesting   = 200
 	maxOperators = 1000
-	// maxTokens limits the parser's memory usage, which is up to 80 bytes per token. Real configurations of 512 KiB have up to 150,000
+	// maxTokens caps the parser's memory usage. Each token takes up to 80 bytes, and a realistic 512 KiB configuration has up to 150,000
 	// tokens.
 	maxTokens = 200_000
 )
@@ -30,7 +30,7 @@ type scanResult struct {
 	tooComplex *lint.Problem
 }
 
-// scan tokenizes a configuration. Unlike the parser, it is safe for any input.
+// scan tokenizes src and checks it against the complexity limits. Unlike the parser, scan is safe to run on any input.
 func scan(src []byte) scanResult {
 	file := token.NewFile("")
 	result := scanResult{empty: true}
@@ -55,7 +55,7 @@ func scan(src []byte) scanResult {
 		case token.LCURLY, token.LPAREN, token.LBRACK:
 			nesting++
 		case token.RCURLY, token.RPAREN, token.RBRACK:
-			nesting--
+			nesting = max(nesting-1, 0)
 		case token.TERMINATOR, token.COMMA:
 			operators = 0
 		case token.IDENT, token.STRING, token.NUMBER, token.FLOAT, token.BOOL, token.NULL, token.ASSIGN:
@@ -75,7 +75,7 @@ func scan(src []byte) scanResult {
 	}
 }
 
-// redact replaces strings and comments with ellipses because they can contain secrets. Line numbers and block labels are preserved.
+// redact replaces the strings and comments in src with ellipses to hide any secrets. Line numbers and block labels are preserved.
 func redact(src []byte) string {
 	var b strings.Builder
 	s := scanner.New(token.NewFile(""), src, nil, scanner.IncludeComments)
@@ -100,12 +100,13 @@ func redact(src []byte) string {
 	}
 }
 
-// commentEnd returns the offset just past a comment. The token can be shorter than the comment itself because the scanner removes carriage
-// returns.
+// commentEnd returns the offset just past the comment that begins at start. The token's length is unreliable here because the scanner
+// strips carriage returns.
 func commentEnd(src []byte, start int) int {
 	closing, after := "\n", 0
 	if bytes.HasPrefix(src[start:], []byte("/*")) {
 		closing, after = "*/", len("*/")
+		start += len("/*")
 	}
 	length := bytes.Index(src[start:], []byte(closing))
 	if length < 0 {

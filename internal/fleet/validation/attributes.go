@@ -80,7 +80,7 @@ func policyRules(o Options) []rule[policy] {
 	}
 }
 
-// checkAttributes checks the number of attributes and each new or changed attribute.
+// checkAttributes enforces the maximum number of attributes and validates those that are new or changed.
 func checkAttributes(path *field.Path, before, now map[string]string, limits attributes.Limits, f *findings) {
 	if len(now) > limits.Total {
 		f.errs = append(f.errs, field.TooMany(path, len(now), limits.Total))

@@ -30,7 +30,7 @@ func checkSelector(path *field.Path, before, now fleetmanagementv1alpha1.PolicyS
 	checkCollectorIDs(path.Child("collectorIDs"), before.CollectorIDs, now.CollectorIDs, f)
 }
 
-// checkMatchers checks the number of matchers and each matcher that is not in before.
+// checkMatchers enforces maxMatchers and validates newly added matchers.
 func checkMatchers(path *field.Path, before, now []string, f *findings) {
 	if len(now) > maxMatchers {
 		f.errs = append(f.errs, field.TooMany(path, len(now), maxMatchers))
@@ -46,7 +46,7 @@ func checkMatchers(path *field.Path, before, now []string, f *findings) {
 	}
 }
 
-// checkCollectorIDs checks the number of IDs and each ID that is not in before.
+// checkCollectorIDs enforces maxCollectorIDs and validates newly added IDs.
 func checkCollectorIDs(path *field.Path, before, now []string, f *findings) {
 	if len(now) > maxCollectorIDs {
 		f.errs = append(f.errs, field.TooMany(path, len(now), maxCollectorIDs))
@@ -63,14 +63,14 @@ func checkCollectorIDs(path *field.Path, before, now []string, f *findings) {
 	}
 }
 
-// checkOneOf rejects a value that is neither empty nor supported.
+// checkOneOf checks that value is either empty or one of the supported values.
 func checkOneOf[T ~string](path *field.Path, value T, f *findings, supported ...T) {
 	if value != "" && !slices.Contains(supported, value) {
 		f.errs = append(f.errs, field.NotSupported(path, value, supported))
 	}
 }
 
-// annotationRule rejects an annotation whose value is not one of values.
+// annotationRule returns a rule that restricts the annotation named key to the given values.
 func annotationRule[T metav1.Object](key string, values ...string) rule[T] {
 	return rule[T]{
 		reads: func(o T) any {
@@ -89,5 +89,4 @@ func annotation(key string) *field.Path { return field.NewPath("metadata", "anno
 
 const maxShown = 100
 
-// shorten keeps errors and warnings readable if a value is long.
 func shorten(text string) string { return lint.Shorten(text, maxShown) }

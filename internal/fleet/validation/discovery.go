@@ -35,7 +35,7 @@ func pipelineDiscoveryRules() []rule[pipelineDiscovery] {
 			reads: func(d pipelineDiscovery) any { return managesStack(d) },
 			check: func(_, now pipelineDiscovery, f *findings) {
 				if managesStack(now) {
-					f.warn(spec.Child("selector"), "is empty: this PipelineDiscovery adopts all pipelines in the stack")
+					f.warn(spec.Child("selector"), "is empty: this PipelineDiscovery will adopt all pipelines in the stack")
 				}
 			},
 		},
@@ -73,7 +73,7 @@ func collectorDiscoveryRules() []rule[collectorDiscovery] {
 				}
 				path, selector := spec.Child("selector"), now.Spec.Selector
 				if len(selector.Matchers) == 0 && len(selector.CollectorIDs) == 0 {
-					f.warn(path, "is empty: all collectors in the stack are selected")
+					f.warn(path, "is empty: all collectors in the stack will be selected")
 				}
 				checkMatchers(path.Child("matchers"), before.Matchers, selector.Matchers, f)
 				checkCollectorIDs(path.Child("collectorIDs"), before.CollectorIDs, selector.CollectorIDs, f)
@@ -111,7 +111,8 @@ func pollRule[T metav1.Object](interval func(T) string) rule[T] {
 	}
 }
 
-// targetRule rejects changes to the target namespace because the resources in the previous namespace would be left behind.
+// targetRule returns a rule that validates spec.targetNamespace. The field is immutable because changing it would orphan the resources in
+// the previous namespace.
 func targetRule[T interface {
 	metav1.Object
 	comparable
@@ -124,7 +125,7 @@ func targetRule[T interface {
 			path, namespace := spec.Child("targetNamespace"), target(now)
 			switch {
 			case old != zero:
-				f.reject(path, shorten(namespace), fmt.Sprintf("cannot be changed from %q: create a new discovery", target(old)))
+				f.reject(path, shorten(namespace), fmt.Sprintf("cannot be changed from %q: recreate this resource to use a different namespace", target(old)))
 			case namespace == "":
 			case len(validation.IsDNS1123Label(namespace)) > 0:
 				f.errs = append(f.errs, field.Invalid(path, shorten(namespace),

@@ -14,7 +14,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-const warnsOfAllPipelines = "spec.selector: is empty: this PipelineDiscovery adopts all pipelines in the stack"
+const warnsOfAllPipelines = "spec.selector: is empty: this PipelineDiscovery will adopt all pipelines in the stack"
 
 func newPipelineDiscovery(changes ...func(*fleetmanagementv1alpha1.PipelineDiscoverySpec)) *fleetmanagementv1alpha1.PipelineDiscovery {
 	d := &fleetmanagementv1alpha1.PipelineDiscovery{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "all"}}
@@ -69,7 +69,7 @@ func TestPipelineDiscoveryValidation(t *testing.T) {
 				"or leave it empty to use this resource's namespace",
 		}},
 		"a changed target namespace": {old: newPipelineDiscovery(targetNamespace("team-b")), now: newPipelineDiscovery(targetNamespace("team-c")), want: []string{
-			`spec.targetNamespace: Invalid value: "team-c": cannot be changed from "team-b": create a new discovery`,
+			`spec.targetNamespace: Invalid value: "team-c": cannot be changed from "team-b": recreate this resource to use a different namespace`,
 		}},
 		"an unknown import mode": {now: newPipelineDiscovery(func(s *spec) { s.ImportMode = "Take" }), want: []string{
 			`spec.importMode: Unsupported value: "Take": supported values: "Adopt", "ReadOnly"`,
@@ -122,7 +122,7 @@ func TestCollectorDiscoveryValidation(t *testing.T) {
 			s.PollInterval, s.TargetNamespace, s.IncludeInactive = "1h", "team-b", true
 			s.Policy.OnCollectorRemoved, s.Policy.OnConflict = fleetmanagementv1alpha1.RemovalDelete, fleetmanagementv1alpha1.ConflictHandlingSkip
 		})},
-		"an empty selector":  {now: newCollectorDiscovery(selects(nil)), warns: []string{"spec.selector: is empty: all collectors in the stack are selected"}},
+		"an empty selector":  {now: newCollectorDiscovery(selects(nil)), warns: []string{"spec.selector: is empty: all collectors in the stack will be selected"}},
 		"an invalid matcher": {now: newCollectorDiscovery(selects(nil, "a==b")), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b": == is not a valid operator: use a="b"`}},
 		"too many matchers":  {now: newCollectorDiscovery(selects(nil, make([]string, 101)...)), want: []string{"spec.selector.matchers: Too many: 101: must have at most 100 items"}},
 		"a blank ID": {now: newCollectorDiscovery(selects([]string{"a", " "})), want: []string{
@@ -135,7 +135,7 @@ func TestCollectorDiscoveryValidation(t *testing.T) {
 			"spec.selector.collectorIDs: Too many: 1001: must have at most 1000 items",
 		}},
 		"a poll interval that is too short":          {now: newCollectorDiscovery(func(s *spec) { s.PollInterval = "1s" }), want: []string{`spec.pollInterval: Invalid value: "1s": is too short: use at least 1m`}},
-		"a removed target namespace":                 {old: newCollectorDiscovery(func(s *spec) { s.TargetNamespace = "team-b" }), now: newCollectorDiscovery(), want: []string{`spec.targetNamespace: Invalid value: "": cannot be changed from "team-b": create a new discovery`}},
+		"a removed target namespace":                 {old: newCollectorDiscovery(func(s *spec) { s.TargetNamespace = "team-b" }), now: newCollectorDiscovery(), want: []string{`spec.targetNamespace: Invalid value: "": cannot be changed from "team-b": recreate this resource to use a different namespace`}},
 		"an unknown removal policy":                  {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnCollectorRemoved = "x" }), want: []string{`spec.policy.onCollectorRemoved: Unsupported value: "x": supported values: "Keep", "Delete"`}},
 		"an unknown conflict policy":                 {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnConflict = "x" }), want: []string{`spec.policy.onConflict: Unsupported value: "x": supported values: "Skip"`}},
 		"unchanged errors and a new finalizer":       {old: newCollectorDiscovery(invalid), now: touched},

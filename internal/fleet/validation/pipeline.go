@@ -22,7 +22,7 @@ type pipeline = *fleetmanagementv1alpha1.Pipeline
 
 const maxName = 253
 
-// pipelineRules do not check a mirror's name, contents or matchers, because they come from Fleet Management.
+// pipelineRules returns the rules for Pipelines. A mirror's name, contents and matchers come from Fleet Management, so the rules skip them.
 func pipelineRules(o Options) []rule[pipeline] {
 	return []rule[pipeline]{
 		{
@@ -124,7 +124,7 @@ func checkSource(p pipeline, f *findings) {
 			f.require(path.Child("namespace"), "set namespace for the Git, Terraform and Grafana types, or remove source")
 		}
 	case fleetmanagementv1alpha1.SourceKubernetes:
-		f.warn(path.Child("type"), "Kubernetes is deprecated and has no effect, because Fleet Management does not support this type: remove source")
+		f.warn(path.Child("type"), "the Kubernetes source type is deprecated and has no effect because Fleet Management does not support it: remove spec.source")
 	default:
 		f.errs = append(f.errs, field.NotSupported(path.Child("type"), source.Type, []fleetmanagementv1alpha1.SourceType{
 			fleetmanagementv1alpha1.SourceGit, fleetmanagementv1alpha1.SourceTerraform, fleetmanagementv1alpha1.SourceGrafana,
@@ -137,25 +137,29 @@ func checkSource(p pipeline, f *findings) {
 		f.reject(annotation(mode), fleetmanagementv1alpha1.ImportModeAdopt,
 			"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source")
 	case hasNamespace && (source.Type == fleetmanagementv1alpha1.SourceGit || source.Type == fleetmanagementv1alpha1.SourceTerraform):
-		f.warn(path, fmt.Sprintf("a tool that synchronizes this source namespace from %[1]s will delete this pipeline unless it is also defined in %[1]s",
+		f.warn(path, fmt.Sprintf("a tool that synchronizes this source namespace from %[1]s will delete this pipeline unless the pipeline is also defined in %[1]s",
 			source.Type))
 	}
 }
 
-// scopedName matches names such as team-a.logs, which start with a namespace because of a name scope.
+// scopedName matches names that appear to have a namespace prefix, such as team-a.logs.
 var scopedName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?\.`)
 
 // checkNameScope rejects names that could conflict with the scoped name of a Pipeline in another namespace.
 func checkNameScope(p pipeline, defaultScope string, f *findings) {
 	key := fleetmanagementv1alpha1.AnnotationNameScope
+	name, path := p.Spec.Name, spec.Child("name")
+	if name == "" {
+		name, path = p.Name, field.NewPath("metadata", "name")
+	}
 	switch scope, set := p.Annotations[key]; {
 	case set && scope != fleetmanagementv1alpha1.NameScopeNamespace && scope != fleetmanagementv1alpha1.NameScopeNone:
 		f.errs = append(f.errs, field.NotSupported(annotation(key), scope,
 			[]string{fleetmanagementv1alpha1.NameScopeNamespace, fleetmanagementv1alpha1.NameScopeNone}))
 	case scope != fleetmanagementv1alpha1.NameScopeNone || pipelines.IsMirror(p):
 	case defaultScope == "" || defaultScope == fleetmanagementv1alpha1.NameScopeNone:
-	case scopedName.MatchString(p.Spec.Name):
-		f.reject(spec.Child("name"), p.Spec.Name, fmt.Sprintf("must not have the form namespace.name when the %s=%s annotation is set: remove the dot or the annotation",
+	case scopedName.MatchString(name):
+		f.reject(path, name, fmt.Sprintf("must not have the form namespace.name when the %s=%s annotation is set: remove the dot or the annotation",
 			key, fleetmanagementv1alpha1.NameScopeNone))
 	}
 }

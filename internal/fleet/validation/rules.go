@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package validation checks custom resources for the admission webhooks. Where possible, rules that do not depend on flags are also defined
-// in the CRDs, so that the API server enforces them even without the webhooks.
+// Package validation implements the admission webhooks' checks on custom resources. Where possible, the CRDs duplicate these checks so that
+// the API server enforces them even without the webhooks. Checks that depend on flags cannot be duplicated.
 package validation
 
 import (
@@ -20,11 +20,11 @@ import (
 type Options struct {
 	// MaxPipelineBytes is the maximum size of a Pipeline's contents. Zero means that only the CRD's limit applies.
 	MaxPipelineBytes int
-	// AttributeValueMax is the maximum number of characters in an attribute value. Defaults to 150, the limit that Grafana documents.
+	// AttributeValueMax is the maximum number of characters in an attribute value. Defaults to Grafana's documented limit of 150.
 	AttributeValueMax int
-	// NameScope is the name scope of Pipelines without the name-scope annotation, or empty for none.
+	// NameScope is the default name scope. It applies to Pipelines without the name-scope annotation. If empty, their names are not scoped.
 	NameScope string
-	// CheckURL returns an error if a source must not use the URL. If CheckURL is nil, all URLs are allowed.
+	// CheckURL returns an error if a source URL is forbidden. If CheckURL is nil, all URLs are allowed.
 	CheckURL func(*url.URL) error
 }
 
@@ -57,12 +57,12 @@ var omitted = field.OmitValueType{}
 type rule[T metav1.Object] struct {
 	// reads returns all values that check depends on.
 	reads func(T) any
-	// check adds any problems with a resource to the findings. For a new resource, old is the zero value.
+	// check validates the resource and records any problems in f. On create, old is the zero value.
 	check func(old, now T, f *findings)
 }
 
-// apply runs the rules and returns their warnings and errors. Resources that are being deleted are not checked. Rules whose inputs have not
-// changed are skipped, because a new rule must not block unrelated changes to existing resources.
+// apply runs the rules and returns their warnings and errors. It skips resources that are being deleted. On update, it runs only the rules
+// whose inputs have changed, so that a newly introduced rule cannot block unrelated edits.
 func apply[T interface {
 	metav1.Object
 	comparable

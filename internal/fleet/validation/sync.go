@@ -51,7 +51,7 @@ func syncRules(o Options) []rule[externalSync] {
 			reads: func(s externalSync) any { return s.Spec.MaxShrinkPercent },
 			check: func(_, now externalSync, f *findings) {
 				if percent := now.Spec.MaxShrinkPercent; percent != nil && (*percent < 0 || *percent > 100) {
-					f.reject(spec.Child("maxShrinkPercent"), *percent, "must be between 0 (every removal needs approval) and 100 (no removal needs approval)")
+					f.reject(spec.Child("maxShrinkPercent"), *percent, "must be between 0 (always require approval) and 100 (never require approval)")
 				}
 			},
 		},
@@ -149,7 +149,7 @@ func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *findings) {
 	case fleetmanagementv1alpha1.SourceSQL:
 		checkFields("sql", "http", source.SQL != nil, source.HTTP != nil)
 		if source.SecretRef == nil {
-			f.require(sourcePath.Child("secretRef"), "refer to a Secret whose dsn key contains the database connection string")
+			f.require(sourcePath.Child("secretRef"), "must refer to a Secret whose dsn key contains the database connection string")
 		}
 	default:
 		f.errs = append(f.errs, field.NotSupported(sourcePath.Child("kind"), source.Kind,
@@ -157,7 +157,7 @@ func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *findings) {
 	}
 }
 
-// checkURL omits the URL from errors because it can contain credentials.
+// checkURL validates source.http.url. A URL can contain credentials, so errors never include it.
 func checkURL(text string, credentials bool, guard func(*url.URL) error, f *findings) {
 	path := sourcePath.Child("http", "url")
 	if strings.TrimSpace(text) == "" {
@@ -215,17 +215,17 @@ func checkSchedule(s externalSync, f *findings) {
 		return
 	}
 	if schedule.IsTooShort {
-		f.warn(path, fmt.Sprintf("is less than %s, so Candor fetches the records every %s", extsync.MinInterval, extsync.MinInterval))
+		f.warn(path, fmt.Sprintf("is less than %s, so Candor will fetch the records every %s", extsync.MinInterval, extsync.MinInterval))
 	}
 	if _, err := time.ParseDuration(strings.TrimSpace(s.Spec.Schedule)); err == nil && s.Spec.TimeZone != "" {
-		f.warn(zone, "has no effect on an interval: remove it, or use a cron expression")
+		f.warn(zone, "has no effect when schedule is an interval: remove timeZone, or use a cron expression")
 	}
 }
 
-// anySchedule is a valid schedule used to check a time zone on its own.
+// anySchedule is a placeholder schedule for validating the time zone in isolation.
 const anySchedule = "1h"
 
-// reasonOf returns the error text without the field name, which is already in the path.
+// reasonOf strips the field name from err's message. The field path already includes that name.
 func reasonOf(err error, name string) string { return strings.TrimPrefix(err.Error(), name+": ") }
 
 const maxFieldName = 1024
@@ -272,7 +272,7 @@ func mappingRules(o Options) []rule[externalSync] {
 
 const maxRequiredKeys = 100
 
-// checkAttributeFields checks the number of attributes and each new or changed attribute.
+// checkAttributeFields enforces the limits on the number of mappings and validates those that are new or changed.
 func checkAttributeFields(path *field.Path, before, now map[string]string, o Options, f *findings) {
 	limits := o.attributeLimits()
 	if len(now) == 0 {
@@ -293,7 +293,7 @@ func checkAttributeFields(path *field.Path, before, now map[string]string, o Opt
 	}
 }
 
-// checkField checks the name of a field in a source's records.
+// checkField validates the name of a record field.
 func checkField(path *field.Path, name string, f *findings) {
 	switch {
 	case strings.TrimSpace(name) == "":

@@ -101,7 +101,7 @@ func TestExternalAttributeSyncValidation(t *testing.T) {
 			s.Source.SQL = &fleetmanagementv1alpha1.SQLSource{Driver: "mysql", Query: "SELECT 1"}
 		}), want: []string{"spec.source.sql: Forbidden: must not be set if kind is HTTP"}},
 		"the kind SQL without sql":          {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SQL = nil }), want: []string{"spec.source.sql: Required value: must be set if kind is SQL"}},
-		"the kind SQL without a Secret":     {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SecretRef = nil }), want: []string{"spec.source.secretRef: Required value: refer to a Secret"}},
+		"the kind SQL without a Secret":     {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SecretRef = nil }), want: []string{"spec.source.secretRef: Required value: must refer to a Secret"}},
 		"no driver":                         {sync: newSync(query("", "SELECT 1")), want: []string{"spec.source.sql.driver: Invalid value: "}},
 		"an unknown driver":                 {sync: newSync(query("oracle", "SELECT 1")), want: []string{`spec.source.sql.driver: Invalid value: "oracle": must be postgres or mysql`}},
 		"a blank query":                     {sync: newSync(query("mysql", " ")), want: []string{"spec.source.sql.query: Invalid value: must start with SELECT or WITH"}},
@@ -154,8 +154,8 @@ func TestJSONPathSyntaxIsRejectedWithACorrection(t *testing.T) {
 		"data.hosts[]":    ": use data.hosts",
 		"$.data.hosts.*":  ": use data.hosts",
 		"$['data'].hosts": ": use data.hosts",
-		"$[*]":            "remove it if the response itself is the list",
-		"$":               "remove it if the response itself is the list",
+		"$[*]":            "omit recordsPath if the response itself is the list of records",
+		"$":               "omit recordsPath if the response itself is the list of records",
 		"data.hosts":      "",
 		"$data.*hosts":    "",
 	} {
@@ -176,13 +176,13 @@ func TestJSONPathSyntaxIsRejectedWithACorrection(t *testing.T) {
 func TestExternalAttributeSyncWarnings(t *testing.T) {
 	g := NewWithT(t)
 	warnings, errs := ExternalAttributeSync(nil, newSync(schedule("10s", "")), Options{})
-	g.Expect(warnings).To(ConsistOf("spec.schedule: is less than 30s, so Candor fetches the records every 30s"))
+	g.Expect(warnings).To(ConsistOf("spec.schedule: is less than 30s, so Candor will fetch the records every 30s"))
 	g.Expect(errs).To(BeEmpty())
 
 	s := newSync(schedule("10m", "Europe/Berlin"))
 	s.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationDryRun: "yes"}
 	warnings, errs = ExternalAttributeSync(nil, s, Options{})
-	g.Expect(warnings).To(ConsistOf("spec.timeZone: has no effect on an interval: remove it, or use a cron expression"))
+	g.Expect(warnings).To(ConsistOf("spec.timeZone: has no effect when schedule is an interval: remove timeZone, or use a cron expression"))
 	g.Expect(messages(errs)).To(ConsistOf(
 		`metadata.annotations[fleetmanagement.grafana.com/dry-run]: Unsupported value: "yes": supported values: "true", "false", "redacted"`,
 	))
@@ -240,7 +240,7 @@ func TestUnchangedInvalidFieldsOfASyncAreAccepted(t *testing.T) {
 	}
 }
 
-// attributeFields maps n attributes to a field.
+// attributeFields maps n attributes to the same record field.
 func attributeFields(n int) map[string]string {
 	fields := numbered(n)
 	for key := range fields {

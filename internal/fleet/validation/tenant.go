@@ -25,7 +25,7 @@ const (
 	maxPattern           = 1024
 )
 
-// tenantPolicyRules reject fields that tenant.Compile cannot read, and limit the length of fields and lists.
+// tenantPolicyRules returns the rules for TenantPolicies. They enforce length limits and reject values that tenant.Compile cannot parse.
 func tenantPolicyRules(o Options) []rule[tenantPolicy] {
 	return []rule[tenantPolicy]{
 		{
@@ -70,7 +70,8 @@ func specOf(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
 	return old.Spec
 }
 
-// checkReadable rejects a list with more than limit items, and new items that tenant.Validate rejects.
+// checkReadable caps the list at limit items and reports the errors that tenant.Validate finds under path. Errors in preexisting items are
+// ignored.
 func checkReadable[T comparable](path *field.Path, before, items []T, limit int, p tenantPolicy, f *findings) {
 	if len(items) > limit {
 		f.errs = append(f.errs, field.TooMany(path, len(items), limit))
@@ -91,7 +92,7 @@ func checkReadable[T comparable](path *field.Path, before, items []T, limit int,
 	}
 }
 
-// broadGroups include users and controllers that are not tenants.
+// broadGroups are built-in groups that cover more than tenants: their members include administrators or controllers.
 var broadGroups = []string{"system:authenticated", "system:masters", "system:serviceaccounts"}
 
 func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *findings) {
@@ -105,7 +106,7 @@ func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *findings) {
 			f.errs = append(f.errs, field.NotSupported(path.Index(i).Child("apiGroup"), shorten(subject.APIGroup), []string{"", rbacv1.GroupName}))
 		}
 		if subject.Kind == rbacv1.GroupKind && slices.Contains(broadGroups, subject.Name) {
-			f.warn(path.Index(i).Child("name"), fmt.Sprintf("%s also includes administrators and controllers. The policy restricts all of them except Candor: use a group that contains only tenants", subject.Name))
+			f.warn(path.Index(i).Child("name"), fmt.Sprintf("%s also includes administrators and controllers. The policy restricts every member of the group except Candor: use a group that contains only tenants", subject.Name))
 		}
 	}
 }

@@ -78,7 +78,7 @@ const (
 	git       = fleetmanagementv1alpha1.SourceGit
 	grafana   = fleetmanagementv1alpha1.SourceGrafana
 	otelType  = fleetmanagementv1alpha1.ConfigTypeOTel
-	gitDelete = "spec.source: a tool that synchronizes this source namespace from Git will delete this pipeline unless it is also defined in Git"
+	gitDelete = "spec.source: a tool that synchronizes this source namespace from Git will delete this pipeline unless the pipeline is also defined in Git"
 )
 
 func TestPipelineValidation(t *testing.T) {
@@ -120,7 +120,7 @@ func TestPipelineValidation(t *testing.T) {
 			`spec.matchers[0]: Invalid value: "a==b": == is not a valid operator`,
 			`spec.matchers[1]: Invalid value: "a=~\"[a-\"": the value is not a valid RE2 regular expression`,
 			`spec.matchers[2]: Invalid value: "=b": a matcher must start with an attribute name`,
-			`spec.matchers[3]: Invalid value: "` + strings.Repeat("a", 99) + `…": a matcher must have at most 200 characters, but this one has 201`,
+			`spec.matchers[3]: Invalid value: "` + strings.Repeat("a", 99) + `…": a matcher must have at most 200 characters (got 201)`,
 		}},
 		"too many matchers": {pipeline: newPipeline(matchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101: must have at most 100 items"}},
 		"the source Git":    {pipeline: newPipeline(source(git, "infra")), warnings: []string{gitDelete}},
@@ -131,7 +131,7 @@ func TestPipelineValidation(t *testing.T) {
 			`spec.source.namespace: Invalid value: "infra": must be empty if type is not set: set type, or remove namespace`,
 		}},
 		"the source Kubernetes": {pipeline: newPipeline(source(fleetmanagementv1alpha1.SourceKubernetes, "")), warnings: []string{
-			"spec.source.type: Kubernetes is deprecated and has no effect, because Fleet Management does not support this type: remove source",
+			"spec.source.type: the Kubernetes source type is deprecated and has no effect because Fleet Management does not support it: remove spec.source",
 		}},
 		"an unknown source": {pipeline: newPipeline(source("Ansible", "x")), errs: []string{
 			`spec.source.type: Unsupported value: "Ansible": supported values: "Git", "Terraform", "Grafana", "Kubernetes", "Unspecified"`,
@@ -157,6 +157,11 @@ func TestPipelineValidation(t *testing.T) {
 			`spec.name: Invalid value: "team-b.logs": must not have the form namespace.name when the ` +
 				"fleetmanagement.grafana.com/name-scope=none annotation is set: remove the dot or the annotation",
 		}},
+		"a default name with a dot, without name scope": {
+			pipeline: newPipeline(annotated(scope, "none"), func(p pipeline) { p.Name, p.Spec.Name = "team-b.logs", "" }), options: &inNamespaces,
+			errs: []string{`metadata.name: Invalid value: "team-b.logs": must not have the form namespace.name when the ` +
+				"fleetmanagement.grafana.com/name-scope=none annotation is set: remove the dot or the annotation"},
+		},
 		"a name with a dot, in the name scope of the namespace": {pipeline: newPipeline(name("team-b.logs")), options: &inNamespaces},
 		"a name with a dot, if no name scope is the default":    {pipeline: newPipeline(annotated(scope, "none"), name("team-b.logs"))},
 	} {
@@ -262,8 +267,8 @@ func TestCollectorValidation(t *testing.T) {
 		"invalid attributes": {nil, newCollector("edge-1", attributes{"": "x", "collector.os": "x", strings.Repeat("k", 101): "x", "v": long}), []string{
 			"spec.remoteAttributes[]: Invalid value: a key must not be empty",
 			`spec.remoteAttributes[collector.os]: Invalid value: a key must not start with "collector.", which is reserved for Fleet Management`,
-			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must have at most 100 characters, but this one has 101",
-			"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters, but this one has 21",
+			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must have at most 100 characters (got 101)",
+			"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters (got 21)",
 		}},
 		"too many attributes": {nil, newCollector("edge-1", numbered(101)), []string{"spec.remoteAttributes: Too many: 101: must have at most 100 items"}},
 		"an additional attribute beside a value that is too long": {
@@ -271,7 +276,7 @@ func TestCollectorValidation(t *testing.T) {
 		},
 		"another value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long + "ä"}),
-			[]string{"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters, but this one has 22"},
+			[]string{"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters (got 22)"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
