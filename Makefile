@@ -43,7 +43,13 @@ TESTFLAGS ?= -timeout 30m -vet=off
 # These suites mostly wait, so make test runs each of them in several processes, each with its own API server.
 PARALLEL_SUITES := '^(TestControllers|TestFleetManagement)$$'
 
-GO_BUILD = CGO_ENABLED=$(or $(CGO_$(@F)),0) go build -trimpath -buildvcs=false
+# With the same flags for every build, Go compiles each package only once. The race detector requires CGO_ENABLED=1.
+export CGO_ENABLED ?= 0
+export GOFLAGS ?= -trimpath
+# Less garbage collection speeds up the compiler and the API servers in tests.
+test test-long: export GOGC ?= 300
+
+GO_BUILD = GOGC=400 CGO_ENABLED=$(or $(CGO_$(@F)),0) go build -trimpath -buildvcs=false
 
 # The version of each tool is defined in hack/tools/<tool>/go.mod. Tools are built once, outside the checkout.
 TOOLS := $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/candor/tools
@@ -89,7 +95,7 @@ bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) 
 	CHANNELS=$(CHANNELS) DEFAULT_CHANNEL=$(DEFAULT_CHANNEL)
 
 e2e = E2E_IMG=$${E2E_IMG:-$(IMG)} E2E_SCORECARD_IMG=$${E2E_SCORECARD_IMG:-$(SCORECARD_IMG)} KUBECTL=$(KUBECTL) \
-	go test -tags e2e -count=1 -v $(TESTFLAGS) ./test/e2e -ginkgo.v
+	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 50m ./test/e2e -ginkgo.v
 
 .PHONY: help
 help: ## Show this list

@@ -13,11 +13,6 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-# With one set of flags for every build, Go compiles each package once.
-env:
-  CGO_ENABLED: "0"
-  GOFLAGS: -trimpath
-
 jobs:
   make:
     name: make ${{ matrix.target }}
