@@ -98,7 +98,7 @@ metadata:
             "conditions": [
               {
                 "lastTransitionTime": "2026-11-30T06:00:00Z",
-                "message": "Detected by the latest VulnerabilityReport.",
+                "message": "Present in the latest VulnerabilityReport.",
                 "reason": "StillPresent",
                 "status": "True",
                 "type": "Verified"
@@ -168,7 +168,7 @@ metadata:
               },
               {
                 "lastTransitionTime": "2026-06-01T00:10:00Z",
-                "message": "Findings are explained by claude-haiku-4-5 (Anthropic API).",
+                "message": "Findings will be explained by claude-haiku-4-5 (Anthropic API).",
                 "observedGeneration": 1,
                 "reason": "Active",
                 "status": "True",
@@ -369,7 +369,7 @@ metadata:
             "conditions": [
               {
                 "lastTransitionTime": "2026-11-30T09:00:00Z",
-                "message": "2 attributes for 1 collector, from 120 records.",
+                "message": "Synced 2 attributes for 1 collector from 120 records.",
                 "reason": "Synced",
                 "status": "True",
                 "type": "Ready"
@@ -590,8 +590,8 @@ spec:
   customresourcedefinitions:
     owned:
     - description: |-
-        CollectorDiscovery creates Collectors for existing collectors in Fleet Management. If you delete the CollectorDiscovery, the created
-        Collectors are kept.
+        CollectorDiscovery imports existing collectors from Fleet Management by creating a Collector resource for each one. If you delete the
+        CollectorDiscovery, the Collectors it created are kept.
       displayName: Collector discovery
       kind: CollectorDiscovery
       name: collectordiscoveries.fleetmanagement.grafana.com
@@ -603,35 +603,35 @@ spec:
         name: ""
         version: v1
       specDescriptors:
-      - description: includeInactive also creates Collectors for collectors that Fleet
-          Management has marked as inactive.
+      - description: includeInactive controls whether Candor imports collectors that
+          Fleet Management has marked as inactive.
         displayName: Include inactive
         path: includeInactive
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          maxShrinkPercent is the maximum percentage of this discovery's Collectors that can be deleted or marked as stale at once without
-          approval. Removals of up to five Collectors need no approval, unless the value is 0 or Fleet Management returns no collectors. With 100,
-          no removal needs approval. Defaults to 20.
+          maxShrinkPercent is the maximum percentage of this CollectorDiscovery's Collectors that can be deleted or marked as stale at once
+          without approval. The limit applies to removals of five or fewer Collectors only if this field is 0 or Fleet Management returns no
+          collectors. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: policy defines how Candor handles removed collectors and conflicts.
+      - description: policy defines how Candor handles conflicts and removed collectors.
         displayName: Policy
         path: policy
       - description: |-
-          onCollectorRemoved defines what happens to a Collector if its collector was removed from Fleet Management. Keep marks the
-          Collector as stale. Delete deletes the Collector, unless a user has edited its spec. Collectors are also kept if their collector is
-          inactive or no longer matches the selector. Defaults to Keep.
+          onCollectorRemoved defines what happens to a Collector resource when its collector is removed from Fleet Management. With Keep,
+          Candor marks the resource as stale. With Delete, Candor deletes the resource unless a user has edited its spec. A collector that
+          becomes inactive or stops matching the selector does not count as removed. Defaults to Keep.
         displayName: On collector removed
         path: policy.onCollectorRemoved
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Keep
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
       - description: |-
-          onConflict defines what happens if another Collector already has the required name. Skip keeps the other Collector and adds the
-          conflict to the status.
+          onConflict defines what happens if the name for a new Collector is already taken. Skip leaves the existing Collector unchanged and
+          reports the conflict in the status.
         displayName: On conflict
         path: policy.onConflict
         x-descriptors:
@@ -642,34 +642,34 @@ spec:
         path: pollInterval
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: selector selects collectors in Fleet Management. If unset, all
-          collectors are selected.
+      - description: selector specifies which collectors to import from Fleet Management.
+          If unset, all collectors are selected.
         displayName: Selector
         path: selector
       - description: |-
-          targetNamespace is the namespace in which Candor creates Collectors. This field is immutable. Defaults to the namespace of the
-          CollectorDiscovery.
+          targetNamespace is the namespace in which Candor creates Collectors. This field is immutable. Defaults to the CollectorDiscovery's
+          namespace.
         displayName: Target namespace
         path: targetNamespace
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes:Namespace
       statusDescriptors:
-      - description: collectorsManaged is the number of selected collectors for which
-          this discovery manages a Collector.
+      - description: collectorsManaged is the number of selected collectors that have
+          a Collector resource managed by this CollectorDiscovery.
         displayName: Managed
         path: collectorsManaged
       - description: collectorsObserved is the number of selected collectors.
         displayName: Observed
         path: collectorsObserved
-      - description: conditions contains Ready, Synced and TruncatedConflicts, and
-          RemovalSuspended while a removal needs approval.
+      - description: conditions contains the Ready, Synced and TruncatedConflicts
+          conditions, plus RemovalSuspended while a removal is awaiting approval.
         displayName: Conditions
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
       version: v1alpha1
-    - description: Collector sets the remote attributes of a collector in Grafana
-        Fleet Management, and shows the state of the collector.
+    - description: Collector sets remote attributes on a collector in Grafana Fleet
+        Management and reports the collector's state.
       displayName: Collector
       kind: Collector
       name: collectors.fleetmanagement.grafana.com
@@ -682,8 +682,8 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the
-          value, Skip keeps it, and Fail changes none of the attributes. Defaults to Overwrite.
+          conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the other
+          client's value, Skip keeps it, and Fail leaves all of the collector's attributes unchanged. Defaults to Overwrite.
         displayName: Conflict policy
         path: conflictPolicy
         x-descriptors:
@@ -697,33 +697,32 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          releasePolicy defines what happens to a remote attribute when no resource sets it anymore. Restore restores the value that
-          Candor replaced, and Remove removes the attribute. Defaults to Restore.
+          releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts to the value that
+          Candor replaced, and Remove deletes the attribute. Defaults to Restore.
         displayName: Release policy
         path: releasePolicy
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Restore
         - urn:alm:descriptor:com.tectonic.ui:select:Remove
       - description: |-
-          remoteAttributes are attributes that Candor sets on the collector. Attributes of a Collector take precedence over attributes of a
-          RemoteAttributePolicy. A key can have up to 100 characters. The maximum length of a value is set by --attribute-value-max, which
-          defaults to 150 characters.
+          remoteAttributes are attributes that Candor sets on the collector. They take precedence over attributes from a RemoteAttributePolicy.
+          Keys can be up to 100 characters long. The maximum value length is set by --attribute-value-max, which defaults to 150 characters.
         displayName: Remote attributes
         path: remoteAttributes
       statusDescriptors:
-      - description: 'collectorType is the type of the collector: Alloy, OpenTelemetryCollector
+      - description: 'collectorType is the collector type: Alloy, OpenTelemetryCollector
           or Unspecified.'
         displayName: Type
         path: collectorType
-      - description: conditions contains Ready and Synced, and AttributesInvalid if
-          some attributes cannot be set.
+      - description: conditions contains the Ready and Synced conditions, plus AttributesInvalid
+          if some attributes cannot be set.
         displayName: Conditions
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
       - description: |-
-          health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the stack does
-          not support version 2 of the API.
+          health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the Grafana
+          Cloud stack does not support version 2 of the Fleet Management API.
         displayName: Health
         path: health
       - description: registered is true if the collector is registered in Fleet Management.
@@ -731,9 +730,8 @@ spec:
         path: registered
       version: v1alpha1
     - description: |-
-        Explanation is a request to an LLM and its response. By default, all Findings with the same content share one Explanation, so
-        Candor sends only one request for them. If spec.mode of the OperatingPolicy is Audit, Candor creates Explanations but sends
-        no requests.
+        Explanation records an LLM request and its response. By default, all Findings with the same content share one Explanation, so Candor
+        sends only one request for them. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no requests.
 
         To see exactly what is sent, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
       displayName: Explanation
@@ -748,20 +746,19 @@ spec:
         displayName: Model
         path: model
       - description: namespace is the namespace whose Findings can use this explanation.
-          If unset, Findings in all namespaces can use this explanation.
+          If unset, Findings in any namespace can use it.
         displayName: Namespace
         path: namespace
       - description: promptVersion is the version of Candor's instructions to the
           LLM.
         displayName: Prompt version
         path: promptVersion
-      - description: provider is the LLM provider whose API the request is written
-          for, such as Anthropic or OpenAI.
+      - description: provider is the LLM API that the request uses, such as Anthropic
+          or OpenAI.
         displayName: LLM provider
         path: provider
-      - description: |-
-          request is the exact body of the HTTP request, in JSON. The body contains everything that Candor sends to the LLM provider,
-          except the API key.
+      - description: request is the exact JSON body of the HTTP request. It contains
+          everything that Candor sends to the LLM provider, except the API key.
         displayName: Request
         path: request
       - description: 'subject summarizes the evidence in the request, such as "library/nginx:
@@ -776,7 +773,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
       - description: cost is the total cost of the requests in status.attempts, in
-          the currency of the model prices in the OperatingPolicy.
+          the currency of the OperatingPolicy's model prices.
         displayName: Cost
         path: cost
       - description: findings is the approximate number of Findings that use this
@@ -793,8 +790,8 @@ spec:
         path: tokens
       version: v1alpha1
     - description: |-
-        ExternalAttributeSync sets remote attributes from an HTTP server or a database. If you delete the ExternalAttributeSync, Candor removes
-        its attributes or restores their previous values.
+        ExternalAttributeSync fetches remote attributes from an HTTP server or a database and sets them on collectors. If you delete the
+        ExternalAttributeSync, Candor removes those attributes or restores their previous values.
       displayName: External attribute sync
       kind: ExternalAttributeSync
       name: externalattributesyncs.fleetmanagement.grafana.com
@@ -809,30 +806,32 @@ spec:
         name: ""
         version: v1
       specDescriptors:
-      - description: allowEmptyResults allows Candor to remove all attributes if the
-          source returns no records.
+      - description: |-
+          allowEmptyResults controls what happens when the source returns no records. If true, an empty result removes all attributes set by
+          this resource, and no approval is required.
         displayName: Allow empty results
         path: allowEmptyResults
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          mapping defines how records become attributes. Mapped attributes take precedence over attributes of a Collector or
+          mapping defines how records become attributes. Mapped attributes take precedence over those from a Collector or
           RemoteAttributePolicy.
         displayName: Mapping
         path: mapping
-      - description: attributeFields maps attribute keys to the fields that contain
-          their values.
+      - description: attributeFields maps each attribute key to the record field that
+          contains the attribute's value.
         displayName: Attribute fields
         path: mapping.attributeFields
-      - description: collectorIDField is the field that contains the collector ID.
+      - description: collectorIDField is the record field that contains the collector
+          ID.
         displayName: Collector ID field
         path: mapping.collectorIDField
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to the
-          percentage of collectors that would lose all their attributes. Removals from fewer than five collectors need no approval, unless the
-          value is 0 or no attributes would remain. With 100, no removal needs approval. Defaults to 25.
+          maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
+          the percentage of collectors that would lose all their attributes. When a removal affects fewer than five collectors, the limit
+          applies only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -853,53 +852,54 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          schedule defines when Candor fetches the records: an interval, for example 10m, or a cron expression with five fields. Intervals of
-          less than 30s count as 30s.
+          schedule defines when Candor fetches the records. The value is either an interval, such as 10m, or a five-field cron expression.
+          Intervals shorter than 30s are rounded up to 30s.
         displayName: Schedule
         path: schedule
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: selector selects the Collectors in the namespace that can get
+      - description: selector specifies which Collectors in the namespace can receive
           attributes.
         displayName: Selector
         path: selector
       - description: source is the server or database that contains the records.
         displayName: Source
         path: source
-      - description: method is the HTTP method. Requests have no body. Defaults to
-          GET.
+      - description: method is the HTTP method used to fetch the records. Requests
+          have no body. Defaults to GET.
         displayName: Method
         path: source.http.method
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:GET
         - urn:alm:descriptor:com.tectonic.ui:select:POST
       - description: |-
-          recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself is the
+          recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself must be the
           list.
         displayName: Records path
         path: source.http.recordsPath
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: url is the URL of the records. Credentials require https. Do
-          not put credentials in the URL; use secretRef.
+      - description: |-
+          url is the URL to fetch the records from. Provide credentials through secretRef, not in the URL. If secretRef is set, the URL must
+          use HTTPS.
         displayName: URL
         path: source.http.url
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'kind is the type of the source: HTTP or SQL. The field http
-          is required for HTTP, and the field sql for SQL.'
+      - description: 'kind is the source type: HTTP or SQL. The corresponding field,
+          http or sql, must be set.'
         displayName: Source kind
         path: source.kind
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:HTTP
         - urn:alm:descriptor:com.tectonic.ui:select:SQL
       - description: |-
-          secretRef refers to the Secret with the credentials. For HTTP, the Secret contains the key "bearer-token", or the keys "username" and
-          "password". For SQL, the Secret contains the key "dsn". A Role in the namespace must allow Candor to get the Secret.
+          secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or both
+          "username" and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
         displayName: Secret with the credentials
         path: source.secretRef
-      - description: 'driver is the type of the database: postgres or mysql. Use mysql
-          for MariaDB.'
+      - description: 'driver is the database type: postgres or mysql. Use mysql for
+          MariaDB.'
         displayName: Driver
         path: source.sql.driver
         x-descriptors:
@@ -919,13 +919,13 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
-      - description: conditions contains Ready, Synced and Truncated, and Stalled
-          while a removal needs approval.
+      - description: conditions contains the Ready, Synced and Truncated conditions,
+          plus Stalled while a removal is awaiting approval.
         displayName: Conditions
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
-      - description: recordsApplied is the number of collectors that get attributes.
+      - description: recordsApplied is the number of collectors that receive attributes.
         displayName: Records applied
         path: recordsApplied
       - description: recordsSeen is the number of records in the last successful fetch.
@@ -933,9 +933,9 @@ spec:
         path: recordsSeen
       version: v1alpha1
     - description: |-
-        Finding is a problem in one container of a workload, or in another resource, that a scanner or another tool reported.
-        The name of a Finding stays the same when the workload is scanned again or rolled out. Candor creates and updates Findings,
-        and reverts changes to their spec.
+        Finding is a problem reported by a scanner or another tool. The problem can be in a workload's container or in another resource. A
+        Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make
+        to the spec.
       displayName: Finding
       kind: Finding
       name: findings.candor.dev
@@ -970,9 +970,9 @@ spec:
         displayName: Evidence
         path: evidence
       - description: |-
-          observed is the result of the latest check of the reports: StillPresent, Resolved, WorkloadGone, Stale or OutOfPolicy.
-          If unset, the problem is still present. If the problem is no longer present, the other fields describe it as it was last
-          reported.
+          observed is the state of the problem when Candor last checked the reports: StillPresent, Resolved, WorkloadGone, Stale or
+          OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields describe it as it
+          was last reported.
         displayName: Observed
         path: observed
       - description: severity is the highest severity of all entries.
@@ -986,20 +986,19 @@ spec:
         displayName: Summary
         path: summary
       statusDescriptors:
-      - description: conditions contains Verified, Suppressed, Explained and, if the
-          Finding has a deadline, Overdue.
+      - description: conditions contains the Verified, Suppressed and Explained conditions.
+          A Finding with a deadline also has the Overdue condition.
         displayName: Conditions
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
       - description: |-
-          dueTime is the time by which the problem should be resolved, according to spec.deadlines of the SignalPolicies. This field
-          is unset if there is no deadline, or if the Finding is suppressed or no longer open.
+          dueTime is the time by which the problem should be resolved, according to spec.deadlines in the SignalPolicies. This field is unset
+          if there is no deadline, or if the Finding is suppressed or no longer open.
         displayName: Due
         path: dueTime
-      - description: |-
-          fingerprint identifies the current content of the Finding. To suppress this content, copy the fingerprint to a
-          Suppression.
+      - description: fingerprint identifies the Finding's current content. To suppress
+          this content, copy the fingerprint to a Suppression.
         displayName: Fingerprint
         path: fingerprint
       - description: firstSeenTime is the time when Candor first detected the problem.
@@ -1009,16 +1008,15 @@ spec:
           first.
         displayName: Hypotheses
         path: hypotheses
-      - description: |-
-          lastChangeTime is the time when the outcome, the severity, the suppression, the known exploits or the state of the deadline
-          last changed.
+      - description: lastChangeTime is the time when the Finding's outcome, severity,
+          suppression, known exploits or deadline state last changed.
         displayName: Last change
         path: lastChangeTime
-      - description: severity is the highest severity of the entries that are not
-          suppressed, or of all entries if all of them are suppressed.
+      - description: severity is the highest severity of the unsuppressed entries,
+          or of all entries if all of them are suppressed.
         displayName: Severity
         path: severity
-      - description: timesRecurred is the number of times that the problem returned
+      - description: timesRecurred is the number of times the problem has reappeared
           after it was resolved or its workload was deleted.
         displayName: Times recurred
         path: timesRecurred
@@ -1029,8 +1027,8 @@ spec:
         path: verificationOutcome
       version: v1alpha1
     - description: |-
-        OperatingPolicy contains the settings for the whole cluster: the LLM, its budgets, exploit data, and limits for Suppressions.
-        A cluster can have only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
+        OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
+        only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
       displayName: Operating Policy
       kind: OperatingPolicy
       name: operatingpolicies.candor.dev
@@ -1045,9 +1043,8 @@ spec:
         name: ""
         version: v1alpha1
       specDescriptors:
-      - description: |-
-          budget limits the LLM usage of the whole cluster. Omitted limits default to 200 requests and 1,000,000 tokens in 24
-          hours.
+      - description: budget limits LLM usage across the cluster. Omitted limits default
+          to 200 requests and 1,000,000 tokens per 24 hours.
         displayName: Cluster budget
         path: budget
       - description: maxCalls is the maximum number of requests to the LLM.
@@ -1055,8 +1052,9 @@ spec:
         path: budget.maxCalls
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: maxCost is the maximum cost, in the currency of spec.model.prices
-          of the OperatingPolicy. This limit has no effect without prices.
+      - description: |-
+          maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit applies only if prices are
+          configured.
         displayName: Maximum cost
         path: budget.maxCost
       - description: maxTokens is the maximum number of input and output tokens.
@@ -1065,15 +1063,15 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the time window in seconds. Defaults to 86400, which is 24 hours. The maximum is 2678400, which is 31
-          days. Larger values in a SignalPolicy have the same effect as the maximum.
+          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          defaultNamespaceBudget is the budget of namespaces whose SignalPolicies set no budget. Omitted limits default to 50 requests and 250,000
-          tokens in 24 hours. SignalPolicies can set higher limits. To enforce a limit, use spec.budget.
+          defaultNamespaceBudget is the budget for namespaces whose SignalPolicies do not set one. Omitted limits default to 50 requests and
+          250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a hard limit, use spec.budget.
         displayName: Default namespace budget
         path: defaultNamespaceBudget
       - description: maxCalls is the maximum number of requests to the LLM.
@@ -1081,8 +1079,9 @@ spec:
         path: defaultNamespaceBudget.maxCalls
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: maxCost is the maximum cost, in the currency of spec.model.prices
-          of the OperatingPolicy. This limit has no effect without prices.
+      - description: |-
+          maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit applies only if prices are
+          configured.
         displayName: Maximum cost
         path: defaultNamespaceBudget.maxCost
       - description: maxTokens is the maximum number of input and output tokens.
@@ -1091,8 +1090,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the time window in seconds. Defaults to 86400, which is 24 hours. The maximum is 2678400, which is 31
-          days. Larger values in a SignalPolicy have the same effect as the maximum.
+          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: defaultNamespaceBudget.windowSeconds
         x-descriptors:
@@ -1107,26 +1106,26 @@ spec:
         displayName: EPSS scores
         path: exploitData.epss
       - description: |-
-          kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must contain dateReleased,
-          and the fields cveID and dateAdded for each item in vulnerabilities.
+          kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include
+          dateReleased, and each item in vulnerabilities must have cveID and dateAdded.
         displayName: KEV catalog
         path: exploitData.kev
       - description: |-
-          mode controls whether requests are sent to the LLM. Audit immediately stops all requests and shows them in Explanations
-          instead. Defaults to Active.
+          mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
+          Switching to Audit takes effect immediately. Defaults to Active.
         displayName: Mode
         path: mode
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Active
         - urn:alm:descriptor:com.tectonic.ui:select:Audit
       - description: |-
-          model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. Without a
-          model, Findings are not explained.
+          model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
+          is configured, Candor does not explain Findings.
         displayName: Model
         path: model
       - description: |-
-          baseURL is the URL of the API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the public API of
-          the provider. Link-local addresses and redirects are rejected.
+          baseURL is the base URL of the LLM provider's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
+          provider's public API. Candor rejects link-local addresses and does not follow redirects.
         displayName: Base URL
         path: model.baseURL
       - description: maxConcurrent is the maximum number of concurrent requests. Defaults
@@ -1141,23 +1140,23 @@ spec:
         path: model.maxOutputTokens
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: name is the name of the model in the API of the provider.
+      - description: name is the model's name in the provider's API.
         displayName: Name
         path: model.name
-      - description: prices are the prices of the model. If unset, Candor does not
+      - description: prices are the model's token prices. If unset, Candor does not
           calculate costs.
         displayName: Prices
         path: model.prices
       - description: |-
-          provider is the API of the LLM provider: Anthropic or OpenAI. For Ollama, vLLM and other OpenAI-compatible servers, use
-          OpenAI and set baseURL.
+          provider is the LLM API to use: Anthropic or OpenAI. For Ollama, vLLM and other OpenAI-compatible servers, use OpenAI and set
+          baseURL.
         displayName: LLM provider
         path: model.provider
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Anthropic
         - urn:alm:descriptor:com.tectonic.ui:select:OpenAI
-      - description: timeoutSeconds is the timeout of a request in seconds. Defaults
-          to 60.
+      - description: timeoutSeconds is the request timeout in seconds. Defaults to
+          60.
         displayName: Timeout in seconds
         path: model.timeoutSeconds
         x-descriptors:
@@ -1171,26 +1170,26 @@ spec:
       - description: suppression limits the age of Suppressions.
         displayName: Suppressions
         path: suppression
-      - description: maxDays is the maximum age of a Suppression in days. Older Suppressions
-          have no effect. If unset, there is no limit.
+      - description: maxDays is the maximum age of a Suppression in days. Suppressions
+          that exceed this age have no effect. If unset, there is no limit.
         displayName: Maximum age in days
         path: suppression.maxDays
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       statusDescriptors:
-      - description: budget contains the LLM usage of the whole cluster, and the time
-          when the budget resets.
+      - description: budget shows the cluster's LLM usage and when the budget resets.
         displayName: Cluster budget
         path: budget
-      - description: conditions contains Ready, and can contain BudgetExhausted, LLMPaused,
-          ExploitDataAvailable and FieldsWithoutEffect.
+      - description: |-
+          conditions contains the Ready condition and may also contain BudgetExhausted, LLMPaused, ExploitDataAvailable and
+          FieldsWithoutEffect.
         displayName: Conditions
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
       - description: |-
-          exploitedVulnerabilities contains up to 100 vulnerabilities with known exploits in open, unsuppressed Findings. The most recently
-          exploited vulnerabilities come first.
+          exploitedVulnerabilities lists up to 100 vulnerabilities that have known exploits and appear in open, unsuppressed Findings. The most
+          recent additions to the KEV catalog come first.
         displayName: Exploited vulnerabilities
         path: exploitedVulnerabilities
       - description: observedMode is the mode that is in effect.
@@ -1198,8 +1197,8 @@ spec:
         path: observedMode
       version: v1alpha1
     - description: |-
-        PipelineDiscovery creates Pipelines for existing pipelines in Fleet Management. If you delete the PipelineDiscovery, the created
-        Pipelines are kept.
+        PipelineDiscovery imports existing pipelines from Fleet Management by creating a Pipeline resource for each one. If you delete the
+        PipelineDiscovery, the Pipelines it created are kept.
       displayName: Pipeline discovery
       kind: PipelineDiscovery
       name: pipelinediscoveries.fleetmanagement.grafana.com
@@ -1212,7 +1211,7 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          importMode defines whether the new Pipelines only show the pipelines in Fleet Management (ReadOnly), or also manage them (Adopt).
+          importMode defines whether the new Pipelines only mirror the pipelines in Fleet Management (ReadOnly) or also manage them (Adopt).
           Defaults to ReadOnly.
         displayName: Import mode
         path: importMode
@@ -1220,9 +1219,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:ReadOnly
         - urn:alm:descriptor:com.tectonic.ui:select:Adopt
       - description: |-
-          maxShrinkPercent is the maximum percentage of this discovery's Pipelines that can be deleted or marked as stale at once without
-          approval. Removals of up to five Pipelines need no approval, unless the value is 0 or Fleet Management returns no pipelines. With 100,
-          no removal needs approval. Defaults to 20.
+          maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
+          without approval. The limit applies to removals of five or fewer Pipelines only if this field is 0 or Fleet Management returns no
+          pipelines. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -1231,9 +1230,10 @@ spec:
         displayName: Policy
         path: policy
       - description: |-
-          onPipelineRemoved defines what happens to a Pipeline if its pipeline was deleted in Fleet Management. Keep marks the Pipeline as
-          stale. If the Pipeline manages its pipeline and the drift policy is Correct, Candor recreates the pipeline instead. Delete deletes the
-          Pipeline. Pipelines whose pipeline no longer matches the selector are kept. Defaults to Keep.
+          onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
+          deletes the resource. With Keep, Candor marks the resource as stale. If you use Keep and the resource manages the pipeline with the
+          Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+          Defaults to Keep.
         displayName: On pipeline removed
         path: policy.onPipelineRemoved
         x-descriptors:
@@ -1245,41 +1245,42 @@ spec:
         path: pollInterval
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: selector selects pipelines in Fleet Management. If unset, all
-          pipelines are selected.
+      - description: selector specifies which pipelines to import from Fleet Management.
+          If unset, all pipelines are selected.
         displayName: Selector
         path: selector
-      - description: configType selects pipelines by the language of their configuration.
-          If unset, both types are selected.
+      - description: |-
+          configType selects pipelines by the language of their configuration. If unset, both Alloy and OpenTelemetry Collector pipelines are
+          selected.
         displayName: Config type
         path: selector.configType
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Alloy
         - urn:alm:descriptor:com.tectonic.ui:select:OpenTelemetryCollector
       - description: |-
-          targetNamespace is the namespace in which Candor creates Pipelines. This field is immutable. Defaults to the namespace of the
-          PipelineDiscovery.
+          targetNamespace is the namespace in which Candor creates Pipelines. This field is immutable. Defaults to the PipelineDiscovery's
+          namespace.
         displayName: Target namespace
         path: targetNamespace
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes:Namespace
       statusDescriptors:
-      - description: conditions contains Ready, Synced and TruncatedConflicts, and
-          RemovalSuspended while a removal needs approval.
+      - description: conditions contains the Ready, Synced and TruncatedConflicts
+          conditions, plus RemovalSuspended while a removal is awaiting approval.
         displayName: Conditions
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
-      - description: pipelinesManaged is the number of selected pipelines for which
-          this discovery manages a Pipeline.
+      - description: pipelinesManaged is the number of selected pipelines that have
+          a Pipeline resource managed by this PipelineDiscovery.
         displayName: Managed
         path: pipelinesManaged
       - description: pipelinesObserved is the number of selected pipelines.
         displayName: Observed
         path: pipelinesObserved
       version: v1alpha1
-    - description: 'Pipeline is a configuration pipeline of Grafana Fleet Management:
-        a configuration and the collectors that receive it.'
+    - description: Pipeline is a configuration pipeline in Grafana Fleet Management.
+        It defines a configuration and selects the collectors that receive it.
       displayName: Pipeline
       kind: Pipeline
       name: pipelines.fleetmanagement.grafana.com
@@ -1289,69 +1290,68 @@ spec:
         version: v1
       specDescriptors:
       - description: |-
-          adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor adopts no pipeline. With
-          IfIdentical, Candor adopts an unmanaged pipeline that matches the spec. With IfUnmanaged, Candor adopts any unmanaged pipeline, and
-          overwrites differences from the spec. Pipelines that another Pipeline manages are never adopted. Defaults to IfIdentical.
+          adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. Never disables adoption. IfIdentical adopts an
+          unmanaged pipeline only if it matches the spec. IfUnmanaged adopts any unmanaged pipeline and updates it to match the spec. A
+          pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
         displayName: Adoption policy
         path: adoptionPolicy
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Never
         - urn:alm:descriptor:com.tectonic.ui:select:IfIdentical
         - urn:alm:descriptor:com.tectonic.ui:select:IfUnmanaged
-      - description: 'configType is the language of contents: Alloy, or OpenTelemetryCollector
-          for YAML. Defaults to Alloy.'
+      - description: 'configType is the language of the contents field: Alloy or OpenTelemetryCollector
+          (YAML). Defaults to Alloy.'
         displayName: Language
         path: configType
-      - description: contents is the configuration, in the language that configType
-          defines.
+      - description: contents is the configuration, in the language specified by configType.
         displayName: Contents
         path: contents
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete deletes the pipeline, and
-          Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
+          deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete removes the pipeline,
+          and Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
         displayName: Deletion policy
         path: deletionPolicy
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
         - urn:alm:descriptor:com.tectonic.ui:select:Orphan
       - description: |-
-          driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline, Warn
-          sets the Drifted condition, and Ignore does nothing. Defaults to the value of --pipeline-drift-policy, which defaults to Correct.
+          driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline,
+          Warn sets the Drifted condition, and Ignore does nothing. If unset, Candor uses --pipeline-drift-policy, which defaults to Correct.
         displayName: Drift policy
         path: driftPolicy
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Correct
         - urn:alm:descriptor:com.tectonic.ui:select:Warn
         - urn:alm:descriptor:com.tectonic.ui:select:Ignore
-      - description: enabled defines whether collectors receive the configuration.
+      - description: enabled controls whether collectors receive the configuration.
           Defaults to true.
         displayName: Enabled
         path: enabled
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          matchers select the collectors that receive the configuration, by their attributes. Each matcher has a key, an operator (=, !=, =~ or
-          !~) and a value. A collector must match all matchers. Without matchers, all collectors of the type in configType receive the
-          configuration.
+          matchers use attributes to select the collectors that receive the configuration. Each matcher has a key, an operator (=, !=, =~ or
+          !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
+          all collectors whose type matches configType.
         displayName: Matchers
         path: matchers
       - description: |-
-          name is the name of the pipeline in Fleet Management, which must be unique in the stack. If you change this field, Candor renames the
-          existing pipeline. Defaults to the name of the Pipeline.
+          name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
+          the existing pipeline. Defaults to the name of the Pipeline.
         displayName: Name
         path: name
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: paused stops Candor from creating and updating the pipeline.
-          If the Pipeline is deleted, deletionPolicy still applies.
+      - description: paused stops Candor from creating or updating the pipeline. If
+          the Pipeline is deleted, deletionPolicy still applies.
         displayName: Paused
         path: paused
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       statusDescriptors:
-      - description: conditions contains Ready and Synced, and can contain Applied,
+      - description: conditions contains Ready and Synced, and may also contain Applied,
           Paused, Drifted and Validated.
         displayName: Conditions
         path: conditions
@@ -1361,7 +1361,8 @@ spec:
         displayName: Fleet ID
         path: id
       version: v1alpha1
-    - description: RemoteAttributePolicy sets remote attributes on many collectors.
+    - description: RemoteAttributePolicy sets remote attributes on all collectors
+        that match a selector.
       displayName: Remote attribute policy
       kind: RemoteAttributePolicy
       name: remoteattributepolicies.fleetmanagement.grafana.com
@@ -1374,19 +1375,19 @@ spec:
         version: v1
       specDescriptors:
       - description: |-
-          attributes are the remote attributes that Candor sets on the selected collectors. Attributes of a Collector or ExternalAttributeSync
-          take precedence. A key can have up to 100 characters. The maximum length of a value is set by --attribute-value-max, which defaults to
-          150 characters.
+          attributes are the remote attributes that Candor sets on the selected collectors. Attributes from a Collector or
+          ExternalAttributeSync take precedence. Keys can be up to 100 characters long. The maximum value length is set by
+          --attribute-value-max, which defaults to 150 characters.
         displayName: Attributes
         path: attributes
       - description: |-
-          priority decides which policy applies if several policies set the same attribute. The highest priority wins. With equal
-          priorities, the first policy in alphabetical order wins. Defaults to 0.
+          priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
+          equal, the policy whose name comes first alphabetically wins. Defaults to 0.
         displayName: Priority
         path: priority
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: selector selects Collectors in the namespace of the policy.
+      - description: selector selects Collectors in the policy's namespace.
         displayName: Selector
         path: selector
       statusDescriptors:
@@ -1400,8 +1401,8 @@ spec:
         path: matchedCount
       version: v1alpha1
     - description: |-
-        SignalPolicy selects the problems in its namespace that become Findings, and configures explanations and notifications for
-        them. If several SignalPolicies select a provider, the most inclusive filters apply.
+        SignalPolicy defines which problems in its namespace become Findings. It also configures explanations and notifications for those
+        Findings. If several SignalPolicies select the same provider, the most inclusive filters apply.
       displayName: Signal Policy
       kind: SignalPolicy
       name: signalpolicies.candor.dev
@@ -1414,8 +1415,8 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          budget limits the LLM usage of the namespace. If several SignalPolicies in the namespace set a budget, all of these budgets
-          apply. Omitted fields, and namespaces without a budget, use defaultNamespaceBudget of the OperatingPolicy.
+          budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
+          does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
         displayName: LLM budget
         path: budget
       - description: maxCalls is the maximum number of requests to the LLM.
@@ -1423,8 +1424,9 @@ spec:
         path: budget.maxCalls
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: maxCost is the maximum cost, in the currency of spec.model.prices
-          of the OperatingPolicy. This limit has no effect without prices.
+      - description: |-
+          maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit applies only if prices are
+          configured.
         displayName: Maximum cost
         path: budget.maxCost
       - description: maxTokens is the maximum number of input and output tokens.
@@ -1433,24 +1435,24 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the time window in seconds. Defaults to 86400, which is 24 hours. The maximum is 2678400, which is 31
-          days. Larger values in a SignalPolicy have the same effect as the maximum.
+          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          deadlines defines the number of days within which Findings should be resolved, by severity. If several SignalPolicies select a
-          Finding, the earliest deadline applies.
+          deadlines defines how many days are allowed for resolving Findings of each severity. If several SignalPolicies select a Finding, the
+          earliest deadline applies.
         displayName: Deadlines
         path: deadlines
-      - description: explanations configures explanations by an LLM. Explanations
-          require a model in the OperatingPolicy.
+      - description: explanations configures LLM explanations. Explanations require
+          a model in the OperatingPolicy.
         displayName: Explanations
         path: explanations
       - description: |-
-          mode controls requests to the LLM: Active sends them, Audit only shows them in Explanations, and Disabled does neither.
-          Defaults to Active.
+          mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
+          in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
         displayName: Mode
         path: explanations.mode
         x-descriptors:
@@ -1458,9 +1460,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Audit
         - urn:alm:descriptor:com.tectonic.ui:select:Disabled
       - description: |-
-          sharing defines which Findings with identical content can use the same explanation: Cluster for Findings in all namespaces,
-          Namespace for Findings in the same namespace, or None. Shared requests do not contain names of workloads, containers or
-          namespaces. Defaults to Cluster.
+          sharing defines which Findings with identical content can use the same explanation. Cluster shares explanations across all
+          namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
+          workload, container or namespace names. Defaults to Cluster.
         displayName: Sharing
         path: explanations.sharing
         x-descriptors:
@@ -1468,8 +1470,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Namespace
         - urn:alm:descriptor:com.tectonic.ui:select:None
       - description: |-
-          exploitedMinSeverity is the minimum severity of vulnerabilities with known exploits. To include exploited vulnerabilities
-          that are less severe, set this field to a lower severity than minSeverity. This field requires spec.exploitData.kev of the
+          exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include less severe vulnerabilities when
+          they have known exploits, set this field lower than minSeverity. This field takes effect only if spec.exploitData.kev is set in the
           OperatingPolicy. Defaults to minSeverity.
         displayName: Minimum severity of exploited vulnerabilities
         path: exploitedMinSeverity
@@ -1483,14 +1485,15 @@ spec:
         path: gitOpsRepo
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
-      - description: ignoreUnfixed excludes vulnerabilities for which no fixed version
-          is available. This field has no effect on failed checks and secrets.
+      - description: |-
+          ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
+          failed checks or secrets.
         displayName: Ignore unfixed vulnerabilities
         path: ignoreUnfixed
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
-      - description: minSeverity is the minimum severity of entries that become part
-          of a Finding. Defaults to HIGH.
+      - description: minSeverity is the minimum severity an entry must have to be
+          included in a Finding. Defaults to HIGH.
         displayName: Minimum severity
         path: minSeverity
         x-descriptors:
@@ -1499,8 +1502,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: |-
-          providers contains the types of reports to read, such as trivy, trivy/config or webhook. The Ready condition reports
-          unknown names.
+          providers lists the types of reports to read, such as trivy, trivy/config or webhook. Unknown providers are reported in the Ready
+          condition.
         displayName: Providers
         path: providers
       - description: pullRequestBudget is accepted for compatibility and has no effect.
@@ -1508,12 +1511,11 @@ spec:
         path: pullRequestBudget
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
-      - description: sinks contains the receivers of notifications.
+      - description: sinks lists the destinations for notifications.
         displayName: Notification sinks
         path: sinks
-      - description: |-
-          unknownSeverity is the severity that Candor assumes for entries without a severity. Defaults to Ignore, which excludes entries without a
-          severity.
+      - description: unknownSeverity is the severity that Candor assumes for entries
+          without a severity. Defaults to Ignore, which excludes those entries.
         displayName: Unknown severity
         path: unknownSeverity
         x-descriptors:
@@ -1526,24 +1528,25 @@ spec:
           document. If the URL contains a secret, use sinks instead.
         displayName: Webhook
         path: webhook
-      - description: webhookReceiver accepts signals from other tools over HTTPS.
-          This field requires the webhook provider.
+      - description: |-
+          webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add webhook to
+          spec.providers.
         displayName: Signal receiver
         path: webhookReceiver
       statusDescriptors:
-      - description: budget is the LLM usage of the namespace. This field is unset
-          if no model is configured.
+      - description: budget is the namespace's LLM usage. This field is unset if no
+          model is configured.
         displayName: LLM budget
         path: budget
       - description: |-
-          conditions contains Ready and ProviderAvailable, and can contain Notifying, Receiving, ReceiverFull, BudgetExhausted and
-          FieldsWithoutEffect.
+          conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
+          BudgetExhausted and FieldsWithoutEffect.
         displayName: Conditions
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
       - description: findings is the number of Findings that the SignalPolicy selects,
-          including Findings that are no longer open.
+          including those that are no longer open.
         displayName: Findings
         path: findings
       - description: openFindings is the number of selected Findings that are open
@@ -1554,14 +1557,14 @@ spec:
           has passed.
         displayName: Overdue Findings
         path: overdueFindings
-      - description: pendingExplanations is the number of Explanations that open Findings
-          of this SignalPolicy are waiting for.
+      - description: pendingExplanations is the number of Explanations that this SignalPolicy's
+          open Findings are waiting for.
         displayName: Pending Explanations
         path: pendingExplanations
       version: v1alpha1
     - description: |-
-        Suppression suppresses Findings in its namespace, or individual entries of Findings, such as a vulnerability. Suppressed Findings cause
-        no notifications, and have no deadline.
+        Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
+        only to Findings in the same namespace. Suppressed Findings trigger no notifications and have no deadline.
       displayName: Suppression
       kind: Suppression
       name: suppressions.candor.dev
@@ -1589,23 +1592,23 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          fingerprint selects the Finding with this value in status.fingerprint. The Finding is no longer suppressed when its
-          content changes.
+          fingerprint selects the Finding with this value in status.fingerprint. If the Finding's content changes, the Suppression no longer
+          matches.
         displayName: Fingerprint
         path: fingerprint
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          imageRepositories selects entries by image, with or without the registry, such as library/nginx. For example,
-          quay.io/prometheus/* selects all repositories below quay.io/prometheus.
+          imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry from the repository name. A
+          pattern such as quay.io/prometheus/* selects all repositories under that path.
         displayName: Image repositories
         path: imageRepositories
       - description: packages selects entries by package name, such as openssl, or
           by name and installed version, such as openssl@3.0.1-r0.
         displayName: Packages
         path: packages
-      - description: reason explains the decision. The Suppressed condition of a suppressed
-          Finding contains the reason.
+      - description: reason explains why the problem is suppressed. It appears in
+          the Suppressed condition of each suppressed Finding.
         displayName: Reason
         path: reason
         x-descriptors:
@@ -1614,11 +1617,11 @@ spec:
           or check, such as CVE-2024-1234.
         displayName: Vulnerability IDs
         path: vulnerabilityIDs
-      - description: workload selects the Findings of a workload.
+      - description: workload selects a workload's Findings.
         displayName: Workload
         path: workload
       statusDescriptors:
-      - description: conditions contains Ready and Expired.
+      - description: conditions contains the Ready and Expired conditions.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -1626,12 +1629,13 @@ spec:
       - description: exampleFinding is the name of one of the suppressed Findings.
         displayName: Example
         path: exampleFinding
-      - description: expirationTime is the time when the Suppression expires, according
-          to expiresAt and the maximum age in the OperatingPolicy.
+      - description: |-
+          expirationTime is the time when the Suppression expires. It is determined by spec.expiresAt and by the maximum age in the
+          OperatingPolicy.
         displayName: Expires
         path: expirationTime
-      - description: findings is the number of Findings that are suppressed completely
-          or partially.
+      - description: findings is the number of Findings that are fully or partially
+          suppressed.
         displayName: Findings
         path: findings
       version: v1alpha1
@@ -1652,23 +1656,23 @@ spec:
         displayName: Allowed attributes
         path: allowedAttributes
       - description: |-
-          collectorMatchers select the collectors on which the tenant can set attributes. A collector must match all matchers. If unset, all
+          collectorMatchers select the collectors on which the tenant can set attributes. A collector must satisfy every matcher. If unset, all
           collectors are allowed. If several policies apply, at least one policy must allow the collector.
         displayName: Collector matchers
         path: collectorMatchers
       - description: |-
           namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-          selected namespaces, regardless of the user who created them. If unset, the policy applies to requests from the subjects in all
-          namespaces.
+          selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in every namespace.
         displayName: Namespace selector
         path: namespaceSelector
       - description: |-
-          requiredMatchers is a list of matchers. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync and CollectorDiscovery of the tenant
-          must contain at least one of the required matchers. If several policies apply, their lists are combined.
+          requiredMatchers restricts the collectors that the tenant can target. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync
+          and CollectorDiscovery that
+          belongs to the tenant must include at least one of these matchers. If several policies apply, their lists are combined.
         displayName: Required matchers
         path: requiredMatchers
       - description: subjects are the users, groups and service accounts that the
-          policy applies to, in the format of a RoleBinding.
+          policy applies to. The format is the same as in a RoleBinding.
         displayName: Subjects
         path: subjects
       statusDescriptors:
@@ -1687,9 +1691,9 @@ spec:
       version: v1alpha1
   description: |
     Scanners such as Trivy Operator write new reports on every rescan and rollout. Candor turns these reports into one Finding
-    per container or resource, and tracks each Finding until it is fixed. An LLM can explain Findings, within a budget that you set.
+    per container or resource and tracks each Finding until it is fixed. An LLM can explain Findings within a budget that you set.
 
-    Candor can also manage Grafana Fleet Management with custom resources. You can use each part without the other.
+    Candor can also manage Grafana Fleet Management with custom resources. You can use either part on its own.
 
     ## Features
 
@@ -1704,8 +1708,8 @@ spec:
 
     ## Get started
 
-    Candor watches the namespaces that have a SignalPolicy. Create one in the namespace of an application, not in the namespace
-    of the operator:
+    Candor watches the namespaces that have a SignalPolicy. Create one in your application's namespace, not the
+    operator's:
 
     ```
     apiVersion: candor.dev/v1alpha1
@@ -1728,10 +1732,10 @@ spec:
 
     ## Permissions
 
-    Candor does not change workloads. It has no cluster-wide access to Secrets, and can read a Secret only if a Role allows it.
+    Candor does not change workloads. It has no cluster-wide access to Secrets and can read a Secret only if a Role allows it.
     The [permissions reference](https://github.com/candor-dev/candor/blob/v0.2.0/docs/reference/rbac.md) explains each permission.
 
-    Grafana Fleet Management is off by default, because OLM gives users with the `edit` role permission to create resources that
+    Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
     change a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/v0.2.0/docs/operations/olm.md#enable-fleet-management) in the
     Subscription.
   displayName: Candor

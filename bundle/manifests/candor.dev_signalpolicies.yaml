@@ -63,8 +63,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          SignalPolicy selects the problems in its namespace that become Findings, and configures explanations and notifications for
-          them. If several SignalPolicies select a provider, the most inclusive filters apply.
+          SignalPolicy defines which problems in its namespace become Findings. It also configures explanations and notifications for those
+          Findings. If several SignalPolicies select the same provider, the most inclusive filters apply.
         properties:
           apiVersion:
             description: |-
@@ -88,8 +88,8 @@ spec:
             properties:
               budget:
                 description: |-
-                  budget limits the LLM usage of the namespace. If several SignalPolicies in the namespace set a budget, all of these budgets
-                  apply. Omitted fields, and namespaces without a budget, use defaultNamespaceBudget of the OperatingPolicy.
+                  budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
+                  does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
                 properties:
                   maxCalls:
                     description: maxCalls is the maximum number of requests to the
@@ -98,8 +98,9 @@ spec:
                     minimum: 0
                     type: integer
                   maxCost:
-                    description: maxCost is the maximum cost, in the currency of spec.model.prices
-                      of the OperatingPolicy. This limit has no effect without prices.
+                    description: |-
+                      maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit applies only if prices are
+                      configured.
                     maxLength: 16
                     pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                     type: string
@@ -111,64 +112,64 @@ spec:
                     type: integer
                   windowSeconds:
                     description: |-
-                      windowSeconds is the length of the time window in seconds. Defaults to 86400, which is 24 hours. The maximum is 2678400, which is 31
-                      days. Larger values in a SignalPolicy have the same effect as the maximum.
+                      windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+                      values in a SignalPolicy are capped at the maximum.
                     format: int32
                     minimum: 60
                     type: integer
                 type: object
               deadlines:
                 description: |-
-                  deadlines defines the number of days within which Findings should be resolved, by severity. If several SignalPolicies select a
-                  Finding, the earliest deadline applies.
+                  deadlines defines how many days are allowed for resolving Findings of each severity. If several SignalPolicies select a Finding, the
+                  earliest deadline applies.
                 properties:
                   criticalDays:
                     description: criticalDays is the deadline in days for Findings
-                      with severity CRITICAL. If unset, critical Findings have no
-                      deadline.
+                      with severity CRITICAL. If unset, these Findings have no deadline.
                     format: int32
                     maximum: 3650
                     minimum: 1
                     type: integer
                   exploitedDays:
                     description: |-
-                      exploitedDays is the deadline in days for Findings that contain a vulnerability with known exploits. Days before the vulnerability was
-                      added to the KEV catalog do not count. If the deadline for the severity of a Finding is earlier, the earlier deadline applies.
+                      exploitedDays is the deadline in days for Findings that contain a vulnerability with known exploits. The period starts no earlier
+                      than the date when the vulnerability was added to the KEV catalog. If the deadline for the Finding's severity is earlier, that
+                      deadline applies instead.
                     format: int32
                     maximum: 3650
                     minimum: 1
                     type: integer
                   highDays:
                     description: highDays is the deadline in days for Findings with
-                      severity HIGH. If unset, high Findings have no deadline.
+                      severity HIGH. If unset, these Findings have no deadline.
                     format: int32
                     maximum: 3650
                     minimum: 1
                     type: integer
                   lowDays:
                     description: lowDays is the deadline in days for Findings with
-                      severity LOW. If unset, low Findings have no deadline.
+                      severity LOW. If unset, these Findings have no deadline.
                     format: int32
                     maximum: 3650
                     minimum: 1
                     type: integer
                   mediumDays:
                     description: mediumDays is the deadline in days for Findings with
-                      severity MEDIUM. If unset, medium Findings have no deadline.
+                      severity MEDIUM. If unset, these Findings have no deadline.
                     format: int32
                     maximum: 3650
                     minimum: 1
                     type: integer
                 type: object
               explanations:
-                description: explanations configures explanations by an LLM. Explanations
+                description: explanations configures LLM explanations. Explanations
                   require a model in the OperatingPolicy.
                 properties:
                   mode:
                     default: Active
                     description: |-
-                      mode controls requests to the LLM: Active sends them, Audit only shows them in Explanations, and Disabled does neither.
-                      Defaults to Active.
+                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
+                      in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
                     enum:
                     - Active
                     - Audit
@@ -177,9 +178,9 @@ spec:
                   sharing:
                     default: Cluster
                     description: |-
-                      sharing defines which Findings with identical content can use the same explanation: Cluster for Findings in all namespaces,
-                      Namespace for Findings in the same namespace, or None. Shared requests do not contain names of workloads, containers or
-                      namespaces. Defaults to Cluster.
+                      sharing defines which Findings with identical content can use the same explanation. Cluster shares explanations across all
+                      namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
+                      workload, container or namespace names. Defaults to Cluster.
                     enum:
                     - Cluster
                     - Namespace
@@ -188,8 +189,8 @@ spec:
                 type: object
               exploitedMinSeverity:
                 description: |-
-                  exploitedMinSeverity is the minimum severity of vulnerabilities with known exploits. To include exploited vulnerabilities
-                  that are less severe, set this field to a lower severity than minSeverity. This field requires spec.exploitData.kev of the
+                  exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include less severe vulnerabilities when
+                  they have known exploits, set this field lower than minSeverity. This field takes effect only if spec.exploitData.kev is set in the
                   OperatingPolicy. Defaults to minSeverity.
                 enum:
                 - LOW
@@ -211,7 +212,7 @@ spec:
                     maxLength: 253
                     type: string
                   path:
-                    description: path is the path of the file.
+                    description: path is the location of the file in the repository.
                     maxLength: 1024
                     type: string
                   repo:
@@ -219,8 +220,8 @@ spec:
                     maxLength: 253
                     type: string
                   secretRef:
-                    description: secretRef refers to the Secret whose key "token"
-                      contains the access token.
+                    description: secretRef refers to the Secret whose "token" key
+                      holds the access token.
                     properties:
                       name:
                         description: name is the name of the Secret.
@@ -228,8 +229,8 @@ spec:
                         type: string
                     type: object
                   yamlPath:
-                    description: yamlPath is the path of the value in the file, with
-                      dots as separators.
+                    description: yamlPath is the dot-separated path to the value in
+                      the file.
                     maxLength: 1024
                     type: string
                 required:
@@ -240,14 +241,14 @@ spec:
                 - yamlPath
                 type: object
               ignoreUnfixed:
-                description: ignoreUnfixed excludes vulnerabilities for which no fixed
-                  version is available. This field has no effect on failed checks
-                  and secrets.
+                description: |-
+                  ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
+                  failed checks or secrets.
                 type: boolean
               minSeverity:
                 default: HIGH
-                description: minSeverity is the minimum severity of entries that become
-                  part of a Finding. Defaults to HIGH.
+                description: minSeverity is the minimum severity an entry must have
+                  to be included in a Finding. Defaults to HIGH.
                 enum:
                 - LOW
                 - MEDIUM
@@ -256,8 +257,8 @@ spec:
                 type: string
               providers:
                 description: |-
-                  providers contains the types of reports to read, such as trivy, trivy/config or webhook. The Ready condition reports
-                  unknown names.
+                  providers lists the types of reports to read, such as trivy, trivy/config or webhook. Unknown providers are reported in the Ready
+                  condition.
                 items:
                   maxLength: 63
                   minLength: 1
@@ -277,8 +278,8 @@ spec:
                     type: integer
                   windowSeconds:
                     default: 86400
-                    description: windowSeconds is the length of the time window in
-                      seconds. Defaults to 86400.
+                    description: windowSeconds is the length of the budget window
+                      in seconds. Defaults to 86400.
                     format: int32
                     minimum: 60
                     type: integer
@@ -286,16 +287,16 @@ spec:
                 - maxPullRequests
                 type: object
               sinks:
-                description: sinks contains the receivers of notifications.
+                description: sinks lists the destinations for notifications.
                 items:
-                  description: Sink is a receiver of notifications.
+                  description: Sink is a destination for notifications.
                   properties:
                     events:
-                      description: events contains the types of events to send. If
-                        empty, all events are sent.
+                      description: events lists the types of events to send. If empty,
+                        all events are sent.
                       items:
-                        description: EventType is the type of an event that Candor
-                          sends notifications about.
+                        description: EventType is a type of event that Candor sends
+                          notifications about.
                         enum:
                         - Created
                         - Escalated
@@ -313,8 +314,8 @@ spec:
                       x-kubernetes-list-type: set
                     minSeverity:
                       description: minSeverity is the minimum severity of the Findings
-                        that the sink is notified about. Defaults to spec.minSeverity
-                        of the SignalPolicy.
+                        that the sink is notified about. Defaults to the SignalPolicy's
+                        spec.minSeverity.
                       enum:
                       - LOW
                       - MEDIUM
@@ -332,12 +333,13 @@ spec:
                         rule: self != 'webhook'
                     signingKeySecretRef:
                       description: |-
-                        signingKeySecretRef refers to the Secret that contains the signing key. The key in the Secret defaults to "secret". If this
-                        field is set, each request has a header with an HMAC-SHA256 signature of its timestamp and body.
+                        signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the Secret's "secret" key. If this
+                        field is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
                       properties:
                         key:
-                          description: key is the key in the data of the Secret. Defaults
-                            to "url" in urlSecretRef, and to "secret" in signingKeySecretRef.
+                          description: |-
+                            key is the name of the entry to read from the Secret's data. Defaults to "url" in urlSecretRef, and to "secret" in
+                            signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:
@@ -365,11 +367,12 @@ spec:
                       type: string
                     urlSecretRef:
                       description: urlSecretRef refers to the Secret that contains
-                        the URL. The key in the Secret defaults to "url".
+                        the URL. By default, Candor reads the Secret's "url" key.
                       properties:
                         key:
-                          description: key is the key in the data of the Secret. Defaults
-                            to "url" in urlSecretRef, and to "secret" in signingKeySecretRef.
+                          description: |-
+                            key is the name of the entry to read from the Secret's data. Defaults to "url" in urlSecretRef, and to "secret" in
+                            signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:
@@ -395,9 +398,9 @@ spec:
                 x-kubernetes-list-type: map
               unknownSeverity:
                 default: Ignore
-                description: |-
-                  unknownSeverity is the severity that Candor assumes for entries without a severity. Defaults to Ignore, which excludes entries without a
-                  severity.
+                description: unknownSeverity is the severity that Candor assumes for
+                  entries without a severity. Defaults to Ignore, which excludes those
+                  entries.
                 enum:
                 - Ignore
                 - LOW
@@ -417,22 +420,24 @@ spec:
                 - url
                 type: object
               webhookReceiver:
-                description: webhookReceiver accepts signals from other tools over
-                  HTTPS. This field requires the webhook provider.
+                description: |-
+                  webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add webhook to
+                  spec.providers.
                 properties:
                   maxFindings:
                     default: 1000
                     description: |-
-                      maxFindings is the maximum number of open Findings that signals for this SignalPolicy can create. Signals that would
-                      exceed this number are rejected. Defaults to 1000.
+                      maxFindings limits the number of open Findings created from signals sent to this SignalPolicy. Signals that would exceed the limit
+                      are rejected. Defaults to 1000.
                     format: int32
                     maximum: 100000
                     minimum: 1
                     type: integer
                   secretRef:
                     description: |-
-                      secretRef refers to the Secret for authentication. Senders sign signals with the value of the "secret" key, or send the value of the
-                      "token" key. The Secret must contain at least one of the two keys, and each value must be at least 16 bytes long.
+                      secretRef refers to the Secret used to authenticate senders. A sender must either sign each signal with the value of the "secret" key
+                      or present the value of the "token" key. The Secret must contain at least one of the two keys, and each value must be at least 16
+                      bytes long.
                     properties:
                       name:
                         description: name is the name of the Secret.
@@ -441,9 +446,9 @@ spec:
                     type: object
                   staleAfterHours:
                     default: 168
-                    description: |-
-                      staleAfterHours is the number of hours after which a Finding becomes Stale if its signal is not repeated. Defaults to 168,
-                      which is 7 days.
+                    description: staleAfterHours is the number of hours after which
+                      a Finding becomes Stale if its signal is not repeated. Defaults
+                      to 168 (7 days).
                     format: int32
                     maximum: 8784
                     minimum: 1
@@ -458,8 +463,8 @@ spec:
             description: status is the current state of the SignalPolicy.
             properties:
               budget:
-                description: budget is the LLM usage of the namespace. This field
-                  is unset if no model is configured.
+                description: budget is the namespace's LLM usage. This field is unset
+                  if no model is configured.
                 properties:
                   calls:
                     description: calls is the number of requests in the window.
@@ -480,12 +485,12 @@ spec:
                     type: string
                   resetTime:
                     description: resetTime is the time when the oldest request leaves
-                      the window, and its share of the budget becomes available again.
+                      the window and its share of the budget becomes available again.
                     format: date-time
                     type: string
                   tokens:
-                    description: tokens is the number of input and output tokens in
-                      the window.
+                    description: tokens is the number of input and output tokens used
+                      in the budget window.
                     format: int64
                     minimum: 0
                     type: integer
@@ -498,8 +503,8 @@ spec:
                 type: object
               conditions:
                 description: |-
-                  conditions contains Ready and ProviderAvailable, and can contain Notifying, Receiving, ReceiverFull, BudgetExhausted and
-                  FieldsWithoutEffect.
+                  conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
+                  BudgetExhausted and FieldsWithoutEffect.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -561,7 +566,7 @@ spec:
                 x-kubernetes-list-type: map
               findings:
                 description: findings is the number of Findings that the SignalPolicy
-                  selects, including Findings that are no longer open.
+                  selects, including those that are no longer open.
                 format: int32
                 minimum: 0
                 type: integer
@@ -585,7 +590,7 @@ spec:
                 type: integer
               pendingExplanations:
                 description: pendingExplanations is the number of Explanations that
-                  open Findings of this SignalPolicy are waiting for.
+                  this SignalPolicy's open Findings are waiting for.
                 format: int32
                 minimum: 0
                 type: integer
@@ -663,17 +668,19 @@ spec:
                       - type
                       x-kubernetes-list-type: map
                     lastDigestTime:
-                      description: lastDigestTime is the time of the latest digest.
+                      description: lastDigestTime is the time of the sink's most recent
+                        digest notification.
                       format: date-time
                       type: string
                     name:
-                      description: name is the name of the sink. The sink that spec.webhook
-                        defines is named webhook.
+                      description: name is the name of the sink. The sink defined
+                        by spec.webhook is named webhook.
                       maxLength: 63
                       type: string
                     summaryTime:
-                      description: summaryTime is the time of the initial summary.
-                        Findings that have not changed since then are not sent individually.
+                      description: |-
+                        summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
+                        only for Findings that have changed since then.
                       format: date-time
                       type: string
                   required:

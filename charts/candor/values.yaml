@@ -1,5 +1,5 @@
 # make manifests generates values.schema.json and the table in README.md from this file. Each value with a comment has
-# a row in the table. A map needs a comment unless each of its keys has one. A map with a comment can contain any keys.
+# a row in the table. Add a comment either to a map or to each of its keys. If the map has a comment, the schema allows any keys in it.
 
 # Prefix for all resource names. Defaults to the release name. If the release name does not contain `candor`, the chart appends
 # `-candor`.
@@ -67,23 +67,23 @@ controllers:
     # Manage Collector attributes. Required by `remoteAttributePolicy`, `externalAttributeSync` and `collectorDiscovery`.
     enabled: true
   remoteAttributePolicy:
-    # Report which Collectors a RemoteAttributePolicy selects. If false, the attributes are still set.
+    # Report which Collectors a RemoteAttributePolicy selects. The policy's attributes are applied even if this is false.
     enabled: true
   externalAttributeSync:
     # Fetch attributes from HTTP servers and databases.
     enabled: true
   collectorDiscovery:
-    # Create Collectors for the collectors in Fleet Management.
+    # Import collectors from Fleet Management as Collector resources.
     enabled: true
   pipelineDiscovery:
-    # Create Pipelines for the pipelines in Fleet Management.
+    # Import pipelines from Fleet Management as Pipeline resources.
     enabled: true
   tenantPolicy:
     # Enforce TenantPolicies.
     enabled: false
 
 openReports:
-  # Publish each namespace's open Findings in an OpenReports Report, for example for Policy Reporter.
+  # Publish each namespace's open Findings as an OpenReports Report for tools such as Policy Reporter.
   enabled: false
 
 receiver:
@@ -94,7 +94,7 @@ webhook:
   certManager:
     # Get the webhook certificate from cert-manager. If false, the manager creates and renews the certificate.
     enabled: false
-    # Issuer of the webhook certificate. Defaults to an Issuer with its own CA, which the chart creates.
+    # Issuer of the webhook certificate. By default, the chart creates an Issuer with its own CA.
     issuerRef: {}
 
 metrics:
@@ -119,7 +119,7 @@ alerts:
 
 grafana:
   dashboards:
-    # Create a ConfigMap with a dashboard for Grafana's sidecar.
+    # Create a dashboard ConfigMap for the Grafana sidecar to load.
     enabled: false
 
 networkPolicy:

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/plugin"
 )
 
-// version is set when a release is built.
+// version is set at build time for releases.
 var version = "development"
 
 func main() {

@@ -90,7 +90,7 @@ spec:
         severity: warning
       annotations:
         summary: The cluster's LLM budget is exhausted ({{ $labels.unit }}).
-        description: "The budget has had {{ $value | humanize }} {{ $labels.unit }} left for an hour. New Findings will be explained after the budget resets."
+        description: "The LLM budget has been exhausted for an hour ({{ $value | humanize }} {{ $labels.unit }} left). New Findings will be explained after the budget resets."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorBudgetExhausted.md
 
     # Fires if the budget would be used up within 4 hours at the past hour's rate.
@@ -139,7 +139,7 @@ spec:
         description: "{{ $value | humanizePercentage }} of the {{ $labels.controller }} controller's reconciliations have been failing for 30 minutes."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorReconcileErrors.md
 
-    # LLM requests take up to 4 minutes, and other reconciliations at most 2 minutes. Standby replicas have no queue.
+    # LLM requests take up to 4 minutes, and other reconciliations at most 2 minutes. Standby replicas enqueue nothing.
     - alert: CandorQueueStuck
       expr: |
         sum by (namespace, controller) (workqueue_depth{job="candor"}) > 0
@@ -161,7 +161,7 @@ spec:
         severity: warning
       annotations:
         summary: "Requests to Fleet Management are paused: {{ $labels.reason }}."
-        description: The Fleet Management URL or credentials have been wrong for 15 minutes. Changes are not being applied.
+        description: Requests to Fleet Management have been paused for 15 minutes because the URL or credentials are wrong. Changes are not being applied.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetPaused.md
 
     # Candor lists pipelines and collectors every few minutes, even if no resources exist. CandorFleetPaused covers wrong credentials.
@@ -261,7 +261,7 @@ spec:
         severity: warning
       annotations:
         summary: Fleet Management contains orphaned pipelines.
-        description: "{{ $value }} pipelines that this cluster created have had no Pipeline resource for an hour. Collectors are still running them."
+        description: "{{ $value }} pipelines that this cluster created have been orphaned for an hour. Their Pipeline resources no longer exist, but collectors are still running the pipelines."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetOrphans.md
 
     # The limits apply to the whole stack. Alerting at 90% leaves time to request a higher limit.

@@ -76,7 +76,7 @@ func code(text string) string {
 
 func singleLine(text string) string { return strings.Join(strings.Fields(text), " ") }
 
-// descriptions holds the text for each item on a page, read from a YAML file.
+// descriptions holds the contents of a YAML file that describes each item on a page.
 type descriptions struct {
 	file  string
 	texts map[string]string
@@ -91,7 +91,7 @@ func readDescriptions(file string) (*descriptions, error) {
 
 func (d *descriptions) has(key string) bool { _, exists := d.texts[key]; return exists }
 
-// take returns a description and marks it as used.
+// take returns the description for key and marks it as used. If there is none, take records key as missing.
 func (d *descriptions) take(key string) string {
 	text, exists := d.texts[key]
 	if !exists {

@@ -23,23 +23,25 @@ const (
 	notificationMessages = "Notifications"
 	pluginMessages       = "kubectl plugin"
 	logMessages          = "Logs"
-	otherMessages        = "Errors and details"
+	otherMessages        = "Errors"
 )
 
 var (
-	// prose distinguishes messages from names, keys and patterns.
-	prose      = regexp.MustCompile(`[A-Za-z]{2} (\S+ )?[a-z]{2}`)
-	sentence   = regexp.MustCompile(`^[A-Z][a-z]|^[A-Z…].*\.$`)
-	formatVerb = regexp.MustCompile(`%[-+#.\d]*(\[\d\])?[a-zT]`)
-	markdown   = regexp.MustCompile("[\\\\`*_\\[\\]]")
+	// A string counts as a message if it is a sentence or has at least three words. This filters out names, patterns, SQL and fragments.
+	sentence = regexp.MustCompile(`^[\w…].*[a-z]{2} .*(\.$|\. [A-Z])`)
+	phrase   = regexp.MustCompile(`^([a-z…-]|[A-Z][a-z]).* [a-z]{2,} .*[a-z]{2}`)
+	// errorContext matches the prefixes that are added to wrapped errors.
+	errorContext = regexp.MustCompile(`^[a-z]+ing .*: …$`)
+	formatVerb   = regexp.MustCompile(`%[-+#.\d]*(\[\d\])?[a-zT]`)
+	markdown     = regexp.MustCompile("[\\\\`*_\\[\\]]")
 )
 
-// messagesPage lists the messages in the source code. Reviewers see changes to the wording in one place, and Vale can check it.
+// messagesPage lists the messages in the source code. The page lets reviewers and Vale check all wording in one place.
 func messagesPage() (string, error) {
 	messages := map[string][]string{}
 	err := filepath.WalkDir("internal", func(path string, _ fs.DirEntry, err error) error {
-		// The LLM prompt has golden files, and metrics have their own page.
-		if err != nil || filepath.Ext(path) != ".go" || containsAny(path, "_test.go", "prompt.go", "metrics.go") {
+		// Skip the LLM prompt, which is covered by golden files, and the metrics, which have their own page.
+		if err != nil || filepath.Ext(path) != ".go" || containsAny(path, "_test.go", "llm/prompt.go", "llm/schema.go", "metrics.go") {
 			return err
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
@@ -47,31 +49,36 @@ func messagesPage() (string, error) {
 			return err
 		}
 		ast.PreorderStack(file, nil, func(node ast.Node, parents []ast.Node) bool {
+			if strings.HasSuffix(calledFunction(node), "Var") {
+				return false // flags have their own page
+			}
 			text := formatVerb.ReplaceAllString(stringValue(node), "…")
-			if !prose.MatchString(text) {
+			if text == "…" {
 				return true
 			}
-			section := sectionFor(path, calledFunction(parents[len(parents)-1]), text)
+			section := sectionFor(path, calledFunction(parents[len(parents)-1]), singleLine(text))
 			text = strings.NewReplacer("<", "&lt;", "%%", "%").Replace(markdown.ReplaceAllString(singleLine(text), `\$0`))
 			messages[section] = append(messages[section], "- "+text+"\n")
-			return false
+			return section == "" // a concatenation can contain a call with a message
 		})
 		return nil
 	})
-	page := "This page lists the messages that Candor writes. An ellipsis (…) replaces a name, a number or another message.\n"
+	page := "This page lists the messages that Candor writes. An ellipsis (…) marks a name, a number or another message.\n" +
+		"Errors can appear in conditions, events and logs, often after the name of a field or flag.\n"
 	for _, section := range []string{conditionMessages, admissionMessages, notificationMessages, pluginMessages, logMessages, otherMessages} {
 		page += "\n## " + section + "\n\n" + strings.Join(sets.List(sets.New(messages[section]...)), "")
 	}
 	return page, err
 }
 
-// sectionFor returns the section for a text that is passed to function, or "" for flag help, which has its own page.
+// sectionFor returns the section that text belongs in, or "" if text is not a message. path is the source file, and function is the name of
+// the function that text is passed to.
 func sectionFor(path, function, text string) string {
 	switch {
+	case !sentence.MatchString(text) && !phrase.MatchString(text), errorContext.MatchString(text), strings.HasPrefix(text, "kubectl "):
+		return ""
 	case strings.Contains(path, "/plugin/"):
 		return pluginMessages
-	case strings.HasSuffix(function, "Var"):
-		return ""
 	case function == "Info" || function == "Error":
 		return logMessages
 	case containsAny(path, "/webhook/", "/validation/", "/tenant/"):
@@ -85,7 +92,7 @@ func sectionFor(path, function, text string) string {
 	}
 }
 
-// stringValue returns the value of a string literal or a concatenation, with an ellipsis for any other expression.
+// stringValue evaluates a string literal or a concatenation. Any other expression is replaced with an ellipsis.
 func stringValue(node ast.Node) string {
 	if literal, ok := node.(*ast.BasicLit); ok && literal.Kind == token.STRING {
 		text, _ := strconv.Unquote(literal.Value)
@@ -97,7 +104,7 @@ func stringValue(node ast.Node) string {
 	return "…"
 }
 
-// calledFunction returns Name if node is a call of the form x.Name().
+// calledFunction returns "Name" if node is a call of the form x.Name(), and "" otherwise.
 func calledFunction(node ast.Node) string {
 	if call, ok := node.(*ast.CallExpr); ok {
 		if selector, ok := call.Fun.(*ast.SelectorExpr); ok {

@@ -19,7 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/receiver"
 )
 
-// descPattern matches the output of prometheus.Desc.String because prometheus.Desc does not export the name or help text.
+// descPattern extracts the name, help text and labels from the output of prometheus.Desc.String. Desc has no accessors for them.
 var descPattern = regexp.MustCompile(`fqName: "(.*?)", help: "(.*?)", .*variableLabels: \{(.*)\}\}`)
 
 func metricsPage() (string, error) {
@@ -52,7 +52,7 @@ func metricsPage() (string, error) {
 		"\n## Reasons for `candor_signals_refused_total`\n\n" + rejections.String(), errors.Join(err, outcomesErr, rejectionsErr, resultsErr)
 }
 
-// valuesTable returns a table of a label's values, taken from the string constants in a file.
+// valuesTable returns a table of the possible values of label. The values are the string constants in the Go file at path.
 func valuesTable(label, path string) (table, error) {
 	rows := table{{code(label), "Meaning"}}
 	all, err := constants(path)
@@ -62,7 +62,7 @@ func valuesTable(label, path string) (table, error) {
 	return rows, err
 }
 
-// metricType returns the type of a metric, which prometheus.Desc does not record.
+// metricType infers a metric's type from its collector and name, because prometheus.Desc does not record the type.
 func metricType(collector prometheus.Collector, name string) string {
 	switch collector.(type) {
 	case prometheus.Histogram, *prometheus.HistogramVec:

@@ -30,7 +30,8 @@ func flagsPage() (string, error) {
 		}
 		t = append(t, []string{code("--" + f.Name), code(variable), code(f.DefValue), f.Usage})
 	})
-	return `Every flag except --version has a matching environment variable. The flag takes precedence. Durations take a unit, as in 90s, 2h or 720h.
+	return `Every flag except --version has a matching environment variable. If both are set, the flag takes precedence.
+Durations require a unit, as in 90s, 2h or 720h.
 If a value is invalid or a flag is unknown, the manager exits with code 2. Unknown environment variables that start with CANDOR_ are
 logged and ignored.
 
@@ -101,7 +102,7 @@ func apiPage() (string, error) {
 	return body, err
 }
 
-// commands returns the kubectl command that lists the resources of a kind, and the kind's short name if it has one.
+// commands returns the "kubectl get" command for a kind, followed by the kind's short name if it has one.
 func commands(names schema) string {
 	command := "`kubectl get " + names.text("plural") + "`"
 	if short, ok := names["shortNames"].([]any); ok {
@@ -117,11 +118,10 @@ func (s schema) text(key string) string { value, _ := s[key].(string); return va
 
 func (s schema) sub(key string) schema { value, _ := s[key].(map[string]any); return value }
 
-// kubernetesTypes lists the properties that have standard Kubernetes types, whose fields are covered by the Kubernetes documentation.
+// kubernetesTypes lists the properties that have standard Kubernetes types. Their fields are omitted because Kubernetes documents them.
 var kubernetesTypes = []string{"conditions", "namespaceSelector", "subjects"}
 
-// fields adds a row for each property of s, and for all nested properties. If only is not empty, top-level properties that it does not list
-// are skipped.
+// fields recursively appends a row to t for each property of s. The optional only argument lists the top-level properties to include.
 func (s schema) fields(t table, path string, only ...string) table {
 	properties := s.sub("properties")
 	if len(only) == 0 {
@@ -182,7 +182,7 @@ var conditionGroups = []struct{ name, constants, events string }{
 }
 
 func conditionsPage() (string, error) {
-	body := "This page lists the status conditions of Candor's custom resources and their reasons. For details, see a condition's `message`.\n"
+	body := "This page lists the status conditions and reasons for Candor's custom resources. For details, see a condition's `message`.\n"
 	for _, group := range conditionGroups {
 		tables, err := conditionTables(group.constants, group.events)
 		if err != nil {
@@ -197,7 +197,7 @@ func conditionsPage() (string, error) {
 		"that were added to the KEV catalog.\n", nil
 }
 
-// conditionTables returns a table for each group of constants.
+// conditionTables returns a Markdown table for each const block in the Go file at path.
 func conditionTables(path, eventsFile string) (string, error) {
 	all, err := constants(path)
 	if err != nil {
@@ -231,8 +231,8 @@ func conditionTables(path, eventsFile string) (string, error) {
 // constant is a string constant. meaning is its doc comment, and group is the doc comment of the enclosing block.
 type constant struct{ group, name, value, meaning string }
 
-// constants returns the string constants in a file. If a value is not a literal, the constant's name is used instead, without the Reason
-// prefix.
+// constants returns the string constants in the Go file at path. If a constant is not defined by a literal, its value is assumed to be its
+// name without the Reason prefix.
 func constants(path string) ([]constant, error) {
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments)
 	if err != nil {

@@ -6,7 +6,7 @@ apps/deployments get: Check whether a Finding's workload still exists. Metadata 
 apps/daemonsets get: Check whether a Finding's workload still exists. Metadata only.
 apps/statefulsets get: Check whether a Finding's workload still exists. Metadata only.
 batch/cronjobs get: Check whether a Finding's workload still exists. Metadata only.
-apps/replicasets get,list,watch: Find the Deployment that a report belongs to, and its current revision. Metadata only.
+apps/replicasets get,list,watch: Find the Deployment that a report belongs to, and read the Deployment's current revision. Metadata only.
 batch/jobs get,list,watch: Find the CronJob that a report belongs to. Metadata only.
 events.k8s.io/events create,patch: Record events on custom resources and on the manager's pod.
 aquasecurity.github.io/vulnerabilityreports get,list,watch: Read reports for the trivy provider.
@@ -23,7 +23,7 @@ candor.dev/signalpolicies/status update: Report the status.
 candor.dev/operatingpolicies get,list,watch: Read the settings for LLM explanations, exploit data and Suppressions.
 candor.dev/operatingpolicies/status update: Report the status.
 candor.dev/explanations create,delete,get,list,watch: Create an Explanation for each LLM request, and delete unused Explanations.
-candor.dev/explanations/status update: Record attempts and store responses.
+candor.dev/explanations/status update: Record LLM request attempts and store the responses.
 candor.dev/suppressions get,list,watch: Determine which Findings are suppressed.
 candor.dev/suppressions/status update: Report the status.
 coordination.k8s.io/leases create: Create the leader election lease.
@@ -33,7 +33,7 @@ coordination.k8s.io/leases get,update: Acquire, renew and release the leader ele
 admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Inject the CA for the webhook certificate.
 authentication.k8s.io/tokenreviews create: Authenticate clients of the metrics endpoint.
 metrics-auth-role authorization.k8s.io/subjectaccessreviews create: Authorize clients of the metrics endpoint.
-authorization.k8s.io/subjectaccessreviews create: Check the permissions of users who create a discovery, if --enforce-cross-namespace-discovery-authz is set.
+authorization.k8s.io/subjectaccessreviews create: Check the permissions of users who create a discovery resource if --enforce-cross-namespace-discovery-authz is set.
 /namespaces get: Identify the cluster by the UID of the kube-system namespace.
 /namespaces get,list,watch: Match namespace labels against TenantPolicies.
 fleetmanagement.grafana.com/pipelines create,delete,get,list,patch,watch: Read Pipelines, set finalizers, and update mirrors. Create and delete Pipelines for a PipelineDiscovery.
@@ -46,7 +46,7 @@ fleetmanagement.grafana.com/pipelinediscoveries get,list,watch: Determine which 
 fleetmanagement.grafana.com/pipelinediscoveries/status update: Report the status.
 fleetmanagement.grafana.com/collectordiscoveries get,list,watch: Determine which collectors to import.
 fleetmanagement.grafana.com/collectordiscoveries/status update: Report the status.
-fleetmanagement.grafana.com/externalattributesyncs get,list,watch: Determine which sources to fetch attributes from. Access to their Secrets requires a Role in the namespace.
-fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status and store the attributes.
+fleetmanagement.grafana.com/externalattributesyncs get,list,watch: Determine which sources to fetch attributes from. Reading a source's Secret requires a Role in the Secret's namespace.
+fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status and store the fetched attributes.
 fleetmanagement.grafana.com/tenantpolicies get,list,watch: Determine each tenant's limits.
 fleetmanagement.grafana.com/tenantpolicies/status update: Report the status.

@@ -20,7 +20,7 @@ import (
 	"strings"
 )
 
-// legalFile matches the names of files with licenses and copyright notices.
+// legalFile matches the names of license and copyright notice files.
 var legalFile = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|patents|copyright)([-._].*)?$`)
 
 // dependency is a package in the output of go list.
@@ -91,7 +91,7 @@ func list(pkg string) ([]dependency, error) {
 	}
 }
 
-// saveModule copies the licenses for a package in another module.
+// saveModule copies the licenses that apply to d into folder. It searches every directory from d.Dir up to the module root.
 func saveModule(d dependency, folder string) error {
 	for dir := d.Dir; dir != d.Module.Dir; dir = filepath.Dir(dir) {
 		below, err := filepath.Rel(d.Module.Dir, dir)
@@ -105,7 +105,7 @@ func saveModule(d dependency, folder string) error {
 	return copyRequired(d.Module.Path, d.Module.Dir, folder)
 }
 
-// copyRequired copies the licenses in a root directory and returns an error if there are none.
+// copyRequired is like copyLegal, but returns an error if it finds no licenses.
 func copyRequired(name, from, to string) error {
 	n, err := copyLegal(from, to)
 	if err == nil && n == 0 {
@@ -114,7 +114,7 @@ func copyRequired(name, from, to string) error {
 	return err
 }
 
-// copyLegal copies the licenses in a directory and returns how many it copied.
+// copyLegal copies the license files from one directory to another and returns the number of files copied.
 func copyLegal(from, to string) (int, error) {
 	entries, err := os.ReadDir(from)
 	if err != nil {

@@ -23,7 +23,7 @@ import (
 
 const (
 	chart = "charts/candor/"
-	// valuesHeading is the heading of the last section in the chart's README, which describeValues generates.
+	// valuesHeading starts the last section of the chart's README. describeValues generates that section.
 	valuesHeading = "## Values\n"
 )
 
@@ -54,8 +54,8 @@ func writeVersion() error {
 	return nil
 }
 
-// writeChart writes the generated parts of the Helm chart. variables contains the environment variables that enable the controllers, by API
-// group.
+// writeChart writes the generated parts of the Helm chart. variables maps each API group to the environment variables that enable its
+// controllers.
 func writeChart(variables map[string][]string) error {
 	if err := os.RemoveAll(chart + "files"); err != nil {
 		return err
@@ -86,7 +86,8 @@ func writeChart(variables map[string][]string) error {
 	return describeValues()
 }
 
-// copyFiles copies the files that match a pattern to a file, or to a directory if the path ends with a slash.
+// copyFiles copies the files that match pattern. If the destination ends with a slash, it is treated as a directory. Otherwise, it is the
+// path of the target file.
 func copyFiles(pattern, to string) error {
 	files, err := filepath.Glob(pattern)
 	if err != nil {
@@ -149,7 +150,7 @@ func describeValues() error {
 	return writeFile(chart+"README.md", append([]byte(introduction), table.Bytes()...))
 }
 
-// describe returns the JSON schema of a map and adds a row to the table for each value with a comment.
+// describe returns the JSON schema for values. It also writes a row to table for each value that has a comment.
 func describe(values *yamlv3.Node, prefix string, table *bytes.Buffer) (map[string]any, error) {
 	properties := map[string]any{}
 	for pair := range slices.Chunk(values.Content, 2) {

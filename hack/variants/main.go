@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command variants generates config/signals and config/fleet, which install only one half of Candor. It also generates parts of the Helm
-// chart and copies the version from the Makefile to other files. Run it from the repository root.
+// Command variants generates config/signals and config/fleet, each of which installs one half of Candor. It also generates parts of the
+// Helm chart and copies the version from the Makefile to other files. Run it from the repository root.
 package main
 
 import (

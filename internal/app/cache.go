@@ -56,7 +56,7 @@ var cachedMetadata = sets.New(
 	fleetmanagementv1alpha1.AnnotationRetry,
 )
 
-// cacheOptions returns options that save memory by removing fields that no controller reads.
+// cacheOptions returns the options for the manager's cache. To save memory, the cache drops fields that the controllers do not read.
 func cacheOptions() cache.Options {
 	options := cache.Options{DefaultTransform: dropUnreadMetadata, ByObject: map[client.Object]cache.ByObject{}}
 	for _, object := range candorcontroller.IntermediateObjects() {
@@ -67,7 +67,7 @@ func cacheOptions() cache.Options {
 	return options
 }
 
-// newCache returns a cache that uses package listwatch for Findings because it takes less memory than the default informers.
+// newCache returns the manager's cache. Findings are watched through package listwatch, which uses less memory than the default informer.
 func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	findings, err := listwatch.New(cfg, options.HTTPClient, candorv1alpha1.GroupVersion.WithResource("findings"),
 		listwatch.Typed[candorv1alpha1.Finding](), candorcontroller.TransformFinding)
@@ -85,8 +85,8 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	return cache.New(cfg, options)
 }
 
-// dropUnreadMetadata removes metadata that no controller reads, because users can add up to a megabyte of metadata to each custom resource.
-// Always patch cached objects: an update would also remove that metadata from the API server.
+// dropUnreadMetadata strips the metadata that the controllers do not read. Users can add up to a megabyte of it to each custom resource.
+// Always write cached objects with Patch, because Update would also delete the stripped metadata on the API server.
 func dropUnreadMetadata(object any) (any, error) {
 	o, err := meta.Accessor(object)
 	if err != nil {

@@ -25,8 +25,7 @@ type FleetOptions struct {
 	// RPS and Burst limit the combined request rate of all controllers.
 	RPS   float64
 	Burst int
-	// DriftInterval is the interval at which all pipelines are listed to detect changes made by other clients. Zero disables periodic
-	// listing.
+	// DriftInterval is how often Candor lists all pipelines to detect changes made by other clients. Zero disables periodic listing.
 	DriftInterval time.Duration
 	// DriftPolicy applies to Pipelines without spec.driftPolicy.
 	DriftPolicy string
@@ -36,26 +35,28 @@ type FleetOptions struct {
 	ClusterID string
 	// RetiredClusterIDs is a comma-separated list of the IDs of clusters that no longer exist.
 	RetiredClusterIDs string
-	// GCOrphans enables deleting pipelines that this cluster owns once their Pipeline resource no longer exists.
+	// GCOrphans controls whether Candor deletes orphaned pipelines. A pipeline is orphaned if this cluster owns it but its Pipeline
+	// resource no longer exists.
 	GCOrphans bool
 	// MaxPipelineBytes is the maximum size of a Pipeline's spec.contents.
 	MaxPipelineBytes int
-	// WebhookRemoteValidate determines whether Fleet Management validates Pipelines during admission: remoteOff, remoteWarn or
+	// WebhookRemoteValidate controls whether Fleet Management validates Pipelines during admission. It is one of remoteOff, remoteWarn or
 	// remoteEnforce.
 	WebhookRemoteValidate string
 	// CollectorPollInterval is the interval at which all collectors are listed.
 	CollectorPollInterval time.Duration
 	// AttributeValueMax is the maximum length of a remote attribute value, in characters.
 	AttributeValueMax int
-	// EnforceTenantPolicies enables the enforcement of TenantPolicies.
+	// EnforceTenantPolicies controls whether TenantPolicies are enforced.
 	EnforceTenantPolicies bool
-	// AuthorizeDiscoveries rejects a discovery if the user cannot create Pipelines or Collectors in its target namespace.
+	// AuthorizeDiscoveries controls whether users need permission to create Pipelines or Collectors in a discovery's target namespace.
 	AuthorizeDiscoveries bool
 
 	// Sources contains the options for ExternalAttributeSync sources.
 	Sources SourceOptions
 
-	// Environment holds the credentials from environment variables, which are used if CredentialsFolder has none.
+	// Environment holds the credentials read from environment variables. They are the fallback if CredentialsFolder contains no
+	// credentials.
 	Environment client.Credentials
 }
 
@@ -74,20 +75,20 @@ const (
 func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.CredentialsFolder, "fleet-credentials-folder", "/etc/candor/fleet", "Directory containing the base-url, username and password files, which are read for each request. If the files do not exist, the environment variables FLEET_MANAGEMENT_BASE_URL, FLEET_MANAGEMENT_USERNAME and FLEET_MANAGEMENT_PASSWORD are used.")
 	fs.StringVar(&o.CAFile, "fleet-ca-file", "", "PEM file with additional CA certificates for the Fleet Management API.")
-	fs.Float64Var(&o.RPS, "fleet-api-rps", defaultFleetRPS, "Maximum number of requests per second to the Fleet Management API. Candor never uses more than 80% of the stack's rate limit. 0 means the default.")
-	fs.IntVar(&o.Burst, "fleet-api-burst", defaultFleetBurst, "Maximum burst of requests to the Fleet Management API. 0 means the default.")
+	fs.Float64Var(&o.RPS, "fleet-api-rps", defaultFleetRPS, "Maximum number of requests per second to the Fleet Management API. Candor never uses more than 80% of the stack's rate limit. If 0, the default is used.")
+	fs.IntVar(&o.Burst, "fleet-api-burst", defaultFleetBurst, "Maximum burst of requests to the Fleet Management API. If 0, the default is used.")
 	fs.DurationVar(&o.DriftInterval, "drift-interval", 5*time.Minute, "Interval at which Candor lists all pipelines to detect changes made by other clients. The minimum is 1s. 0 disables periodic listing.")
 	fs.StringVar(&o.DriftPolicy, "pipeline-drift-policy", string(fleetmanagementv1alpha1.DriftCorrect), "Drift policy for Pipelines that do not set spec.driftPolicy: Correct, Warn or Ignore.")
 	fs.StringVar(&o.NameScope, "pipeline-name-scope", fleetmanagementv1alpha1.NameScopeNone, "Prefix for pipeline names in Fleet Management: none, namespace (NAMESPACE.) or cluster (CLUSTER-ID.NAMESPACE.).")
-	fs.StringVar(&o.ClusterID, "cluster-id", "", "ID of this cluster in pipeline ownership metadata. Must be unique among the clusters that use the same stack. Defaults to the UID of the kube-system namespace.")
+	fs.StringVar(&o.ClusterID, "cluster-id", "", "Cluster ID to record in pipeline ownership metadata. Must be unique among the clusters that use the same stack. Defaults to the UID of the kube-system namespace.")
 	fs.StringVar(&o.RetiredClusterIDs, "retired-cluster-ids", "", "Comma-separated IDs of clusters that no longer exist. Their pipelines are treated as unmanaged, so Pipelines in this cluster can adopt them.")
-	fs.BoolVar(&o.GCOrphans, "gc-orphans", false, "Delete this cluster's pipelines from Fleet Management if their Pipeline resource no longer exists.")
+	fs.BoolVar(&o.GCOrphans, "gc-orphans", false, "Delete a pipeline from Fleet Management if this cluster owns it and its Pipeline resource no longer exists.")
 	fs.IntVar(&o.MaxPipelineBytes, "max-pipeline-bytes", 512<<10, "Maximum size of a Pipeline's spec.contents in bytes, from 1 to 1048576.")
-	fs.StringVar(&o.WebhookRemoteValidate, "webhook-remote-validate", remoteOff, "Whether Fleet Management validates new and changed Pipelines during admission: off, warn (errors become warnings) or enforce (errors reject the Pipeline). If there is no response within 2s, the Pipeline is accepted with a warning.")
-	fs.DurationVar(&o.CollectorPollInterval, "collector-poll-interval", 2*time.Minute, "Interval at which all collectors are listed. The minimum is 1s.")
+	fs.StringVar(&o.WebhookRemoteValidate, "webhook-remote-validate", remoteOff, "How the webhook validates new and changed Pipelines with Fleet Management: off, warn (return errors as warnings) or enforce (reject invalid Pipelines). If Fleet Management does not respond within 2s, the Pipeline is accepted with a warning.")
+	fs.DurationVar(&o.CollectorPollInterval, "collector-poll-interval", 2*time.Minute, "Interval at which Candor lists all collectors in Fleet Management. The minimum is 1s.")
 	fs.IntVar(&o.AttributeValueMax, "attribute-value-max", 150, "Maximum length of a remote attribute value in characters, from 1 to 1024.")
-	fs.BoolVar(&o.EnforceTenantPolicies, "enable-tenant-policy-enforcement", false, "Enforce TenantPolicies. The webhooks check requests from each policy's subjects. The controllers check all resources in namespaces that match its spec.namespaceSelector.")
-	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", false, "Reject a discovery that targets another namespace unless the user has permission to create Pipelines or Collectors there.")
+	fs.BoolVar(&o.EnforceTenantPolicies, "enable-tenant-policy-enforcement", false, "Enforce TenantPolicies. The webhooks check requests from each policy's subjects. The controllers check all resources in namespaces that match the policy's spec.namespaceSelector.")
+	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", false, "Reject a discovery resource that targets another namespace unless the user has permission to create Pipelines or Collectors there.")
 	o.Sources.addFlags(fs)
 }
 
@@ -141,7 +142,7 @@ func (o *FleetOptions) validate() error {
 	return errors.Join(append(errs, err, o.Sources.validate())...)
 }
 
-// rate returns RPS and Burst, or their defaults if they are not positive.
+// rate returns RPS and Burst. A zero or negative value is replaced with its default.
 func (o *FleetOptions) rate() (rps float64, burst int) {
 	rps, burst = o.RPS, o.Burst
 	if rps <= 0 {
@@ -153,7 +154,7 @@ func (o *FleetOptions) rate() (rps float64, burst int) {
 	return rps, burst
 }
 
-// bundle returns the content of CAFile, or nil if it is not set.
+// bundle returns the contents of CAFile, or nil if CAFile is not set.
 func (o *FleetOptions) bundle() ([]byte, error) {
 	if o.CAFile == "" {
 		return nil, nil

@@ -42,7 +42,7 @@ type fleet struct {
 	self       string
 	pipelines  *fleetcontroller.PipelineSyncer
 	collectors *fleetcontroller.CollectorSyncer
-	// limits is nil until the first controller that sends requests is added.
+	// limits is nil until addLimits is called.
 	limits *fleetcontroller.StackLimits
 	// recovered holds the functions to call when Fleet Management starts accepting requests again.
 	recovered []func()
@@ -81,8 +81,8 @@ func newFleet(options FleetOptions, parts Parts, reader ctrlclient.Reader) (*fle
 	return f, nil
 }
 
-// externalAttributesMemory returns the memory limit in bytes for attributes from external sources: an eighth of GOMEMLIMIT, or 64 MiB if
-// that is not set.
+// externalAttributesMemory returns the number of bytes available for attributes from external sources. The limit is an eighth of
+// GOMEMLIMIT, or 64 MiB if GOMEMLIMIT is not set.
 func externalAttributesMemory() int64 {
 	const unset, share = 512 << 20, 8
 	if limit := debug.SetMemoryLimit(-1); limit < math.MaxInt64 {
@@ -91,8 +91,8 @@ func externalAttributesMemory() int64 {
 	return unset / share
 }
 
-// addLimits adds the StackLimits runnable, which keeps the request rate below the stack's limit. Each controller that sends requests to
-// Fleet Management must call it.
+// addLimits adds the StackLimits runnable, which keeps the request rate below the stack's limit. Call addLimits when setting up any
+// controller that sends requests to Fleet Management. Repeated calls are no-ops.
 func (f *fleet) addLimits(mgr manager.Manager) error {
 	if f.limits != nil {
 		return nil
@@ -177,8 +177,8 @@ func addCollectorDiscoveries(b *builder, workers int) error {
 	return fleetcontroller.SetupCollectorDiscoveries(b.mgr, b.controllerOptions(workers), s)
 }
 
-// addExternalSyncs adds the controller that fetches attributes. Listing collectors and setting the attributes is left to the collector
-// controller.
+// addExternalSyncs adds the ExternalAttributeSync controller, which only fetches attributes. The collector controller lists the collectors
+// and sets the attributes on them.
 func addExternalSyncs(b *builder, workers int) error {
 	o, f := b.options.Fleet.Sources, b.fleet
 	selector, err := o.selector()

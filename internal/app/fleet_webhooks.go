@@ -63,14 +63,14 @@ func (b *builder) fleetWebhook(controller string) (fleetwebhook.Options, error) 
 	return o, nil
 }
 
-// isDisabled reports whether a controller or one that it depends on is disabled.
+// isDisabled reports whether the named controller or its dependency is disabled.
 func (b *builder) isDisabled(controller string) bool {
 	return slices.ContainsFunc(setups(), func(s setup) bool { return s.name == controller && b.options.disablingFlag(s) != "" })
 }
 
 const selfTimeout = 30 * time.Second
 
-// self returns the manager's username, which is exempt from TenantPolicies.
+// self returns the username that the manager authenticates as. This user is exempt from TenantPolicies.
 func self(ctx context.Context, c client.Client) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, selfTimeout)
 	defer cancel()

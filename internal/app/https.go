@@ -30,7 +30,7 @@ type httpsServer struct {
 	// portFlag is the name of the flag that sets the port.
 	portFlag string
 	port     int
-	// maxConnections is the maximum number of connections. Additional clients have to wait.
+	// maxConnections caps the number of open connections. Additional clients wait until a connection closes.
 	maxConnections int
 	// shutdownTimeout is how long the server waits for in-flight requests when the manager stops.
 	shutdownTimeout time.Duration
@@ -84,8 +84,8 @@ func (s *httpsServer) serve(ctx context.Context, listener net.Listener) error {
 	return nil
 }
 
-// limitConnectionsPerClient returns an http.Server.ConnState hook that limits the number of connections per IP address, so that a single
-// client cannot use them all up.
+// limitConnectionsPerClient returns an http.Server.ConnState hook that caps the number of connections per IP address. This prevents a
+// single client from using up all of the server's connections.
 func limitConnectionsPerClient(maximum int) func(net.Conn, http.ConnState) {
 	var mu sync.Mutex
 	connections := map[string]int{}

@@ -27,16 +27,16 @@ import (
 )
 
 const (
-	// shutdownTimeout is how long the manager waits for in-flight reconciliations and LLM requests when it stops. It is longer than the LLM
-	// request timeout and shorter than the pod's termination grace period.
+	// shutdownTimeout is how long the manager waits for in-flight reconciliations and LLM requests during shutdown. The value must be
+	// longer than the LLM request timeout and shorter than the pod's termination grace period.
 	shutdownTimeout = 270 * time.Second
-	// reconcileTimeout bounds a single reconciliation, including reads that wait for the cache to catch up with a write, which have no
-	// timeout of their own.
+	// reconcileTimeout bounds a single reconciliation. Without it, a read could wait forever for the cache to catch up with an earlier
+	// write.
 	reconcileTimeout = 2 * time.Minute
 	leaseName        = "manager.candor.dev"
 )
 
-// Parts contains dependencies that tests replace. The defaults are for production.
+// Parts contains the dependencies that tests can replace. Unset fields use the production defaults.
 type Parts struct {
 	// Clock is used by the controllers and their queues. Defaults to the real clock.
 	Clock clock.WithTicker
@@ -78,11 +78,11 @@ func Run(ctx context.Context, options Options) error {
 	return nil
 }
 
-// stopAfterSuspension returns a function that stops the manager if the process was suspended for longer than limit. During a
-// long suspension, another replica might have become the leader, but leader election only notices this after the renew deadline.
+// stopAfterSuspension returns a runnable that stops the manager if the process was suspended for longer than limit. Another replica might
+// have become the leader in the meantime, and leader election would not detect this until the renew deadline.
 func stopAfterSuspension(c clock.WithTicker, limit time.Duration) manager.RunnableFunc {
 	return func(ctx context.Context) error {
-		last := c.Now().Round(0) // strip the monotonic reading: that clock can stop during a suspension
+		last := c.Now().Round(0) // use wall time, because the monotonic clock can stop during a suspension
 		ticker := c.NewTicker(100 * time.Millisecond)
 		defer ticker.Stop()
 		for {
@@ -165,8 +165,8 @@ func managerOptions(options Options, parts Parts, certificate *webhookcert.Certi
 	}
 }
 
-// newClient returns a client that disables field validation in the API server. Typed objects do not need field validation because they
-// cannot have unknown or duplicate fields.
+// newClient returns a client that skips server-side field validation. Typed objects cannot have unknown or duplicate fields, so the
+// validation is unnecessary.
 func newClient(cfg *rest.Config, options client.Options) (client.Client, error) {
 	c, err := client.New(cfg, options)
 	if err != nil {

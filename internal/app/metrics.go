@@ -13,7 +13,7 @@ import (
 // Registry registers metrics.
 type Registry = prometheus.Registerer
 
-// register adds collectors to a registry, replacing those registered by an earlier manager in this process. If registry is nil, it uses the
+// register adds collectors to registry, replacing any that an earlier manager in this process registered. A nil registry defaults to the
 // metrics endpoint's registry.
 func register(registry Registry, collectors []prometheus.Collector) error {
 	if registry == nil {

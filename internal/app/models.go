@@ -26,11 +26,11 @@ import (
 
 // ModelOptions contains the options for LLMs.
 type ModelOptions struct {
-	// Provider, Model and BaseURL configure the model if the OperatingPolicy has none.
+	// Provider, Model and BaseURL define the model to use if the OperatingPolicy does not set one.
 	Provider, Model, BaseURL string
 	// KeyFolder is the mount path of the candor-llm Secret.
 	KeyFolder string
-	// CABundle is a file with additional CA certificates.
+	// CABundle is the path to a file with additional CA certificates.
 	CABundle string
 	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for LLM providers.
 	AllowCIDRs, DenyCIDRs string
@@ -39,7 +39,7 @@ type ModelOptions struct {
 	keys map[candorv1alpha1.ModelProvider]string
 }
 
-// keySources maps each provider to its key in the candor-llm Secret and to the environment variable to fall back on.
+// keySources lists where each provider's API key is read from: a file in the candor-llm Secret, or an environment variable as a fallback.
 var keySources = map[candorv1alpha1.ModelProvider]struct{ file, variable string }{
 	candorv1alpha1.ModelProviderAnthropic: {"anthropic-api-key", "ANTHROPIC_API_KEY"},
 	candorv1alpha1.ModelProviderOpenAI:    {"openai-api-key", "OPENAI_API_KEY"},
@@ -51,8 +51,8 @@ func (o *ModelOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.BaseURL, "llm-base-url", "", "URL of the API for --llm-provider. For openai, the URL usually ends with /v1. Defaults to the provider's public API.")
 	fs.StringVar(&o.KeyFolder, "llm-key-folder", "/etc/candor/llm", "Directory containing the anthropic-api-key and openai-api-key files. If a file is missing, the ANTHROPIC_API_KEY or OPENAI_API_KEY environment variable is used.")
 	fs.StringVar(&o.CABundle, "llm-ca-bundle", "", "PEM file with additional CA certificates for LLM providers.")
-	fs.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Comma-separated list of link-local or reserved networks to allow for LLM providers.")
-	fs.StringVar(&o.DenyCIDRs, "llm-deny-cidrs", "", "Comma-separated list of networks to block for LLM providers. Takes precedence over --llm-allow-cidrs.")
+	fs.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Comma-separated list of link-local or reserved networks that LLM requests can be sent to.")
+	fs.StringVar(&o.DenyCIDRs, "llm-deny-cidrs", "", "Comma-separated list of networks that LLM requests cannot be sent to. Takes precedence over --llm-allow-cidrs.")
 }
 
 func (o *ModelOptions) readKeys(lookup func(string) (string, bool)) {
@@ -75,7 +75,7 @@ func (o *ModelOptions) validate() error {
 	return errors.Join(err, guardErr)
 }
 
-// defaultModel returns the model configured by flags. Its provider is empty if --llm-provider is not set.
+// defaultModel returns the model configured by flags. If --llm-provider is not set, it returns the zero Model.
 func (o *ModelOptions) defaultModel() (candorv1alpha1.Model, error) {
 	model := candorv1alpha1.Model{Name: o.Model, BaseURL: o.BaseURL}
 	switch strings.ToLower(o.Provider) {
@@ -127,7 +127,8 @@ func (o *ModelOptions) newModels() (*candorcontroller.Models, error) {
 	}, nil
 }
 
-// checkBaseURL returns an error for a URL that is never allowed. The addresses that a host name resolves to are checked at dial time.
+// checkBaseURL returns an error if baseURL is malformed or guard rejects it. Host names are not resolved here; their addresses are checked
+// at dial time.
 func checkBaseURL(guard *netguard.Guard, baseURL string) error {
 	if baseURL == "" {
 		return nil

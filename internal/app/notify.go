@@ -26,7 +26,7 @@ const (
 
 // NotifyOptions contains the options for notifications.
 type NotifyOptions struct {
-	// ClusterName is the name of the cluster in notifications.
+	// ClusterName identifies the cluster in notifications.
 	ClusterName string
 	// Window is how long changes are collected before they are sent as one message.
 	Window time.Duration
@@ -39,7 +39,7 @@ type NotifyOptions struct {
 }
 
 func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.ClusterName, "cluster-name", "", "Name of the cluster in notifications. Set this flag if several clusters notify the same channel.")
+	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. Set this flag if several clusters notify the same channel.")
 	fs.DurationVar(&o.Window, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification, from 0s to 10m.")
 	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. 0 disables digests.")
 	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Comma-separated list of private, link-local or reserved networks that notifications can be sent to, such as the cluster's Service CIDR.")
@@ -90,7 +90,7 @@ func addNotifications(b *builder, workers int) error {
 	}
 	return r.SetupWithManager(b.mgr, controller.TypedOptions[candorcontroller.SinkKey]{
 		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[candorcontroller.SinkKey](b.parts.Clock),
-		// Use longer delays than other controllers because a retry can resend a message whose delivery could not be recorded.
+		// Back off more than the other controllers do. If a delivery succeeded but could not be recorded, each retry sends a duplicate.
 		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[candorcontroller.SinkKey](5*time.Second, 5*time.Minute),
 	})
 }

@@ -20,10 +20,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 )
 
-// Version is set when a release is built.
+// Version is set at build time for releases.
 var Version = "development"
 
-// envPrefix is the prefix of each flag's environment variable. An OLM Subscription can set environment variables but not flags.
+// envPrefix is the prefix of each flag's environment variable. The variables exist because an OLM Subscription cannot set flags.
 const envPrefix = "CANDOR_"
 
 // flagVersion has no environment variable because CANDOR_VERSION would be mistaken for Candor's version number.
@@ -71,10 +71,10 @@ type Options struct {
 	// Controllers holds each controller's options, keyed by name.
 	Controllers map[string]*ControllerOptions
 
-	// UnknownVariables are environment variables with the CANDOR_ prefix that do not match a flag.
+	// UnknownVariables lists the CANDOR_* environment variables that do not correspond to a flag.
 	UnknownVariables []string
 
-	// PrintVersion prints the version instead of running the manager.
+	// PrintVersion is true if the command should print its version and exit.
 	PrintVersion bool
 
 	zap zap.Options
@@ -95,8 +95,8 @@ func DefaultOptions() Options {
 	return options
 }
 
-// Parse reads options from arguments and environment variables. Arguments take precedence. Errors include the flag or variable, its value,
-// and the valid values.
+// Parse reads the options from args and from environment variables. Flags take precedence over variables. If a value is invalid, the error
+// names the flag or variable and describes the valid values.
 func Parse(args []string) (Options, error) {
 	return parse(args, os.Environ(), os.Stderr)
 }
@@ -140,15 +140,15 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the /healthz and /readyz probes are served. 0 disables the probes.")
 	fs.StringVar(&o.PprofBindAddress, "pprof-bind-address", "0", "Address on which pprof profiles are served at /debug/pprof, for example 127.0.0.1:6060. Clients are not authenticated. 0 disables profiling.")
 	fs.IntVar(&o.WebhookPort, "webhook-port", 9443, "Port for the admission webhooks.")
-	fs.StringVar(&o.WebhookCertPath, "webhook-cert-path", "", "Directory containing the admission webhook certificate. Defaults to the directory that OLM mounts, if it exists.")
+	fs.StringVar(&o.WebhookCertPath, "webhook-cert-path", "", "Directory containing the admission webhook certificate. Defaults to the certificate directory mounted by OLM, if present.")
 	fs.StringVar(&o.WebhookCertName, "webhook-cert-name", "tls.crt", "File name of the certificate in --webhook-cert-path.")
 	fs.StringVar(&o.WebhookCertKey, "webhook-cert-key", "tls.key", "File name of the private key in --webhook-cert-path.")
 	fs.StringVar(&o.WebhookCertSecret, "webhook-cert-secret", "", "Name of an existing Secret in the pod's namespace. The manager creates a certificate for the admission webhooks and stores it in this Secret. If empty, no certificate is created.")
 	fs.StringVar(&o.WebhookService, "webhook-service", "candor-webhook-service", "Name of the Service for the admission webhooks. The manager issues the webhook certificate for this Service's DNS name.")
 	fs.StringVar(&o.WebhookConfiguration, "webhook-configuration", "candor-validating-webhook-configuration", "ValidatingWebhookConfiguration into which the manager injects the CA for its own webhook certificate.")
-	fs.StringVar(&o.PodNamespace, "pod-namespace", "", "Namespace of the manager's pod. Detected automatically in a cluster.")
-	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used to record events on it. If empty, no pod events are recorded.")
-	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used to record events on it.")
+	fs.StringVar(&o.PodNamespace, "pod-namespace", "", "Namespace of the manager's pod. Detected automatically when the manager runs in a cluster.")
+	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used for recording events. If empty, no pod events are recorded.")
+	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
 	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Serve HTTP/2 on the metrics port.")
 	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before it becomes Stale, from 0 to 24h.")
 	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. 0 keeps them forever.")
@@ -168,7 +168,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	o.zap.BindFlags(fs)
 }
 
-// lookupIn returns a function like os.LookupEnv that reads from environ.
+// lookupIn returns an equivalent of os.LookupEnv that reads from environ.
 func lookupIn(environ []string) func(string) (string, bool) {
 	variables := map[string]string{}
 	for _, variable := range environ {
@@ -200,7 +200,7 @@ func applyEnv(fs *flag.FlagSet, lookup func(string) (string, bool)) error {
 	return errors.Join(errs...)
 }
 
-// wanted describes the valid values of a flag.
+// wanted returns a description of the values that a flag accepts, for example "true or false".
 func wanted(value flag.Value) string {
 	getter, ok := value.(flag.Getter)
 	if !ok {
@@ -220,7 +220,7 @@ func wanted(value flag.Value) string {
 	}
 }
 
-// unknownVariables returns the environment variables with the CANDOR_ prefix that do not match a flag.
+// unknownVariables returns the names of the CANDOR_* variables in environ that do not correspond to a flag.
 func unknownVariables(fs *flag.FlagSet, environ []string) []string {
 	known := map[string]bool{EnvName(flagVersion): true}
 	fs.VisitAll(func(f *flag.Flag) { known[EnvName(f.Name)] = true })
@@ -235,14 +235,14 @@ func unknownVariables(fs *flag.FlagSet, environ []string) []string {
 
 var namedFlag = regexp.MustCompile(`for (?:boolean )?(?:flag )?-([a-z0-9-]+)`)
 
-// explain adds the invalid flag's usage text to an error from the flag package.
+// explain wraps a flag parsing error with the usage text of the offending flag.
 func explain(fs *flag.FlagSet, err error) error {
 	if match := namedFlag.FindStringSubmatch(err.Error()); match != nil {
 		if f := fs.Lookup(match[1]); f != nil {
 			return fmt.Errorf("%w. --%s: %s Default: %s", err, f.Name, f.Usage, f.DefValue)
 		}
 	}
-	return fmt.Errorf("%w; --help lists every flag", err)
+	return fmt.Errorf("%w; use --help to list all flags", err)
 }
 
 // Validate returns an error that describes every invalid option.
@@ -255,7 +255,7 @@ func (o *Options) Validate() error {
 		bad("evidence-grace", o.EvidenceGrace, "must be between 0 and 24h")
 	}
 	if o.FindingRetention != 0 && o.FindingRetention < time.Minute {
-		bad("finding-retention", o.FindingRetention, "must be 0, which keeps Findings, or at least 1m")
+		bad("finding-retention", o.FindingRetention, "must be 0 (keep Findings forever) or at least 1m")
 	}
 	if o.WebhookPort < 1 || o.WebhookPort > 65535 {
 		bad("webhook-port", o.WebhookPort, "must be between 1 and 65535")

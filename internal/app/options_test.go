@@ -126,8 +126,8 @@ func TestFlagErrorsContainTheNameValueAndHelp(t *testing.T) {
 			[]string{"--leader-elect=maybe"},
 			`invalid boolean value "maybe" for -leader-elect: parse error. --leader-elect: Elect a leader among the replicas. Only the leader runs controllers. Default: false`,
 		},
-		"an unknown flag":                {nil, []string{"--evidence-grase=2h"}, `flag provided but not defined: -evidence-grase; --help lists every flag`},
-		"a flag without a value":         {nil, []string{"--webhook-port"}, `flag needs an argument: -webhook-port; --help lists every flag`},
+		"an unknown flag":                {nil, []string{"--evidence-grase=2h"}, `flag provided but not defined: -evidence-grase; use --help to list all flags`},
+		"a flag without a value":         {nil, []string{"--webhook-port"}, `flag needs an argument: -webhook-port; use --help to list all flags`},
 		"an argument that is not a flag": {nil, []string{"--leader-elect", "false"}, `unexpected argument "false": flags have the form --name=value`},
 		"an invalid variable": {
 			map[string]string{"CANDOR_WEBHOOK_PORT": "https"}, nil, `environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port for the admission webhooks.`,
@@ -165,7 +165,7 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 	}
 	const (
 		grace     = "must be between 0 and 24h"
-		retention = "must be 0, which keeps Findings, or at least 1m"
+		retention = "must be 0 (keep Findings forever) or at least 1m"
 		workers   = "must be between 1 and 64"
 		nothing   = "all controllers are disabled: enable at least one with --enable-NAME-controller"
 	)

@@ -15,19 +15,18 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// outbound configures connections to user-supplied URLs. Its flag names start with prefix.
+// outbound configures connections to user-supplied URLs. The names of the corresponding flags start with prefix.
 type outbound struct {
 	prefix  string
 	profile netguard.Profile
 	// allow and deny are comma-separated CIDRs, and bundle is the path of a file with CA certificates.
 	allow, deny, bundle string
-	// maxRedirects is the maximum number of redirects to follow.
-	maxRedirects int
+	maxRedirects        int
 	// proxy returns the proxy for a request. Defaults to the proxy configured in the environment.
 	proxy func(*http.Request) (*url.URL, error)
 }
 
-// guard returns a Guard for the profile, with allow and deny as exceptions.
+// guard returns a Guard that enforces o.profile. The networks in o.allow and o.deny override the profile.
 func (o outbound) guard() (*netguard.Guard, error) {
 	allow, deny := listed(o.allow), listed(o.deny)
 	_, allowErr := netguard.New(o.profile, netguard.Options{Allow: allow})
@@ -44,7 +43,7 @@ func (o outbound) guard() (*netguard.Guard, error) {
 	return netguard.New(o.profile, netguard.Options{Allow: allow, Deny: deny, Setting: EnvName(o.prefix + "-allow-cidrs")})
 }
 
-// client returns an HTTP client that connects only to allowed networks. The client reads at most maxBody bytes of a response.
+// client returns an HTTP client that connects only to networks that guard allows. The client reads at most maxBody bytes of a response.
 func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, error) {
 	var bundle []byte
 	if o.bundle != "" {
@@ -58,7 +57,7 @@ func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, er
 		options.Proxy = http.ProxyFromEnvironment
 	}
 	if o.profile == netguard.Tenant {
-		// The administrator chooses the proxy, so it can be in a network that is blocked for tenant URLs.
+		// The proxy is chosen by the administrator, so allow it even if its network is blocked for tenant URLs.
 		proxyGuard, err := netguard.New(netguard.Administrator, netguard.Options{})
 		if err != nil {
 			return nil, err
@@ -72,7 +71,7 @@ func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, er
 	return client, nil
 }
 
-// listed splits a list on commas and spaces.
+// listed splits text on commas and spaces.
 func listed(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }

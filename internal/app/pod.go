@@ -20,7 +20,7 @@ import (
 // namespaceFile is where Kubernetes mounts the name of the pod's namespace.
 const namespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
-// podNamespace returns the manager's namespace. It is empty outside a cluster if --pod-namespace is not set.
+// podNamespace returns the manager's namespace. Outside a cluster, it returns "" unless --pod-namespace is set.
 func (o *Options) podNamespace() string {
 	if o.PodNamespace != "" {
 		return o.PodNamespace
@@ -32,10 +32,11 @@ func (o *Options) podNamespace() string {
 	return strings.TrimSpace(string(content))
 }
 
-// leaseNamespace returns the namespace of the Lease. Outside a cluster, it is empty unless an option sets it.
+// leaseNamespace returns the namespace of the leader election Lease, which defaults to the pod's namespace. It returns "" if neither is
+// known.
 func (o *Options) leaseNamespace() string { return cmp.Or(o.LeaderElectionNamespace, o.podNamespace()) }
 
-// recordPodEvent records an event on the manager's pod, so that kubectl describe pod shows why the pod is not ready.
+// recordPodEvent records an event on the manager's pod, so that "kubectl describe pod" shows why the pod is not ready.
 func (b *builder) recordPodEvent(kind, reason, message string) {
 	namespace := b.options.podNamespace()
 	if b.options.PodName == "" || namespace == "" {

@@ -21,10 +21,10 @@ const (
 	flagReceiverPort        = "signal-receiver-port"
 	flagReceiverCertificate = "signal-receiver-cert-path"
 
-	// receiverConnections is the maximum number of connections to the signal receiver. receiverClientConnections is the maximum per IP
-	// address, so that a compromised pod cannot use up all connections to block signals about itself.
+	// receiverConnections caps the total number of connections to the signal receiver, and receiverClientConnections caps the number per IP
+	// address. Without the second limit, a compromised pod could block signals about itself by holding every connection open.
 	receiverConnections, receiverClientConnections = 512, 32
-	// receiverReadTimeout is the maximum time for a client to send a request.
+	// receiverReadTimeout is how long a client may take to send a request.
 	receiverReadTimeout = 10 * time.Second
 	// receiverWriteTimeout includes the time spent reading the body and calling the API server.
 	receiverWriteTimeout = 25 * time.Second
@@ -41,7 +41,7 @@ type ReceiverOptions struct {
 
 func (o *ReceiverOptions) addFlags(fs *flag.FlagSet) {
 	fs.IntVar(&o.Port, flagReceiverPort, 0, "HTTPS port for the signal receiver, for example 9444. 0 disables the receiver.")
-	fs.StringVar(&o.CertPath, flagReceiverCertificate, "", "Directory containing tls.crt and tls.key for the signal receiver. Defaults to the admission webhook certificate.")
+	fs.StringVar(&o.CertPath, flagReceiverCertificate, "", "Directory containing tls.crt and tls.key for the signal receiver. By default, the receiver uses the admission webhook certificate.")
 }
 
 func (o *Options) validateReceiver() error {

@@ -70,8 +70,8 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 	}
 }
 
-// startReceiver starts the signal receiver on a free port, with a certificate from a directory. It returns the receiver's address and a
-// function that stops it.
+// startReceiver starts the signal receiver on a free port, using the certificate in directory. It returns the address and a function that
+// stops the receiver.
 func startReceiver(t *testing.T, directory string, handler http.Handler) (address string, stop func() error) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -96,7 +96,7 @@ func startReceiver(t *testing.T, directory string, handler http.Handler) (addres
 	return listener.Addr().String(), stop
 }
 
-// writeCertificate writes a certificate and key for the given name.
+// writeCertificate writes a self-signed certificate and its key to folder. name is the certificate's common name.
 func writeCertificate(t *testing.T, folder, name string) {
 	t.Helper()
 	g := NewWithT(t)

@@ -45,19 +45,19 @@ type setup struct {
 	group string
 	// does describes the controller in its flag's usage text: "Run the NAME controller: DOES."
 	does string
-	// isOptional means that the controller is disabled by default.
+	// isOptional is true if the controller is disabled by default.
 	isOptional bool
 	// workers is the default number of concurrent reconciliations.
 	workers int
-	// short replaces name in the --controller-NAME-max-concurrent flag. Optional.
+	// short, if set, replaces name in the --controller-NAME-max-concurrent flag.
 	short string
-	// needs is the name of a controller that this one depends on, which must come earlier in setups. Optional.
+	// needs, if set, names a controller that this one depends on. The dependency must come earlier in setups.
 	needs string
 	// reports lists the classes of reports that the controller watches. Their CRDs might not be installed.
 	reports signals.Classes
 	add     func(*builder, int) error
-	// webhook registers the admission webhook for the kind. The manager serves it even if the controller is disabled. Otherwise, the API
-	// server could reject all writes to resources of that kind. Optional.
+	// webhook, if set, registers the kind's admission webhook. The webhook is served even if the controller is disabled, because the API
+	// server could otherwise reject all writes to resources of that kind.
 	webhook func(*builder) error
 }
 
@@ -66,8 +66,7 @@ func (s setup) workersFlag() string {
 	return "controller-" + cmp.Or(s.short, s.name) + "-max-concurrent"
 }
 
-// disablingFlag returns the flag that disables a controller or one that it depends on. It returns an empty string if the controller is
-// enabled.
+// disablingFlag returns the flag that has disabled s or its dependency. If both are enabled, it returns "".
 func (o *Options) disablingFlag(s setup) string {
 	for _, controller := range []string{s.name, s.needs} {
 		if controller != "" && !o.Controllers[controller].Enabled {
@@ -82,7 +81,7 @@ func setups() []setup {
 	return []setup{
 		{name: "report", group: findings, does: "create and update Findings from reports", workers: 8, reports: Classes(), add: addReports},
 		{name: "finding", group: findings, does: "determine the outcome of Findings and delete them after --finding-retention", workers: 8, add: addFindings},
-		{name: "explanation", group: findings, does: "send the requests in Explanations to the LLM and delete unused Explanations", workers: 1, add: addExplanations},
+		{name: "explanation", group: findings, does: "send pending LLM requests and delete unused Explanations", workers: 1, add: addExplanations},
 		{name: "signalpolicy", group: findings, does: "report the status of SignalPolicies", workers: 1, add: addSignalPolicies, webhook: serveSignalPolicies},
 		{name: "operatingpolicy", group: findings, does: "report the status of the OperatingPolicy and read exploit data", workers: 1, add: addOperatingPolicies},
 		{name: "suppression", group: findings, does: "report the status of Suppressions", workers: 1, add: addSuppressions, webhook: serveSuppressions},
@@ -91,8 +90,8 @@ func setups() []setup {
 		{name: "pipeline", group: fleet, does: "apply Pipelines to Fleet Management", workers: 1, add: addPipelines, webhook: servePipelines},
 		{name: "collector", group: fleet, does: "set remote attributes on collectors", workers: 4, add: addCollectors, webhook: serveCollectors},
 		{name: "policy", group: fleet, does: "report the status of RemoteAttributePolicies", workers: 4, add: addPolicies, webhook: serveRemoteAttributePolicies},
-		{name: "pipeline-discovery", group: fleet, needs: "pipeline", does: "create Pipelines for pipelines that already exist in Fleet Management", workers: 1, add: addPipelineDiscoveries, webhook: servePipelineDiscoveries},
-		{name: "collector-discovery", group: fleet, short: "discovery", needs: "collector", does: "create Collectors for collectors that are registered in Fleet Management", workers: 1, add: addCollectorDiscoveries, webhook: serveCollectorDiscoveries},
+		{name: "pipeline-discovery", group: fleet, needs: "pipeline", does: "import pipelines from Fleet Management as Pipeline resources", workers: 1, add: addPipelineDiscoveries, webhook: servePipelineDiscoveries},
+		{name: "collector-discovery", group: fleet, short: "discovery", needs: "collector", does: "import collectors from Fleet Management as Collector resources", workers: 1, add: addCollectorDiscoveries, webhook: serveCollectorDiscoveries},
 		{name: "external-sync", group: fleet, short: "sync", needs: "collector", does: "fetch collector attributes from ExternalAttributeSync sources", workers: 4, add: addExternalSyncs, webhook: serveExternalAttributeSyncs},
 		{name: "tenant-policy", group: fleet, does: "validate TenantPolicies", workers: 1, add: addTenantPolicies, webhook: serveTenantPolicies},
 	}
@@ -147,7 +146,7 @@ func newBuilder(mgr manager.Manager, options Options, parts Parts) (*builder, er
 		exploits:        &exploits.Store{},
 		providerChanged: make(chan event.GenericEvent),
 	}
-	// Without the operatingpolicy controller, there are no sources of exploit data.
+	// Start with empty data in case the operatingpolicy controller, which reads the sources, is disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
 	b.models, err = options.Models.newModels()
 	return b, err
@@ -173,7 +172,7 @@ func (b *builder) setUp(ctx context.Context) error {
 	return nil
 }
 
-// addController adds a controller unless it is disabled. Its webhook is added either way.
+// addController adds the controller for s if it is enabled. Disabling the controller does not disable its webhook.
 func (b *builder) addController(s setup) error {
 	log, workers := b.mgr.GetLogger().WithName("setup"), b.options.Controllers[s.name].Workers
 	if flag := b.options.disablingFlag(s); flag == "" {
@@ -193,7 +192,7 @@ func (b *builder) addController(s setup) error {
 	return s.webhook(b)
 }
 
-// logMissingCRDs logs any report CRDs that are missing. They can be installed later.
+// logMissingCRDs logs each report CRD that is not installed. A missing CRD is not an error, since it can be installed later.
 func (b *builder) logMissingCRDs(s setup) error {
 	for _, class := range s.reports {
 		installed, err := crdgate.CRDInstalled(b.mgr.GetRESTMapper(), class.Kind)
@@ -201,7 +200,7 @@ func (b *builder) logMissingCRDs(s setup) error {
 			return fmt.Errorf("looking for %s: %w", class.Kind.Kind, err)
 		}
 		if !installed {
-			b.mgr.GetLogger().WithName("setup").Info("CRD not found. Candor will read the reports once it is installed", "provider", class.Provider,
+			b.mgr.GetLogger().WithName("setup").Info("CRD not found. Candor will read the reports once the CRD is installed", "provider", class.Provider,
 				"kind", class.Kind.Kind, "remedy", class.Install)
 		}
 	}

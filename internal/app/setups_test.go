@@ -70,7 +70,7 @@ func TestEveryProviderHasInstallInstructions(t *testing.T) {
 	}
 }
 
-// The fleet provider reads Pipelines without their Go types, so a renamed field would not cause a compile error.
+// The fleet provider reads Pipelines as unstructured objects, so the compiler would not catch a renamed field.
 func TestTheProviderFleetReadsTheStatusOfAPipeline(t *testing.T) {
 	g := NewWithT(t)
 	read := func(status fleetmanagementv1alpha1.PipelineStatus) []signals.Report {

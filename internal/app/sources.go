@@ -20,7 +20,7 @@ const flagSourceSelector = "external-source-secret-label-selector"
 type SourceOptions struct {
 	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for sources.
 	AllowCIDRs, DenyCIDRs string
-	// SecretSelector is a label selector for the Secrets that can be used. If it is empty, all Secrets can be used.
+	// SecretSelector is a label selector that restricts which Secrets a source can use. If it is empty, all Secrets are allowed.
 	SecretSelector string
 	// TargetRate is the maximum number of fetches per second from one server or database. Zero means no limit. TargetBurst is the maximum
 	// burst.

@@ -23,8 +23,8 @@ import (
 // flushTimeout is the timeout for sending the remaining spans during shutdown.
 const flushTimeout = 5 * time.Second
 
-// tracingVariables are the environment variables that enable tracing. OpenTelemetry itself reads their values, along with the variables for
-// headers, certificates and sampling.
+// tracingVariables are the environment variables that enable tracing. Candor only checks whether they are set. The OpenTelemetry SDK reads
+// their values, as well as the variables for headers, certificates and sampling.
 var tracingVariables = []string{"OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"}
 
 func readTracing(lookup func(string) (string, bool)) bool {
@@ -54,7 +54,7 @@ func newTracing(ctx context.Context, options Options) (trace.TracerProvider, fun
 		return nil, nil, fmt.Errorf("tracing: OTEL_RESOURCE_ATTRIBUTES: %w", err)
 	}
 	log := ctrl.Log.WithName("tracing")
-	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Info("Cannot send spans", "error", err.Error()) }))
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Info("Failed to send spans", "error", err.Error()) }))
 	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(about))
 	return provider, func() error {
 		// ctx has already been canceled at this point.

@@ -25,25 +25,26 @@ const (
 	// webhookConnections is the maximum number of connections. It leaves room for idle connections from five API servers.
 	webhookConnections = 256
 	// webhookConcurrency is the maximum number of requests that are decoded and validated at the same time. Most requests take
-	// milliseconds, but the largest take 40 MiB and 200 ms.
+	// milliseconds, but the largest take 200 ms and use 40 MiB of memory.
 	webhookConcurrency = 1
-	// webhookSmallBody is the size in bytes up to which a body does not count towards webhookLargeBodies. It fits the old and new versions
-	// of most objects.
+	// webhookSmallBody is the size in bytes at which a body starts to count towards webhookLargeBodies. For most objects, the old and new
+	// versions together are smaller than this.
 	webhookSmallBody = 64 << 10
-	// webhookLargeBodies is the maximum number of bodies in memory that are larger than webhookSmallBody.
+	// webhookLargeBodies caps the number of large request bodies held in memory at once.
 	webhookLargeBodies = 8
-	// webhookMaxBody is the maximum size of a body. It fits the old and new versions of the largest object that etcd can store.
+	// webhookMaxBody is the maximum size of a request body in bytes. It leaves room for both the old and new versions of the largest object
+	// that etcd can store.
 	webhookMaxBody = 3 << 20
 	// webhookMaxElements is the maximum number of JSON fields, objects and list items in a request. A size limit alone is not enough,
 	// because a decoded "{}" can take up 100 bytes.
 	webhookMaxElements = 150_000
-	// webhookTimeout is how long the API server waits for a response: see timeoutSeconds in config/webhook.
+	// webhookTimeout is how long the API server waits for a response. It must match timeoutSeconds in config/webhook.
 	webhookTimeout = 5 * time.Second
-	// webhookIdleTimeout is longer than the 90 seconds after which the API server closes an idle connection.
+	// webhookIdleTimeout exceeds the API server's 90-second idle timeout, so that the API server closes idle connections first.
 	webhookIdleTimeout = 2 * time.Minute
 )
 
-// webhookServer is a webhook server like the one in controller-runtime, with additional limits.
+// webhookServer wraps controller-runtime's webhook server to add limits on connections and requests.
 type webhookServer struct {
 	webhook.Server
 	https *httpsServer
@@ -74,8 +75,8 @@ func (s *webhookServer) StartedChecker() healthz.Checker {
 	}
 }
 
-// limitRequests limits the size of requests and the number of concurrent calls to next. Requests over the limit wait until there is
-// capacity or the API server times out. A request counts only after its body has been read, so that slow clients do not block others.
+// limitRequests wraps next with limits on request size and concurrency. Oversized requests are rejected. Other requests wait up to
+// webhookTimeout for a free slot. The body is read before the slot is acquired, so that slow clients do not block others.
 func limitRequests(next http.Handler) http.Handler {
 	largeBodies, running := semaphore.NewWeighted(webhookLargeBodies), semaphore.NewWeighted(webhookConcurrency)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

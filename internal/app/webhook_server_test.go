@@ -52,7 +52,7 @@ func newPipelineWebhook(t *testing.T) http.Handler {
 	return webhooks.https.Handler
 }
 
-// reviewOf returns an admission request to create the object.
+// reviewOf returns an encoded AdmissionReview for a request to create object.
 func reviewOf(t *testing.T, object []byte) []byte {
 	t.Helper()
 	review, err := json.Marshal(admissionv1.AdmissionReview{
@@ -123,7 +123,7 @@ func heapInUse() uint64 {
 	return m.HeapAlloc
 }
 
-// highestHeap samples the heap until stop is closed.
+// highestHeap samples the heap size until stop is closed and returns the peak in bytes.
 func highestHeap(stop <-chan struct{}) (highest uint64) {
 	for {
 		select {

@@ -27,8 +27,8 @@ const (
 	reasonWebhooksServed    = "WebhooksServed"
 )
 
-// certificateSource is the source of the webhook certificate: a directory, or a Secret where the manager stores its own certificate. If
-// both are empty, the webhooks are disabled.
+// certificateSource describes where the webhook certificate comes from. It is either read from folder or issued by the manager and stored
+// in secret. If both fields are empty, the webhooks are disabled.
 type certificateSource struct {
 	folder  string
 	secret  client.ObjectKey
@@ -69,13 +69,13 @@ func (s certificateSource) String() string {
 	return "Secret " + s.secret.String()
 }
 
-// newCertificate returns an empty certificate for the webhooks. It uses the real clock even in tests because the API server also validates
-// the certificate.
+// newCertificate returns an empty Certificate for the webhooks. Even tests must use the real clock here, because the API server validates
+// the certificate against the real time.
 func newCertificate() *webhookcert.Certificate {
 	return &webhookcert.Certificate{Clock: clock.RealClock{}}
 }
 
-// addCertificate adds a runnable that loads or renews the certificate, and a readiness check for the webhooks.
+// addCertificate adds a runnable that keeps c up to date. It also adds a readiness check for the webhooks.
 func (b *builder) addCertificate(c *webhookcert.Certificate, from certificateSource) error {
 	log := b.mgr.GetLogger().WithName("setup")
 	if b.webhooks = !from.off(); !b.webhooks {
@@ -104,14 +104,14 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, from certificateSou
 	return nil
 }
 
-// withoutWebhooks returns an error for options that require webhooks, and logs a message for options that are only partly effective without
-// them.
+// withoutWebhooks checks the options when the webhooks are disabled. If an option requires webhooks, it returns an error. If an option is
+// only partly effective without them, it logs a message.
 func (b *builder) withoutWebhooks() error {
 	if b.options.Fleet.AuthorizeDiscoveries {
 		return errors.New("--enforce-cross-namespace-discovery-authz: requires the admission webhooks: set --webhook-cert-secret or --webhook-cert-path")
 	}
 	if b.options.Fleet.EnforceTenantPolicies {
-		b.mgr.GetLogger().WithName("setup").Info("TenantPolicies without spec.namespaceSelector are not enforced because they require the admission webhooks",
+		b.mgr.GetLogger().WithName("setup").Info("TenantPolicies without spec.namespaceSelector will not be enforced because the admission webhooks are disabled",
 			"remedy", "set --webhook-cert-secret or --webhook-cert-path")
 	}
 	return nil
@@ -128,8 +128,8 @@ func (b *builder) keeper(c *webhookcert.Certificate, from certificateSource) (ma
 	}, err
 }
 
-// announceCertificate returns a function that logs whether the certificate was loaded or renewed. The function also records an event on the
-// pod for each new error, and when the error is resolved.
+// announceCertificate returns a Certificate.OnChange callback that logs each change. The callback also records an event on the pod when an
+// error occurs or clears.
 func (b *builder) announceCertificate() func(error) {
 	log, failed := b.mgr.GetLogger().WithName("webhooks"), false
 	return func(problem error) {

@@ -16,10 +16,11 @@ import (
 	"github.com/candor-dev/candor/internal/listwatch"
 )
 
-// NewCache returns a cache for one namespaced kind. It reads the metadata and the given fields of each object, such as "report.artifact",
-// and stores the result of transform. failed is called for each failed list or watch.
+// NewCache returns a cache for one namespaced kind. The cache decodes only the metadata and the paths in fields, such as "report.artifact".
+// It passes each object through transform before storing it. failed is called whenever a list or watch request fails.
 //
-// The cache does not use API discovery, which can return kinds whose CRD was deleted. Reads do not start watches.
+// The cache avoids API discovery, because discovery can still list a kind after its CRD has been deleted. Reading from the cache never
+// starts a watch.
 func NewCache(
 	c cluster.Cluster, kind schema.GroupVersionKind, fields []string, transform toolscache.TransformFunc, failed func(error),
 ) (cache.Cache, error) {

@@ -34,7 +34,7 @@ const (
 	Absent
 	// Starting means that the initial list has not completed yet.
 	Starting
-	// Serving means that Reader returns the cache.
+	// Serving means that the cache has synced and is available from Reader.
 	Serving
 )
 
@@ -45,19 +45,20 @@ type State struct {
 	Err error
 }
 
-// retryAfter is the retry delay after an error. Otherwise, only changes to the CRD trigger a check.
+// retryAfter is the delay before a failed check of the CRD is retried. Successful checks are not repeated on a timer.
 const retryAfter = 5 * time.Second
 
-// Gate watches a CRD and, while the CRD is established, its custom resources.
+// Gate watches a CRD. While the CRD is established, the Gate also watches the CRD's custom resources.
 type Gate struct {
 	// CRD is the name of the CRD, and Kind is the kind of its custom resources.
 	CRD  string
 	Kind schema.GroupVersionKind
-	// Metadata watches the CRD by name, so it needs no permissions on other CRDs.
+	// Metadata is used to watch the CRD. The watch selects the CRD by name, so it needs no permissions on other CRDs.
 	Metadata metadata.Interface
-	// Live reads the CRD without a cache, because its metadata does not contain the Established condition.
+	// Live reads the full CRD from the API server, because the metadata watch does not include the Established condition.
 	Live client.Reader
-	// NewCache returns a cache for Kind. Each watch has its own cache. NewCache must call failed for each failed list or watch.
+	// NewCache returns a cache for Kind. It is called each time the watch starts. The cache must call failed whenever a list or watch
+	// request fails.
 	NewCache func(failed func(error)) (cache.Cache, error)
 	// Activate adds indexes and event handlers to a cache before it starts. ctx is canceled when the watch ends.
 	Activate func(ctx context.Context, c cache.Cache) error
@@ -65,7 +66,7 @@ type Gate struct {
 	OnChange func(context.Context, State)
 	Log      logr.Logger
 
-	// ctx is the context passed to Start, for calls that must outlive a watch.
+	// ctx is the context that was passed to Start. It is used for calls that must outlive a watch.
 	ctx context.Context
 	// changed triggers a check of the CRD.
 	changed chan struct{}
@@ -91,7 +92,7 @@ func (g *Gate) State() State {
 	return g.state
 }
 
-// Reader returns the cache. It returns false until the initial list has completed.
+// Reader returns the cache. The second result is false until the cache has synced.
 func (g *Gate) Reader() (client.Reader, bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -116,13 +117,13 @@ func (g *Gate) Start(ctx context.Context) error {
 		case <-timer.C:
 		}
 		if err := g.reconcile(ctx); err != nil && ctx.Err() == nil {
-			g.Log.Error(err, "Cannot watch reports, retrying", "crd", g.CRD, "after", retryAfter.String())
+			g.Log.Error(err, "Failed to watch reports, retrying", "crd", g.CRD, "after", retryAfter.String())
 			timer.Reset(retryAfter)
 		}
 	}
 }
 
-// trigger makes Start check the CRD.
+// trigger schedules a check of the CRD. It never blocks.
 func (g *Gate) trigger(any) {
 	select {
 	case g.changed <- struct{}{}:
@@ -140,7 +141,7 @@ func (g *Gate) newCRDInformer() toolscache.SharedIndexInformer {
 		AddFunc: g.trigger, UpdateFunc: func(_, updated any) { g.trigger(updated) }, DeleteFunc: g.trigger,
 	})
 	if err != nil {
-		g.Log.Error(err, "Cannot watch the CRD", "crd", g.CRD)
+		g.Log.Error(err, "Failed to watch the CRD", "crd", g.CRD)
 	}
 	return informer
 }
@@ -156,7 +157,7 @@ func (g *Gate) reconcile(ctx context.Context) error {
 	}
 	if g.active != nil && g.active.crd != crd {
 		g.deactivate()
-		g.Log.Info("The CRD was deleted or recreated. Existing Findings are kept", "crd", g.CRD)
+		g.Log.Info("The CRD was deleted or recreated. Existing Findings will be kept", "crd", g.CRD)
 	}
 	state := g.State()
 	switch {
@@ -172,7 +173,8 @@ func (g *Gate) reconcile(ctx context.Context) error {
 	}
 }
 
-// probe clears the error if a list succeeds again. The watch only reports failures.
+// probe sends a list request and clears the gate's error if the request succeeds. This is needed because the watch reports failures but not
+// recovery.
 func (g *Gate) probe(ctx context.Context) error {
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(g.Kind.GroupVersion().WithKind(g.Kind.Kind + "List"))
@@ -233,7 +235,7 @@ func (g *Gate) run(ctx context.Context, active *activation) {
 	}
 }
 
-// watchFailed records every error during the initial list. After that, it records only errors that retrying cannot fix.
+// watchFailed records err in the gate's state. During the initial list, every error is recorded. After that, only permanent errors are.
 func (g *Gate) watchFailed(active *activation, err error) {
 	switch phase := g.State().Phase; {
 	case phase == Starting:
@@ -260,8 +262,8 @@ func (g *Gate) deactivate() {
 	<-active.done
 }
 
-// setState changes the state, calls OnChange, and reports whether the state changed. source is the watch that reports the state, or nil.
-// The state does not change if source is no longer active.
+// setState stores state and reports whether it changed. On a change, it calls OnChange. source is the watch that the update comes from, or
+// nil if no watch is running. Updates from a stopped watch are ignored.
 func (g *Gate) setState(source *activation, state State) bool {
 	g.notifying.Lock()
 	defer g.notifying.Unlock()

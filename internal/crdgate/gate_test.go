@@ -26,7 +26,7 @@ const crdName = "vulnerabilityreports.aquasecurity.github.io"
 
 var errUnavailable = errors.New("the API server is not available")
 
-// fakeCluster is a cluster with at most one CRD, and the gate for it.
+// fakeCluster simulates a cluster that has at most one CRD. It embeds the Gate under test.
 type fakeCluster struct {
 	*Gate
 	mu sync.Mutex

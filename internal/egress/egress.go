@@ -27,9 +27,10 @@ const (
 )
 
 var (
-	// ErrRedirect is returned for a redirect that the client does not follow. Following all redirects could send credentials to other servers.
-	ErrRedirect = errors.New("the server responded with a redirect that is not followed")
-	// ErrBodyTooLarge is returned when a response body is read beyond Options.MaxBody.
+	// ErrRedirect is returned when the client refuses to follow a redirect. Redirects are restricted because they can leak credentials to
+	// other servers.
+	ErrRedirect = errors.New("the server responded with a redirect that was not followed")
+	// ErrBodyTooLarge is returned when reading a response body that exceeds Options.MaxBody.
 	ErrBodyTooLarge = errors.New("the response is too large")
 )
 
@@ -37,13 +38,13 @@ var (
 type Options struct {
 	// Guard checks the host of each request and the IP address of each connection. Required.
 	Guard *netguard.Guard
-	// Proxy returns the proxy for a request. If it is nil, no proxy is used. Because the proxy resolves the request's host, Guard can only
-	// check the host name and the proxy's IP address.
+	// Proxy returns the proxy for a request. If Proxy is nil, no proxy is used. A proxy resolves the destination itself, so only the
+	// destination's host name and the proxy's IP address can be checked.
 	Proxy func(*http.Request) (*url.URL, error)
 	// ProxyGuard checks connections to the proxy. Defaults to Guard.
 	ProxyGuard *netguard.Guard
-	// MaxRedirects is the maximum number of consecutive redirects that the client follows for requests without a body. Guard checks
-	// each target. Redirects from https to http are rejected, and credentials are not sent to another origin.
+	// MaxRedirects is the maximum number of consecutive redirects to follow. Guard checks each target. The client never redirects a request
+	// that has a body, downgrades from https to http, or forwards credentials to another origin.
 	MaxRedirects int
 	// CABundle contains PEM certificates that are trusted in addition to the system roots.
 	CABundle []byte
@@ -51,8 +52,8 @@ type Options struct {
 	MaxBody int64
 }
 
-// NewClient returns a client that can be shared by all requests to a server. The client has no timeout. Set a deadline on each request's
-// context; it also covers reading the body.
+// NewClient returns an HTTP client that is safe for concurrent use. The client has no timeout, so set a deadline on each request's context.
+// The deadline also applies to reading the body.
 func NewClient(options Options) (*http.Client, error) {
 	if options.Guard == nil {
 		return nil, errors.New("Options.Guard is required")
@@ -98,13 +99,14 @@ type transport struct {
 	maxRedirects int
 	next         *http.Transport
 
-	// proxied sends the requests for which proxy returns an address. proxied and proxy are nil unless Options.ProxyGuard is set.
+	// If proxy returns an address for a request, the request is sent through proxied instead of next. These two fields are set only if both
+	// Options.Proxy and Options.ProxyGuard are set.
 	proxied *http.Transport
 	proxy   func(*http.Request) (*url.URL, error)
 }
 
-// RoundTrip implements http.RoundTripper. It follows redirects itself, because http.Client returns some of them as responses, includes
-// the Location of others in errors, and sends credentials to other ports and schemes.
+// RoundTrip implements http.RoundTripper. It follows redirects itself instead of leaving them to http.Client. http.Client would return some
+// redirects as ordinary responses, leak the Location header in errors, and forward credentials to other ports and schemes.
 func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	for followed := 0; ; followed++ {
 		response, err := t.send(request)
@@ -148,7 +150,7 @@ func (t *transport) CloseIdleConnections() {
 	}
 }
 
-// describeTarget returns the target of a redirect for an error message, without credentials or query parameters.
+// describeTarget formats a redirect's target for use in an error message. It strips credentials and query parameters.
 func describeTarget(response *http.Response) string {
 	location, err := response.Location()
 	if err != nil {
@@ -158,7 +160,7 @@ func describeTarget(response *http.Response) string {
 	return fmt.Sprintf(" to %.100q", address)
 }
 
-// body replaces the error from http.MaxBytesReader with ErrBodyTooLarge.
+// body wraps a response body and translates http.MaxBytesError into ErrBodyTooLarge.
 type body struct{ io.ReadCloser }
 
 func (b body) Read(p []byte) (int, error) {
@@ -169,7 +171,7 @@ func (b body) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// hideProxyErrors replaces errors from proxy, which can include the proxy password.
+// hideProxyErrors wraps proxy and replaces its errors with a generic one. The original errors can contain the proxy password.
 func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	if proxy == nil {
 		return nil
@@ -183,8 +185,8 @@ func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Req
 	}
 }
 
-// requireProxy returns an error for requests that would bypass the proxy, because ProxyGuard would otherwise be applied to the server's
-// address.
+// requireProxy wraps proxy so that a request fails if no proxy is selected. Otherwise, the request would connect directly to the server,
+// and ProxyGuard would check that connection instead of Guard.
 func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	return func(request *http.Request) (*url.URL, error) {
 		address, err := proxy(request)
@@ -195,8 +197,8 @@ func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Reques
 	}
 }
 
-// Roots returns the system roots plus the certificates in a PEM bundle, which may include comments. If the bundle is empty, it returns nil,
-// which makes crypto/tls use the system roots. Errors never include private keys from the bundle.
+// Roots returns a pool of the system roots and the PEM certificates in bundle. The bundle may contain comments. If bundle is empty, Roots
+// returns nil, which makes crypto/tls use the system roots. Errors never include private keys from the bundle.
 func Roots(bundle []byte) (*x509.CertPool, error) {
 	if len(bundle) == 0 {
 		return nil, nil
@@ -217,7 +219,7 @@ func Roots(bundle []byte) (*x509.CertPool, error) {
 		}
 		roots.AddCert(certificate)
 	}
-	const format = "a certificate is base64 text between the lines -----BEGIN CERTIFICATE----- and -----END CERTIFICATE-----"
+	const format = "each certificate must be base64 text between the lines -----BEGIN CERTIFICATE----- and -----END CERTIFICATE-----"
 	// pem.Decode skips malformed blocks, so compare the number of decoded blocks with the number of BEGIN lines.
 	switch total := bytes.Count(bundle, []byte("-----BEGIN ")); {
 	case total == 0:

@@ -35,7 +35,7 @@ func administrator(t *testing.T, options netguard.Options) *netguard.Guard {
 	return guard
 }
 
-// newTestClient returns a client with defaults for Guard and MaxBody.
+// newTestClient returns a client that limits response bodies to maxBody. options.Guard defaults to the Administrator profile.
 func newTestClient(t *testing.T, options Options) *http.Client {
 	t.Helper()
 	if options.Guard == nil {
@@ -66,7 +66,7 @@ func overTLS(s *httptest.Server) {
 
 func hello(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, "hello over "+r.Proto) }
 
-// post sends a request and returns the response body. Errors do not have the prefix that http.Client adds.
+// post sends a POST request and returns the response body. It unwraps the url.Error that http.Client returns.
 func post(ctx context.Context, client *http.Client, address string) (string, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, address, strings.NewReader("{}"))
 	if err != nil {
@@ -335,7 +335,7 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 	}
 }
 
-// resolverOf returns a resolver that responds to each query for an IPv4 address with the next address from the list.
+// resolverOf returns a resolver that serves the given addresses in order, one per A query.
 func resolverOf(addresses ...string) *net.Resolver {
 	next := make(chan netip.Addr, len(addresses))
 	for _, address := range addresses {
@@ -348,7 +348,8 @@ func resolverOf(addresses ...string) *net.Resolver {
 	}}
 }
 
-// respondToQuery responds to one DNS query over TCP, where the length precedes the message. Only IPv4 addresses are supported.
+// respondToQuery responds to one DNS query. It uses TCP framing, in which each message is prefixed with its length. Only A records are
+// supported.
 func respondToQuery(connection net.Conn, next <-chan netip.Addr) {
 	defer func() { _ = connection.Close() }()
 	var length [2]byte

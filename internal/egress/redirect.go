@@ -13,15 +13,15 @@ import (
 // harmlessHeaders are the headers that may be forwarded to another origin. Any other header could carry credentials.
 var harmlessHeaders = []string{"Accept", "User-Agent", "If-None-Match", "If-Modified-Since"}
 
-// isRedirect reports whether a response has a 3xx status, other than a 304 in response to a conditional request.
+// isRedirect reports whether response has a 3xx status. If request is conditional, 304 Not Modified does not count as a redirect.
 func isRedirect(request *http.Request, response *http.Response) bool {
 	status := response.StatusCode
 	conditional := request.Header.Get("If-None-Match") != "" || request.Header.Get("If-Modified-Since") != ""
 	return status >= 300 && status <= 399 && (status != http.StatusNotModified || !conditional)
 }
 
-// nextRequest returns the request that follows a redirect, or an error if the redirect is not allowed. followed is the number of
-// redirects before this one.
+// nextRequest builds the request for a redirect's target. It returns an error if the redirect is not allowed. followed is the number of
+// redirects followed so far.
 func (t *transport) nextRequest(request *http.Request, response *http.Response, followed int) (*http.Request, error) {
 	reject := func(reason string) error {
 		return fmt.Errorf("%w: status %d%s: %s", ErrRedirect, response.StatusCode, describeTarget(response), reason)
@@ -38,7 +38,7 @@ func (t *transport) nextRequest(request *http.Request, response *http.Response, 
 	case strings.EqualFold(request.URL.Scheme, "https") && !strings.EqualFold(location.Scheme, "https"):
 		return nil, reject("redirects from https to http are not allowed")
 	case request.Body != nil && request.Body != http.NoBody:
-		return nil, reject("requests with a body are not redirected")
+		return nil, reject("requests with a body cannot be redirected")
 	}
 	next := request.Clone(request.Context())
 	location.User, location.Fragment, location.RawFragment = nil, "", ""
@@ -66,7 +66,7 @@ func canFollow(status int) bool {
 	}
 }
 
-// origin returns the scheme, host and port of a URL. Credentials are only sent to the same origin.
+// origin returns u's scheme, host and port in a normalized form that can be compared.
 func origin(u *url.URL) string {
 	scheme, port := strings.ToLower(u.Scheme), u.Port()
 	if port == "" {

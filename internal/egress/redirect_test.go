@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// get sends a request without a body and returns the response status and body. Errors do not have the prefix that http.Client adds.
+// get sends a request without a body and returns the response status and body. It unwraps the url.Error that http.Client returns.
 func get(ctx context.Context, client *http.Client, method, address string, header http.Header) (string, error) {
 	request, err := http.NewRequestWithContext(ctx, method, address, http.NoBody)
 	if err != nil {
@@ -255,7 +255,7 @@ func TestRequestsWithABodyAreNotRedirected(t *testing.T) {
 		http.Redirect(w, r, "/end", http.StatusTemporaryRedirect)
 	})
 	_, err := post(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), server.URL)
-	NewWithT(t).Expect(err).To(MatchError(HaveSuffix("requests with a body are not redirected")))
+	NewWithT(t).Expect(err).To(MatchError(HaveSuffix("requests with a body cannot be redirected")))
 }
 
 func TestNotModifiedIsReturnedForConditionalRequests(t *testing.T) {

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fault defines an error type that determines how controllers retry. Clients convert errors from external APIs to this type.
+// Package fault defines an error type that determines how controllers retry. Clients of external APIs convert their errors to this type.
 package fault
 
 import (
@@ -23,12 +23,12 @@ const (
 	NotFound
 )
 
-// Fault is an error with a reason for users and a Kind for controllers.
+// Fault is a classified error. Its Kind determines how the controller retries, and its Reason is shown to users.
 type Fault struct {
 	Kind Kind
 	// Reason is used as the condition's reason.
 	Reason string
-	// After is the delay for Wait.
+	// After is the retry delay. It applies only if Kind is Wait.
 	After time.Duration
 	// Unclear means that the state of the resource is unknown, for example because a server is unavailable.
 	Unclear bool

@@ -12,8 +12,8 @@ import (
 
 const maxRetryAfter = time.Hour
 
-// RetryAfter returns the delay in a Retry-After header, which is either a number of seconds or a date. The delay is capped at one hour. It
-// is zero if the header is empty or invalid.
+// RetryAfter parses a Retry-After header and returns the delay, capped at one hour. The header can be a number of seconds or a date. If it
+// is empty or invalid, the delay is zero.
 func RetryAfter(header string, now time.Time) time.Duration {
 	wait := time.Duration(0)
 	if seconds, err := strconv.ParseUint(strings.TrimSpace(header), 10, 31); err == nil {

@@ -24,7 +24,7 @@ import (
 const (
 	// conflictWait is the retry delay after a conflict.
 	conflictWait = 100 * time.Millisecond
-	// pendingRecheck is the time until the next reconciliation after ErrPending, if nothing triggers one earlier.
+	// pendingRecheck is the requeue delay after ErrPending. It is a fallback in case nothing else triggers a reconciliation.
 	pendingRecheck = time.Minute
 )
 
@@ -36,11 +36,11 @@ var ErrPending = errors.New("the work continues in another goroutine")
 type Object interface {
 	client.Object
 	StatusConditions() *[]metav1.Condition
-	// ObservedGeneration is nil for kinds whose spec Candor writes.
+	// ObservedGeneration returns a pointer to status.observedGeneration. It returns nil if Candor itself writes the kind's spec.
 	ObservedGeneration() *int64
 }
 
-// Syncer is the part of a reconciliation that is specific to a kind.
+// Syncer implements the kind-specific part of a reconciliation.
 type Syncer[T Object] interface {
 	// Sync applies the spec of obj and updates its status in memory.
 	Sync(ctx context.Context, obj T) (Outcome, error)
@@ -57,13 +57,13 @@ type Deleter[T Object] interface {
 // Outcome is the result of a successful Sync.
 type Outcome struct {
 	Reason, Message string
-	// Status is the condition's status. Defaults to True. False does not cause a retry.
+	// Status is the condition's status. It defaults to True. Setting it to False does not cause a retry.
 	Status metav1.ConditionStatus
 	// PollAfter is the time until the next reconciliation. If it is zero, only events trigger a reconciliation.
 	PollAfter time.Duration
 	// EventMessage, if set, replaces Message in the event.
 	EventMessage string
-	// Silent means that no event is recorded.
+	// Silent prevents an event from being recorded.
 	Silent bool
 	// Gone means that Sync deleted the object, so the status is not updated.
 	Gone bool
@@ -71,18 +71,19 @@ type Outcome struct {
 	AfterStatusUpdate func()
 }
 
-// Reconciler reconciles the objects of a kind.
+// Reconciler reconciles objects of type T. It calls Syncer and reports the result in conditions and events.
 type Reconciler[T Object] struct {
 	Client   client.Client
 	Recorder events.EventRecorder
 	Syncer   Syncer[T]
 	// Condition is the type of the condition that reports the result.
 	Condition string
-	// Summary is the type of an optional second condition with the same result. It stays True if the result is Unknown.
+	// Summary is the type of an optional second condition that mirrors Condition. If it is already True for the current generation, an
+	// Unclear fault leaves it unchanged.
 	Summary string
 	// Finalizer is removed after Delete has succeeded.
 	Finalizer string
-	// Now returns the current time, for condition timestamps.
+	// Now returns the current time. It is used for condition timestamps.
 	Now func() time.Time
 }
 
@@ -104,8 +105,9 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, erro
 	return r.report(ctx, before, obj, newResult(outcome, err))
 }
 
-// EnsureFinalizer adds a finalizer to obj and persists it. Call it immediately before the first write outside the cluster, so that objects
-// without external resources can be deleted while the manager is not running. In-memory changes to obj's status are preserved.
+// EnsureFinalizer adds finalizer to obj and persists the change. Call it immediately before the first write outside the cluster. That way,
+// objects without external resources have no finalizer and can be deleted while the manager is down. In-memory changes to obj's status are
+// preserved.
 func EnsureFinalizer(ctx context.Context, c client.Writer, obj client.Object, finalizer string) error {
 	if err := updateFinalizers(ctx, c, obj, finalizer, controllerutil.AddFinalizer); err != nil {
 		return fmt.Errorf("adding the finalizer: %w", err)
@@ -113,13 +115,13 @@ func EnsureFinalizer(ctx context.Context, c client.Writer, obj client.Object, fi
 	return nil
 }
 
-// RemoveFinalizer removes a finalizer from an object that no longer needs it. In-memory changes to obj's status are preserved.
+// RemoveFinalizer removes finalizer from obj and persists the change. In-memory changes to obj's status are preserved.
 func RemoveFinalizer(ctx context.Context, c client.Writer, obj client.Object, finalizer string) error {
 	return updateFinalizers(ctx, c, obj, finalizer, controllerutil.RemoveFinalizer)
 }
 
-// updateFinalizers changes only the finalizers of obj. It sends a patch instead of an update, because the cache drops metadata that no
-// controller reads. An update would remove this metadata from the stored object.
+// updateFinalizers patches obj's finalizers. It avoids a full update because cached objects lack some metadata, which an update would erase
+// from the stored object.
 func updateFinalizers(ctx context.Context, c client.Writer, obj client.Object, finalizer string, update func(client.Object, string) bool) error {
 	updated := obj.DeepCopyObject().(client.Object)
 	if !update(updated, finalizer) {
@@ -149,7 +151,7 @@ func (r *Reconciler[T]) finalize(ctx context.Context, obj T) (ctrl.Result, error
 	return retryConflict(client.IgnoreNotFound(RemoveFinalizer(ctx, r.Client, obj, r.Finalizer)))
 }
 
-// report stores the result in the status. It records an event only afterwards, because the update can fail.
+// report stores result in obj's status. The event is recorded only after the status update has succeeded.
 func (r *Reconciler[T]) report(ctx context.Context, before, obj T, result result) (ctrl.Result, error) {
 	changed := result.setConditions(r.Condition, r.Summary, obj, r.Now())
 	if !equality.Semantic.DeepEqual(before, obj) {
@@ -166,7 +168,8 @@ func (r *Reconciler[T]) report(ctx context.Context, before, obj T, result result
 	return result.reconcileResult()
 }
 
-// retryConflict turns a conflict into a requeue after a short delay so that it is not logged as an error.
+// retryConflict requeues after conflictWait if err is a conflict. This keeps conflicts out of the error log. Other errors are returned
+// unchanged.
 func retryConflict(err error) (ctrl.Result, error) {
 	if apierrors.IsConflict(err) {
 		return ctrl.Result{RequeueAfter: conflictWait}, nil

@@ -157,7 +157,7 @@ func TestFailedStatusUpdateCausesNoEvent(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
 			f.statusErr = test.statusErr
-			result, err := f.reconcile(syncer(returns(Outcome{Reason: "Active", AfterStatusUpdate: func() { t.Error("Then was called before the status was stored") }})))
+			result, err := f.reconcile(syncer(returns(Outcome{Reason: "Active", AfterStatusUpdate: func() { t.Error("AfterStatusUpdate was called before the status was stored") }})))
 			if test.err == nil {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {

@@ -18,8 +18,7 @@ import (
 )
 
 const (
-	// terminalRecheck is the time until the next reconciliation after an error in the spec. A recheck is needed because the rules that the
-	// spec violates can change.
+	// terminalRecheck is the requeue delay after a Terminal fault. Validation rules can change, so a rejected spec may be accepted later.
 	terminalRecheck = 30 * time.Minute
 	// reasonFailed is the default reason for errors.
 	reasonFailed = "Failed"
@@ -32,7 +31,7 @@ const (
 // result is the result of Sync or Delete. It determines the condition, the event and the return value of Reconcile.
 type result struct {
 	Outcome
-	// fault is nil on success. err is the original error, which wraps the fault.
+	// fault is the classification of err, the original error. Both are nil on success.
 	fault *fault.Fault
 	err   error
 }
@@ -50,8 +49,8 @@ func newResult(o Outcome, err error) result {
 	return result{o, f, err}
 }
 
-// setConditions stores the result in obj and reports whether the status or the reason changed. It does not update observedGeneration if the
-// error will be retried.
+// setConditions stores the result in obj's conditions and reports whether the main condition's status or reason changed. It updates
+// observedGeneration only on success or after a Terminal fault.
 func (r result) setConditions(condition, summary string, obj Object, now time.Time) bool {
 	if summary != "" && (!r.unclear() || !isTrue(obj, summary)) {
 		SetCondition(obj, now, metav1.Condition{Type: summary, Status: r.Status, Reason: r.Reason, Message: r.Message})

@@ -18,18 +18,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// BuilderFor returns a builder that watches a kind for changes to the spec, and for updates that match one of the predicates. Status
-// updates do not trigger a reconciliation.
+// BuilderFor returns a controller builder for object's kind. An update triggers a reconciliation only if it changes the generation or
+// matches one of the predicates.
 func BuilderFor(mgr manager.Manager, options controller.Options, name string, object client.Object, predicates ...predicate.Predicate) *builder.Builder {
 	return ctrl.NewControllerManagedBy(mgr).Named(name).WithOptions(options).
 		For(object, builder.WithPredicates(predicate.Or(append(predicates, predicate.GenerationChangedPredicate{})...)))
 }
 
-// Requests returns a request for each object in a list. Errors are logged, because event handlers cannot return them.
+// Requests lists the objects that match options and returns a reconcile request for each. Errors are logged, because event handlers cannot
+// return them.
 func Requests(ctx context.Context, c client.Reader, list client.ObjectList, options ...client.ListOption) []reconcile.Request {
 	options = append(options, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err := c.List(ctx, list, options...); err != nil {
-		logf.FromContext(ctx).Error(err, "Cannot list the resources to reconcile")
+		logf.FromContext(ctx).Error(err, "Failed to list the resources to reconcile")
 		return nil
 	}
 	var all []reconcile.Request
@@ -38,7 +39,7 @@ func Requests(ctx context.Context, c client.Reader, list client.ObjectList, opti
 		return nil
 	})
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "Cannot read the list of resources to reconcile")
+		logf.FromContext(ctx).Error(err, "Failed to read the list of resources to reconcile")
 	}
 	return all
 }

@@ -26,7 +26,7 @@ var metadataFields = []string{
 	"metadata.labels", "metadata.annotations", "metadata.ownerReferences",
 }
 
-// Unstructured returns a function that decodes the metadata and the given fields of an object. A field is a path such as
+// Unstructured returns a Decode function that produces unstructured objects. It decodes only the metadata and the paths in fields, such as
 // "report.artifact".
 func Unstructured(kind schema.GroupVersionKind, fields []string) Decode {
 	selected := sparse.Of(slices.Concat(metadataFields, fields)...)
@@ -45,7 +45,7 @@ func Unstructured(kind schema.GroupVersionKind, fields []string) Decode {
 	}
 }
 
-// Typed returns a function that decodes objects into a Go type, dropping their managed fields.
+// Typed returns a Decode function that produces objects of type T. It skips metadata.managedFields.
 func Typed[T any, P interface {
 	*T
 	client.Object

@@ -1,9 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package listwatch provides a memory-efficient ListerWatcher for informers. It reads lists in pages, and decodes and transforms each
-// object as the response arrives. By default, client-go informers start with a streaming list, which uses several times more CPU and memory
-// in the manager and the API server.
+// Package listwatch provides a memory-efficient ListerWatcher for informers. Lists are paginated, and each object is decoded and
+// transformed as it arrives. By default, client-go informers start with a streaming list instead. That takes several times as much CPU and
+// memory, both in the manager and in the API server.
 package listwatch
 
 import (
@@ -41,7 +41,8 @@ type Source struct {
 	transform toolscache.TransformFunc
 }
 
-// New returns a Source for all objects of a resource. The informer stores the result of transform for each decoded object.
+// New returns a Source that lists and watches resource in all namespaces. Each object is decoded with decode and then passed through
+// transform.
 func New(
 	config *rest.Config, httpClient *http.Client, resource schema.GroupVersionResource, decode Decode, transform toolscache.TransformFunc,
 ) (*Source, error) {
@@ -98,7 +99,7 @@ func (s *Source) page(ctx context.Context, options metav1.ListOptions) (runtime.
 	return list, nil
 }
 
-// get sends a request. It disables compression to save CPU time.
+// get sends a list or watch request and returns the response body. It disables compression to save CPU time.
 func (s *Source) get(ctx context.Context, options metav1.ListOptions) (io.ReadCloser, error) {
 	return s.client.Get().AbsPath(s.path...).VersionedParams(&options, metav1.ParameterCodec).
 		SetHeader("Accept", runtime.ContentTypeJSON).SetHeader("Accept-Encoding", "identity").Stream(ctx)
@@ -122,7 +123,7 @@ func (s *Source) list(d *jsontext.Decoder) (*metainternalversion.List, error) {
 		}
 	})
 	if err == nil && !complete {
-		err = errors.New("the response has no items") // an empty list would remove all objects from the cache
+		err = errors.New("the response has no items") // treating this as an empty list would clear the cache
 	}
 	return list, err
 }

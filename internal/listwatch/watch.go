@@ -44,7 +44,8 @@ func (e *events) Close() { _ = e.body.Close() }
 func (e *events) Decode() (watch.EventType, runtime.Object, error) {
 	kind, object, err := e.next()
 	if errors.Is(err, io.ErrUnexpectedEOF) {
-		// Informers compare errors with ==. They resume the watch after io.ErrUnexpectedEOF, and list all objects again after any other error.
+		// Unwrap the error, because informers compare errors with ==. They resume the watch after io.ErrUnexpectedEOF, but a wrapped error
+		// would cause a full relist.
 		err = io.ErrUnexpectedEOF
 	}
 	if err != nil {
@@ -54,7 +55,7 @@ func (e *events) Decode() (watch.EventType, runtime.Object, error) {
 }
 
 func (e *events) next() (kind watch.EventType, object runtime.Object, err error) {
-	var undecoded jsontext.Value // the object, if it precedes the event type
+	var undecoded jsontext.Value // buffers the object if it arrives before the event type
 	err = sparse.Each(e.decoder, func(name string) (err error) {
 		switch {
 		case name == "type":

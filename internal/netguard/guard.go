@@ -1,13 +1,12 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package netguard prevents server-side request forgery (SSRF). It blocks connections to addresses that cluster users could otherwise reach
-// through the manager: its own ports, the cluster network, and cloud metadata services.
+// Package netguard prevents server-side request forgery (SSRF). It stops cluster users from using the manager to reach internal addresses,
+// such as the manager's own ports, the cluster network and cloud metadata services.
 //
-// A Guard checks a destination twice. CheckURL and CheckHost check the address as text, to report errors early. Control checks the IP
-// address of each connection after the name is resolved. Only Control is a security boundary. Clients that follow redirects must call
-// CheckURL for each redirect. If a proxy is used, Control checks only the proxy's address, because the proxy resolves the destination
-// itself.
+// A Guard checks a destination twice. First, CheckURL and CheckHost check the unresolved host so that errors are reported early. Then
+// Control checks the resolved IP address of each connection. Only Control is a security boundary. Clients that follow redirects must call
+// CheckURL for each redirect. If a proxy is used, the proxy resolves the destination, so Control checks only the proxy's address.
 package netguard
 
 import (
@@ -23,25 +22,26 @@ import (
 // ErrDisallowed is wrapped by every error that reports a blocked destination.
 var ErrDisallowed = errors.New("destination not allowed")
 
-// Profile determines which networks are allowed by default. It depends on the role of the user who configures the destination.
+// Profile determines which networks are allowed by default. Choose it according to the role of the user who configures the destination.
 type Profile int
 
 const (
 	// Tenant is for destinations in tenants' custom resources. Only public addresses are allowed.
 	Tenant Profile = iota
-	// Administrator is for destinations that a cluster administrator configures. Private networks, shared address space and loopback
-	// are also allowed. Link-local addresses, cloud metadata services and reserved networks are blocked.
+	// Administrator is for destinations that a cluster administrator configures. It allows public, private, shared and loopback addresses.
+	// It blocks link-local addresses, cloud metadata services and reserved networks.
 	Administrator
 )
 
 // Options configures exceptions to the profile. Deny takes precedence over Allow.
 type Options struct {
-	// Allow lists the CIDRs to allow. A CIDR overrides a blocked network only if it lies entirely within that network, so a broad CIDR
-	// cannot accidentally allow a cloud metadata service.
+	// Allow lists the CIDRs to allow. To override a blocked network, a CIDR must lie entirely within it. This prevents a broad CIDR from
+	// accidentally allowing a cloud metadata service.
 	Allow []string
 	// Deny lists the CIDRs to block.
 	Deny []string
-	// Setting is the name of the flag or field that sets Allow, for error messages. Empty if users cannot set it.
+	// Setting is the name of the flag or field that sets Allow. It is used in error messages. Leave it empty if users cannot configure
+	// Allow.
 	Setting string
 }
 
@@ -52,7 +52,7 @@ type Guard struct {
 	setting     string
 }
 
-// New returns a Guard, or an error that lists every invalid CIDR.
+// New returns a Guard for profile. If options contains invalid CIDRs, the error lists all of them.
 func New(profile Profile, options Options) (*Guard, error) {
 	if _, known := allowedKinds[profile]; !known {
 		return nil, fmt.Errorf("unknown profile %d", profile)
@@ -105,7 +105,7 @@ func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 	return fmt.Errorf("%w: %s is in %s (%s): use another address%s", ErrDisallowed, host, network.Prefix, network.kind, alternative)
 }
 
-// isException reports whether Options.Allow contains a network that is inside the blocked network and contains addr.
+// isException reports whether Options.Allow permits addr. Only CIDRs that lie entirely within blocked are considered.
 func (g *Guard) isException(addr netip.Addr, blocked network) bool {
 	for _, allowed := range g.allow {
 		if allowed.Contains(addr) && allowed.Bits() >= blocked.Bits() {
@@ -115,7 +115,7 @@ func (g *Guard) isException(addr netip.Addr, blocked network) bool {
 	return false
 }
 
-// orAllow returns an error message suffix that suggests allowing the network, or an empty string if users have no setting for that.
+// orAllow returns an error message suffix that explains how to allow network. If Options.Setting is empty, so is the suffix.
 func (g *Guard) orAllow(network string) string {
 	if g.setting == "" {
 		return ""
@@ -146,7 +146,7 @@ func parseCIDRs(option string, cidrs []string, check func(netip.Prefix) error) (
 	return prefixes, errors.Join(errs...)
 }
 
-// checkAllowed returns an error for a CIDR that has no effect because it is larger than every blocked network that it overlaps.
+// checkAllowed rejects a CIDR that is too broad to have any effect. Such a CIDR contains a blocked network but does not lie within one.
 func checkAllowed(allowed netip.Prefix) error {
 	var smaller *network
 	for _, network := range blocked {

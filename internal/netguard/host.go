@@ -31,8 +31,8 @@ func (g *Guard) CheckURL(u *url.URL) error {
 	return g.CheckHost(u.Hostname())
 }
 
-// CheckHost checks a host without a port. The host is an IP address, with or without brackets, or a DNS name, which is not resolved.
-// Everything else is rejected, such as hexadecimal IPv4 addresses and names with non-ASCII characters.
+// CheckHost checks host without resolving it. host must be a DNS name or an IP address and must not include a port. Brackets around an IP
+// address are optional. Other forms, such as hexadecimal IPv4 addresses and non-ASCII names, are rejected.
 func (g *Guard) CheckHost(host string) error {
 	host = strings.TrimSuffix(host, ".")
 	if addr, err := netip.ParseAddr(trimBrackets(host)); err == nil {
@@ -50,7 +50,7 @@ func (g *Guard) CheckHost(host string) error {
 	}
 	// If Options.Allow is set, the name may resolve to an allowed network. Control checks the resolved address later.
 	if isLocalName(name) && !allowedKinds[g.profile][private] && len(g.allow) == 0 {
-		return fmt.Errorf("%w: %s is a name in the cluster or the local network: use a public name%s", ErrDisallowed, name, g.orAllow("its network"))
+		return fmt.Errorf("%w: %s is a cluster-internal or local host name: use a public host name%s", ErrDisallowed, name, g.orAllow("its network"))
 	}
 	return nil
 }
@@ -62,7 +62,7 @@ func trimBrackets(host string) string {
 	return host
 }
 
-// isLocalName reports whether a name is resolved by the cluster or the local network.
+// isLocalName reports whether name looks like the name of a host in the cluster or on the local network.
 func isLocalName(name string) bool {
 	return !strings.Contains(name, ".") || strings.HasSuffix(name, ".local") || strings.HasSuffix(name, ".svc")
 }
@@ -99,8 +99,8 @@ func isLetterOrDigit(r rune) bool {
 	return 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
 }
 
-// isNumber reports whether C libraries interpret a label as part of an IPv4 address: a decimal, octal or hexadecimal number. Top-level
-// domains are never numbers.
+// isNumber reports whether label is a decimal, octal or hexadecimal number. C libraries interpret such a label as part of an IPv4 address.
+// Top-level domains are never numbers.
 func isNumber(label string) bool {
 	if digits, ok := strings.CutPrefix(label, "0x"); ok {
 		return strings.Trim(digits, "0123456789abcdef") == ""

@@ -100,7 +100,7 @@ func TestHostErrorsContainASolution(t *testing.T) {
 		"":                         "destination not allowed: the host is empty",
 		"LOCALHOST":                "destination not allowed: localhost (127.0.0.1) is in 127.0.0.0/8 (loopback): use another address, or allow a network inside 127.0.0.0/8 with --allow-cidrs",
 		"metadata.google.internal": "destination not allowed: metadata.google.internal (169.254.169.254) is in 169.254.169.254/32 (cloud metadata): use another address",
-		"web.team-a.svc":           "destination not allowed: web.team-a.svc is a name in the cluster or the local network: use a public name, or allow its network with --allow-cidrs",
+		"web.team-a.svc":           "destination not allowed: web.team-a.svc is a cluster-internal or local host name: use a public host name, or allow its network with --allow-cidrs",
 		"2130706433":               "destination not allowed: the host ends with a number but is not a valid IPv4 address: use four decimal numbers without leading zeros",
 		"bücher.example":           "destination not allowed: the host contains a non-ASCII character: use the ASCII form of an internationalized name, which starts with xn--",
 		"sk-secret@example.com":    `destination not allowed: the host contains the character '@': use only letters, digits, hyphens, underscores and dots`,

@@ -5,7 +5,7 @@ package netguard
 
 import "net/netip"
 
-// kind is the purpose of a blocked network, for error messages.
+// kind is the category of a blocked network. It appears in error messages.
 type kind string
 
 const (
@@ -28,8 +28,8 @@ type network struct {
 	kind kind
 }
 
-// blocked lists the networks that are blocked unless the profile or Options.Allow allows them. The first network that contains an address
-// determines its kind. In IPv6, everything except 2000::/3 is blocked, because all public addresses are in that range.
+// blocked lists the networks that are blocked by default. The profile and Options.Allow can make exceptions. If several networks contain an
+// address, the first one applies. All public IPv6 addresses are in 2000::/3, so everything outside that range is blocked.
 var blocked = []network{
 	{netip.MustParsePrefix("169.254.169.254/32"), metadata},     // nearly every cloud
 	{netip.MustParsePrefix("169.254.170.2/32"), metadata},       // AWS, ECS task credentials
@@ -38,7 +38,7 @@ var blocked = []network{
 	{netip.MustParsePrefix("169.254.10.10/32"), metadata},       // Tencent Cloud
 	{netip.MustParsePrefix("169.254.42.42/32"), metadata},       // Scaleway
 	{netip.MustParsePrefix("100.100.100.200/32"), metadata},     // Alibaba Cloud
-	{netip.MustParsePrefix("168.63.129.16/32"), metadata},       // Azure, although the address is public
+	{netip.MustParsePrefix("168.63.129.16/32"), metadata},       // Azure (a public address)
 	{netip.MustParsePrefix("192.0.0.192/32"), metadata},         // Oracle Cloud, Classic
 	{netip.MustParsePrefix("fd00:ec2::/32"), metadata},          // AWS, all instance services
 	{netip.MustParsePrefix("fd20:ce::254/128"), metadata},       // Google Cloud
@@ -70,7 +70,7 @@ var blocked = []network{
 	{netip.MustParsePrefix("3fff::/20"), documentation},
 	{netip.MustParsePrefix("198.18.0.0/15"), benchmarking},
 	{netip.MustParsePrefix("192.88.99.0/24"), translation}, // 6to4 relays
-	{netip.MustParsePrefix("64:ff9b:1::/48"), translation}, // local-use NAT64, whose IPv4 address cannot be determined
+	{netip.MustParsePrefix("64:ff9b:1::/48"), translation}, // local-use NAT64; the position of the embedded IPv4 address varies
 	{netip.MustParsePrefix("2001::/32"), translation},      // Teredo
 	{netip.MustParsePrefix("2002::/16"), translation},      // 6to4
 	{netip.MustParsePrefix("192.0.0.0/24"), reserved},
@@ -88,10 +88,10 @@ var allowedKinds = map[Profile]map[kind]bool{
 	Administrator: {loopback: true, private: true, shared: true},
 }
 
-// embedding lists the networks whose last 32 bits are an IPv4 address: NAT64 and IPv4-compatible addresses.
+// embedding lists the NAT64 and IPv4-compatible prefixes. Addresses in these ranges carry an IPv4 address in their last 32 bits.
 var embedding = []netip.Prefix{netip.MustParsePrefix("64:ff9b::/96"), netip.MustParsePrefix("::/96")}
 
-// embeddedIPv4 returns the IPv4 address embedded in an IPv6 address, or addr without its zone if there is none.
+// embeddedIPv4 returns the IPv4 address embedded in addr. If there is none, it returns addr with the zone removed.
 func embeddedIPv4(addr netip.Addr) netip.Addr {
 	addr = addr.WithZone("").Unmap()
 	if addr.IsUnspecified() || addr.IsLoopback() {

@@ -74,7 +74,8 @@ func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Search all namespaces")
 }
 
-// connect returns a client that uses the user's credentials, and the selected namespace (empty for all namespaces).
+// connect returns a client and the selected namespace. The client uses the user's credentials. With --all-namespaces, the namespace is
+// empty.
 func (o *options) connect() (client.Client, string, error) {
 	config, err := o.config.ClientConfig()
 	if clientcmd.IsEmptyConfig(err) {
@@ -82,7 +83,7 @@ func (o *options) connect() (client.Client, string, error) {
 	} else if err != nil {
 		return nil, "", err
 	}
-	config.QPS = -1 // no client-side rate limit, because the API server limits requests
+	config.QPS = -1 // disable client-side rate limiting and rely on the API server's limits
 	scheme := runtime.NewScheme()
 	if err := errors.Join(corev1.AddToScheme(scheme), appsv1.AddToScheme(scheme), candorv1alpha1.AddToScheme(scheme)); err != nil {
 		return nil, "", err
@@ -95,7 +96,7 @@ func (o *options) connect() (client.Client, string, error) {
 	return c, namespace, err
 }
 
-// completeFinding returns the names of open Findings for shell completion.
+// completeFinding provides shell completion for the names of open Findings.
 func (o *options) completeFinding(cmd *cobra.Command, args []string, prefix string) ([]string, cobra.ShellCompDirective) {
 	c, namespace, err := o.connect()
 	if err != nil || len(args) > 0 {
@@ -141,8 +142,7 @@ func listKind(kind schema.GroupVersionKind) schema.GroupVersionKind {
 	return kind.GroupVersion().WithKind(kind.Kind + "List")
 }
 
-// withHint adds the next step to an error if the Candor CRDs are missing or the user lacks permissions. Other errors are returned
-// unchanged.
+// withHint returns an error that suggests a fix if err is caused by missing CRDs or permissions. Other errors are returned unchanged.
 func withHint(err error) error {
 	switch {
 	case meta.IsNoMatchError(err):
@@ -161,8 +161,8 @@ func describeNamespace(namespace string) string {
 	return "namespace " + namespace
 }
 
-// suggestNextStep returns advice for a search that found nothing. It suggests searching all namespaces, or returns hint if the search
-// already covered them.
+// suggestNextStep returns advice for a search that found nothing. If the search was limited to one namespace, it suggests -A. Otherwise, it
+// returns hint.
 func suggestNextStep(namespace, hint string) string {
 	if namespace == "" {
 		return hint

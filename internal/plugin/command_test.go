@@ -80,7 +80,7 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 
 	g.Expect(run("top")).To(Equal("No open, unsuppressed Findings in namespace default. To search all namespaces, add -A.\n"))
 	g.Expect(run("top", "-A")).To(MatchRegexp(`SEVERITY +NAMESPACE.*\nCRITICAL +team-a +Deployment/web +web +2 high`))
-	g.Expect(run("top", "-A")).To(HaveSuffix("\nKnown exploits may be missing. The OperatingPolicy is missing or not readable.\n"))
+	g.Expect(run("top", "-A")).To(HaveSuffix("\nExploit information may be incomplete. The OperatingPolicy does not exist or could not be read.\n"))
 	g.Expect(run("top", "-n=team-a", "-o=json")).To(ContainSubstring(`"finding": "web"`))
 	g.Eventually(func() string { return run("top", "-n=team-a", "--as=dev") }).Should(ContainSubstring("Deployment/web"))
 	g.Expect(run("top", "-A", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("forbidden"), ContainSubstring("Use -n to select a namespace that you have access to")))
@@ -88,10 +88,10 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	g.Expect(run("cve", xz, "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`team-a +Deployment/web +app +CRITICAL +xz`)))
 	g.Expect(run("cve", xz, "-n=team-a", "--as=dev")).To(And(
 		ContainSubstring("Warning: the list may be incomplete. You do not have permission to list vulnerabilityreports.aquasecurity.github.io in namespace team-a."),
-		ContainSubstring("1 Finding may contain the vulnerability without listing it."),
+		ContainSubstring("1 Finding could not be fully searched because the evidence is truncated."),
 	))
 
-	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no +No SignalPolicy in this namespace has sinks\.`)))
+	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no +No SignalPolicy in this namespace defines a notification sink\.`)))
 	g.Expect(run("why", "web", "-n=team-a", "--as=dev")).To(ContainSubstring("you do not have permission to read Events, Suppressions, the OperatingPolicy."))
 	g.Expect(run("why", "web")).To(Equal("error: namespace default has no Finding web. To search all namespaces, run: kubectl get findings -A"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
@@ -104,5 +104,5 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
 	g.Expect(run(suppress...)).To(MatchRegexp(`^suppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
-	g.Expect(run(suppress...)).To(MatchRegexp(`^error: the Suppression web-[0-9a-f]{8} already exists\. If it has expired, first run: kubectl delete suppression web-[0-9a-f]{8} -n team-a$`))
+	g.Expect(run(suppress...)).To(MatchRegexp(`^error: the Suppression web-[0-9a-f]{8} already exists\. If it has expired, delete it first: kubectl delete suppression web-[0-9a-f]{8} -n team-a$`))
 }

@@ -70,7 +70,7 @@ func searchCluster(ctx context.Context, c client.Client, namespace string, searc
 	jobs.SetGroupVersionKind(listKind(signals.WorkloadKinds["Job"]))
 	for kind, list := range map[string]client.ObjectList{"ReplicaSet": &appsv1.ReplicaSetList{}, "Job": jobs} {
 		err := eachItem(ctx, c, list, func(o client.Object) { search.AddOwned(kind, o) }, in)
-		if err != nil && !apierrors.IsForbidden(err) { // without permission, the result contains ReplicaSets instead of Deployments
+		if err != nil && !apierrors.IsForbidden(err) { // if listing is forbidden, show ReplicaSets and Jobs instead of their owners
 			return nil, err
 		}
 	}
@@ -106,7 +106,7 @@ func searchCluster(ctx context.Context, c client.Client, namespace string, searc
 		warnings = append(warnings, "The Findings could not be read: "+err.Error())
 	}
 	if hidden > 0 {
-		warnings = append(warnings, countOf(hidden, "Finding")+" may contain the vulnerability without listing it.")
+		warnings = append(warnings, countOf(hidden, "Finding")+" could not be fully searched because the evidence is truncated.")
 	}
 	return warnings, nil
 }
@@ -130,11 +130,11 @@ type container struct{ namespace, workload, name string }
 type Search struct {
 	id    string
 	class signals.Class
-	// owners maps ReplicaSets and Jobs, as NAMESPACE/KIND/NAME, to their controllers.
+	// owners maps each ReplicaSet and Job to its controller. Keys have the form NAMESPACE/KIND/NAME.
 	owners map[string]owner
-	// reported holds, for each container, the result for the newest revision that has a report.
+	// reported maps each container to its newest scanned revision.
 	reported map[container]revision
-	// current holds the occurrences in Findings and in ReplicaSets that have pods.
+	// current holds the occurrences from open Findings and from ReplicaSets that still have pods.
 	current []Occurrence
 }
 
@@ -155,7 +155,8 @@ func NewSearch(id string) *Search {
 	return &Search{id: id, class: trivy.Vulnerabilities(), owners: map[string]owner{}, reported: map[container]revision{}}
 }
 
-// AddOwned adds a ReplicaSet or a Job. Reports refer to the ReplicaSet or Job instead of its controller, so call AddOwned before AddReport.
+// AddOwned records the controller of a ReplicaSet or Job. Call it before AddReport, which uses this information to attribute reports to
+// workloads.
 func (s *Search) AddOwned(kind string, o metav1.Object) {
 	if controller := metav1.GetControllerOfNoCopy(o); controller != nil {
 		replicaSet, ok := o.(*appsv1.ReplicaSet)
@@ -164,7 +165,7 @@ func (s *Search) AddOwned(kind string, o metav1.Object) {
 	}
 }
 
-// AddReport adds a VulnerabilityReport. It returns false if the report cannot be read.
+// AddReport searches a VulnerabilityReport for the vulnerability. It returns false if the report cannot be parsed.
 func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 	subjects, err := s.class.Subjects(report)
 	if err != nil || len(subjects) != 1 {
@@ -199,8 +200,8 @@ func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 	return true
 }
 
-// AddFinding adds an open Finding. Findings from the trivy provider are ignored if AddReport has added a report about the same container.
-// AddFinding returns false if the Finding may contain the vulnerability without listing it.
+// AddFinding searches an open Finding for the vulnerability. It skips a trivy Finding if AddReport has already covered the same container.
+// It returns false if the search is inconclusive, which happens when f's entries are truncated and none of them matches.
 func (s *Search) AddFinding(f *candorv1alpha1.Finding) bool {
 	source, evidence := f.Spec.Source, f.Spec.Evidence
 	id := container{f.Namespace, source.Kind + "/" + source.Name, source.Container}

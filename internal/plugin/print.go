@@ -33,7 +33,7 @@ func printJSON(out io.Writer, value any) error {
 	return encoder.Encode(value)
 }
 
-// countOf returns a count followed by a noun, such as "2 times".
+// countOf formats n followed by noun, which is pluralized as needed. For example, countOf(2, "time") returns "2 times".
 func countOf(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun

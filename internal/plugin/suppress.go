@@ -56,7 +56,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 				return fmt.Errorf("--dry-run=%s: must be none, client or server", dryRun)
 			}
 			if apierrors.IsAlreadyExists(err) {
-				return fmt.Errorf("the Suppression %[1]s already exists. If it has expired, first run: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
+				return fmt.Errorf("the Suppression %[1]s already exists. If it has expired, delete it first: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
 			} else if err != nil {
 				return withHint(err)
 			}
@@ -74,10 +74,10 @@ func (o *options) newSuppressCommand() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&reason, "reason", "", "Reason for the decision, which is shown on the Finding.")
-	flags.StringVar(&until, "until", "", "Last day of the Suppression, such as 2027-03-31, or a number of days, such as 90d. By default, the Suppression does not expire.")
+	flags.StringVar(&reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
+	flags.StringVar(&until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration in days, such as 90d. If unset, only the OperatingPolicy's maximum age applies.")
 	flags.StringVar(&category, "category", "", "Triage result: "+strings.Join(categories, ", "))
-	flags.StringVar(&dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, it is validated but not stored. To generate a manifest for Git, use client with -o yaml.")
+	flags.StringVar(&dryRun, "dry-run", "none", "Must be none, client or server. With client, the Suppression is not sent to the API server. With server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")
 	_ = cmd.RegisterFlagCompletionFunc("category", cobra.FixedCompletions(categories, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
@@ -85,11 +85,11 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	return cmd
 }
 
-// NewSuppression returns a Suppression for a Finding's current content. Its name includes part of the fingerprint so that the Finding can
-// be suppressed again after its content changes. See parseUntil for the format of until.
+// NewSuppression returns a Suppression for f's current content. The Suppression's name includes part of the fingerprint, so f can be
+// suppressed again after its content changes. See parseUntil for the format of until.
 func NewSuppression(f *candorv1alpha1.Finding, reason, category, until string, now time.Time) (*candorv1alpha1.Suppression, error) {
 	if strings.TrimSpace(reason) == "" {
-		return nil, errors.New("set --reason to explain the decision")
+		return nil, errors.New("set --reason to explain why you are suppressing the Finding")
 	}
 	if category != "" && !slices.Contains(categories, category) {
 		return nil, fmt.Errorf("--category=%s: must be one of %s", category, strings.Join(categories, ", "))

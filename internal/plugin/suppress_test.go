@@ -23,7 +23,7 @@ func TestASuppressionSelectsTheContentOfTheFinding(t *testing.T) {
 
 func TestInvalidSuppressionsAreRejected(t *testing.T) {
 	for _, test := range []struct{ reason, category, until, want string }{
-		{" ", "", "", "set --reason to explain the decision"},
+		{" ", "", "", "set --reason to explain why you are suppressing the Finding"},
 		{"ok", "Ignored", "", "--category=Ignored: must be one of FalsePositive, AcceptedRisk, NotAffected"},
 		{"ok", "", "soon", "--until=soon: must be a date such as 2027-03-31, or a number of days such as 90d"},
 		{"ok", "", "2026-11-30", "--until=2026-11-30: must be in the future"},

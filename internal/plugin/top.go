@@ -28,8 +28,8 @@ func (o *options) newTopCommand() *cobra.Command {
 		Use: "top", Short: "Show what to fix first", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Show the open Findings that are not suppressed, most urgent first.
 
-The order is: known exploits, overdue, severity, EPSS percentile, fixed version available, number of workloads, deadline, age. Findings with
-the same content share one row.`,
+Findings are sorted by known exploits, overdue, severity, EPSS percentile, fixed version available, number of workloads, deadline and age.
+Findings with the same content share one row.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, namespace, err := o.connect()
@@ -48,7 +48,7 @@ the same content share one row.`,
 				operatingPolicy = nil
 			}
 			if reason := describeMissingExploitData(operatingPolicy); reason != "" {
-				cmd.PrintErrf("Known exploits may be missing. %s\n", reason)
+				defer cmd.PrintErrf("Exploit information may be incomplete. %s\n", reason) // after the results, where it is seen
 			}
 			problems := RankProblems(findings, o.clock.Now())
 			if o.output != "" {
@@ -66,18 +66,19 @@ the same content share one row.`,
 				return err
 			}
 			if omitted > 0 {
-				cmd.PrintErrf("%d more. To show all rows, add --limit=0.\n", omitted)
+				cmd.PrintErrf("%d more not shown. To show all rows, add --limit=0.\n", omitted)
 			}
 			return nil
 		},
 	}
-	cmd.Flags().IntVar(&limit, "limit", 20, "Maximum number of rows in the table. 0 shows all rows.")
+	cmd.Flags().IntVar(&limit, "limit", 20, "Maximum number of rows in the table. Set to 0 to show all rows.")
 	o.addAllNamespacesFlag(cmd)
 	o.addOutputFlag(cmd, "json")
 	return cmd
 }
 
-// Problem is an open Finding that represents all Findings with the same content, because the same fix usually resolves all of them.
+// Problem is a group of open Findings with the same content, represented by the most urgent one. A single fix usually resolves the whole
+// group.
 type Problem struct {
 	Namespace string                  `json:"namespace"`
 	Finding   string                  `json:"finding"`
@@ -90,15 +91,15 @@ type Problem struct {
 	EPSSPercentile int32       `json:"epssPercentile,omitempty"`
 	IsOverdue      bool        `json:"overdue"`
 	DueTime        metav1.Time `json:"dueTime,omitzero"`
-	// Fixable is the number of entries with a fixed version.
+	// Fixable is the number of entries for which a fix is available.
 	Fixable int32 `json:"fixable"`
-	// OtherWorkloads lists the other workloads whose Findings have the same content, as NAMESPACE/KIND/NAME.
+	// OtherWorkloads lists the remaining workloads in the group. Each has the form NAMESPACE/KIND/NAME.
 	OtherWorkloads []string `json:"otherWorkloads,omitempty"`
 
 	finding *candorv1alpha1.Finding
 }
 
-// RankProblems returns the open Findings that are not suppressed, most urgent first. Findings with the same content share one Problem.
+// RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, most urgent first.
 func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
 	groups := map[string][]Problem{}
 	for i := range findings {
@@ -126,7 +127,7 @@ func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
 	return problems
 }
 
-// contentKey returns a key that is the same for Findings that have the same provider and entries.
+// contentKey returns the key by which f is grouped. Findings with the same provider and entries share a key.
 func contentKey(f *candorv1alpha1.Finding) string {
 	if f.Spec.Evidence == nil || f.Spec.Evidence.Digest == "" {
 		return f.Namespace + "/" + f.Name

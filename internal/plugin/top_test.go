@@ -19,7 +19,7 @@ func daysFromNoon(days int) metav1.Time { return metav1.NewTime(noon.AddDate(0, 
 
 type change = func(*candorv1alpha1.Finding)
 
-// newFinding returns an open Finding for the Deployment with the same name. The problem was detected yesterday.
+// newFinding returns an open Finding that was first seen yesterday. name is used for both the Finding and its Deployment.
 func newFinding(name string, severity candorv1alpha1.Severity, changes ...change) candorv1alpha1.Finding {
 	f := candorv1alpha1.Finding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: name},
@@ -86,7 +86,7 @@ func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 		"a-exploited-and-overdue", "b-exploited", "c-overdue", "d-critical", "e-likely", "f-fixable", "g-shared", "h-due", "i-old", "j-new",
 	}))
 	g.Expect(reasons).To(Equal([]string{
-		"exploited: CVE-1 and 1 more; overdue by 2d; 2 high", "exploited: CVE-1; 2 high", "overdue for 2d; 2 high", "2 high",
+		"exploited: CVE-1 and 1 more; overdue by 2d; 2 high", "exploited: CVE-1; 2 high", "overdue by 2d; 2 high", "2 high",
 		"EPSS percentile 95; 2 high", "2 high; 1 fixable", "2 high; same in 1 other workload", "due in 5d; 2 high", "2 high", "2 high",
 	}))
 }

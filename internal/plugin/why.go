@@ -109,7 +109,7 @@ func readHistory(ctx context.Context, c client.Client, f *candorv1alpha1.Finding
 	return history, unreadable, nil
 }
 
-// History holds a Finding and the resources that explain its state, except those that the user cannot read.
+// History holds a Finding and the resources that explain its state. Resources that the user cannot read are omitted.
 type History struct {
 	Finding         *candorv1alpha1.Finding
 	Policies        []candorv1alpha1.SignalPolicy
@@ -173,15 +173,16 @@ func (h *History) exploited() Step {
 		return Step{"Exploited", unknown, "Only open Findings from the trivy provider are checked against each new KEV catalog."}
 	}
 	if evidence := h.Finding.Spec.Evidence; evidence != nil && evidence.Suppressed > 0 {
-		return Step{"Exploited", unknown, "No known exploits in the entries that are not suppressed."}
+		return Step{"Exploited", unknown, "None of the unsuppressed entries have known exploits."}
 	}
 	return Step{"Exploited", no, "No known exploits."}
 }
 
-// describeMissingExploitData explains why known exploits may be missing from Findings, or returns an empty string if the data is current.
+// describeMissingExploitData returns a message that explains why Findings may lack exploit data. If the data is current, it returns an
+// empty string.
 func describeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
 	if operatingPolicy == nil {
-		return "The OperatingPolicy is missing or not readable."
+		return "The OperatingPolicy does not exist or could not be read."
 	}
 	available := meta.FindStatusCondition(operatingPolicy.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable)
 	switch {
@@ -209,10 +210,10 @@ func (h *History) notified() []Step {
 		}
 	}
 	if len(steps) == 0 && h.Policies == nil {
-		return []Step{{"Notified", unknown, "There is no readable SignalPolicy in this namespace."}}
+		return []Step{{"Notified", unknown, "This namespace has no SignalPolicy that you can read."}}
 	}
 	if len(steps) == 0 {
-		return []Step{{"Notified", no, "No SignalPolicy in this namespace has sinks."}}
+		return []Step{{"Notified", no, "No SignalPolicy in this namespace defines a notification sink."}}
 	}
 	return steps
 }

@@ -43,8 +43,8 @@ func TestEachStepHasAReason(t *testing.T) {
 		want    Step
 	}{
 		"seen": {
-			changes: []change{with(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Detected by the latest VulnerabilityReport.")},
-			want:    Step{"Seen", "24h ago", "First detected at 2026-11-30 12:00 UTC. Detected by the latest VulnerabilityReport."},
+			changes: []change{with(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Present in the latest VulnerabilityReport.")},
+			want:    Step{"Seen", "24h ago", "First detected at 2026-11-30 12:00 UTC. Present in the latest VulnerabilityReport."},
 		},
 		"exploited": {changes: []change{exploited(xz)}, want: Step{"Exploited", yes, xz + ", in the KEV catalog since 2026-11-30."}},
 		"without exploit data": {
@@ -62,8 +62,8 @@ func TestEachStepHasAReason(t *testing.T) {
 			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
 			want:    Step{"Exploited", no, "No known exploits."},
 		},
-		"without a readable policy": {want: Step{"Notified", unknown, "There is no readable SignalPolicy in this namespace."}},
-		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, want: Step{"Notified", no, "No SignalPolicy in this namespace has sinks."}},
+		"without a readable policy": {want: Step{"Notified", unknown, "This namespace has no SignalPolicy that you can read."}},
+		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, want: Step{"Notified", no, "No SignalPolicy in this namespace defines a notification sink."}},
 		"without a model":           {want: Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}},
 		"with an exhausted budget": {
 			changes: []change{pending}, history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}},

@@ -18,7 +18,7 @@ func (c Classes) Providers() []string {
 // Known returns all valid names for spec.providers.
 func (c Classes) Known() []string { return append(c.Providers(), ProviderWebhook) }
 
-// ByProvider returns a provider's class, or false if the provider is unknown.
+// ByProvider returns the class for provider and reports whether it was found.
 func (c Classes) ByProvider(provider string) (Class, bool) {
 	for i := range c {
 		if c[i].Provider == provider {

@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// SortEntries sorts entries in place, most severe first, and removes duplicates. Entries that differ only in their messages are duplicates.
+// SortEntries sorts entries in place, most severe first, and returns the slice with duplicates removed. Messages are ignored when checking
+// for duplicates.
 func SortEntries(entries []Entry) []Entry {
 	slices.SortFunc(entries, func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(b.Rank, a.Rank), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Package, b.Package),
@@ -22,8 +23,8 @@ func SortEntries(entries []Entry) []Entry {
 	})
 }
 
-// CombineReports merges the entries of all reports about one workload into a single report. In messages, the workload's name replaces the
-// names of its pods and ReplicaSets so that a rollout does not change the result.
+// CombineReports merges all reports about a workload into a single report. It replaces pod and ReplicaSet names in messages with the
+// workload's name so that the result is stable across rollouts.
 func CombineReports(id Identity, reports []Report) Report {
 	sum := Report{Subject: Subject{Namespace: id.Namespace, Kind: id.Kind, Name: id.Name, Container: id.Container}}
 	for _, report := range reports {

@@ -28,11 +28,11 @@ const (
 type Evidence struct {
 	// Entries are sorted, most severe first.
 	Entries []Entry
-	// Worst is the highest rank of all entries, including ranks that a SignalPolicy assigns to entries without a severity.
+	// Worst is the highest rank among the entries. For entries without a severity, the rank assigned by the SignalPolicies is used.
 	Worst Rank
 }
 
-// Digest returns a hash of the entries, excluding their messages, which can change between two scans of the same content.
+// Digest returns a hash of the entries. Messages are excluded because they can differ between scans of the same content.
 func (e Evidence) Digest() string {
 	h := sha256.New()
 	for _, entry := range e.Entries {
@@ -61,8 +61,8 @@ func (e Evidence) Fixable() int32 {
 	return n
 }
 
-// top returns the most severe entries, up to topEntries entries and room bytes of JSON. It replaces original with renamed in their
-// messages, for example a ReplicaSet's name with its workload's name.
+// top returns the most severe entries. The result is capped at topEntries items, and its JSON size is capped by room. In each message,
+// original (such as a ReplicaSet's name) is replaced with renamed (the workload's name).
 func (e Evidence) top(original, renamed string, room int) []candorv1alpha1.Entry {
 	shown := make([]candorv1alpha1.Entry, 0, min(topEntries, len(e.Entries)))
 	room -= len(`,"top":[]`)
@@ -78,7 +78,7 @@ func (e Evidence) top(original, renamed string, room int) []candorv1alpha1.Entry
 	return shown
 }
 
-// HashTopEntries returns a hash of a Finding's entries, excluding their messages, which a new scanner version may reword.
+// HashTopEntries returns a hash of a Finding's top entries. Messages are excluded because a new scanner version may reword them.
 func HashTopEntries(top []candorv1alpha1.Entry) string {
 	h := sha256.New()
 	for _, e := range top {
@@ -108,8 +108,8 @@ func Truncate(text string, limit int) string {
 	return text[:end] + mark
 }
 
-// TruncateJSON truncates text so that its JSON encoding, in which some characters take six bytes, is at most limit bytes long. The limit
-// must be at least 32.
+// TruncateJSON truncates text so that its JSON encoding is at most limit bytes long. The limit must be at least 32. Note that an escaped
+// character can take up to six bytes.
 func TruncateJSON(text string, limit int) string {
 	for {
 		content, _ := json.Marshal(text)

@@ -13,7 +13,7 @@ import (
 // Identity identifies a Finding across scans and rollouts. Kind and Name refer to the workload.
 type Identity struct {
 	Provider, Namespace, Kind, Name, Container string
-	// Ref identifies a received signal by its SignalPolicy and ID, as POLICY/ID. It is empty for reports.
+	// Ref identifies a received signal and has the form POLICY/ID. It is empty for reports.
 	Ref string
 }
 
@@ -23,11 +23,11 @@ func IdentityOf(f *candorv1alpha1.Finding) Identity {
 	return Identity{Provider: s.Provider, Namespace: f.Namespace, Kind: s.Kind, Name: s.Name, Container: s.Container, Ref: refOf(s)}
 }
 
-// maxFindingName is the maximum length of a Finding's name. Label values have the same limit, so the name can be used as one.
+// maxFindingName is the maximum length of a Finding's name. It ensures that the name fits in a label value.
 const maxFindingName = 63
 
-// FindingName returns the name of the Finding for this identity. It starts with the workload and container names, so that Findings sort by
-// workload, and ends with a hash of the identity.
+// FindingName returns the name of the Finding for this identity. The name starts with the workload and container so that Findings sort by
+// workload. It ends with the provider and a hash of the identity.
 func (i Identity) FindingName() string {
 	fields := []string{i.Provider, i.Namespace, i.Kind, i.Name, i.Container}
 	if i.Ref != "" {
@@ -48,7 +48,7 @@ func (i Identity) FindingName() string {
 // invalidInName matches the characters that FindingName replaces with a hyphen, such as the colons in Role names.
 var invalidInName = regexp.MustCompile(`[^a-z0-9]+`)
 
-// String returns the identity for log messages.
+// String formats the identity for use in log messages.
 func (i Identity) String() string {
 	s := i.Provider + " " + i.Namespace + "/" + i.Kind + "/" + i.Name
 	if i.Container != "" {

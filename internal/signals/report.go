@@ -12,13 +12,13 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Class describes how to read a type of report that another tool writes.
+// Class describes how to read one type of third-party report.
 type Class struct {
 	// Provider is the name used in a SignalPolicy's spec.providers.
 	Provider string
 	// Kind is the kind of the reports.
 	Kind schema.GroupVersionKind
-	// CRD is the name of the kind's CustomResourceDefinition, which does not have to be installed.
+	// CRD is the name of the CustomResourceDefinition for Kind. The CRD might not be installed.
 	CRD string
 	// Install describes how to install a tool that writes these reports.
 	Install string
@@ -26,14 +26,14 @@ type Class struct {
 	One, Many string
 	// NoFix means that entries have no fixed versions, so ignoreUnfixed does not apply.
 	NoFix bool
-	// IsCombined means that Candor combines all reports about a workload and its pods, because several tools can report problems with the same
-	// workload. Otherwise, Candor uses only one report for each workload or container.
+	// IsCombined controls whether Candor merges all reports about a workload and its pods. Set it if several tools can report on the same
+	// workload. If it is false, Candor uses one report per workload or container.
 	IsCombined bool
-	// Fields are the paths that Compact reads in addition to the metadata, such as "report.artifact". Other fields are not decoded.
+	// Fields lists the paths that Compact reads, such as "report.artifact". Only these fields and the metadata are decoded.
 	Fields []string
 	// Compact reduces a report to the data that Subjects and Translate need. It must accept its own output.
 	Compact func(object any) (any, error)
-	// Subjects returns the resources that a compacted report is about. If the report is partially or fully unusable, it returns a *Drop
+	// Subjects returns the resources that a compacted report refers to. If all or part of the report is unusable, Subjects returns a *Drop
 	// along with any subjects that it could identify.
 	Subjects func(*unstructured.Unstructured) ([]Subject, error)
 	// Translate returns the results for one subject of a compacted report. Errors are of type *Drop.
@@ -68,7 +68,7 @@ type Entry struct {
 	ID   string
 	// Package, Installed and Fixed are empty for a check. For a secret, Package is the file that contains the secret.
 	Package, Installed, Fixed string
-	// Source is the tool that reported the entry, if several tools write this type of report.
+	// Source is the tool that reported the entry. It is set only for report types that several tools share.
 	Source string
 	// Message is not part of any hash, because it can contain names that change with each rollout.
 	Message string
@@ -92,7 +92,7 @@ const (
 	DropTooManyResources = "too_many_resources"
 	// DropNamespaceLimit means that the namespace's reports exceed the per-namespace memory limit.
 	DropNamespaceLimit = "namespace_limit"
-	// DropOwnReport means that Candor wrote the results.
+	// DropOwnReport means that the report contains results that Candor itself published.
 	DropOwnReport = "own_report"
 	// DropRejected means that the API server rejected the Finding.
 	DropRejected = "rejected"

@@ -19,7 +19,7 @@ const (
 
 var rankNames = [...]string{"UNKNOWN", "LOW", "MEDIUM", "HIGH", "CRITICAL"}
 
-// RankOf returns the rank of a severity, or Unknown for other values.
+// RankOf returns the rank of severity, or Unknown if severity is not recognized.
 func RankOf(severity string) Rank {
 	for rank, name := range rankNames {
 		if severity == name {

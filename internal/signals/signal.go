@@ -14,7 +14,8 @@ import (
 // Vulnerabilities is the provider for Trivy Operator's VulnerabilityReports.
 const Vulnerabilities = "trivy"
 
-// ExposedSecrets is the provider whose entries give the locations of secrets. These locations must not be sent to an LLM.
+// ExposedSecrets is the provider for Trivy Operator's ExposedSecretReports. Its entries contain the locations of secrets, and those
+// locations must never be sent to an LLM.
 const ExposedSecrets = "trivy/secrets"
 
 // Signal describes a problem, regardless of the report format.
@@ -36,7 +37,7 @@ func Fingerprint(sig Signal) string {
 	return digest(sig.Provider, sig.Namespace, sig.Kind, sig.Name, string(sig.Severity), sig.Summary)
 }
 
-// NeedsEnrichment reports whether a Finding has no hypotheses for its current content, regardless of whether an LLM request is allowed.
+// NeedsEnrichment reports whether f lacks hypotheses for its current content. It does not check whether an LLM request is allowed.
 func NeedsEnrichment(f *candorv1alpha1.Finding) bool {
 	return f.Status.Fingerprint != f.Status.EnrichedFingerprint
 }

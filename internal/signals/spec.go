@@ -70,7 +70,7 @@ func summary(class Class, repository, container string, evidence Evidence, hash 
 	return b.String()
 }
 
-// distinctIDs returns each ID once, because a vulnerability in several packages has several entries.
+// distinctIDs returns the unique IDs in entries. A vulnerability has one entry per affected package, so IDs can repeat.
 func distinctIDs(entries []Entry) []string {
 	var ids []string
 	seen := map[string]bool{}
@@ -83,7 +83,7 @@ func distinctIDs(entries []Entry) []string {
 	return ids
 }
 
-// Brief returns the number of entries for each severity, such as "2 critical, 3 high".
+// Brief formats the entry counts by severity, for example "2 critical, 3 high".
 func Brief(evidence *candorv1alpha1.Evidence) string {
 	if evidence == nil {
 		return ""

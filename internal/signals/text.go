@@ -20,14 +20,14 @@ const (
 
 var kindPattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]*$`)
 
-// ValidObject reports whether a resource's kind and name are valid. Reports and owner references can contain any text, and the name becomes
-// part of request paths.
+// ValidObject reports whether kind and name are valid for a resource. The check matters because names end up in request paths, and reports
+// and owner references can contain arbitrary text.
 func ValidObject(kind, name string) bool {
 	return len(kind) <= MaxKind && kindPattern.MatchString(kind) && name != "" && len(name) <= MaxName &&
 		len(content.IsPathSegmentName(name)) == 0 && Clean(name, MaxName) == name
 }
 
-// Clean returns text as one line without control or formatting characters, truncated to limit bytes.
+// Clean collapses text to one line, removes control and formatting characters, and truncates the result to limit bytes.
 func Clean(text string, limit int) string {
 	mapped := strings.Map(func(r rune) rune {
 		switch {
@@ -42,7 +42,7 @@ func Clean(text string, limit int) string {
 	return strings.Clone(Truncate(strings.TrimSpace(mapped), limit))
 }
 
-// FormatWorkloads returns a number of workloads as text, such as "2 workloads".
+// FormatWorkloads formats a workload count, for example "2 workloads".
 func FormatWorkloads(n int) string {
 	if n == 1 {
 		return "1 workload"

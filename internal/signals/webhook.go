@@ -11,10 +11,10 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// ProviderWebhook is the provider for signals, which other tools send over HTTP instead of writing reports.
+// ProviderWebhook is the provider for signals that other tools send over HTTP.
 const ProviderWebhook = "webhook"
 
-// webhookRefKind is the prefix of spec.source.refKind for a signal. The SignalPolicy's name follows it.
+// webhookRefKind is prepended to the SignalPolicy's name to form a signal's spec.source.refKind.
 const webhookRefKind = "WebhookEvent/"
 
 // WebhookIdentity returns a signal's identity, which includes its SignalPolicy and ID.
@@ -22,13 +22,13 @@ func WebhookIdentity(namespace, policy, id, kind, name, container string) Identi
 	return Identity{Provider: ProviderWebhook, Namespace: namespace, Kind: kind, Name: name, Container: container, Ref: policy + "/" + id}
 }
 
-// Policy returns the name of the SignalPolicy that received the signal, or an empty string for a report.
+// Policy returns the name of the SignalPolicy that received the signal. If the identity comes from a report, it returns an empty string.
 func (i Identity) Policy() string {
 	policy, _, _ := strings.Cut(i.Ref, "/")
 	return policy
 }
 
-// signalID returns the signal's ID, or an empty string for a report.
+// signalID returns the signal's ID. If the identity comes from a report, it returns an empty string.
 func (i Identity) signalID() string {
 	_, id, _ := strings.Cut(i.Ref, "/")
 	return id
@@ -42,7 +42,7 @@ func refOf(s candorv1alpha1.Source) string {
 	return strings.TrimPrefix(s.RefKind, webhookRefKind) + "/" + s.RefName
 }
 
-// WebhookSpec returns the spec of the Finding for a signal. If summary is empty, one is generated.
+// WebhookSpec builds a Finding's spec from a signal. If summary is empty, a default summary is generated.
 func WebhookSpec(id Identity, rank Rank, summary string) candorv1alpha1.FindingSpec {
 	class := Class{Provider: ProviderWebhook, Kind: schema.GroupVersionKind{Kind: webhookRefKind + id.Policy()}, One: "signal", Many: "signals", NoFix: true}
 	evidence := WebhookEvidence(id, rank)

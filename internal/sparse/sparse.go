@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sparse decodes selected fields of a JSON document. This saves most of the CPU time and memory for large reports, which consist
-// mainly of descriptions.
+// Package sparse decodes selected fields of a JSON document. Large reports consist mainly of descriptions, so skipping unused fields saves
+// most of the CPU time and memory.
 package sparse
 
 import (
@@ -17,8 +17,8 @@ import (
 // Fields is a tree of selected fields. If a field has no children in the tree, its entire value is selected.
 type Fields map[string]Fields
 
-// Of returns the Fields for paths such as "report.artifact". In a list, a path applies to each item. If one path is a prefix of another,
-// the shorter path applies.
+// Of builds a Fields tree from dot-separated paths such as "report.artifact". If a path passes through a list, the rest of the path applies
+// to each item. If one path is a prefix of another, the shorter path takes precedence.
 func Of(paths ...string) Fields {
 	root := Fields{}
 	for _, path := range paths {
@@ -48,7 +48,8 @@ func NewDecoder(r io.Reader) *jsontext.Decoder {
 	return jsontext.NewDecoder(r, jsontext.AllowInvalidUTF8(true), jsontext.AllowDuplicateNames(true))
 }
 
-// Decode returns the selected fields of the next value. Integers are int64 and other numbers are float64, as in unstructured objects.
+// Decode reads the next value from d and returns its selected fields. As in unstructured objects, integers are decoded as int64 and other
+// numbers as float64.
 func (f Fields) Decode(d *jsontext.Decoder) (any, error) {
 	switch d.PeekKind() {
 	case '{':
@@ -60,7 +61,7 @@ func (f Fields) Decode(d *jsontext.Decoder) (any, error) {
 	}
 }
 
-// Each calls read for each field of the next value, which must be an object. read must consume or skip the field's value.
+// Each reads a JSON object from d and calls read for each field. read must consume or skip the field's value.
 func Each(d *jsontext.Decoder, read func(name string) error) error {
 	if err := enter(d, '{'); err != nil {
 		return err
@@ -78,7 +79,7 @@ func Each(d *jsontext.Decoder, read func(name string) error) error {
 	return err
 }
 
-// EachItem calls read for each item of the next value, which must be a list. read must consume or skip the item.
+// EachItem reads a JSON array from d and calls read for each item. read must consume or skip the item.
 func EachItem(d *jsontext.Decoder, read func() error) error {
 	if err := enter(d, '['); err != nil {
 		return err

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package webhookcert provides the serving certificate for the admission webhooks. The certificate is either read from a directory, where a
-// tool such as cert-manager renews it, or created and renewed by the manager.
+// Package webhookcert provides the serving certificate for the admission webhooks. Folder loads a certificate that is managed by an
+// external tool, such as cert-manager. Own issues and renews a certificate itself.
 package webhookcert
 
 import (
@@ -23,11 +23,11 @@ const (
 
 var errNoCertificate = errors.New("the webhooks have no certificate yet")
 
-// Certificate holds the webhook server's certificate and the last error.
+// Certificate holds the webhook server's certificate and the most recent error from loading or renewing it.
 type Certificate struct {
 	Clock clock.PassiveClock
-	// OnChange is called when the error changes, and with nil when a certificate first becomes available or an error clears. It must not
-	// call the Certificate's methods.
+	// OnChange is called with the new error whenever the error changes. It is called with nil when the first certificate becomes available
+	// or an error clears. OnChange runs with the lock held, so it must not call the Certificate's methods.
 	OnChange func(err error)
 
 	mu      sync.Mutex
@@ -45,8 +45,8 @@ func (c *Certificate) Get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	return c.current, nil
 }
 
-// Check implements healthz.Checker. It returns an error if there is no valid certificate. After an error, the previous certificate is
-// used until it expires.
+// Check implements healthz.Checker. It returns an error if there is no valid certificate. If a reload or renewal fails, Check continues to
+// pass until the current certificate expires.
 func (c *Certificate) Check(*http.Request) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -73,7 +73,7 @@ func (c *Certificate) set(certificate *tls.Certificate) {
 	}
 }
 
-// setError stores an error and keeps the current certificate.
+// setError records err without discarding the current certificate.
 func (c *Certificate) setError(err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/certwatcher"
 )
 
-// folderRetry is the interval between attempts to read a directory that has no valid certificate.
+// folderRetry is how long Folder waits before retrying when it cannot load a certificate.
 const folderRetry = 2 * time.Second
 
 // Folder reads the certificate from a directory and reloads it when the files change.
@@ -35,7 +35,8 @@ func (f *Folder) Start(ctx context.Context) error {
 	return nil
 }
 
-// watch loads the certificate after each change until ctx is canceled. It returns early if the directory cannot be read.
+// watch loads the certificate and reloads it whenever the files change. It blocks until ctx is canceled, but returns early if the initial
+// load fails or the files cannot be watched.
 func (f *Folder) watch(ctx context.Context) {
 	cert, key := cmp.Or(f.CertFile, certFile), cmp.Or(f.KeyFile, keyFile)
 	watcher, err := certwatcher.New(filepath.Join(f.Path, cert), filepath.Join(f.Path, key))

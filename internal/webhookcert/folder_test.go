@@ -15,7 +15,7 @@ import (
 	"github.com/open-policy-agent/cert-controller/pkg/rotator"
 )
 
-// newPEM returns a certificate for a DNS name, issued by an unrelated CA.
+// newPEM returns a PEM-encoded certificate and key for the given DNS name. The certificate is signed by a throwaway CA.
 func newPEM(t *testing.T, name string) (cert, key []byte) {
 	t.Helper()
 	generator := &rotator.CertRotator{CAName: "other-ca", DNSName: name, ExtKeyUsages: &[]x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}}
@@ -26,8 +26,8 @@ func newPEM(t *testing.T, name string) (cert, key []byte) {
 	return cert, key
 }
 
-// mount writes files to a directory as the kubelet does: the files are symbolic links through ..data, which mount replaces atomically
-// before it deletes the previous files.
+// mount writes files to folder the way the kubelet does. Each file is a symlink into ..data, which is itself a symlink. mount swaps ..data
+// atomically and then deletes the previous files.
 func mount(t *testing.T, folder, version string, files map[string][]byte) {
 	t.Helper()
 	g := NewWithT(t)
@@ -48,7 +48,7 @@ func mount(t *testing.T, folder, version string, files map[string][]byte) {
 	}
 }
 
-// currentName returns a function that returns the DNS name of the current certificate, or an empty string if there is none.
+// currentName returns a function for polling the DNS name in c. The function returns "" until c has a certificate.
 func currentName(c *Certificate) func() string {
 	return func() string {
 		current, err := c.Get(nil)

@@ -34,19 +34,20 @@ const (
 	// maxClockSkew is how far the API server's clock may lag behind the manager's.
 	maxClockSkew = time.Hour
 
-	// checkInterval is the time between checks of the Secret and the ValidatingWebhookConfiguration. Another replica may have renewed the
-	// certificate, or an upgrade may have removed the CA bundle.
+	// checkInterval is the time between checks of the Secret and the ValidatingWebhookConfiguration. These checks pick up certificates
+	// renewed by another replica and restore the CA bundle if an upgrade removes it.
 	checkInterval = 5 * time.Second
 )
 
 var serverAuth = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 
 // Own creates and renews a CA and a serving certificate. It stores both in a Secret, which all replicas share, and writes the CA bundle to
-// the ValidatingWebhookConfiguration. Any replica can renew the certificate. The Secret's resourceVersion prevents concurrent writes.
+// the ValidatingWebhookConfiguration. Any replica can renew the certificate. The Secret's resourceVersion prevents replicas from
+// overwriting each other's changes.
 type Own struct {
 	// Client must not use a cache, because the manager does not have permission to list Secrets.
 	Client client.Client
-	// Secret is the key of an existing Secret, whose data can be empty.
+	// Secret identifies the Secret that stores the certificates. It must already exist, but may be empty.
 	Secret client.ObjectKey
 	// Service is the name of the webhook Service, which is in the same namespace as the Secret.
 	Service string
@@ -71,8 +72,8 @@ func (o *Own) Start(ctx context.Context) error {
 	return nil
 }
 
-// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It only updates objects that are out of
-// date.
+// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It writes only to objects that are out
+// of date.
 func (o *Own) reconcile(ctx context.Context) error {
 	var secret corev1.Secret
 	if err := o.Client.Get(ctx, o.Secret, &secret); err != nil {
@@ -92,7 +93,8 @@ func (o *Own) reconcile(ctx context.Context) error {
 	return nil
 }
 
-// renew issues a new certificate if the one in the Secret is invalid or expires soon. It replaces the CA under the same conditions.
+// renew issues a new certificate if the one in secret is invalid or about to expire. If the CA is also invalid or about to expire, renew
+// replaces the CA first.
 func (o *Own) renew(ctx context.Context, secret *corev1.Secret) error {
 	generator, now, data := o.newGenerator(), o.Clock.Now(), secret.Data
 	if isValid(now, data[caFile], data[certFile], data[keyFile], generator.DNSName, generator.ExtKeyUsages) {
@@ -140,7 +142,7 @@ func parseCA(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {
 	return &rotator.KeyPairArtifacts{Cert: pair.Leaf, Key: key, CertPEM: data[caFile], KeyPEM: data[caKeyFile]}, nil
 }
 
-// updateCABundle writes the CA to each webhook in the ValidatingWebhookConfiguration.
+// updateCABundle sets ca as the CA bundle of every webhook in the ValidatingWebhookConfiguration.
 func (o *Own) updateCABundle(ctx context.Context, ca []byte) error {
 	var configuration admissionregistrationv1.ValidatingWebhookConfiguration
 	if err := o.Client.Get(ctx, client.ObjectKey{Name: o.Configuration}, &configuration); err != nil {
@@ -161,7 +163,7 @@ func (o *Own) updateCABundle(ctx context.Context, ca []byte) error {
 	return nil
 }
 
-// addSolution adds the next step to errors that retrying cannot fix.
+// addSolution adds a suggested fix to NotFound and Forbidden errors, which retrying cannot resolve.
 func addSolution(err error) error {
 	switch {
 	case apierrors.IsNotFound(err):

@@ -75,7 +75,7 @@ func (cluster *fakeCluster) newReplica() *Own {
 	}
 }
 
-// verifiedCertificate returns a replica's certificate after verifying it against each webhook's CA bundle.
+// verifiedCertificate verifies o's certificate against each webhook's CA bundle and returns the certificate.
 func (cluster *fakeCluster) verifiedCertificate(t *testing.T, o *Own) *x509.Certificate {
 	t.Helper()
 	g := NewWithT(t)

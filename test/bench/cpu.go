@@ -18,13 +18,13 @@ import (
 // clockTick is the unit of the times in /proc/<pid>/stat.
 const clockTick = 10 * time.Millisecond
 
-// cpuTime is the CPU time of a process in user and kernel mode.
+// cpuTime is a process's total CPU time (user plus system).
 type cpuTime struct {
 	name string
 	used time.Duration
 }
 
-// cpuTimes returns the CPU times of this process and its children by process ID. The map is empty on systems without /proc.
+// cpuTimes returns the CPU times of this process and its children, keyed by PID. On systems without /proc, the map is empty.
 func cpuTimes() map[string]cpuTime {
 	found, self := map[string]cpuTime{}, strconv.Itoa(os.Getpid())
 	files, _ := filepath.Glob("/proc/[0-9]*/stat")
@@ -32,7 +32,7 @@ func cpuTimes() map[string]cpuTime {
 		pid := filepath.Base(filepath.Dir(file))
 		stat, err := os.ReadFile(file)
 		if err != nil {
-			continue // the process has ended
+			continue // the process has exited
 		}
 		// The process name is in parentheses and can contain spaces, so only the fields after the name are split.
 		open, end := bytes.IndexByte(stat, '('), bytes.LastIndexByte(stat, ')')
@@ -47,7 +47,7 @@ func cpuTimes() map[string]cpuTime {
 	return found
 }
 
-// formatCPUTimes returns the CPU time that each program used between two calls of cpuTimes, such as "kube-apiserver 4.2 s, manager 2.0 s".
+// formatCPUTimes formats the CPU time that each program used between two snapshots, for example "kube-apiserver 4.2 s, manager 2.0 s".
 func formatCPUTimes(before, after map[string]cpuTime) string {
 	used := map[string]time.Duration{}
 	for pid, p := range after {

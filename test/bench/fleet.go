@@ -29,7 +29,7 @@ const (
 	fleetNamespace = "fleet"
 	// defaultRPS is the default rate limit of a Grafana Cloud stack, in requests per second.
 	defaultRPS = 3
-	// idlePolls is the number of times that Candor polls the collectors during the step without changes.
+	// idlePolls is the number of times Candor polls the collectors during the idle step.
 	idlePolls    = 3
 	pollInterval = 20 * time.Second
 )
@@ -38,11 +38,11 @@ type fleetBench struct {
 	*bench
 	server *fleetserver.Server
 	policy *fleetmanagementv1alpha1.RemoteAttributePolicy
-	// discovered is the time that Candor needs to create the discovered Collectors. created is the time for the same writes without Candor.
+	// discovered is how long Candor took to create the discovered Collectors. created is how long the same writes took without Candor.
 	discovered, created time.Duration
 }
 
-// fleet runs the benchmark for Collectors, a RemoteAttributePolicy and a CollectorDiscovery.
+// fleet runs the Fleet Management benchmark, which covers Collectors, a RemoteAttributePolicy and a CollectorDiscovery.
 func (b *bench) fleet(ctx context.Context) error {
 	f := &fleetBench{bench: b, server: fleetserver.New(fleetserver.Options{Username: "1", Password: "token", RPS: defaultRPS, Burst: 50})}
 	defer f.server.Close()
@@ -82,7 +82,7 @@ func (b *bench) fleet(ctx context.Context) error {
 	return f.manager.stop()
 }
 
-// printStep prints the duration, the requests to Fleet Management and the memory usage of a step.
+// printStep prints a step's duration, its Fleet Management request counts and the manager's peak memory usage.
 func (f *fleetBench) printStep(name string, duration time.Duration) {
 	requests := map[string]int{}
 	for _, call := range f.server.Calls() {
@@ -120,7 +120,7 @@ func (f *fleetBench) load(ctx context.Context) error {
 	return nil
 }
 
-// createCollectors creates the Collectors and updates the status of each Collector once, as Candor would. Candor is not running yet.
+// createCollectors measures the baseline before Candor starts. Like Candor, it creates each Collector and then updates its status once.
 func (f *fleetBench) createCollectors(ctx context.Context) error {
 	start := time.Now()
 	defer func() { f.created = time.Since(start) }()
@@ -189,7 +189,7 @@ func (f *fleetBench) idle(ctx context.Context) error {
 	return f.poll(ctx, func() (bool, error) { return f.server.Count("ListCollectors") >= idlePolls, nil })
 }
 
-// register adds collectors to Fleet Management, and waits until Candor has listed them.
+// register adds collectors to Fleet Management and waits until Candor has listed them.
 func (f *fleetBench) register(ctx context.Context) error {
 	f.server.PutCollectors(f.size.collectors, func(i int) *collectorv1.Collector {
 		return &collectorv1.Collector{Id: "new-" + collectorID(i), LocalAttributes: map[string]string{"env": "new"}}
@@ -197,7 +197,7 @@ func (f *fleetBench) register(ctx context.Context) error {
 	return f.manager.await(ctx, `fleet_stack_objects{kind="collectors"`, float64(2*f.size.collectors))
 }
 
-// discover creates a CollectorDiscovery, and waits until Candor has created and reconciled a Collector for each new collector.
+// discover creates a CollectorDiscovery and waits until every newly registered collector has a reconciled Collector resource.
 func (f *fleetBench) discover(ctx context.Context) error {
 	const reconciled = `fleet_resource_synced_total{kind="Collector"`
 	before, err := f.manager.metric(ctx, reconciled)
@@ -210,7 +210,7 @@ func (f *fleetBench) discover(ctx context.Context) error {
 	if err := f.cluster.Client.Create(ctx, d); err != nil {
 		return fmt.Errorf("creating a CollectorDiscovery: %w", err)
 	}
-	// Wait for the metric, because listing the Collectors would slow down the API server.
+	// Poll the metric because repeatedly listing the Collectors would slow down the API server.
 	if err := f.manager.await(ctx, reconciled, before+float64(f.size.collectors)); err != nil {
 		return err
 	}
@@ -231,7 +231,7 @@ func (f *fleetBench) discover(ctx context.Context) error {
 	return nil
 }
 
-// await waits until the team attribute has the given value in Fleet Management and in the status of all Collectors.
+// await waits until every Collector is ready and its "team" attribute equals value, both in Fleet Management and in the status.
 func (f *fleetBench) await(ctx context.Context, value string) error {
 	return f.poll(ctx, func() (bool, error) {
 		for _, c := range f.server.Collectors() {
@@ -250,7 +250,7 @@ func (f *fleetBench) await(ctx context.Context, value string) error {
 }
 
 func (f *fleetBench) poll(ctx context.Context, done func() (bool, error)) error {
-	// Listing many Collectors needs a lot of CPU time, so the interval increases with their number.
+	// Listing Collectors is CPU-intensive, so poll less often when there are many.
 	tick := time.NewTicker(2*time.Second + time.Duration(f.size.collectors)*time.Millisecond/3)
 	defer tick.Stop()
 	for {

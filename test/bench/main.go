@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command bench measures the duration, requests, CPU time and memory usage of Candor with many resources on a real API server. For
-// comparison, the command also measures the same writes without Candor.
+// Command bench measures Candor's performance at scale against a real API server. It reports durations, request counts, CPU time and memory
+// usage. As a baseline, it also times the same writes without Candor.
 package main
 
 import (
@@ -21,10 +21,10 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// size contains the values of the flags.
+// size holds the command-line flags.
 type size struct {
 	reports, namespaces, entries, workers int
-	// collectors is the number of collectors in the benchmark for Fleet Management. 0 selects the benchmark for Findings.
+	// collectors is the number of collectors in the Fleet Management benchmark. If it is 0, the Findings benchmark runs instead.
 	collectors int
 	// pprof is the address of Candor's pprof endpoint, or 0 to disable the endpoint.
 	pprof string

@@ -19,14 +19,14 @@ import (
 	"time"
 )
 
-// process is the manager, which runs as a separate process, so that the benchmark can measure the memory usage of the manager alone.
+// process is a running manager. The manager has its own process so that its memory usage can be measured in isolation.
 type process struct {
 	command *exec.Cmd
 	metrics string
 	peak    *int
 }
 
-// build compiles Candor, and writes a kubeconfig with the credentials of the manager's ServiceAccount.
+// build compiles Candor and writes a kubeconfig for the manager's ServiceAccount.
 func (b *bench) build(ctx context.Context) error {
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags", "-s -w", "-o", b.binary(), "./cmd")
 	if out, err := build.CombinedOutput(); err != nil {
@@ -38,7 +38,6 @@ func (b *bench) build(ctx context.Context) error {
 func (b *bench) binary() string     { return filepath.Join(b.folder, "manager") }
 func (b *bench) kubeconfig() string { return filepath.Join(b.folder, "kubeconfig") }
 
-// startManager starts Candor with additional arguments.
 func (b *bench) startManager(ctx context.Context, arguments ...string) (*process, error) {
 	address, err := freeAddress()
 	if err != nil {
@@ -88,7 +87,7 @@ func (p *process) await(ctx context.Context, prefix string, want float64) error 
 	}
 }
 
-// metric returns the sum of the series that start with prefix.
+// metric scrapes the manager and returns the sum of all series that start with prefix.
 func (p *process) metric(ctx context.Context, prefix string) (float64, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, p.metrics, nil)
 	if err != nil {

@@ -19,10 +19,10 @@ import (
 	"k8s.io/client-go/discovery"
 )
 
-// requests maps verbs and resources, such as "PUT findings/status", to the number of requests to the API server.
+// requests counts API server requests. Each key is a verb and a resource, for example "PUT findings/status".
 type requests map[string]float64
 
-// served returns the number of requests that the API server has handled since its start, according to its metrics.
+// served reads the cumulative request counts from the API server's metrics.
 func (b *bench) served(ctx context.Context) (requests, error) {
 	client, err := discovery.NewDiscoveryClientForConfig(b.cluster.Config)
 	if err != nil {
@@ -48,7 +48,7 @@ func (b *bench) served(ctx context.Context) (requests, error) {
 	return counts, nil
 }
 
-// since returns the number of requests between two calls of served.
+// since subtracts the earlier snapshot from r, omitting unchanged counts.
 func (r requests) since(before requests) requests {
 	later := requests{}
 	for what, n := range r {
@@ -59,7 +59,6 @@ func (r requests) since(before requests) requests {
 	return later
 }
 
-// writes returns the number of write requests for a resource.
 func (r requests) writes(resource string) float64 {
 	sum := 0.0
 	for _, verb := range []string{"POST", "PUT", "PATCH", "APPLY", "DELETE"} {
@@ -68,7 +67,7 @@ func (r requests) writes(resource string) float64 {
 	return sum
 }
 
-// String returns the most frequent requests, such as "1000 x PUT findings/status, 1000 x PATCH findings".
+// String lists the most frequent requests, for example "1000 x PUT findings/status, 1000 x PATCH findings".
 func (r requests) String() string {
 	most := slices.SortedFunc(maps.Keys(r), func(a, b string) int { return cmp.Or(cmp.Compare(r[b], r[a]), cmp.Compare(a, b)) })
 	var parts []string
@@ -78,7 +77,7 @@ func (r requests) String() string {
 	return strings.Join(parts, ", ")
 }
 
-// printStep prints the duration, the requests and the memory usage of a step.
+// printStep prints a step's duration, its request counts and the manager's peak memory usage.
 func (b *bench) printStep(ctx context.Context, name string, duration time.Duration, before requests) error {
 	after, err := b.served(ctx)
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// publishScores returns a step that publishes new EPSS scores for a number of days. After each day, the step waits until Candor has
-// processed all reports again.
+// publishScores returns a step that simulates the given number of daily EPSS updates. After each update, the step waits until Candor has
+// reprocessed all reports.
 func (b *bench) publishScores(days int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		for range days {
@@ -46,8 +46,7 @@ func (b *bench) publishScores(days int) func(context.Context) error {
 	}
 }
 
-// scores returns the EPSS scores of a day in CSV format. From day to day, a percentile varies by up to half a percentage point around its
-// average.
+// scores generates the EPSS CSV file for the given day. Each CVE's percentile stays within half a percentage point of a fixed average.
 func scores(day uint64) []byte {
 	average, change := rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(1, day))
 	var file bytes.Buffer

@@ -29,8 +29,8 @@ const baselineNamespace = "baseline"
 
 type bench struct {
 	cluster *kube.Cluster
-	// managerClient has the permissions of the manager. The API server authorizes administrators faster, which would distort the
-	// comparison.
+	// managerClient has the manager's permissions. An administrator client would skew the baseline because the API server authorizes its
+	// requests faster.
 	managerClient client.Client
 	size          size
 	manager       *process
@@ -38,14 +38,13 @@ type bench struct {
 	folder string
 	sinks  *sinkserver.Server
 
-	// baseline contains the Findings that the benchmark creates without Candor. created and updated are the durations of creating and
-	// updating the baseline.
+	// baseline holds the Findings that the benchmark creates itself. created and updated record how long it took to create and update them.
 	baseline         []*candorv1alpha1.Finding
 	created, updated time.Duration
 	firstStartTime   time.Duration
-	// latencies are the times from the update of a report to the update of the Finding's status.
+	// latencies records how long each report update took to reach the Finding's status.
 	latencies []time.Duration
-	// scoreFiles is the number of files with EPSS scores that the benchmark has written.
+	// scoreFiles is the number of EPSS files written so far.
 	scoreFiles int
 	peak       int
 }
@@ -100,7 +99,7 @@ func (b *bench) load(ctx context.Context) error {
 	})
 }
 
-// maxCVE is the number of different vulnerabilities.
+// maxCVE is the number of distinct CVE IDs.
 const maxCVE = 99_999
 
 func cveID(i int) string { return fmt.Sprintf("CVE-2026-%05d", i) }
@@ -117,7 +116,7 @@ func (b *bench) report(i int) *unstructured.Unstructured {
 	return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries)
 }
 
-// createFindings creates the same Findings as Candor would, in a namespace without a SignalPolicy.
+// createFindings creates the Findings that Candor would create. It uses a namespace that has no SignalPolicy.
 func (b *bench) createFindings(ctx context.Context) error {
 	b.baseline = make([]*candorv1alpha1.Finding, b.size.reports)
 	for i := range b.baseline {
@@ -153,7 +152,7 @@ func (b *bench) updateStatuses(ctx context.Context) error {
 			FirstSeenTime: now, LastChangeTime: now,
 			Conditions: []metav1.Condition{{
 				Type: candorv1alpha1.ConditionVerified, Status: metav1.ConditionTrue, LastTransitionTime: now,
-				Reason: string(candorv1alpha1.OutcomeStillPresent), Message: "Detected by the latest VulnerabilityReport.",
+				Reason: string(candorv1alpha1.OutcomeStillPresent), Message: "Present in the latest VulnerabilityReport.",
 			}, {
 				Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionFalse, LastTransitionTime: now,
 				Reason: candorv1alpha1.ReasonNotSuppressed, Message: "No Suppression matches the whole Finding.",
@@ -207,7 +206,7 @@ func (b *bench) recreateReports(ctx context.Context) error {
 	return b.manager.await(ctx, "candor_reports_ingested_total{", before+float64(b.size.reports))
 }
 
-// createExplanations configures an LLM in Audit mode, so that Candor creates an Explanation for each Finding without sending LLM requests.
+// createExplanations configures an LLM and waits until every Finding has an Explanation. It uses Audit mode, so no LLM requests are sent.
 func (b *bench) createExplanations(ctx context.Context) error {
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
 	policy.Spec.Mode = candorv1alpha1.ModeAudit

@@ -28,7 +28,7 @@ const (
 	updateTimeout  = time.Minute
 )
 
-// updateReports changes reports at a constant rate, and measures the time until the status of each Finding is updated.
+// updateReports updates reports at a constant rate and measures how long each update takes to reach the Finding's status.
 func (b *bench) updateReports(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, updateDuration+updateTimeout)
 	defer cancel()
@@ -42,7 +42,7 @@ func (b *bench) updateReports(ctx context.Context) error {
 	if err := c.List(ctx, &list, client.Limit(1)); err != nil {
 		return fmt.Errorf("listing Findings: %w", err)
 	}
-	// The API server can close a slow watch, which the RetryWatcher then resumes.
+	// Use a RetryWatcher because the API server may close a watch that falls behind.
 	findings, err := watchtools.NewRetryWatcherWithContext(ctx, list.ResourceVersion, watchFindings{c})
 	if err != nil {
 		return fmt.Errorf("watching Findings: %w", err)
@@ -75,7 +75,7 @@ func (b *bench) updateReports(ctx context.Context) error {
 	return nil
 }
 
-// watchFindings watches the Findings of all namespaces.
+// watchFindings watches Findings in all namespaces.
 type watchFindings struct{ client.WithWatch }
 
 // WatchWithContext implements cache.WatcherWithContext.
@@ -83,7 +83,7 @@ func (w watchFindings) WatchWithContext(ctx context.Context, options metav1.List
 	return w.Watch(ctx, &candorv1alpha1.FindingList{}, &client.ListOptions{Raw: &options})
 }
 
-// updateReport adds an entry to a report.
+// updateReport adds a vulnerability to report i and records the start time in l.
 func (b *bench) updateReport(ctx context.Context, i int, l *latencies) error {
 	report := b.report(i)
 	if err := b.cluster.Client.Get(ctx, client.ObjectKeyFromObject(report), report); err != nil {
@@ -99,13 +99,13 @@ func (b *bench) updateReport(ctx context.Context, i int, l *latencies) error {
 	return nil
 }
 
-// latencies measures the time from the update of each report to the update of the Finding's status.
+// latencies tracks how long each report update takes to reach the Finding's status.
 type latencies struct {
 	mu       sync.Mutex
 	started  map[string]time.Time
 	results  []time.Duration
 	expected int
-	// done is closed when there are as many results as expected.
+	// done is closed once all expected results have been recorded.
 	done chan struct{}
 }
 
@@ -121,7 +121,7 @@ func (l *latencies) pending() int {
 	return len(l.started)
 }
 
-// measure records the latency of each Finding whose status contains the update.
+// measure consumes watch events and records a Finding's latency as soon as its status reflects the update.
 func (l *latencies) measure(findings watch.Interface) {
 	for e := range findings.ResultChan() {
 		f, ok := e.Object.(*candorv1alpha1.Finding)

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package builder creates objects for tests. Tests set only the relevant fields. All other fields have the values that the real tools would
-// set.
+// Package builder creates test fixtures. A test sets only the fields that it needs, and the builders fill in the rest with realistic
+// values.
 package builder
 
 import (
@@ -19,7 +19,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Policy returns a SignalPolicy for the given providers. The change functions can set other fields.
+// Policy returns a SignalPolicy for the given providers. Pass change functions to set other fields.
 func Policy(namespace, name string, providers []string, change ...func(*candorv1alpha1.SignalPolicy)) *candorv1alpha1.SignalPolicy {
 	p := &candorv1alpha1.SignalPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
@@ -31,7 +31,7 @@ func Policy(namespace, name string, providers []string, change ...func(*candorv1
 	return p
 }
 
-// Suppression returns a Suppression for a fingerprint.
+// Suppression returns a Suppression that matches fingerprint.
 func Suppression(namespace, name, fingerprint string, change ...func(*candorv1alpha1.Suppression)) *candorv1alpha1.Suppression {
 	s := &candorv1alpha1.Suppression{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
@@ -53,7 +53,7 @@ func Deployment(namespace, name string) *appsv1.Deployment {
 	}
 }
 
-// ReplicaSet returns the ReplicaSet for a revision of a Deployment. If owner is nil, the ReplicaSet has no controller.
+// ReplicaSet returns a ReplicaSet for the given revision of owner. If owner is nil, the ReplicaSet has no owner reference.
 func ReplicaSet(owner *appsv1.Deployment, namespace, name string, revision int) *appsv1.ReplicaSet {
 	rs := &appsv1.ReplicaSet{
 		ObjectMeta: metav1.ObjectMeta{
@@ -111,7 +111,7 @@ func Check(id, severity string, success bool, message string) map[string]any {
 	}
 }
 
-// VulnerabilityReport returns a report about a container, in Trivy Operator's format.
+// VulnerabilityReport returns a Trivy Operator VulnerabilityReport for the given container.
 func VulnerabilityReport(namespace, kind, name, container string, entries []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	report := Report("VulnerabilityReport", namespace, kind, name, map[string]any{
 		"artifact":        map[string]any{"repository": "library/nginx", "tag": "1.27", "digest": "sha256:" + strings.Repeat("a", 64)},
@@ -128,7 +128,7 @@ func VulnerabilityReport(namespace, kind, name, container string, entries []any,
 	return report
 }
 
-// CheckReport returns a ConfigAuditReport or an RbacAssessmentReport about an object.
+// CheckReport returns a report for the object identified by kind and name. reportKind is "ConfigAuditReport" or "RbacAssessmentReport".
 func CheckReport(reportKind, namespace, kind, name string, checks []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	report := Report(reportKind, namespace, kind, name, map[string]any{
 		"summary": map[string]any{"criticalCount": int64(0), "highCount": int64(0), "mediumCount": int64(0), "lowCount": int64(0)},
@@ -140,14 +140,14 @@ func CheckReport(reportKind, namespace, kind, name string, checks []any, change 
 	return report
 }
 
-// Secret returns an entry for an ExposedSecretReport. match is the excerpt of the file that Trivy Operator includes in the report.
+// Secret returns an entry for an ExposedSecretReport. match is the file excerpt that Trivy Operator includes in the report.
 func Secret(ruleID, target, severity, match string) map[string]any {
 	return map[string]any{
 		"ruleID": ruleID, "target": target, "severity": severity, "match": match, "category": "Stripe", "title": "Stripe Secret Key",
 	}
 }
 
-// SecretReport returns an ExposedSecretReport about a container.
+// SecretReport returns an ExposedSecretReport for the given container.
 func SecretReport(namespace, kind, name, container string, secrets []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	report := Report("ExposedSecretReport", namespace, kind, name, map[string]any{
 		"artifact": map[string]any{"repository": "shop/web", "tag": "1.27"},
@@ -163,7 +163,7 @@ func SecretReport(namespace, kind, name, container string, secrets []any, change
 	return report
 }
 
-// Report returns a Trivy Operator report of any kind with the given body.
+// Report wraps body in a Trivy Operator report of kind reportKind. kind and name identify the scanned object.
 func Report(reportKind, namespace, kind, name string, body map[string]any) *unstructured.Unstructured {
 	body["updateTimestamp"] = "2026-11-01T10:00:00Z"
 	body["scanner"] = map[string]any{"name": "Trivy", "vendor": "Aqua Security", "version": "0.72.0"}
@@ -200,7 +200,7 @@ func Superseded(report *unstructured.Unstructured) {
 	report.SetAnnotations(map[string]string{"trivy-operator.aquasecurity.github.io/report-ttl": "0s"})
 }
 
-// HashNamed replaces the object's name in a report's labels with a hash, as Trivy Operator does for names that are not valid label values.
+// HashNamed replaces the report's resource name label with a hash label. Trivy Operator does this when a name is not a valid label value.
 func HashNamed(report *unstructured.Unstructured) {
 	labels, annotations := report.GetLabels(), report.GetAnnotations()
 	annotations["trivy-operator.resource.name"] = labels["trivy-operator.resource.name"]
@@ -211,7 +211,7 @@ func HashNamed(report *unstructured.Unstructured) {
 	report.SetName("replicaset-7d9f8c6b5")
 }
 
-// Tag changes the image tag and digest in a report.
+// Tag returns a change function that sets a report's image tag and digest.
 func Tag(tag string) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		set(report, tag, "report", "artifact", "tag")
@@ -219,7 +219,7 @@ func Tag(tag string) func(*unstructured.Unstructured) {
 	}
 }
 
-// UpdatedAt changes the scan time in a report.
+// UpdatedAt returns a change function that sets a report's scan time.
 func UpdatedAt(at time.Time) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		set(report, at.UTC().Format(time.RFC3339), "report", "updateTimestamp")

@@ -11,12 +11,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// OpenReport returns a Report (openreports.io) with results. Kyverno names each report after the resource's UID.
+// OpenReport returns an openreports.io Report with the given results. To mimic Kyverno, use the scanned resource's UID as name.
 func OpenReport(namespace, name string, results []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	return ruleReport("openreports.io/v1alpha1", "Report", namespace, name, results, change)
 }
 
-// PolicyReport returns a PolicyReport (wgpolicyk8s.io) with results.
+// PolicyReport returns a wgpolicyk8s.io PolicyReport with the given results.
 func PolicyReport(namespace, name string, results []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	return ruleReport("wgpolicyk8s.io/v1alpha2", "PolicyReport", namespace, name, results, change)
 }
@@ -34,15 +34,15 @@ func ruleReport(apiVersion, kind, namespace, name string, results []any, change 
 	return report
 }
 
-// Scope sets the object that a report is about.
+// Scope returns a change function that sets a report's scope to the given object.
 func Scope(kind, name string) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		set(report, map[string]any{"apiVersion": apiVersions[kind], "kind": kind, "name": name, "namespace": report.GetNamespace()}, "scope")
 	}
 }
 
-// Result returns the result of a rule. outcome is pass, fail, warn, error or skip. If no objects are given, the result applies to the
-// report's scope. Use Object to create the objects.
+// Result returns the result of a rule. outcome is "pass", "fail", "warn", "error" or "skip". objects holds references created with Object.
+// If objects is empty, the result applies to the report's scope.
 func Result(source, policy, rule, outcome, severity string, objects ...any) map[string]any {
 	result := map[string]any{
 		"source": source, "policy": policy, "rule": rule, "result": outcome, "scored": true, "category": "Best Practices",
@@ -64,7 +64,7 @@ func Object(namespace, kind, name string) map[string]any {
 	return map[string]any{"apiVersion": apiVersions[kind], "kind": kind, "name": name, "namespace": namespace}
 }
 
-// Pod returns a pod with one container. owner is the pod's controller and has the given kind. If owner is nil, the pod has no controller.
+// Pod returns a pod with one container. If owner is not nil, it becomes the pod's controller, and kind must be the owner's kind.
 func Pod(namespace, name string, owner metav1.Object, kind string) *corev1.Pod {
 	pod := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package compaction checks the requirements for signals.Class.Compact.
+// Package compaction checks that implementations of signals.Class.Compact honor its contract.
 package compaction
 
 import (
@@ -13,7 +13,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Slim compacts a report with class.Compact. The test fails if Compact changes its argument or is not idempotent.
+// Slim returns the result of class.Compact(report). It fails the test if Compact modifies its argument or is not idempotent.
 func Slim(t testing.TB, class signals.Class, report *unstructured.Unstructured) *unstructured.Unstructured {
 	t.Helper()
 	before := report.DeepCopy()

@@ -22,7 +22,7 @@ const (
 	interrupt  = 10 * time.Second
 )
 
-// build compiles the binaries into dir, one after the other, so that the second build can reuse the packages compiled by the first.
+// build compiles the binaries into dir. The builds run sequentially so that the second can reuse the packages compiled by the first.
 func build(ctx context.Context, p pins, dir string, m *meter) error {
 	began := time.Now()
 	module, err := writeModule(p)
@@ -76,13 +76,13 @@ func writeModule(p pins) (string, error) {
 
 func ignoreLines(string) bool { return false }
 
-// goCommand runs the go command in dir and passes each line of standard error to seen. If the command fails, the returned error contains
-// the last lines for which seen returned false.
+// goCommand runs the go command in dir and passes each line of standard error to seen, which reports whether it handled the line. If the
+// command fails, the error includes the last unhandled lines.
 func goCommand(ctx context.Context, dir string, stdout io.Writer, seen func(line string) bool, args ...string) error {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Stdout = dir, stdout
-	// The caller's GOFLAGS and workspace must not change the binaries. If GOFLAGS were empty, the go command would use the value set with
-	// go env -w.
+	// Prevent the caller's GOFLAGS and workspace from affecting the binaries. GOFLAGS needs a value because an empty one falls back to the
+	// "go env -w" setting.
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=-mod=readonly", "PWD="+dir)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay = interrupt

@@ -17,16 +17,16 @@ const (
 	building = ".building-"
 )
 
-// cache contains a directory for each complete build. Only one process can build at a time. Builds run in a temporary directory, which is
-// renamed when the build is complete.
+// cache stores each finished build in its own directory. Only one process can build at a time. A build writes to a temporary directory,
+// which is renamed on success.
 type cache struct {
 	root    string
 	files   []string // executables that a directory must contain
 	waiting func()   // called once if another process is building
 }
 
-// cacheRoot returns the cache's root directory. Unlike os.UserCacheDir, cacheRoot returns the same path on all operating systems, so that
-// the documentation and CI can refer to it.
+// cacheRoot returns the cache's root directory. It avoids os.UserCacheDir so that the documentation and CI can use the same path on every
+// operating system.
 func cacheRoot(getenv func(string) string) (string, error) {
 	base := getenv("XDG_CACHE_HOME")
 	if !filepath.IsAbs(base) {
@@ -39,13 +39,13 @@ func cacheRoot(getenv func(string) string) (string, error) {
 	return filepath.Join(base, "candor", "controlplane"), nil
 }
 
-// find returns the path of a directory, and whether it is complete.
+// find returns the path of the named cache entry and reports whether the entry is complete.
 func (c cache) find(name string) (string, bool) {
 	dir := filepath.Join(c.root, name)
 	return dir, c.isComplete(dir)
 }
 
-// ensure returns the path of a directory. If the directory is not complete, ensure calls build with an empty directory.
+// ensure returns the path of the named cache entry. If the entry is missing or damaged, ensure first calls build to populate it.
 func (c cache) ensure(ctx context.Context, name string, build func(dir string) error) (string, error) {
 	dir, found := c.find(name)
 	if found {
@@ -65,12 +65,12 @@ func (c cache) ensure(ctx context.Context, name string, build func(dir string) e
 	return dir, c.fill(dir, build)
 }
 
-// fill builds in a temporary directory and renames it to dir. The caller must hold the lock because fill deletes the temporary directories
-// of all other builds.
+// fill runs build in a temporary directory, which it then renames to dir. The caller must hold the lock because fill also deletes temporary
+// directories left by other builds.
 func (c cache) fill(dir string, build func(dir string) error) error {
 	unfinished, _ := filepath.Glob(filepath.Join(c.root, building+"*"))
 	for _, old := range unfinished {
-		_ = os.RemoveAll(old) // only to free disk space
+		_ = os.RemoveAll(old) // best effort: this only frees disk space
 	}
 	work, err := os.MkdirTemp(c.root, building)
 	if err != nil {

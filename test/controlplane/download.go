@@ -25,14 +25,14 @@ import (
 // answerTimeout is short because some networks silently drop packets instead of rejecting them.
 const answerTimeout = 10 * time.Second
 
-// errUnavailable means that the archive could not be downloaded. Archives with the wrong content cause other errors.
+// errUnavailable indicates that the archive could not be downloaded. A checksum mismatch is reported as a different error.
 var errUnavailable = errors.New("no prebuilt control plane")
 
 // archive is a prebuilt control plane in a .tar.gz file.
 type archive struct{ name, url, sha512 string }
 
-// prebuilt returns the archive for a platform. The checksums are from envtest-releases.yaml in kubernetes-sigs/controller-tools. The
-// Kubernetes minor version must match the one in go.mod, which defines the version used to build from source.
+// prebuilt returns the archive for platform. The checksums come from envtest-releases.yaml in kubernetes-sigs/controller-tools. Keep the
+// Kubernetes minor version in sync with go.mod so that downloads and source builds match.
 func prebuilt(platform string) archive {
 	const release = "envtest-v1.35.0"
 	name := release + "-" + platform
@@ -48,8 +48,8 @@ func prebuilt(platform string) archive {
 	}
 }
 
-// download extracts files from the archive into dir. It returns errUnavailable if the archive cannot be downloaded, and another error if
-// the checksum is wrong.
+// download fetches the archive, verifies its checksum and extracts the named files into dir. If the archive cannot be fetched, the error
+// wraps errUnavailable.
 func (a archive) download(ctx context.Context, dir string, files []string) error {
 	if a.sha512 == "" {
 		return fmt.Errorf("%w for this platform", errUnavailable)

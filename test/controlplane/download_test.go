@@ -42,8 +42,8 @@ func release(t *testing.T) []byte {
 	return content.Bytes()
 }
 
-// newSources returns sources with a local server for the archive. The archive and the build contain different etcd files so that tests can
-// check which source was used.
+// newSources returns sources that download from a local server. The downloaded etcd differs from the built one, so tests can check which
+// source was used.
 func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	t.Helper()
 	content := release(t)
@@ -67,7 +67,7 @@ func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	}, log, requests
 }
 
-// findEtcd returns the content of the etcd file in the directory that s.find returns.
+// findEtcd calls s.find and returns the contents of the resulting etcd file.
 func findEtcd(t *testing.T, s sources, source string) string {
 	t.Helper()
 	dir, err := s.find(t.Context(), source)

@@ -1,15 +1,15 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command controlplane downloads etcd and kube-apiserver, or builds them from source, and prints the directory that contains them:
+// Command controlplane downloads or builds etcd and kube-apiserver, then prints the directory that contains them:
 //
 //	export KUBEBUILDER_ASSETS=$(go run -C test/controlplane .)
 //
-// The command caches the binaries. On a cache miss, it downloads them, or builds them from source if the download is not available.
-// CANDOR_CONTROLPLANE=download disables the build, and CANDOR_CONTROLPLANE=build disables the download.
+// The binaries are cached. On a cache miss, the command tries to download them and falls back to building them from source. To force one
+// method, set CANDOR_CONTROLPLANE to "download" or "build".
 //
-// The command imports only the standard library so that go run compiles it quickly. Only the path of the directory is printed to standard
-// output.
+// The command imports only the standard library so that "go run" starts quickly. It writes the path to standard output and everything else
+// to standard error.
 package main
 
 import (
@@ -65,8 +65,8 @@ type sources struct {
 	log         io.Writer
 }
 
-// find returns the directory of a control plane. source is download or build. If source is empty, find builds only if the download is not
-// available.
+// find returns the directory that contains the control plane binaries. source is "download", "build" or empty. If it is empty, find tries
+// the cache, then a download, then a build.
 func (s sources) find(ctx context.Context, source string) (string, error) {
 	switch source {
 	case "download":

@@ -13,14 +13,14 @@ import (
 
 const barWidth = 24
 
-// meter prints the progress of a build. On a terminal, it redraws a single line. In a log, it prints a line every ten percent. The line is
-// kept short because a terminal cannot redraw a wrapped line.
+// meter prints the progress of a build. On a terminal, it redraws a single line, which must be short enough not to wrap. Otherwise, it
+// prints a new line every 10%.
 type meter struct {
 	out      io.Writer
 	terminal bool
 	title    string
 	shown    string // current text of the progress line
-	step     int    // last printed progress in tens of percent
+	step     int    // last printed percentage, divided by 10
 }
 
 func newMeter(out io.Writer, terminal bool, title string) *meter {

@@ -27,7 +27,7 @@ type binary struct {
 	version           string // version of the module in go.mod
 }
 
-// pins holds all inputs that determine the binaries.
+// pins holds every input that affects the built binaries.
 type pins struct {
 	binaries  []binary
 	mod, sum  string
@@ -67,7 +67,7 @@ func (p pins) title() string {
 	return "Control plane (" + strings.Join(parts, ", ") + ")"
 }
 
-// folder returns the name of the build's directory, which consists of the versions and a hash of all inputs.
+// folder returns the name of the build's cache directory. The name combines the component versions with a hash of all inputs.
 func (p pins) folder() string {
 	sum := sha256.Sum256([]byte(strings.Join([]string{p.mod, p.sum, p.toolchain, p.os, p.arch, p.linkerFlags()}, "\n")))
 	var parts []string
@@ -77,8 +77,8 @@ func (p pins) folder() string {
 	return strings.Join(append(parts, hex.EncodeToString(sum[:4])), "-")
 }
 
-// linkerFlags returns flags that set the version of kube-apiserver. Some clients reject the default version, v0.0.0-master. The linker
-// ignores the flags for etcd, which does not have these variables.
+// linkerFlags returns the flags that set kube-apiserver's version. Without them, it reports v0.0.0-master, which some clients reject. The
+// version flags have no effect on etcd.
 func (p pins) linkerFlags() string {
 	const version = "k8s.io/component-base/version."
 	for _, b := range p.binaries {

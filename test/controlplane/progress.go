@@ -5,14 +5,14 @@ package main
 
 import "strings"
 
-// tracker computes the progress of a build from the package names that go build -v prints. go build does not print cached packages, but it
-// compiles each package after its imports. A printed package therefore means that all of its imports are done.
+// tracker estimates build progress from the package names that "go build -v" prints. Cached packages are missing from that output. To
+// account for them, tracker treats all imports of a printed package as done.
 type tracker struct {
 	imports map[string][]string
 	done    map[string]bool
 }
 
-// newTracker parses the output of go list in listFormat: a package and its imports on each line.
+// newTracker parses "go list" output in listFormat. Each line holds a package followed by its imports.
 func newTracker(listing string) *tracker {
 	t := &tracker{imports: map[string][]string{}, done: map[string]bool{}}
 	for line := range strings.Lines(listing) {
@@ -23,7 +23,7 @@ func newTracker(listing string) *tracker {
 	return t
 }
 
-// saw marks a package and its imports as done. It returns false if the line is not a package name.
+// saw reports whether line names a known package. If so, it marks the package and its imports as done.
 func (t *tracker) saw(line string) bool {
 	if _, known := t.imports[line]; !known {
 		return false
@@ -43,7 +43,7 @@ func (t *tracker) finish(pkg string) {
 	}
 }
 
-// percent returns at most 99 because the linker still runs after the last package.
+// percent returns the build progress. It is capped at 99 because the linker has yet to run when the last package is compiled.
 func (t *tracker) percent() int {
 	if len(t.imports) == 0 {
 		return 0

@@ -1,12 +1,14 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package databases starts PostgreSQL and MariaDB for tests. On Debian, the programs are in the postgresql, mariadb-server-core and
-// mariadb-client-core packages.
+// Package databases starts PostgreSQL and MariaDB for tests. On Debian, install the postgresql, mariadb-server-core and mariadb-client-core
+// packages.
 //
-// All tests in a package share a database, which listens on a random loopback port, stores its data in a temporary directory, and is
-// stopped after the tests. To use existing databases, set CANDOR_POSTGRES_DSN and CANDOR_MARIADB_DSN. The user in each DSN needs permission
-// to create tables and users. If neither the program nor the variable exists, tests are skipped, except in CI, where they fail.
+// All tests in a package share the same servers. Each server listens on a random loopback port, stores its data in a temporary directory
+// and stops when the tests finish.
+//
+// To use existing servers instead, set CANDOR_POSTGRES_DSN and CANDOR_MARIADB_DSN. The user in each DSN needs permission to create tables
+// and users. If a server is neither installed nor configured, its tests fail in CI and are skipped elsewhere.
 package databases
 
 import (
@@ -18,7 +20,7 @@ import (
 	"time"
 )
 
-// startTimeout is the maximum time for creating and starting a database.
+// startTimeout limits how long a database may take to initialize and start.
 const startTimeout = 2 * time.Minute
 
 // product is a database system, such as PostgreSQL.
@@ -38,7 +40,6 @@ var (
 	mariadb  = &product{name: "MariaDB", variable: "CANDOR_MARIADB_DSN", packages: "mariadb-server-core and mariadb-client-core", start: startMariaDB}
 )
 
-// errMissing means that a program is not installed.
 var errMissing = errors.New("is not installed")
 
 // Postgres returns the DSN of a PostgreSQL server. TestMain must call Run.
@@ -47,7 +48,7 @@ func Postgres(t testing.TB) string { return postgres.use(t) }
 // MariaDB returns the DSN of a MariaDB server. TestMain must call Run.
 func MariaDB(t testing.TB) string { return mariadb.use(t) }
 
-// Run runs the tests, and then stops the databases that they started. TestMain must call Run.
+// Run runs the tests and then stops any databases that they started. Call it from TestMain.
 func Run(m *testing.M) int {
 	defer postgres.stop()
 	defer mariadb.stop()

@@ -7,5 +7,5 @@ package databases
 
 import "syscall"
 
-// endWithParent does nothing, so the database keeps running if the tests are killed.
+// endWithParent is a no-op outside Linux. If the test process is killed, the database keeps running.
 func endWithParent(*syscall.SysProcAttr) {}

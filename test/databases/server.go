@@ -20,12 +20,11 @@ import (
 	"syscall"
 )
 
-// server is a database process with its directory and port.
 type server struct {
 	folder string
 	port   int
-	// identity is the user that runs the process, or nil for the current user. If the tests run as root, identity is the user nobody, because
-	// databases refuse to run as root.
+	// identity is the user that the process runs as, or nil for the current user. The databases refuse to run as root, so "nobody" is used
+	// when the tests run as root.
 	identity *syscall.Credential
 
 	process *os.Process
@@ -84,7 +83,6 @@ func (s *server) command(ctx context.Context, program string, args ...string) *e
 	return command
 }
 
-// run runs a program and waits for it to finish.
 func (s *server) run(ctx context.Context, program string, args ...string) error {
 	if output, err := s.command(ctx, program, args...).CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w: %s", filepath.Base(program), err, output)
@@ -92,7 +90,7 @@ func (s *server) run(ctx context.Context, program string, args ...string) error 
 	return nil
 }
 
-// start starts a program and waits until a line of its output contains ready.
+// start launches program and waits until the string ready appears on its standard error.
 func (s *server) start(ctx context.Context, ready, program string, args ...string) error {
 	command := s.command(context.WithoutCancel(ctx), program, args...)
 	endWithParent(command.SysProcAttr)
@@ -104,7 +102,7 @@ func (s *server) start(ctx context.Context, ready, program string, args ...strin
 	s.ended = make(chan struct{})
 	go func() {
 		defer close(s.ended)
-		// Lock the thread because the kernel kills the program when the thread that started it ends.
+		// Keep this OS thread alive. The kernel sends Pdeathsig as soon as the thread that started the program exits.
 		runtime.LockOSThread()
 		err := command.Start()
 		started <- err
@@ -142,7 +140,7 @@ func waitForLine(output io.Reader, text string) error {
 	return errors.New("the program exited before it was ready: " + strings.Join(lines, "\n"))
 }
 
-// stop stops the process and deletes its directory.
+// stop terminates the process and deletes the server's directory.
 func (s *server) stop() {
 	if s.process != nil {
 		_ = s.process.Signal(syscall.SIGQUIT)
@@ -151,7 +149,7 @@ func (s *server) stop() {
 	_ = os.RemoveAll(s.folder)
 }
 
-// find returns the path of a program. It searches PATH and the given directories, which can contain wildcards.
+// find looks for program in PATH and then in folders, which may be glob patterns.
 func find(program string, folders ...string) (string, error) {
 	if path, err := exec.LookPath(program); err == nil {
 		return path, nil

@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// startCluster starts an API server with the Candor and Trivy Operator CRDs and the manager's RBAC resources.
+// startCluster starts an API server and installs Candor's CRDs, Trivy Operator's CRDs and the manager's RBAC resources.
 func startCluster(ctx context.Context) (*kube.Cluster, error) {
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		return nil, errors.New("KUBEBUILDER_ASSETS is not set; run make demo, which sets it")
@@ -33,7 +33,7 @@ func startCluster(ctx context.Context) (*kube.Cluster, error) {
 	return cluster, nil
 }
 
-// serveControlPlane prints instructions for using the API server and waits until ctx is canceled.
+// serveControlPlane prints instructions for using the API server. Unless once is true, it then blocks until ctx is canceled.
 func serveControlPlane(ctx context.Context, cluster *kube.Cluster, home string, once bool, out *terminal) error {
 	admin, manager := filepath.Join(home, "admin.kubeconfig"), filepath.Join(home, "manager.kubeconfig")
 	config, err := cluster.ManagerConfig(ctx)
@@ -54,7 +54,6 @@ func serveControlPlane(ctx context.Context, cluster *kube.Cluster, home string, 
 	return nil
 }
 
-// writeKubeconfig writes a kubeconfig with the credentials from a client configuration.
 func writeKubeconfig(path string, config *rest.Config) error {
 	const name = "candor"
 	kubeconfig := clientcmdapi.NewConfig()

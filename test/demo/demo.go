@@ -37,11 +37,11 @@ type demo struct {
 	*terminal
 	cluster *kube.Cluster
 	home    string
-	// started is the time when make demo started.
+	// started is when "make demo" was invoked.
 	started  time.Time
 	requests *kube.Counter
 	llm      *llmserver.Server
-	// llmCalls is the number of LLM requests at the last call to printCost.
+	// llmCalls is the LLM request count as of the last call to printCost.
 	llmCalls int
 	fleet    *fleetserver.Server
 	slack    *sinkserver.Server
@@ -57,7 +57,7 @@ func (d *demo) step(text string) {
 
 func (d *demo) path(name string) string { return filepath.Join(d.home, name) }
 
-// start starts the manager, together with local servers that stand in for the LLM provider, Slack and Grafana Fleet Management.
+// start starts the manager and fake servers for the LLM provider and Slack. The fleet tour also gets a fake Fleet Management server.
 func (d *demo) start(ctx context.Context, tour string) error {
 	log, err := os.Create(d.path("manager.log"))
 	if err != nil {
@@ -129,7 +129,7 @@ func (d *demo) stop() error {
 	return err
 }
 
-// withLog adds the end of the manager's log to an error.
+// withLog appends the last lines of the manager's log to err.
 func (d *demo) withLog(err error) error {
 	content, readErr := os.ReadFile(d.path("manager.log"))
 	if err == nil || readErr != nil {

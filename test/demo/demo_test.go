@@ -42,7 +42,7 @@ func TestDemo(t *testing.T) {
 	g.Expect(withoutTimes(out.String())).To(HavePrefix(withoutTimes(textOf(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
 }
 
-// textOf returns the text of a recording without empty lines.
+// textOf extracts the non-empty lines of text from the SVG recording at path.
 func textOf(t *testing.T, path string) string {
 	t.Helper()
 	svg, err := os.ReadFile(path)

@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// settleTime is how long the demo waits for writes that should not happen.
+// settleTime is how long the demo waits to confirm that no further writes occur.
 const settleTime = 2 * time.Second
 
 var vulnerabilities = []any{
@@ -29,7 +29,7 @@ var vulnerabilities = []any{
 	builder.Vulnerability("CVE-2023-44487", "nghttp2", "HIGH"),
 }
 
-// showFindings shows two Findings with the same vulnerabilities, from the first report to the fix.
+// showFindings follows two Findings from the first report to the fix. Both have the same vulnerabilities.
 func (d *demo) showFindings(ctx context.Context) error {
 	if err := d.configureExploitData(ctx); err != nil {
 		return err
@@ -102,7 +102,7 @@ func (d *demo) showPriorities(ctx context.Context) error {
 	return plugin.PrintProblems(d.out, plugin.RankProblems(findings, time.Now()))
 }
 
-// fix rolls out a revision of the "web" Deployment that has no vulnerabilities, and waits until the Finding is resolved.
+// fix rolls out a vulnerability-free revision of the "web" Deployment and waits until the Finding is resolved.
 func (d *demo) fix(ctx context.Context, team string, revision int) error {
 	if err := d.rollOut(ctx, team, "web", revision, []any{}); err != nil {
 		return err
@@ -147,7 +147,7 @@ func (d *demo) settle(ctx context.Context) error {
 	}
 }
 
-// rollOut creates a revision of a Deployment and its VulnerabilityReport.
+// rollOut creates the ReplicaSet and VulnerabilityReport for a new revision. It also creates the Deployment if necessary.
 func (d *demo) rollOut(ctx context.Context, team, name string, revision int, entries []any) error {
 	deployment := builder.Deployment(team, name)
 	if err := d.cluster.Client.Create(ctx, deployment); client.IgnoreAlreadyExists(err) != nil {

@@ -40,7 +40,7 @@ func startFleet() *fleetserver.Server {
 	return server
 }
 
-// showFleet shows a Pipeline and remote attributes for 30 collectors, using a fake Grafana Fleet Management server.
+// showFleet demonstrates syncing a Pipeline and setting remote attributes on collectors. It uses the fake Fleet Management server.
 func (d *demo) showFleet(ctx context.Context) error {
 	if err := d.cluster.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: fleetNamespace}}); err != nil {
 		return err

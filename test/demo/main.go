@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command demo shows Candor on a local API server, without a cluster. Run it with make demo.
+// Command demo runs a tour of Candor against a local API server, so no cluster is required. Run it with "make demo".
 package main
 
 import (
@@ -87,7 +87,7 @@ func run(ctx context.Context, tour string, started time.Time, controlPlaneOnly, 
 	return nil
 }
 
-// isTerminal reports whether a file is a terminal. It returns false for /dev/null, which is also a character device.
+// isTerminal reports whether file is a terminal. Any character device other than /dev/null counts as one.
 func isTerminal(file *os.File) bool {
 	info, err := file.Stat()
 	if err != nil || info.Mode()&os.ModeCharDevice == 0 {

@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
-// showBudget shows a Finding that is not explained because the LLM budget is exhausted.
+// showBudget demonstrates that new Findings get no explanation once the LLM budget is exhausted.
 func (d *demo) showBudget(ctx context.Context) error {
 	d.step("The only LLM request that the OperatingPolicy allows per day was sent in step 1, so a new Finding is not explained.")
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
@@ -51,7 +51,7 @@ func (d *demo) showBudget(ctx context.Context) error {
 	return nil
 }
 
-// showNotifications shows the Slack messages for a namespace.
+// showNotifications adds a Slack sink to a SignalPolicy and prints the resulting messages.
 func (d *demo) showNotifications(ctx context.Context) error {
 	d.step("team-b adds Slack to its SignalPolicy. The first message is a summary, 30 seconds after the last change.")
 	policy := &candorv1alpha1.SignalPolicy{}

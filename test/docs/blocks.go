@@ -14,7 +14,7 @@ import (
 type Block struct {
 	// Heading is the last heading before the block.
 	Heading, Language string
-	// Text does not include the indentation of a block in a list.
+	// Text is the block's content. If the block is nested in a list, the list's indentation is removed.
 	Text string
 }
 
@@ -45,7 +45,7 @@ func ReadBlocks(file string) ([]Block, error) {
 	return blocks, nil
 }
 
-// Script returns the commands in the block. For a complete manifest, it returns a command that applies the manifest.
+// Script returns the shell commands in the block. If the block is a complete manifest, Script returns a command that applies it.
 func (b Block) Script() string {
 	switch {
 	case b.Language == "shell":

@@ -47,9 +47,8 @@ type example struct {
 	object *unstructured.Unstructured
 }
 
-// TestExamplesKeepEarlierResources follows the documentation pages in order: it applies each manifest and runs the commands that delete
-// resources. An example can add fields to a resource from an earlier page, but must not remove any. A page can delete only resources that
-// it created.
+// TestExamplesKeepEarlierResources works through the documentation in order, applying each page's manifests and deletions. A page may add
+// fields to a resource from an earlier page, but it must not remove fields or delete the resource.
 func TestExamplesKeepEarlierResources(t *testing.T) {
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		t.Skip("needs an API server: run make test")
@@ -85,7 +84,7 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 		}
 		for _, e := range created {
 			changes := lost("", contentOf(e.object), contentOf(get(t, cluster.Client, e.object)))
-			// A cluster has only one model, so each example for an LLM provider replaces the previous model on purpose.
+			// A cluster has only one model, so each LLM provider example is expected to replace the previous one.
 			changes = slices.DeleteFunc(changes, func(change string) bool { return strings.HasPrefix(change, ".spec.model.") })
 			g.Expect(changes).To(BeEmpty(), "%s removes a part of %s %s of %s", file, e.object.GetKind(), e.object.GetName(), e.page)
 		}
@@ -104,7 +103,7 @@ func TestExamplesForOllamaLimitTheLengthOfResponses(t *testing.T) {
 	}
 }
 
-// pagesInOrder returns the README and the pages in docs/ in the order of the site's navigation.
+// pagesInOrder returns the README, followed by the pages under docs/ in navigation order.
 func pagesInOrder(t *testing.T) []string {
 	t.Helper()
 	site, err := os.ReadFile(filepath.Join(root, "mkdocs.yml"))
@@ -119,7 +118,7 @@ func pagesInOrder(t *testing.T) []string {
 	return pages
 }
 
-// examplesIn returns the manifests in the code blocks and here documents of a page, and the files in config/samples that the page applies.
+// examplesIn returns the objects that a page applies. They come from YAML blocks, here documents and references to config/samples.
 func examplesIn(t *testing.T, file string, blocks []string) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured
@@ -164,7 +163,7 @@ func codeBlocks(t *testing.T, file string) []string {
 	return texts
 }
 
-// prepare creates an object's namespace. It returns false if the kind belongs to another product, such as OLM.
+// prepare creates object's namespace if necessary. It returns false if the kind is not installed, as is the case for OLM kinds.
 func prepare(t *testing.T, c client.Client, object *unstructured.Unstructured) bool {
 	t.Helper()
 	g := NewWithT(t)
@@ -182,8 +181,8 @@ func prepare(t *testing.T, c client.Client, object *unstructured.Unstructured) b
 	return true
 }
 
-// deletes reports whether a command deletes an object. command contains the submatches of deletion. The kind is not compared, because
-// commands can abbreviate it.
+// deletes reports whether command deletes object. command is a match of the deletion regular expression. Kinds are ignored because commands
+// may abbreviate them.
 func deletes(command []string, object *unstructured.Unstructured) bool {
 	kind, name, namespace := command[1], command[2], command[3]
 	if kind == "namespace" {
@@ -201,7 +200,7 @@ func get(t *testing.T, c client.Client, object *unstructured.Unstructured) *unst
 	return stored
 }
 
-// contentOf returns an object's fields without its metadata and status.
+// contentOf returns all of object's fields except metadata and status.
 func contentOf(object *unstructured.Unstructured) map[string]any {
 	content := maps.Clone(object.Object)
 	delete(content, "metadata")
@@ -209,7 +208,7 @@ func contentOf(object *unstructured.Unstructured) map[string]any {
 	return content
 }
 
-// lost returns the paths of the values in before that are missing or different in after.
+// lost compares two versions of a value and returns the paths of the fields that were removed or changed.
 func lost(path string, before, after any) []string {
 	switch before := before.(type) {
 	case nil:

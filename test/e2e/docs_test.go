@@ -24,10 +24,10 @@ import (
 	"github.com/candor-dev/candor/test/docs"
 )
 
-// docsPlan is the content of testdata/docs.yaml, where the fields are documented.
+// docsPlan is the schema of testdata/docs.yaml. See that file for a description of each field.
 type docsPlan struct {
 	Prelude, Setup, Cleanup string
-	OtherPages, Skip        []string
+	ExcludedPages, Skip     []string
 	Pages                   []docsPage
 }
 
@@ -74,7 +74,7 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 		cleanup(func(ctx SpecContext) { runScript(ctx, plan.Cleanup) })
 	})
 
-	covered := slices.Clone(plan.OtherPages)
+	covered := slices.Clone(plan.ExcludedPages)
 	for _, page := range plan.Pages {
 		files, err := fs.Glob(repository, page.Files)
 		Expect(err).NotTo(HaveOccurred())
@@ -113,7 +113,7 @@ func readScript(files ...string) string {
 // shellCommand matches a line together with its here document or its continuation lines.
 var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
 
-// withoutCommands removes the commands that contain any of the given strings.
+// withoutCommands removes a command from script if it contains any of the strings in texts.
 func withoutCommands(script string, texts []string) string {
 	return shellCommand.ReplaceAllStringFunc(script, func(command string) string {
 		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(command, text) }) {
@@ -123,7 +123,7 @@ func withoutCommands(script string, texts []string) string {
 	})
 }
 
-// adapt inserts the steps that the page describes in prose, and replaces placeholders.
+// adapt makes script runnable by replacing placeholders and inserting the steps that the page describes only in prose.
 func (p docsPage) adapt(script string) string {
 	GinkgoHelper()
 	for _, text := range slices.Sorted(maps.Keys(p.Before)) {
@@ -138,7 +138,7 @@ func (p docsPage) adapt(script string) string {
 	return script + p.After
 }
 
-// documented returns the code blocks under a heading on a page in docs/operations.
+// documented returns one script for each code block under heading in docs/operations/<page>.md.
 func documented(page, heading string) []string {
 	GinkgoHelper()
 	blocks, err := docs.ReadBlocks("../../docs/operations/" + page + ".md")

@@ -3,11 +3,11 @@
 
 //go:build e2e
 
-// Package e2e installs Candor on a real cluster with config/default, Helm and OLM. `make e2e` runs the tests, which use the following
-// environment variables:
+// Package e2e tests Candor on a real cluster, installing it with config/default, Helm and OLM. Run the tests with `make e2e`. They use the
+// following environment variables:
 //
-//	KUBECONFIG     the cluster. The context's user must be an administrator. The cluster must not contain Candor or, for the tests
-//	               with OLM, the VulnerabilityReport CRD.
+//	KUBECONFIG     an administrator kubeconfig for a cluster without Candor. For the OLM tests, the VulnerabilityReport CRD must
+//	               also be absent.
 //	E2E_IMG        the manager image
 //	E2E_FLEET_IMG  the fakefleet image. If unset, the tests for Fleet Management and notifications are skipped.
 //	E2E_LOAD       a Bash command that loads an image that the nodes cannot pull. $1 is the image, and $2 is the path of
@@ -74,7 +74,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// load runs E2E_LOAD to load an image into the nodes. If E2E_LOAD is not set, the nodes pull the image.
+// load runs E2E_LOAD to load image onto the nodes. If E2E_LOAD is not set, the nodes must pull the image themselves.
 func load(ctx context.Context, image, binary string) {
 	GinkgoHelper()
 	command := os.Getenv("E2E_LOAD")
@@ -87,7 +87,7 @@ func load(ctx context.Context, image, binary string) {
 	run(ctx, "bash", "-euo", "pipefail", "-c", command, "bash", image, path)
 }
 
-// install installs config/default and the VulnerabilityReport CRD, and deletes both during cleanup.
+// install applies config/default and, if it is missing, the VulnerabilityReport CRD. Everything it installs is deleted during cleanup.
 func install(ctx context.Context) {
 	GinkgoHelper()
 	By("installing config/default and the CRD VulnerabilityReport")
@@ -101,39 +101,39 @@ func install(ctx context.Context) {
 	}
 }
 
-// exists reports whether the cluster contains any of the resources in a file.
+// exists reports whether any resource defined in file exists in the cluster.
 func exists(ctx context.Context, file string) bool {
 	GinkgoHelper()
 	return kubectl(ctx, "get", "--ignore-not-found", "-o", "name", "-f", file) != ""
 }
 
-// installReports installs the VulnerabilityReport CRD and leaves it installed.
+// installReports installs the VulnerabilityReport CRD without registering a cleanup.
 func installReports(ctx context.Context) {
 	GinkgoHelper()
 	kubectl(ctx, "apply", "--server-side", "-f", reports)
 	kubectl(ctx, "wait", "--for=condition=Established", "-f", reports, "--timeout=1m")
 }
 
-// deleteLater deletes the resources in a file during cleanup.
+// deleteLater registers a cleanup that deletes the resources defined in file.
 func deleteLater(file string) {
 	cleanup(func(ctx SpecContext) { kubectl(ctx, "delete", "--ignore-not-found", "--timeout=3m", "-f", file) })
 }
 
-// apply applies a file and deletes its resources during cleanup.
+// apply applies the resources defined in file and registers a cleanup that deletes them.
 func apply(ctx context.Context, file string) {
 	GinkgoHelper()
 	deleteLater(file)
 	kubectl(ctx, "apply", "--server-side", "--force-conflicts", "-f", file)
 }
 
-// waitUntilAvailable waits until the Deployment has replaced its pods and is Available.
+// waitUntilAvailable waits until the manager's Deployment has rolled out and is Available.
 func waitUntilAvailable(ctx context.Context) {
 	GinkgoHelper()
 	kubectl(ctx, "-n", system, "rollout", "status", deployment, "--timeout=3m")
 	kubectl(ctx, "-n", system, "wait", "--for=condition=Available", deployment, "--timeout=3m")
 }
 
-// cleanup passes a function to DeferCleanup, unless E2E_KEEP is set.
+// cleanup wraps DeferCleanup. It does nothing if E2E_KEEP is set.
 func cleanup(do func(SpecContext)) {
 	if os.Getenv("E2E_KEEP") == "" {
 		DeferCleanup(do)

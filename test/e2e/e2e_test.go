@@ -139,7 +139,7 @@ func newNamespace(ctx context.Context) string {
 	return namespace.Name
 }
 
-// deploy creates a Deployment and returns its ReplicaSet. It has zero replicas because the tests do not need running pods.
+// deploy creates a Deployment and returns its ReplicaSet. The Deployment is scaled to zero because the tests do not need running pods.
 func deploy(ctx context.Context, namespace, name string) *appsv1.ReplicaSet {
 	GinkgoHelper()
 	d := builder.Deployment(namespace, name)
@@ -153,8 +153,7 @@ func deploy(ctx context.Context, namespace, name string) *appsv1.ReplicaSet {
 	return &list.Items[0]
 }
 
-// report creates or updates the VulnerabilityReport for a ReplicaSet. The garbage collector deletes the report together with the
-// ReplicaSet.
+// report creates or updates the VulnerabilityReport for rs. The report is owned by rs, so it is garbage-collected when rs is deleted.
 func report(ctx context.Context, rs *appsv1.ReplicaSet, entries []any) {
 	GinkgoHelper()
 	r := builder.VulnerabilityReport(rs.Namespace, "ReplicaSet", rs.Name, "nginx", entries)
@@ -174,7 +173,7 @@ func haveOutcome(outcome candorv1alpha1.Outcome) OmegaMatcher {
 	return HaveField("Status.VerificationOutcome", outcome)
 }
 
-// managerPod waits until the manager has exactly one pod, counting terminating ones, and returns it.
+// managerPod returns the manager's pod. It first waits until exactly one exists, so any terminating pods are gone.
 func managerPod(ctx context.Context) *corev1.Pod {
 	GinkgoHelper()
 	var list corev1.PodList
@@ -187,7 +186,7 @@ func managerPod(ctx context.Context) *corev1.Pod {
 
 const unknownProvider = `unknown provider "nobody"`
 
-// warnings creates a SignalPolicy with an unknown provider as a dry run and returns the output of kubectl, including the webhook's warning.
+// warnings triggers a webhook warning and returns kubectl's output. To do so, it dry-runs a SignalPolicy that names an unknown provider.
 func warnings(ctx context.Context, namespace string) (string, error) {
 	cmd := exec.CommandContext(ctx, kubectlName(), "-n", namespace, "create", "--dry-run=server", "-f", "-")
 	cmd.Stdin = strings.NewReader(`{"apiVersion":"candor.dev/v1alpha1","kind":"SignalPolicy","metadata":{"name":"odd"},"spec":{"providers":["nobody"]}}`)
@@ -202,14 +201,14 @@ func newAccount(ctx context.Context, namespace, name string) string {
 	return kubectl(ctx, "-n", namespace, "create", "token", name)
 }
 
-// forwardMetrics forwards a local port to the metrics Service and returns the local URL. The API server's proxy cannot be used, because it
-// does not forward tokens.
+// forwardMetrics forwards a local port to the metrics Service and returns the local URL. It avoids the API server's proxy, which strips
+// bearer tokens.
 func forwardMetrics() string {
 	GinkgoHelper()
 	return forward("service/candor-controller-manager-metrics-service", "https")
 }
 
-// forward forwards a local port until cleanup, and returns the local URL.
+// forward starts "kubectl port-forward" and returns the local URL. The process is stopped during cleanup.
 func forward(to, port string) string {
 	GinkgoHelper()
 	cmd := exec.Command(kubectlName(), "-n", system, "port-forward", to, ":"+port) //nolint:gosec // the arguments are constants

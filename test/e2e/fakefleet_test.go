@@ -34,7 +34,6 @@ type fakeFleet struct {
 	ca        []byte
 }
 
-// serveFleet starts fakefleet in a namespace.
 func serveFleet(ctx context.Context, namespace, image string) fakeFleet {
 	GinkgoHelper()
 	load(ctx, image, "bin/fakefleet")
@@ -98,7 +97,7 @@ func (f fakeFleet) attributes(ctx context.Context, id string) map[string]string 
 	return nil
 }
 
-// put creates or replaces a pipeline or collector, to simulate a change in Grafana or a collector registering.
+// put creates or replaces a pipeline or collector. Tests use it to simulate an edit in Grafana or a collector registration.
 func (f fakeFleet) put(ctx context.Context, where string, message proto.Message) {
 	GinkgoHelper()
 	content, err := protojson.Marshal(message)
@@ -113,7 +112,7 @@ func (f fakeFleet) setPassword(ctx context.Context, password string) {
 	f.take(ctx, "credentials", content)
 }
 
-// calls returns the procedures of all API requests, oldest first.
+// calls returns the procedure name of each API request, oldest first.
 func (f fakeFleet) calls(ctx context.Context) []string {
 	GinkgoHelper()
 	var calls []string

@@ -28,14 +28,14 @@ import (
 )
 
 const (
-	// fleetKinds starts with the discoveries because an existing discovery would recreate deleted resources.
+	// fleetKinds is in deletion order. The discovery kinds come first because they would otherwise recreate the deleted resources.
 	fleetKinds = "pipelinediscoveries.fleetmanagement.grafana.com,collectordiscoveries.fleetmanagement.grafana.com," +
 		"externalattributesyncs.fleetmanagement.grafana.com,pipelines.fleetmanagement.grafana.com," +
 		"collectors.fleetmanagement.grafana.com,remoteattributepolicies.fleetmanagement.grafana.com"
 	tenantPolicies = "tenantpolicies.fleetmanagement.grafana.com"
 	// edge is the ID of the collector in config/samples.
 	edge = "edge-42.example.com"
-	// mounted is how long the manager may take to pick up a new Secret, which the kubelet mounts with a delay.
+	// mounted is how long to wait for the manager to pick up a new Secret. The kubelet updates Secret volumes only periodically.
 	mounted = 4 * time.Minute
 	scrape  = "prometheus.exporter.self \"candor\" { }"
 )
@@ -60,7 +60,7 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		install(ctx)
 		trustFleet(ctx, fleet)
 		namespace = newNamespace(ctx)
-		// Delete the resources before the CRDs and the manager because the manager removes their finalizers.
+		// Delete the resources while the manager is still running so that it can remove their finalizers.
 		cleanup(func(ctx SpecContext) { kubectl(ctx, "-n", namespace, "delete", fleetKinds, "--all", "--timeout=1m") })
 	})
 
@@ -92,8 +92,8 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		}
 	}
 
-	// listedTwice waits until the manager has listed the pipelines and the collectors twice because the first list may have started before
-	// the last change.
+	// listedTwice waits for two more ListPipelines requests and two more ListCollectors requests. One of each is not enough because it may
+	// have started before the latest change.
 	listedTwice := func(ctx context.Context, calls int) {
 		GinkgoHelper()
 		for _, list := range []string{"ListPipelines", "ListCollectors"} {
@@ -287,7 +287,7 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 	})
 })
 
-// trustFleet configures the manager to trust fakefleet's certificate and poll it frequently. The manager still has no credentials.
+// trustFleet configures the manager to trust fakefleet's certificate and to use short poll intervals. It does not provide credentials.
 func trustFleet(ctx context.Context, fleet fakeFleet) {
 	GinkgoHelper()
 	ca := filepath.Join(GinkgoT().TempDir(), "ca.crt")
@@ -301,7 +301,7 @@ func pipelineManifest(name, contents string) string {
 	return fmt.Sprintf(`{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"Pipeline","metadata":{"name":%q},"spec":{"contents":%q}}`, name, contents)
 }
 
-// refusal returns the API server's error for an invalid object.
+// refusal submits manifest as a dry run, asserts that the API server rejects it and returns the error message.
 func refusal(ctx context.Context, namespace, manifest string, more ...string) string {
 	GinkgoHelper()
 	cmd := exec.CommandContext(ctx, kubectlName(), append(more, "-n", namespace, "create", "--dry-run=server", "-f", "-")...)

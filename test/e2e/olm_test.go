@@ -52,7 +52,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		})
 		bundle(ctx, previous, "")
 		serve(ctx, previous)
-		cleanup(func(ctx SpecContext) { // in case a spec fails before the documented removal
+		cleanup(func(ctx SpecContext) { // in case a spec fails before the uninstall steps run
 			kubectl(ctx, "-n", system, "delete", "subscription.operators.coreos.com,clusterserviceversion", "--all", "--timeout=2m")
 			kubectl(ctx, "delete", "clusterrole", "-l", "olm.managed=true,app.kubernetes.io/name=candor")
 			kubectl(ctx, "delete", "namespace", system, "--ignore-not-found", "--timeout=3m")
@@ -186,8 +186,8 @@ func bundle(ctx context.Context, version, replaces string) {
 		"VERSION="+version, "PREVIOUS_VERSION="+replaces)
 }
 
-// serve creates a CatalogSource with the given versions of Candor, in ascending order. The catalog also contains Trivy Operator, which OLM
-// must not install together with Candor.
+// serve creates a CatalogSource that offers the given Candor versions, which must be in ascending order. The catalog also offers Trivy
+// Operator so that tests can check that OLM does not install it as a dependency.
 func serve(ctx context.Context, versions ...string) {
 	GinkgoHelper()
 	var folders []string
@@ -205,7 +205,7 @@ func serve(ctx context.Context, versions ...string) {
 	run(ctx, "bash", "-euo", "pipefail", "-c", os.Getenv("E2E_CATALOG"), "bash", "candor-e2e", absolute)
 }
 
-// csv returns a field of a ClusterServiceVersion, or an empty string if it does not exist.
+// csv evaluates a JSONPath expression against the ClusterServiceVersion for version. If that resource does not exist, the result is empty.
 func csv(ctx context.Context, version, path string) string {
 	GinkgoHelper()
 	return kubectl(ctx, "-n", system, "get", "clusterserviceversion", "candor.v"+version, "--ignore-not-found", "-o", "jsonpath="+path)
@@ -216,7 +216,7 @@ func succeeded(ctx context.Context, version string) {
 	Eventually(csv).WithContext(ctx).WithArguments(version, "{.status.phase}").WithTimeout(5 * time.Minute).Should(Equal("Succeeded"))
 }
 
-// answer returns the output of kubectl auth can-i. The exit code is ignored because the command fails if the answer is no.
+// answer returns the output of "kubectl auth can-i". It ignores the exit code, which is nonzero when the answer is "no".
 func answer(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	return run(ctx, "bash", append([]string{"-c", `"$0" "$@" || true`, kubectlName()}, args...)...)

@@ -136,7 +136,7 @@ func selector(app string) *metav1.LabelSelector {
 	return &metav1.LabelSelector{MatchLabels: map[string]string{"app": app}}
 }
 
-// insecure returns a pod template without a security context. The image does not exist, because the pod does not have to run.
+// insecure returns a pod template without a security context. The pod never needs to run, so it uses a nonexistent image.
 func insecure(app string) corev1.PodTemplateSpec {
 	return corev1.PodTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": app}},

@@ -15,7 +15,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// buildContext returns a directory with the same files as the build context, according to .dockerignore.
+// buildContext copies the files that .dockerignore allows into a temporary directory and returns its path.
 func buildContext(t *testing.T) string {
 	t.Helper()
 	g, folder := NewWithT(t), t.TempDir()
@@ -35,8 +35,8 @@ func buildContext(t *testing.T) string {
 	return folder
 }
 
-// run finds the builder stage's RUN instruction that contains fragment, and executes its command in folder. The command also writes its
-// output to folder. arguments contains build arguments.
+// run executes the builder stage's RUN instruction that contains fragment. The command runs in folder and writes its output files there.
+// Pass build arguments in the form NAME=value.
 func run(t *testing.T, folder, fragment string, arguments ...string) {
 	t.Helper()
 	g := NewWithT(t)

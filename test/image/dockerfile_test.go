@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package image tests the container image without a container engine. The tests check the Dockerfile, and run its commands locally.
+// Package image tests the container image without a container engine. The tests inspect the Dockerfile and run its commands locally.
 package image
 
 import (
@@ -31,7 +31,7 @@ func (s stage) all(name string) []string {
 	return found
 }
 
-// last returns the arguments of the last instruction with the given name, which overrides earlier instructions.
+// last returns the arguments of the last instruction with the given name, or an empty string if there is none.
 func (s stage) last(name string) string {
 	all := s.all(name)
 	if len(all) == 0 {
@@ -40,7 +40,7 @@ func (s stage) last(name string) string {
 	return all[len(all)-1]
 }
 
-// dockerfile returns the instructions before the first FROM, and the stages.
+// dockerfile parses the Dockerfile and returns its preamble (the instructions before the first FROM) and its stages.
 func dockerfile(t *testing.T) (stage, []stage) {
 	t.Helper()
 	stages := []stage{{}}
@@ -67,7 +67,7 @@ func text(t *testing.T, file string) string {
 	return string(content)
 }
 
-// match returns the text in a file that matches a regular expression's capture group.
+// match searches file for expression, which must have exactly one capture group, and returns the captured text.
 func match(t *testing.T, file, expression string) string {
 	t.Helper()
 	found := regexp.MustCompile(expression).FindStringSubmatch(text(t, file))

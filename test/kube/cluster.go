@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package kube starts a real API server for tests, the demo and the benchmarks. On this server, the manager has only the permissions of its
-// ServiceAccount:
+// Package kube starts a real API server for tests, the demo and the benchmarks. The server enforces RBAC, so the manager has only its
+// ServiceAccount's permissions. Typical usage:
 //
 //	cluster, err := kube.Start(kube.Options{Scheme: scheme})
 //	defer cluster.Stop()
@@ -11,8 +11,8 @@
 //	counter := kube.NewCounter()
 //	config.Wrap(counter.Wrap)
 //
-// Only etcd and kube-apiserver run. There is no garbage collection, namespaces are not deleted completely, default ServiceAccounts are not
-// created, and pods do not start.
+// Only etcd and kube-apiserver run. As a result, objects are not garbage-collected, namespaces never finish terminating, default
+// ServiceAccounts are not created, and pods do not start.
 package kube
 
 import (
@@ -38,10 +38,10 @@ const (
 
 // Options configures Start.
 type Options struct {
-	// Scheme is the scheme of Cluster.Client. Defaults to the built-in kinds.
+	// Scheme is the scheme that Cluster.Client uses. Defaults to a scheme with only the built-in kinds.
 	Scheme *runtime.Scheme
-	// CRDs lists files or directories that contain CRDs. Defaults to config/crd/bases. An empty slice means no CRDs. Do not add third-party
-	// CRDs, because the manager must work without them.
+	// CRDs lists the CRD files or directories to install. If nil, it defaults to config/crd/bases. To install no CRDs, pass an empty slice.
+	// The manager must work without third-party CRDs, so do not add them here.
 	CRDs []string
 }
 
@@ -55,7 +55,7 @@ type Cluster struct {
 	webhooks []*envtest.WebhookInstallOptions
 }
 
-// Start starts etcd and kube-apiserver from KUBEBUILDER_ASSETS, with RBAC enforced and no client-side rate limit.
+// Start runs the etcd and kube-apiserver binaries in KUBEBUILDER_ASSETS. RBAC is enforced, and client-side rate limiting is disabled.
 func Start(opts Options) (*Cluster, error) {
 	assets, err := assetsFolder(os.Getenv(assetsVariable))
 	if err != nil {
@@ -106,7 +106,7 @@ func (c *Cluster) Stop() error {
 	return errors.Join(append(errs, c.env.Stop())...)
 }
 
-// Kubeconfig writes a kubeconfig with administrator permissions. The file is readable only by its owner.
+// Kubeconfig writes an administrator kubeconfig to path. The file is readable only by its owner.
 func (c *Cluster) Kubeconfig(path string) error {
 	if err := os.WriteFile(path, c.env.KubeConfig, 0o600); err != nil {
 		return fmt.Errorf("writing the kubeconfig: %w", err)
@@ -114,7 +114,7 @@ func (c *Cluster) Kubeconfig(path string) error {
 	return os.Chmod(path, 0o600) // WriteFile does not change the mode of an existing file
 }
 
-// apply creates or updates an object so that the Install methods can be called repeatedly.
+// apply creates or updates object with server-side apply, which makes the Install methods idempotent.
 func (c *Cluster) apply(ctx context.Context, object *unstructured.Unstructured) error {
 	err := c.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), fieldOwner, client.ForceOwnership)
 	if err != nil {

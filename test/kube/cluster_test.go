@@ -39,7 +39,7 @@ func startCluster(t *testing.T) *Cluster {
 	return cluster
 }
 
-// TestCluster uses one API server for all subtests because starting one takes several seconds.
+// TestCluster shares one API server among its subtests because the server takes several seconds to start.
 func TestCluster(t *testing.T) {
 	cluster := startCluster(t)
 	repository := cluster.root
@@ -117,7 +117,7 @@ func testWebhooks(t *testing.T, cluster *Cluster) {
 		Should(MatchError(ContainSubstring("denied by /validate-configmap")))
 }
 
-// serveDenial starts a webhook server that rejects each request with a message that contains the URL path.
+// serveDenial starts a webhook server that denies every request. The denial message includes the request's URL path.
 func serveDenial(t *testing.T, certDir, address string) {
 	t.Helper()
 	server := &http.Server{Addr: address, ReadHeaderTimeout: time.Minute, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

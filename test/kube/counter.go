@@ -11,15 +11,15 @@ import (
 	"sync"
 )
 
-// Counter counts client requests to the API server. To count a client's requests, call config.Wrap(counter.Wrap). Retries count as separate
-// requests.
+// Counter counts requests to the API server. To attach it to a client, call config.Wrap(counter.Wrap). Each retry counts as a separate
+// request.
 type Counter struct {
 	mu       sync.Mutex
 	requests []*Request
 	active   int
 }
 
-// NewCounter returns a counter for one or more clients.
+// NewCounter returns an empty Counter. Several clients can share it.
 func NewCounter() *Counter { return &Counter{} }
 
 // Wrap returns a transport that counts requests. Pass Wrap to rest.Config.Wrap.
@@ -27,11 +27,11 @@ func (c *Counter) Wrap(next http.RoundTripper) http.RoundTripper {
 	return &countingTransport{counter: c, next: next}
 }
 
-// Writes returns the number of write requests by verb and resource, such as "update findings/status". Failed requests, leases and events
-// are included. Use Without to exclude resources.
+// Writes counts the write requests by verb and resource, for example "update findings/status". The counts include failed requests and
+// writes to Leases and Events. Use Counts.Without to exclude resources.
 func (c *Counter) Writes() Counts { return c.count(func(r Request) bool { return !r.Reads() }) }
 
-// Reads returns the number of read requests, such as "get secrets" or "get /apis".
+// Reads counts the read requests by verb and resource, for example "get secrets" or "get /apis".
 func (c *Counter) Reads() Counts { return c.count(Request.Reads) }
 
 // Requests returns all requests in the order in which they were sent.
@@ -76,7 +76,7 @@ func (c *Counter) sent(r *Request) {
 	c.active++
 }
 
-// answered records a request's HTTP status, which is 0 if the client received no response.
+// answered marks r as complete and records its HTTP status. status is 0 if the client received no response.
 func (c *Counter) answered(r *Request, status int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -84,7 +84,7 @@ func (c *Counter) answered(r *Request, status int) {
 	c.active--
 }
 
-// Counts holds the number of requests by Request.Key. Zero counts are omitted.
+// Counts maps each Request.Key to the number of matching requests. Zero counts are omitted.
 type Counts map[string]int
 
 // Total returns the sum of all counts.
@@ -96,7 +96,7 @@ func (c Counts) Total() int {
 	return total
 }
 
-// Without returns the counts without the given resources and their subresources.
+// Without returns a copy of c that excludes the given resources and their subresources.
 func (c Counts) Without(resources ...string) Counts {
 	rest := maps.Clone(c)
 	maps.DeleteFunc(rest, func(key string, _ int) bool {
@@ -107,7 +107,7 @@ func (c Counts) Without(resources ...string) Counts {
 	return rest
 }
 
-// Since returns how much each count has increased since before.
+// Since returns the increase in each count relative to an earlier snapshot.
 func (c Counts) Since(before Counts) Counts {
 	added := Counts{}
 	for key, n := range c {

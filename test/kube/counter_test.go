@@ -69,7 +69,7 @@ func TestRequestsHaveRBACVerbsAndResources(t *testing.T) {
 	}
 }
 
-// sender returns a function that sends requests to a server that rejects each PUT.
+// sender starts a test server and returns a function that sends requests to it through counter. The server rejects every PUT.
 func sender(t *testing.T, counter *Counter) func(method, path, body string) {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -30,25 +30,26 @@ const (
 //go:embed testdata/trivy-crds/*.yaml testdata/openreports-crds/*.yaml
 var crdFiles embed.FS
 
-// InstallTrivyCRDs installs Trivy Operator CRDs and waits until the API server serves them. names contains plural names, such as
-// "vulnerabilityreports". If names is empty, InstallTrivyCRDs installs all of them.
+// InstallTrivyCRDs installs the named Trivy Operator CRDs and waits until the API server serves them. Use plural names, such as
+// "vulnerabilityreports". If names is empty, all Trivy Operator CRDs in testdata are installed.
 func (c *Cluster) InstallTrivyCRDs(ctx context.Context, names ...string) error {
 	return eachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
 }
 
-// RemoveTrivyCRDs deletes Trivy Operator CRDs along with their custom resources and waits until the API server no longer serves them.
+// RemoveTrivyCRDs undoes InstallTrivyCRDs. It deletes the CRDs and their custom resources, then waits until the API server stops serving
+// them.
 func (c *Cluster) RemoveTrivyCRDs(ctx context.Context, names ...string) error {
 	return eachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.remove(ctx, crd) })
 }
 
-// InstallOpenReportsCRDs installs the report CRDs and waits until the API server serves them. names can contain "reports" for OpenReports
-// and "policyreports" for PolicyReports. If names is empty, InstallOpenReportsCRDs installs both CRDs.
+// InstallOpenReportsCRDs installs the named CRDs and waits until the API server serves them. Valid names are "reports" (openreports.io) and
+// "policyreports" (wgpolicyk8s.io). If names is empty, both CRDs are installed.
 func (c *Cluster) InstallOpenReportsCRDs(ctx context.Context, names ...string) error {
 	return eachCRD(openReportsCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
 }
 
-// RemoveOpenReportsCRDs deletes the CRDs that InstallOpenReportsCRDs installs, with their custom resources, and waits until the API server
-// no longer serves them.
+// RemoveOpenReportsCRDs undoes InstallOpenReportsCRDs. It deletes the CRDs and their custom resources, then waits until the API server
+// stops serving them.
 func (c *Cluster) RemoveOpenReportsCRDs(ctx context.Context, names ...string) error {
 	return eachCRD(openReportsCRDs, names, func(crd *unstructured.Unstructured) error { return c.remove(ctx, crd) })
 }
@@ -124,7 +125,7 @@ func readCRD(folder, name string) (*unstructured.Unstructured, error) {
 	return objects[0], nil
 }
 
-// waitForCRD waits until done returns true. done is called with nil if the CRD does not exist.
+// waitForCRD polls crd until done returns true. If the CRD does not exist, done is called with nil.
 func (c *Cluster) waitForCRD(ctx context.Context, crd *unstructured.Unstructured, goal string, done func(*unstructured.Unstructured) bool) error {
 	err := wait.PollUntilContextTimeout(ctx, crdPoll, timeout, true, func(ctx context.Context) (bool, error) {
 		found := &unstructured.Unstructured{}
@@ -141,8 +142,8 @@ func (c *Cluster) waitForCRD(ctx context.Context, crd *unstructured.Unstructured
 	return nil
 }
 
-// waitForObjects waits until the API server serves a CRD's custom resources, or no longer serves them. The API server takes a moment to
-// pick up CRD changes.
+// waitForObjects waits for the API server to start serving crd's resources or, if served is false, to stop serving them. CRD changes take a
+// moment to propagate.
 func (c *Cluster) waitForObjects(ctx context.Context, crd *unstructured.Unstructured, served bool) error {
 	kind := schema.GroupVersionKind{Version: versionOf(crd)}
 	kind.Group, _, _ = unstructured.NestedString(crd.Object, "spec", "group")
@@ -162,7 +163,7 @@ func (c *Cluster) waitForObjects(ctx context.Context, crd *unstructured.Unstruct
 	return nil
 }
 
-// versionOf returns the first version of a CRD.
+// versionOf returns the name of the first version listed in crd.
 func versionOf(crd *unstructured.Unstructured) string {
 	versions, _, _ := unstructured.NestedSlice(crd.Object, "spec", "versions")
 	for _, each := range versions {

@@ -17,7 +17,8 @@ const (
 	howToHave = "run make test, or set " + assetsVariable + " to the folder that `go run -C test/controlplane .` prints"
 )
 
-// assetsFolder checks that a directory contains the binaries. Without this check, envtest would fail only after its timeout.
+// assetsFolder checks that folder contains etcd and kube-apiserver. Without this check, a missing binary would go unnoticed until envtest
+// timed out.
 func assetsFolder(folder string) (string, error) {
 	if folder == "" {
 		return "", fmt.Errorf("%s is not set: %s", assetsVariable, howToHave)
@@ -51,7 +52,7 @@ func moduleRoot() (string, error) {
 	}
 }
 
-// moduleName returns the name in a go.mod file, or an empty string if the file does not exist.
+// moduleName returns the module name declared in the go.mod file at path. If the file does not exist, the name is empty.
 func moduleName(path string) (string, error) {
 	file, err := os.Open(path)
 	if errors.Is(err, os.ErrNotExist) {

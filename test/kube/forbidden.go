@@ -11,8 +11,8 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// WatchForbidden returns a logger that forwards all messages to next, and a log that collects the lines that contain "forbidden". Such a
-// line means that the manager lacks a permission. Also pass the logger to klog.SetLogger because client-go logs failed watches with klog.
+// WatchForbidden wraps next so that every line containing "forbidden" is also recorded in the returned ForbiddenLog. These lines indicate
+// that the manager lacks a permission. client-go reports failed watches through klog, so pass the returned logger to klog.SetLogger too.
 func WatchForbidden(next logr.Logger) (logr.Logger, *ForbiddenLog) {
 	log := &ForbiddenLog{}
 	return logr.New(&forbiddenSink{next: next.GetSink(), log: log}), log
@@ -24,7 +24,7 @@ type ForbiddenLog struct {
 	lines []string
 }
 
-// Lines returns the lines, oldest first.
+// Lines returns the recorded lines, oldest first.
 func (l *ForbiddenLog) Lines() []string {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -40,7 +40,7 @@ func (l *ForbiddenLog) record(line string) {
 	l.lines = append(l.lines, line)
 }
 
-// forbiddenSink is enabled for all levels, including the levels that next ignores.
+// forbiddenSink inspects messages at every verbosity level, even those that next discards.
 type forbiddenSink struct {
 	next   logr.LogSink // nil for logr.Discard
 	log    *ForbiddenLog

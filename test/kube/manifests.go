@@ -17,7 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// kustomization holds the fields that affect permissions, and fields that can be ignored.
+// kustomization is the supported subset of kustomization.yaml. The json.RawMessage fields are unused and are declared only so that strict
+// decoding accepts them.
 type kustomization struct {
 	Resources  []string `json:"resources"`
 	Namespace  string   `json:"namespace"`
@@ -30,8 +31,7 @@ type kustomization struct {
 	CommonAnnotations json.RawMessage `json:"commonAnnotations"`
 }
 
-// readKustomization reads a directory's kustomization. If strict is set, unknown fields are an error, because they could affect
-// permissions.
+// readKustomization parses kustomization.yaml in dir. If strict is true, it rejects unknown fields because they could affect permissions.
 func readKustomization(dir string, strict bool) (kustomization, error) {
 	path := filepath.Join(dir, "kustomization.yaml")
 	content, err := os.ReadFile(path)
@@ -53,7 +53,7 @@ func readKustomization(dir string, strict bool) (kustomization, error) {
 	return k, nil
 }
 
-// readObjects returns the resources in a directory's kustomization.
+// readObjects loads the resources listed in dir's kustomization.yaml.
 func readObjects(dir string) ([]*unstructured.Unstructured, error) {
 	k, err := readKustomization(dir, true)
 	if err != nil {

@@ -23,7 +23,7 @@ const (
 	permissionPoll = 20 * time.Millisecond
 )
 
-// waitForPermissions waits until the manager has one permission from each bound role because new roles take a moment to become effective.
+// waitForPermissions waits for the manager's roles to take effect. It polls one sample permission from each bound role.
 func waitForPermissions(ctx context.Context, manager *rest.Config, r permissions) error {
 	samples, err := samplePermissions(r.objects)
 	if err != nil {

@@ -30,7 +30,7 @@ type permissions struct {
 	objects   []*unstructured.Unstructured
 }
 
-// readPermissions reads config/rbac in the directory root. Kinds that do not affect permissions are ignored.
+// readPermissions reads config/rbac under root, keeping only ServiceAccounts, roles and bindings.
 func readPermissions(root string) (permissions, error) {
 	overlay, err := readKustomization(filepath.Join(root, "config", "default"), false)
 	if err != nil {
@@ -65,8 +65,8 @@ func readPermissions(root string) (permissions, error) {
 	return r, nil
 }
 
-// setPrefixAndNamespace changes the objects as namePrefix and namespace would in a kustomization. References to objects outside the list,
-// such as built-in roles, are not changed.
+// setPrefixAndNamespace emulates kustomize's namePrefix and namespace fields. It updates a reference only if the target is in objects, so
+// references to built-in roles are unchanged.
 func setPrefixAndNamespace(objects []*unstructured.Unstructured, prefix, namespace string) error {
 	included := map[string]bool{}
 	for _, object := range objects {
@@ -130,7 +130,7 @@ func (c *Cluster) InstallManagerRBAC(ctx context.Context) error {
 	return waitForPermissions(ctx, config, r)
 }
 
-// ManagerConfig returns a configuration with a token for the manager's ServiceAccount. Call InstallManagerRBAC first.
+// ManagerConfig returns a client configuration that authenticates as the manager's ServiceAccount. Call InstallManagerRBAC first.
 func (c *Cluster) ManagerConfig(ctx context.Context) (*rest.Config, error) {
 	r, err := readPermissions(c.root)
 	if err != nil {
@@ -150,7 +150,7 @@ func (c *Cluster) ManagerConfig(ctx context.Context) (*rest.Config, error) {
 	return config, nil
 }
 
-// ManagerKubeconfig writes a kubeconfig with the credentials from ManagerConfig, for a manager in a separate process.
+// ManagerKubeconfig is like ManagerConfig but writes a kubeconfig to path. Use it to run the manager in a separate process.
 func (c *Cluster) ManagerKubeconfig(ctx context.Context, path string) error {
 	manager, err := c.ManagerConfig(ctx)
 	if err != nil {

@@ -11,17 +11,17 @@ import (
 	"strings"
 )
 
-// Request is a request to the API server in RBAC terms, with the HTTP status of the response.
+// Request describes an API server request in RBAC terms. It also records the HTTP status of the response.
 type Request struct {
 	Verb      string
 	Group     string
-	Resource  string // includes the subresource, such as "findings/status"; the URL path if the request is not for a resource
+	Resource  string // for example "findings" or "findings/status"; for non-resource requests, the URL path
 	Namespace string
 	Name      string
 	Status    int // the HTTP status; 0 if there is no response yet
 }
 
-// Key returns the key of the request in Counts, such as "patch findings".
+// Key returns the key under which r appears in Counts, for example "patch findings".
 func (r Request) Key() string { return r.Verb + " " + r.Resource }
 
 func (r Request) String() string {
@@ -88,7 +88,7 @@ func verb(req *http.Request, named bool) string {
 	return strings.ToLower(req.Method)
 }
 
-// postedName returns the name in the body of a create request, or an empty string if the body is not JSON.
+// postedName extracts the object's name from the body of a create request. If the body is not JSON, it returns an empty string.
 func postedName(req *http.Request) string {
 	if req.GetBody == nil || !strings.HasPrefix(req.Header.Get("Content-Type"), "application/json") {
 		return ""

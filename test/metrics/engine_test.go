@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package metrics tests the dashboard in config/grafana and the alerts in config/prometheus. The tests evaluate all queries against the
-// metrics of a running manager, and use promtool to check when alerts fire.
+// Package metrics tests the dashboard in config/grafana and the alerts in config/prometheus. The tests check every query against metrics
+// from a running manager. They also use promtool to verify that alerts fire when they should.
 package metrics
 
 import (
@@ -20,7 +20,7 @@ import (
 	"github.com/prometheus/prometheus/util/annotations"
 )
 
-// step is the time between two samples, and between two evaluations of a rule.
+// step is both the sample interval and the rule evaluation interval.
 const step = time.Minute
 
 var (
@@ -31,8 +31,8 @@ var (
 // memory is in-memory storage for the Prometheus engine.
 type memory []promql.Series
 
-// load adds series in Prometheus unit test notation, such as `candor_llm_paused 0x4 1x30`. The first sample is at Unix time 0, and each
-// subsequent sample is one step later.
+// load adds series written in promtool's test notation, such as `candor_llm_paused 0x4 1x30`. Samples start at Unix time 0 and are one step
+// apart.
 func (m *memory) load(t *testing.T, descriptions ...string) {
 	t.Helper()
 	for _, d := range descriptions {
@@ -48,7 +48,7 @@ func (m *memory) load(t *testing.T, descriptions ...string) {
 	}
 }
 
-// at returns the result of a query at the given time.
+// at evaluates query at the given offset from Unix time 0.
 func (m memory) at(t *testing.T, query string, at time.Duration) promql.Vector {
 	t.Helper()
 	g := NewWithT(t)
@@ -102,7 +102,7 @@ func (s *seriesSet) At() storage.Series                { return s.series[s.next-
 func (s *seriesSet) Err() error                        { return nil }
 func (s *seriesSet) Warnings() annotations.Annotations { return nil }
 
-// format returns one line per sample with its labels and value, in sorted order.
+// format renders each sample's labels and value as a line and sorts the lines.
 func format(vector promql.Vector) []string {
 	lines := []string{}
 	for _, sample := range vector {

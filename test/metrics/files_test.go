@@ -20,10 +20,10 @@ const (
 	rulesFile     = "../../config/prometheus/rules.yaml"
 )
 
-// query is an expression with its alert or panel name and the panel's legend.
+// query is a PromQL expression from the alert or panel named by source. legend is set only for panels.
 type query struct{ source, expr, legend string }
 
-// panel holds the fields of a panel that tests check.
+// panel is the subset of a Grafana panel that the tests need.
 type panel struct {
 	ID                       int
 	Type, Title, Description string
@@ -37,7 +37,7 @@ type panel struct {
 	}
 }
 
-// dashboard holds the fields of the dashboard that tests check.
+// dashboard is the subset of a Grafana dashboard that the tests need.
 type dashboard struct {
 	UID, Title string
 	Panels     []panel
@@ -59,7 +59,7 @@ func loadDashboard(t *testing.T) dashboard {
 	return d
 }
 
-// replaceVariables replaces the variables in a query, as Grafana does.
+// replaceVariables substitutes fixed values for the Grafana variables in expr.
 func replaceVariables(expr string) string {
 	return strings.NewReplacer("$__range", "1h", "$__rate_interval", "5m", "$namespace", "candor-system", "$job", "candor").Replace(expr)
 }

@@ -31,8 +31,8 @@ import (
 
 const fleetUser = "123456"
 
-// startFleet starts a fake Fleet Management server with three collectors. The first pipeline cannot be created, and pipelines cannot be
-// deleted.
+// startFleet starts a fake Fleet Management server with three collectors. The server fails the first CreatePipeline request and every
+// DeletePipeline request.
 func startFleet(t *testing.T) *fleetserver.Server {
 	t.Helper()
 	fleet := fleetserver.New(fleetserver.Options{
@@ -58,8 +58,8 @@ func useFleet(g Gomega, o *app.FleetOptions, fleet *fleetserver.Server, folder s
 	g.Expect(err).NotTo(HaveOccurred())
 }
 
-// manageFleet creates two Pipelines, two Collectors, discoveries and an ExternalAttributeSync. Another client changes the first pipeline.
-// The second pipeline cannot be deleted, and the second collector is not registered.
+// manageFleet populates the Fleet Management metrics by creating Pipelines, Collectors, discoveries and an ExternalAttributeSync. It also
+// causes three problems: a drifted pipeline, a blocked deletion and an unregistered collector.
 func manageFleet(ctx context.Context, g Gomega, c client.Client, fleet *fleetserver.Server, inventory string) {
 	meta := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: namespace, Name: name} }
 	changed := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: meta("changed")}
@@ -93,7 +93,7 @@ func syncOf(meta metav1.ObjectMeta, address string) *fleetmanagementv1alpha1.Ext
 	}}
 }
 
-// startInventory starts a server with a record for one collector.
+// startInventory starts an HTTP server that serves a single collector record. It returns the server's URL.
 func startInventory(t *testing.T) string {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

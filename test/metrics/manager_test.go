@@ -35,11 +35,11 @@ const (
 	modelKey  = "key-of-the-test-0123456789"
 )
 
-// families holds the exported metrics by name.
+// families holds the exported metrics, keyed by name.
 type families map[string]*dto.MetricFamily
 
-// collectMetrics runs two managers on a real API server, and returns the metrics of the leader and of the standby replica. Many metrics
-// only exist after their first use, so collectMetrics triggers all events that the metrics count.
+// collectMetrics runs a leader and a standby replica against a real API server and returns the metrics of each. Many metrics are exported
+// only after their first use, so it first triggers the events that they count.
 func collectMetrics(t *testing.T) (leader, standby families) {
 	t.Helper()
 	g, ctx := NewWithT(t), t.Context()
@@ -68,7 +68,7 @@ func collectMetrics(t *testing.T) (leader, standby families) {
 	return gather(g, metrics.Registry), gather(g, standbyRegistry)
 }
 
-// start starts a manager with leader election. The channel is closed when the manager becomes the leader.
+// start starts a manager with leader election enabled. The returned channel is closed when the manager becomes the leader.
 func start(t *testing.T, cluster *kube.Cluster, fleet *fleetserver.Server, registry app.Registry) <-chan struct{} {
 	t.Helper()
 	g := NewWithT(t)
@@ -91,7 +91,7 @@ func start(t *testing.T, cluster *kube.Cluster, fleet *fleetserver.Server, regis
 	return mgr.Elected()
 }
 
-// createReports creates reports for two workloads, and a report without a workload. The LLM budget allows only one explanation.
+// createReports creates two valid reports and one that identifies no workload. It also sets an LLM budget that allows only one explanation.
 func createReports(ctx context.Context, g Gomega, c client.Client, server *llmserver.Server) {
 	broken := builder.VulnerabilityReport(namespace, "StatefulSet", "broken", "main", []any{})
 	unstructured.RemoveNestedField(broken.Object, "metadata", "labels", "trivy-operator.resource.name")

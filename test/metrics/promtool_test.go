@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// promtool runs promtool and fails the test if it returns an error.
+// promtool runs promtool with the given arguments. If the command fails, so does the test.
 func promtool(t *testing.T, arguments ...string) {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), needs.Program(t, "promtool"), arguments...).CombinedOutput()
@@ -28,8 +28,8 @@ func promtool(t *testing.T, arguments ...string) {
 
 type object = map[string]any
 
-// unitTest returns a test file for promtool. The file checks that exactly the alerts in want fire at the given time. An alert has the form
-// of a metric, such as CandorDown{severity="critical"}.
+// unitTest returns a promtool test file. The test asserts that the alerts in want, and no others, are firing at the given time. Write each
+// alert in series notation, for example CandorDown{severity="critical"}.
 func unitTest(t *testing.T, rules, name string, series []string, at time.Duration, want []string) []byte {
 	t.Helper()
 	g := NewWithT(t)

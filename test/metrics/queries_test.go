@@ -49,11 +49,11 @@ var values = map[string][]string{
 	},
 }
 
-// placeholder matches a label in a legend.
+// placeholder matches a label reference in a legend, such as {{pod}}.
 var placeholder = regexp.MustCompile(`\{\{(\w+)\}\}`)
 
-// TestQueries checks that the metrics and labels in all queries exist, and that panels show the same data when a standby replica is
-// running.
+// TestQueries checks that queries refer only to existing metrics and labels. It also checks that adding a standby replica does not change
+// the data in the panels.
 func TestQueries(t *testing.T) {
 	leader, standby := collectMetrics(t)
 	panels := loadDashboard(t).queries()
@@ -80,7 +80,7 @@ func TestQueries(t *testing.T) {
 	}
 }
 
-// check fails if a query refers to a metric, label or label value that does not exist.
+// check fails the test if expr refers to an unknown metric, label or label value.
 func (f families) check(t *testing.T, expr string) {
 	t.Helper()
 	g := NewWithT(t)
@@ -115,7 +115,7 @@ func (f families) check(t *testing.T, expr string) {
 	})
 }
 
-// matchedValues returns the label values in a matcher, such as a and b for the regular expression a|b.
+// matchedValues returns the label values that m refers to. For example, the regular expression "a|b" yields "a" and "b".
 func matchedValues(m *labels.Matcher) []string {
 	if m.Type == labels.MatchEqual || m.Type == labels.MatchNotEqual {
 		return []string{m.Value}
@@ -125,7 +125,7 @@ func matchedValues(m *labels.Matcher) []string {
 
 var part = regexp.MustCompile(`_(bucket|sum|count)$`)
 
-// labels returns a metric's labels with their values, or nil if the metric does not exist.
+// labels returns the observed values of each label on the named metric. If the metric does not exist, it returns nil.
 func (f families) labels(name string) map[string][]string {
 	family, ok := f[name]
 	if !ok {

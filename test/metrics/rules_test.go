@@ -16,7 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// withTarget adds a replica's target labels to series.
+// withTarget adds the target labels for pod to each series description.
 func withTarget(pod string, descriptions ...string) []string {
 	target := fmt.Sprintf(`namespace="candor-system", job="candor", pod=%q`, pod)
 	filled := make([]string, 0, len(descriptions))
@@ -135,7 +135,7 @@ func fleetScenarios() map[string]scenario {
 	}
 }
 
-// replaceSeries replaces the series with the same metric and labels.
+// replaceSeries adds each change to series, replacing any entry that has the same metric name and labels.
 func replaceSeries(series []string, changes ...string) []string {
 	for _, change := range withTarget("candor-0", changes...) {
 		name := change[:strings.LastIndex(change, "}")]
@@ -144,7 +144,7 @@ func replaceSeries(series []string, changes ...string) []string {
 	return series
 }
 
-// scenario holds the series in Prometheus, and the alerts that fire at the given time.
+// scenario is an alerting test case. It holds the input series, the evaluation time and the alerts that are expected to fire.
 type scenario struct {
 	series []string
 	at     time.Duration

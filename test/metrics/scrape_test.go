@@ -15,7 +15,7 @@ import (
 
 const samples = 90
 
-// scraped returns a replica's series. Gauges are constant, and counters increase by their collected value with each scrape.
+// scraped simulates repeated scrapes of pod. Gauges stay constant, and each counter grows by its value in f on every scrape.
 func (f families) scraped(pod string) memory {
 	var m memory
 	for name, family := range f {

@@ -11,7 +11,8 @@ import (
 	"testing"
 )
 
-// Program returns the path of the first program that is installed. If none is installed, the test is skipped, except in CI, where it fails.
+// Program searches PATH for each of the names in turn and returns the first match. If there is none, the test fails in CI and is skipped
+// elsewhere.
 func Program(t testing.TB, names ...string) string {
 	t.Helper()
 	for _, name := range names {

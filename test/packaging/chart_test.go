@@ -36,7 +36,7 @@ const (
 
 type values = map[string]any
 
-// objects holds the objects in a manifest by kind and name.
+// objects holds a manifest's objects, keyed by kind and name.
 type objects map[string]map[string]any
 
 func (o objects) deployment() map[string]any { return o["Deployment candor-controller-manager"] }
@@ -89,7 +89,7 @@ func split(t *testing.T, manifest string) objects {
 	return all
 }
 
-// kustomize builds directories in config/.
+// kustomize builds the given directories under config/ and merges the resulting objects.
 func kustomize(t *testing.T, folders ...string) objects {
 	t.Helper()
 	all := objects{}
@@ -105,8 +105,8 @@ func kustomize(t *testing.T, folders ...string) objects {
 	return all
 }
 
-// comparable removes the expected differences between the chart and config/: the Namespace, labels, annotations, and the order of named
-// items.
+// comparable normalizes o so that the chart can be compared with config/. It drops the Namespace, strips labels and annotations, and sorts
+// lists by name.
 func (o objects) comparable() objects {
 	compared := objects{}
 	for key, object := range o {
@@ -122,7 +122,7 @@ func (o objects) comparable() objects {
 	return compared
 }
 
-// sortByName recursively sorts all lists of named items in a value.
+// sortByName walks value and sorts every list by the "name" field of its items.
 func sortByName(value any) {
 	switch v := value.(type) {
 	case map[string]any:
@@ -182,7 +182,7 @@ func TestSignalsOrFleetMustBeEnabled(t *testing.T) {
 	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Set signals.enabled or fleet.enabled to true.")))
 }
 
-// The files in testdata/values contain values for other projects' charts. According to the README in charts/candor, users can keep these
+// The files in testdata/values were written for other projects' charts. The README in charts/candor promises that users can keep such
 // values when they migrate.
 func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 	read := func(t *testing.T, file string) objects {
@@ -221,7 +221,7 @@ func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 	})
 }
 
-// environment returns the manager's environment variables that do not refer to other resources.
+// environment returns the manager's environment variables, skipping those that use valueFrom.
 func environment(rendered objects) map[string]string {
 	containers, _, _ := unstructured.NestedSlice(rendered.deployment(), "spec", "template", "spec", "containers")
 	variables := map[string]string{}

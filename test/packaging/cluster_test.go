@@ -26,8 +26,8 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// make e2e runs this test on the cluster in KUBECONFIG, with the image in E2E_IMG. The test follows the tutorial, but creates the report
-// itself, because Trivy Operator is not installed.
+// This test follows the tutorial, except that it creates the report itself because Trivy Operator is not installed. "make e2e" runs it
+// against the cluster in KUBECONFIG, using the image in E2E_IMG.
 func TestTutorialCreatesAFindingOnARealCluster(t *testing.T) {
 	image := os.Getenv("E2E_IMG")
 	if image == "" {

@@ -24,7 +24,7 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// cluster is an API server with a Helm client.
+// cluster holds the Kubernetes and Helm clients for a test API server.
 type cluster struct {
 	*WithT
 	t    *testing.T
@@ -60,7 +60,7 @@ func (c cluster) install(name, dir string) {
 	c.Expect(err).NotTo(HaveOccurred())
 }
 
-// upgrade runs helm upgrade with the flags in the chart's README.
+// upgrade runs the equivalent of the "helm upgrade" command in the chart's README.
 func (c cluster) upgrade(name, text string) {
 	c.t.Helper()
 	upgrade := action.NewUpgrade(c.helm)

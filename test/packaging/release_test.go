@@ -28,7 +28,7 @@ import (
 
 const version = "9.8.7"
 
-// publish runs make release against a local registry and returns its address.
+// publish runs "make release" against a local registry and returns the registry's address.
 func publish(t *testing.T) string {
 	t.Helper()
 	if os.Getenv("CI") == "" {

@@ -10,8 +10,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Read returns the results for all subjects of a report, except those without a valid result. If some subjects cannot be determined, Read
-// returns the results for the known subjects and an error.
+// Read returns one result for each subject of report, skipping subjects that fail to translate. If only some subjects can be identified,
+// Read returns their results along with an error.
 func Read(class signals.Class, report *unstructured.Unstructured) ([]signals.Report, error) {
 	compacted, err := class.Compact(report)
 	if err != nil {

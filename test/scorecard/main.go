@@ -1,9 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command candor-scorecard runs our own tests for Operator SDK's scorecard and prints a TestStatus. The arguments are test names. By
-// default, the command runs all tests. The bundle is in /bundle, or in the directory named by BUNDLE_DIR. As the scorecard requires, the
-// exit code is 0 even if a test fails.
+// Command candor-scorecard runs Candor's custom Operator SDK scorecard tests and prints a TestStatus. It runs the tests named in its
+// arguments, or all tests if there are no arguments. It reads the bundle from BUNDLE_DIR, which defaults to /bundle. The exit code is 0
+// even if a test fails, as the scorecard requires.
 package main
 
 import (

@@ -102,7 +102,7 @@ func copyFile(t *testing.T, from, to string) {
 	g.Expect(target.Close()).To(Succeed())
 }
 
-// Like the scorecard, this test passes the name of a check to the program.
+// This test invokes the program as the scorecard does, with the name of a check as its argument.
 func TestTheProgramPrintsAStatus(t *testing.T) {
 	g := NewWithT(t)
 	program := filepath.Join(t.TempDir(), "candor-scorecard")

@@ -17,13 +17,13 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 )
 
-// NewClock returns a clock that only advances when a spec calls Step.
+// NewClock returns a fake clock that advances only when a spec calls Step.
 func NewClock() *clocktesting.FakeClock {
 	return clocktesting.NewFakeClock(time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC))
 }
 
-// NewRunningClock returns a clock that advances in real time until ctx is done. Specs can also call Step. The controllers use this clock
-// for their queues, so that short delays, for example after a conflict, elapse without a call to Step.
+// NewRunningClock returns a fake clock that advances in real time until ctx is done. Specs can call Step to skip ahead. The controllers'
+// work queues use this clock, so short delays, such as the backoff after a conflict, elapse on their own.
 func NewRunningClock(ctx context.Context) *clocktesting.FakeClock {
 	const tick = 50 * time.Millisecond
 	c := NewClock()
@@ -67,14 +67,14 @@ type Manager struct {
 	Registry *prometheus.Registry
 	// Cache holds the resources that the manager watches.
 	Cache client.Reader
-	// Cancel stops the manager without waiting.
+	// Cancel signals the manager to stop and returns immediately.
 	Cancel context.CancelFunc
-	// Ended receives the manager's error, or nil, when it exits.
+	// Ended receives a value when the manager exits: either its error or nil.
 	Ended <-chan error
 }
 
-// StartManager starts a manager with the permissions of its ServiceAccount and a new metrics registry. The wrappers can change the
-// manager's requests to the API server. Nil wrappers are ignored.
+// StartManager starts a manager that runs as its ServiceAccount and has its own metrics registry. Pass wrappers to intercept its requests
+// to the API server. Nil wrappers are ignored.
 func (c *Cluster) StartManager(ctx context.Context, options app.Options, parts app.Parts, wrappers ...func(http.RoundTripper) http.RoundTripper) *Manager {
 	GinkgoHelper()
 	config, err := c.ManagerConfig(ctx)
@@ -100,7 +100,8 @@ func (c *Cluster) StartManager(ctx context.Context, options app.Options, parts a
 	return &Manager{Registry: registry, Cache: mgr.GetCache(), Cancel: cancel, Ended: ended}
 }
 
-// Stop stops the manager, waits for it to exit, and fails the spec if it returned an error. If m is nil, Stop does nothing.
+// Stop stops the manager and waits for it to exit. If the manager returns an error, the spec fails. Calling Stop on a nil Manager is a
+// no-op.
 func (m *Manager) Stop() {
 	GinkgoHelper()
 	if m == nil {
@@ -110,14 +111,14 @@ func (m *Manager) Stop() {
 	Expect(<-m.Ended).To(Succeed())
 }
 
-// RoundTrip is a function that implements http.RoundTripper.
+// RoundTrip adapts a function to the http.RoundTripper interface.
 type RoundTrip func(*http.Request) (*http.Response, error)
 
 // RoundTrip implements http.RoundTripper.
 func (f RoundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
-// Sum returns the sum of all series of a metric that have the given labels, passed as alternating names and values. It returns -1 if the
-// metrics cannot be read.
+// Sum adds up the series of the named counter or gauge. To filter the series, pass labels as alternating names and values. If the metrics
+// cannot be gathered, Sum returns -1.
 func Sum(metrics prometheus.Gatherer, name string, labels ...string) float64 {
 	families, err := metrics.Gather()
 	if err != nil {

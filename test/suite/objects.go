@@ -26,15 +26,15 @@ func (c *Cluster) Create(ctx context.Context, objects ...client.Object) {
 	}
 }
 
-// CreateNamespace creates a namespace. The namespace cannot be deleted, because there is no namespace controller. Use DeleteAll to delete
-// its resources.
+// CreateNamespace creates a namespace. The test cluster has no namespace controller, so namespaces cannot be deleted. To clean up, use
+// DeleteAll instead.
 func (c *Cluster) CreateNamespace(ctx context.Context, name string) {
 	GinkgoHelper()
 	c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
 }
 
-// DeleteAll deletes all objects of the given kinds in a namespace, or in the whole cluster if namespace is empty. It also removes their
-// finalizers and ignores kinds that are not installed.
+// DeleteAll deletes all objects of the given kinds in namespace, removing their finalizers first. For cluster-scoped kinds, pass an empty
+// namespace. Kinds that are not installed are skipped.
 func (c *Cluster) DeleteAll(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) {
 	GinkgoHelper()
 	in := client.InNamespace(namespace)
@@ -72,7 +72,7 @@ func (c *Cluster) Events(ctx context.Context, namespace string) []eventsv1.Event
 	return list.Items
 }
 
-// EventNotes returns the sorted notes of the events with the given reason.
+// EventNotes returns the note of each event in namespace that has the given reason. The result is sorted.
 func (c *Cluster) EventNotes(ctx context.Context, namespace, reason string) []string {
 	GinkgoHelper()
 	var notes []string

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package suite sets up the integration tests: one control plane for all specs in a suite, and managers that use the permissions of their
-// ServiceAccount.
+// Package suite provides the shared setup for integration tests. All specs in a suite use the same control plane, and each manager runs
+// with its ServiceAccount's permissions.
 //
 //	func TestControllers(t *testing.T) { suite.Run(t, "Controllers of candor.dev") }
 //
@@ -10,7 +10,7 @@
 //
 //	var _ = BeforeSuite(func(ctx SpecContext) { cluster = suite.Start(ctx) })
 //
-// Call this package's functions from Ginkgo nodes because they fail the spec instead of returning an error.
+// The helpers in this package fail the current spec instead of returning errors, so call them only from Ginkgo nodes.
 package suite
 
 import (
@@ -27,7 +27,7 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// Run runs a package's specs. By default, Run skips the specs with the label "long".
+// Run runs a package's specs. Unless a label filter is set, it skips specs labeled "long".
 func Run(t *testing.T, description string) {
 	t.Helper()
 	RegisterFailHandler(Fail)
@@ -59,8 +59,8 @@ func Start(ctx context.Context) *Cluster {
 	return &Cluster{Cluster: started, forbidden: forbidden}
 }
 
-// Forbidden returns a function that returns every line containing "forbidden" that has been logged since Forbidden was called. Such a line
-// means that the manager lacks a permission.
+// Forbidden starts tracking log lines that contain "forbidden", which indicate that the manager lacks a permission. Call the returned
+// function to get the lines logged since tracking started.
 func (c *Cluster) Forbidden() func() []string {
 	before := len(c.forbidden.Lines())
 	return func() []string { return c.forbidden.Lines()[before:] }

@@ -19,7 +19,7 @@ type WarningClient struct {
 	warnings []string
 }
 
-// NewWarningClient returns a client with administrator permissions.
+// NewWarningClient returns a WarningClient with administrator permissions.
 func (c *Cluster) NewWarningClient() *WarningClient {
 	GinkgoHelper()
 	w := &WarningClient{}

@@ -6,47 +6,49 @@ package v1alpha1
 // Condition types. True is the normal status, except for ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
 // LLMPaused, Expired, Suppressed and Overdue.
 const (
-	// ConditionReady is True when Candor can apply the entire spec. Used on SignalPolicy, OperatingPolicy and Suppression. On an
-	// Explanation, it is True when the LLM has returned at least one hypothesis. On a sink, it is True when all due notifications have been
-	// delivered.
+	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the entire spec. On an Explanation, it
+	// is True when the LLM has returned at least one hypothesis. On a sink, it is True when all due notifications have been delivered.
 	ConditionReady = "Ready"
 	// ConditionProviderAvailable is True when Candor is watching reports from all selected providers. Used on SignalPolicy.
 	ConditionProviderAvailable = "ProviderAvailable"
-	// ConditionNotifying is True when all sinks are ready, and absent if the SignalPolicy has no sinks. Used on SignalPolicy.
+	// ConditionNotifying is True when all sinks are ready. The condition is absent if the SignalPolicy has no sinks. Used on SignalPolicy.
 	ConditionNotifying = "Notifying"
-	// ConditionReceiving is True when the signal receiver is accepting signals for the policy, and absent if the policy does not use the
-	// receiver. Used on SignalPolicy.
+	// ConditionReceiving is True when the signal receiver is accepting signals for the policy. The condition is absent if the policy does
+	// not use the receiver. Used on SignalPolicy.
 	ConditionReceiving = "Receiving"
-	// ConditionReceiverFull is True when new signals are rejected because the SignalPolicy has too many Findings, and absent otherwise. Used
-	// on SignalPolicy.
+	// ConditionReceiverFull is True when new signals are rejected because the SignalPolicy has too many Findings. The condition is absent
+	// otherwise. Used on SignalPolicy.
 	ConditionReceiverFull = "ReceiverFull"
-	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect, and absent otherwise. Used on
+	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect. The condition is absent otherwise. Used on
 	// SignalPolicy and OperatingPolicy.
 	ConditionFieldsWithoutEffect = "FieldsWithoutEffect"
 	// ConditionBudgetExhausted is True when an exhausted budget is delaying explanations. Used on SignalPolicy and OperatingPolicy.
 	ConditionBudgetExhausted = "BudgetExhausted"
-	// ConditionLLMPaused is True while requests to the LLM provider are paused after failures, and absent otherwise. Used on
-	// OperatingPolicy.
+	// ConditionLLMPaused is True while requests to the LLM provider are paused because earlier requests failed. The condition is absent
+	// otherwise. Used on OperatingPolicy.
 	ConditionLLMPaused = "LLMPaused"
-	// ConditionExploitDataAvailable is True when Candor has current data from all sources in spec.exploitData, and absent if no
-	// source is set. Used on OperatingPolicy.
+	// ConditionExploitDataAvailable is True when Candor has current data from all sources in spec.exploitData. The condition is absent if
+	// no source is set. Used on OperatingPolicy.
 	ConditionExploitDataAvailable = "ExploitDataAvailable"
 	// ConditionExpired is True when the Suppression has expired. Used on Suppression.
 	ConditionExpired = "Expired"
-	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The condition's reason is the outcome. Used on
+	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The condition's reason is the value of that
+	// field. Used on
 	// Finding.
 	ConditionVerified = "Verified"
-	// ConditionSuppressed is True when Suppressions match the Finding or all of its entries. Used on Finding.
+	// ConditionSuppressed is True when a Suppression matches the whole Finding, or when every entry is suppressed.
+	// Used on Finding.
 	ConditionSuppressed = "Suppressed"
-	// ConditionExplained is True when the hypotheses explain the Finding's current content, and absent if no model is configured. Used on
-	// Finding.
+	// ConditionExplained is True when the hypotheses explain the Finding's current content. The condition is absent if no model is
+	// configured. Used on Finding.
 	ConditionExplained = "Explained"
-	// ConditionOverdue is True when status.dueTime has passed, and absent if the Finding has no deadline. Used on Finding.
+	// ConditionOverdue is True when status.dueTime has passed. The condition is absent if the Finding has no deadline. Used on Finding.
 	ConditionOverdue = "Overdue"
 )
 
-// ReasonFailed means that an error occurred for which there is no more specific reason. On an Explanation or in the Explained condition, it
-// means that the LLM returned no valid response and Candor will not retry.
+// ReasonFailed means that an error occurred and no more specific reason applies. On an Explanation or in the Explained condition,
+// this reason means
+// that the LLM returned no valid response and Candor will not retry.
 const ReasonFailed = "Failed"
 
 // ReasonNoEffect means that the fields listed in the FieldsWithoutEffect condition's message have no effect.
@@ -58,10 +60,9 @@ const (
 	ReasonActive = "Active"
 	// ReasonUnknownProvider means that the SignalPolicy selects an unknown provider. The other selected providers are not affected.
 	ReasonUnknownProvider = "UnknownProvider"
-	// ReasonProviderUnavailable means that a provider's reports cannot be watched, usually because its CRD is not installed.
+	// ReasonProviderUnavailable means that a provider's reports cannot be watched, usually because the provider's CRD is not installed.
 	ReasonProviderUnavailable = "ProviderUnavailable"
-	// ReasonProviderUnreachable means that Candor could not check whether a provider is available because a request to the API server
-	// failed.
+	// ReasonProviderUnreachable means that a request to the API server failed, so Candor could not check whether a provider is available.
 	ReasonProviderUnreachable = "ProviderUnreachable"
 	// ReasonProviderStarting means that Candor is still listing a provider's reports.
 	ReasonProviderStarting = "ProviderStarting"
@@ -69,7 +70,7 @@ const (
 	ReasonAvailable = "Available"
 )
 
-// Reasons for the Ready condition of a Suppression, in addition to Active. The condition is True regardless of the reason.
+// Reasons for the Ready condition of a Suppression, in addition to Active. The condition is True for each of these reasons.
 const (
 	// ReasonNoMatch means that the Suppression does not match any Findings.
 	ReasonNoMatch = "NoMatch"
@@ -114,21 +115,23 @@ type Outcome string
 const (
 	// OutcomeStillPresent means that the latest report contains the problem.
 	OutcomeStillPresent Outcome = "StillPresent"
-	// OutcomeRecurred means that the problem returned after it was resolved or its workload was deleted.
+	// OutcomeRecurred means that the problem returned after it had been resolved or after its workload had been deleted.
 	OutcomeRecurred Outcome = "Recurred"
 	// OutcomeResolved means that a later report no longer contains the problem.
 	OutcomeResolved Outcome = "Resolved"
 	// OutcomeWorkloadGone means that the workload was deleted.
 	OutcomeWorkloadGone Outcome = "WorkloadGone"
-	// OutcomeStale means that no valid report arrived within --evidence-grace, or no signal within spec.webhookReceiver.staleAfterHours.
+	// OutcomeStale means that no valid report arrived within --evidence-grace. For the webhook provider, this outcome means that the
+	// signal was not
+	// repeated within spec.webhookReceiver.staleAfterHours.
 	OutcomeStale Outcome = "Stale"
-	// OutcomeOutOfPolicy means that no SignalPolicy selects the problem anymore.
+	// OutcomeOutOfPolicy means that the problem is no longer selected by any SignalPolicy.
 	OutcomeOutOfPolicy Outcome = "OutOfPolicy"
 )
 
 // Reasons for the Verified condition of a Finding, in addition to the outcomes.
 const (
-	// ReasonNotManaged means that Candor did not create the Finding and never updates its spec. Delete the Finding.
+	// ReasonNotManaged means that Candor did not create the Finding, so it will not update the Finding's spec. Delete the Finding.
 	ReasonNotManaged = "NotManaged"
 )
 
@@ -139,7 +142,7 @@ const (
 	ReasonSuppressed = "Suppressed"
 	// ReasonNotSuppressed means that no Suppression has ever matched the whole Finding.
 	ReasonNotSuppressed = "NotSuppressed"
-	// ReasonSuppressionEnded means that a Suppression has expired, was deleted or no longer matches the Finding's content.
+	// ReasonSuppressionEnded means that a Suppression has expired, has been deleted, or no longer matches the Finding's content.
 	ReasonSuppressionEnded = "SuppressionEnded"
 )
 
@@ -148,7 +151,7 @@ const (
 	// ReasonExplained means that an LLM explained the Finding's current content. Explained is also the reason for the Ready condition of a
 	// successful Explanation.
 	ReasonExplained = "Explained"
-	// ReasonPending means that no response has been received yet. To find out why, check the status of the Explanation and the policies.
+	// ReasonPending means that the LLM has not responded yet. To find out why, check the status of the Explanation and the policies.
 	ReasonPending = "Pending"
 	// ReasonDisabled means that a SignalPolicy in the namespace disables explanations.
 	ReasonDisabled = "Disabled"
@@ -194,12 +197,12 @@ const (
 const (
 	// ReasonCurrent means that the data from all sources is current.
 	ReasonCurrent = "Current"
-	// ReasonOutdated means that the KEV catalog is older than 30 days, or the EPSS scores are older than 7 days. Findings keep their known
-	// exploits but do not show new ones.
+	// ReasonOutdated means that the KEV catalog is older than 30 days, or the EPSS scores are older than 7 days. Findings still show
+	// exploits from the outdated data, but newer exploits are missing.
 	ReasonOutdated = "Outdated"
 	// ReasonDownloadFailed means that a source could not be read. Candor retries the download and uses the previous data in the meantime.
 	ReasonDownloadFailed = "DownloadFailed"
-	// ReasonInvalidData means that a source returned invalid or incomplete data. Candor uses the previous data.
+	// ReasonInvalidData means that a source returned invalid or incomplete data. Candor continues to use the previous data.
 	ReasonInvalidData = "InvalidData"
 )
 

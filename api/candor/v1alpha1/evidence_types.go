@@ -95,7 +95,7 @@ type ExploitedVulnerability struct {
 	// +kubebuilder:validation:MaxLength=64
 	ID string `json:"id,omitempty"`
 
-	// dateAdded is the date when the vulnerability was added to the catalog, such as 2021-12-10.
+	// dateAdded is the date when the vulnerability was added to the KEV catalog, such as 2021-12-10.
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	DateAdded string `json:"dateAdded,omitempty"`
@@ -110,7 +110,7 @@ type ExploitedVulnerability struct {
 	Ransomware bool `json:"ransomware,omitempty"`
 }
 
-// Evidence contains the reported entries selected by the namespace's SignalPolicies.
+// Evidence contains the entries from a report that are selected by the namespace's SignalPolicies.
 type Evidence struct {
 	// digest is the hex-encoded SHA-256 digest of all entries, excluding their messages.
 	// +required
@@ -131,7 +131,7 @@ type Evidence struct {
 	// +optional
 	BySeverity SeverityCounts `json:"bySeverity,omitzero"`
 
-	// suppressed is the number of entries matched by Suppressions. Suppressed entries are included in total and digest.
+	// suppressed is the number of entries matched by Suppressions. The total and digest fields include suppressed entries.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Suppressed int32 `json:"suppressed,omitempty"`
@@ -141,30 +141,31 @@ type Evidence struct {
 	// +optional
 	UnsuppressedSeverity Severity `json:"unsuppressedSeverity,omitempty"`
 
-	// suppressedBy lists the names of up to 5 Suppressions that match entries.
+	// suppressedBy lists the names of up to 5 Suppressions that match at least one entry.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
 	// +kubebuilder:validation:items:MaxLength=253
 	SuppressedBy []string `json:"suppressedBy,omitempty"`
 
-	// exploited lists up to 10 unsuppressed vulnerabilities with known exploits, sorted by dateAdded, newest first. An empty list does not
-	// rule out exploits. The OperatingPolicy's ExploitDataAvailable condition shows whether Candor has current data.
+	// exploited lists up to 10 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
+	// first. An empty list does not guarantee that no exploits exist. To check whether Candor has current data, see the OperatingPolicy's
+	// ExploitDataAvailable condition.
 	// +optional
 	// +listType=map
 	// +listMapKey=id
 	// +kubebuilder:validation:MaxItems=10
 	Exploited []ExploitedVulnerability `json:"exploited,omitempty"`
 
-	// epssPercentile is the highest EPSS percentile of the unsuppressed vulnerabilities, rounded down to 90, 95 or 99. For
-	// example, 95 means that at least 95% of all vulnerabilities are less likely to be exploited within 30 days. This field is
-	// unset if the percentile is below 90 or unknown.
+	// epssPercentile is the highest EPSS percentile of the unsuppressed vulnerabilities, rounded down to 90, 95 or 99. For example, 95
+	// means that a vulnerability is among the 5% most likely to be exploited in the next 30 days. This field is unset if the percentile is
+	// below 90 or unknown.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	EPSSPercentile int32 `json:"epssPercentile,omitempty"`
 
-	// top lists the 25 most severe entries, or fewer if the entries are large.
+	// top lists up to 25 of the most severe entries. If the entries are large, Candor lists fewer of them to limit the size of the Finding.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=25

@@ -5,8 +5,8 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// AnnotationRetry requests another LLM response each time it is set to a new value. On an Explanation, the new response applies to all
-// Findings that use it. On a Finding, Candor creates a separate Explanation.
+// AnnotationRetry triggers a new LLM request whenever its value changes. If you annotate an Explanation, the new response applies to all
+// Findings that share the Explanation. If you annotate a Finding, Candor creates a separate Explanation for that Finding.
 const AnnotationRetry = "candor.dev/retry"
 
 // ExplanationSpec is a request to an LLM.
@@ -24,7 +24,7 @@ type ExplanationSpec struct {
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
 
-	// provider is the LLM provider whose API the request is written for, such as Anthropic or OpenAI.
+	// provider is the LLM API that the request uses, such as Anthropic or OpenAI.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM provider"
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -59,8 +59,8 @@ type ExplanationAttempt struct {
 	// +required
 	StartTime metav1.Time `json:"startTime"`
 
-	// deadlineTime is the time after which the attempt no longer counts as in progress, even if Candor was stopped before the
-	// response arrived.
+	// deadlineTime is the time after which the attempt is no longer considered to be in progress. The deadline applies even if Candor stops
+	// before the response arrives.
 	// +required
 	DeadlineTime metav1.Time `json:"deadlineTime"`
 
@@ -71,13 +71,13 @@ type ExplanationAttempt struct {
 	Namespace string `json:"namespace,omitempty"`
 
 	// tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM provider reported no usage,
-	// it is the maximum that the request can use.
+	// this field holds the maximum number of tokens that the request could use.
 	// +required
 	// +kubebuilder:validation:Minimum=0
 	Tokens int64 `json:"tokens"`
 
-	// cost is the price of the tokens, in the currency of the OperatingPolicy's model prices. This field is unset if no prices are
-	// configured.
+	// cost is the amount charged for the attempt's tokens, in the currency of the OperatingPolicy's model prices. This field is unset if no
+	// prices are configured.
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
@@ -87,13 +87,13 @@ type ExplanationAttempt struct {
 	// +kubebuilder:validation:MaxLength=64
 	Outcome string `json:"outcome,omitempty"`
 
-	// message describes the failure.
+	// message describes the error if the attempt failed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Message string `json:"message,omitempty"`
 }
 
-// ExplanationStatus contains the response from the LLM and its cost.
+// ExplanationStatus contains the LLM's response and the cost of the requests.
 type ExplanationStatus struct {
 	// conditions contains the Ready condition, with the reason Pending, InProgress, Explained or Failed.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
@@ -137,7 +137,8 @@ type ExplanationStatus struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// attempts are the requests that count towards the budgets, oldest first. Requests known not to have been billed are omitted.
+	// attempts are the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was not
+	// billed.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -149,7 +150,7 @@ type ExplanationStatus struct {
 	LastRetry string `json:"lastRetry,omitempty"`
 }
 
-// Explanation is a request to an LLM and its response. By default, all Findings with the same content share one Explanation, so Candor
+// Explanation records an LLM request and its response. By default, all Findings with the same content share one Explanation, so Candor
 // sends only one request for them. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no requests.
 //
 // To see exactly what is sent, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
@@ -178,7 +179,7 @@ type Explanation struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec is immutable"
 	Spec ExplanationSpec `json:"spec,omitzero"`
 
-	// status contains the response from the LLM and its cost.
+	// status contains the LLM's response and the cost of the requests.
 	// +optional
 	// +kubebuilder:default={conditions: {{type: "Ready", status: "Unknown", reason: "Pending", message: "No request has been sent yet.", lastTransitionTime: "1970-01-01T00:00:00Z"}}}
 	Status ExplanationStatus `json:"status,omitzero"`

@@ -9,7 +9,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 const LabelState = "candor.dev/state"
 
 // AnnotationSignalTime records when a Finding's signal was last received, in RFC 3339 format. It is set only on Findings from the webhook
-// provider. To reduce writes, Candor does not update it for every repeated signal.
+// provider. To reduce writes, Candor does not update the annotation for every repeated signal.
 const AnnotationSignalTime = "candor.dev/signal-time"
 
 // Source identifies the resource that has the problem and the report that describes it.
@@ -43,8 +43,8 @@ type Source struct {
 	// +kubebuilder:validation:MaxLength=266
 	RefKind string `json:"refKind"`
 
-	// refName is the name of the report, or the name of the workload if the report's name changes with each rollout. For the webhook
-	// provider, it is the signal ID.
+	// refName is the name of the report. If the report's name changes with each rollout, the workload's name is used instead. For the
+	// webhook provider, refName is the signal ID.
 	// +required
 	// +kubebuilder:validation:MaxLength=253
 	RefName string `json:"refName"`
@@ -68,9 +68,9 @@ type FindingSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Summary string `json:"summary"`
 
-	// observed is the result of the latest check of the reports: StillPresent, Resolved, WorkloadGone, Stale or OutOfPolicy.
-	// If unset, the problem is still present. If the problem is no longer present, the other fields describe it as it was last
-	// reported.
+	// observed is the state of the problem when Candor last checked the reports: StillPresent, Resolved, WorkloadGone, Stale or
+	// OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields describe it as it
+	// was last reported.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Observed"
 	// +optional
 	Observed Outcome `json:"observed,omitempty"`
@@ -143,7 +143,7 @@ type FindingExplanation struct {
 
 // FindingStatus is the current state of a Finding.
 type FindingStatus struct {
-	// conditions contains Verified, Suppressed, Explained and, if the Finding has a deadline, Overdue.
+	// conditions contains the Verified, Suppressed and Explained conditions. A Finding with a deadline also has the Overdue condition.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -162,12 +162,12 @@ type FindingStatus struct {
 	// +optional
 	VerificationOutcome Outcome `json:"verificationOutcome,omitempty"`
 
-	// previousOutcome is the outcome that Candor restores when a SignalPolicy selects the problem again. This field is only set
-	// while verificationOutcome is OutOfPolicy.
+	// previousOutcome is the outcome that Candor restores when a SignalPolicy selects the problem again. This field is set only while
+	// verificationOutcome is OutOfPolicy.
 	// +optional
 	PreviousOutcome Outcome `json:"previousOutcome,omitempty"`
 
-	// timesRecurred is the number of times the problem has returned after it was resolved or its workload was deleted.
+	// timesRecurred is the number of times the problem has reappeared after it was resolved or its workload was deleted.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Times recurred"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -189,7 +189,7 @@ type FindingStatus struct {
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`
 
-	// exploitedDate is the latest date in spec.evidence.exploited. When a newer exploit changes this date, Candor sends a notification.
+	// exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when this date advances.
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`
@@ -222,7 +222,8 @@ type FindingStatus struct {
 	// +optional
 	Explanation *FindingExplanation `json:"explanation,omitempty"`
 
-	// previousState is the state before lastChangeTime. Candor uses it for sinks that are missing from notifiedStates.
+	// previousState is the state that the Finding had before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that
+	// the sink was last notified about this state.
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`
 
@@ -232,8 +233,9 @@ type FindingStatus struct {
 	NotifiedStates map[string]NotifiedState `json:"notifiedStates,omitempty"`
 }
 
-// Finding is a problem that a scanner or other tool has reported in a workload's container or in another resource. Its name stays the same
-// when the workload is rescanned or rolled out. Candor creates and updates Findings, and reverts changes to their spec.
+// Finding is a problem reported by a scanner or another tool. The problem can be in a workload's container or in another resource. A
+// Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make
+// to the spec.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fnd,categories=candor

@@ -43,9 +43,9 @@ const (
 	EventDueSoon EventType = "DueSoon"
 	// EventOverdue means that an open Finding is past its deadline.
 	EventOverdue EventType = "Overdue"
-	// EventBudgetExhausted means that the namespace's or the cluster's LLM budget is exhausted.
+	// EventBudgetExhausted means that the LLM budget for the namespace or the cluster is exhausted.
 	EventBudgetExhausted EventType = "BudgetExhausted"
-	// EventDigest is a periodic summary of LLM usage and changes to Findings.
+	// EventDigest is a periodic summary of LLM usage and of changes to Findings.
 	EventDigest EventType = "Digest"
 )
 
@@ -73,12 +73,12 @@ type Sink struct {
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// urlSecretRef refers to the Secret that contains the URL. The key in the Secret defaults to "url".
+	// urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the Secret's "url" key.
 	// +optional
 	URLSecretRef *SecretKeyReference `json:"urlSecretRef,omitempty"`
 
-	// signingKeySecretRef refers to the Secret that contains the signing key. The key in the Secret defaults to "secret". If this
-	// field is set, each request has a header with an HMAC-SHA256 signature of its timestamp and body.
+	// signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the Secret's "secret" key. If this
+	// field is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
 	// +optional
 	SigningKeySecretRef *SecretKeyReference `json:"signingKeySecretRef,omitempty"`
 
@@ -107,11 +107,12 @@ type SinkStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// summaryTime is the time of the initial summary. Findings that have not changed since then are not sent individually.
+	// summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
+	// only for Findings that have changed since then.
 	// +optional
 	SummaryTime metav1.Time `json:"summaryTime,omitzero"`
 
-	// lastDigestTime is the time of the latest digest.
+	// lastDigestTime is the time of the sink's most recent digest notification.
 	// +optional
 	LastDigestTime metav1.Time `json:"lastDigestTime,omitzero"`
 

@@ -14,7 +14,7 @@ type Mode string
 
 // Modes.
 const (
-	// ModeActive sends requests to the LLM within the budgets.
+	// ModeActive sends requests to the LLM as long as the budgets allow.
 	ModeActive Mode = "Active"
 	// ModeAudit creates Explanations but does not send their requests.
 	ModeAudit Mode = "Audit"
@@ -46,7 +46,7 @@ const (
 	StructuredOutputNone StructuredOutput = "None"
 )
 
-// TokenLimitParameter is the request parameter for the maximum number of output tokens.
+// TokenLimitParameter is the request parameter that limits the number of output tokens.
 // +kubebuilder:validation:Enum=MaxCompletionTokens;MaxTokens
 type TokenLimitParameter string
 
@@ -63,15 +63,15 @@ const (
 // +kubebuilder:validation:XValidation:rule="!has(self.budget) || !has(self.budget.windowSeconds) || self.budget.windowSeconds <= 2678400",message="budget.windowSeconds must be at most 2678400 (31 days)"
 // +kubebuilder:validation:XValidation:rule="!has(self.defaultNamespaceBudget) || !has(self.defaultNamespaceBudget.windowSeconds) || self.defaultNamespaceBudget.windowSeconds <= 2678400",message="defaultNamespaceBudget.windowSeconds must be at most 2678400 (31 days)"
 type OperatingPolicySpec struct {
-	// mode controls whether requests are sent to the LLM. Audit immediately stops all requests and shows them in Explanations
-	// instead. Defaults to Active.
+	// mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
+	// Switching to Audit takes effect immediately. Defaults to Active.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Active","urn:alm:descriptor:com.tectonic.ui:select:Audit"}
 	// +optional
 	// +kubebuilder:default=Active
 	Mode Mode `json:"mode,omitempty"`
 
-	// model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. Without a
-	// model, Findings are not explained.
+	// model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
+	// is configured, Candor does not explain Findings.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Model"
 	// +optional
 	Model *Model `json:"model,omitempty"`
@@ -104,7 +104,7 @@ type OperatingPolicySpec struct {
 	PullRequestRateLimit *PullRequestBudget `json:"pullRequestRateLimit,omitempty"`
 }
 
-// ExploitData configures the sources of data about exploited vulnerabilities. Candor reads them once a day.
+// ExploitData configures the sources of data about exploited vulnerabilities. Candor reads each source once a day.
 type ExploitData struct {
 	// kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include
 	// dateReleased, and each item in vulnerabilities must have cveID and dateAdded.
@@ -121,7 +121,7 @@ type ExploitData struct {
 // DataSource is a file on a web server or in a volume mounted in the manager's pod. The file can be compressed with gzip.
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.file)",message="set exactly one of url and file"
 type DataSource struct {
-	// url is the URL of the file. Link-local addresses are rejected.
+	// url is the URL from which Candor downloads the data. Link-local addresses are rejected.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
@@ -138,7 +138,7 @@ type DataSource struct {
 
 // SuppressionLimits limits the age of Suppressions.
 type SuppressionLimits struct {
-	// maxDays is the maximum age of a Suppression in days. Older Suppressions have no effect. If unset, there is no limit.
+	// maxDays is the maximum age of a Suppression in days. Suppressions that exceed this age have no effect. If unset, there is no limit.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum age in days",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:validation:Minimum=1
@@ -161,8 +161,8 @@ type Model struct {
 	// +kubebuilder:validation:MaxLength=128
 	Name string `json:"name,omitempty"`
 
-	// baseURL is the URL of the API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the provider's public API.
-	// Link-local addresses and redirects are rejected.
+	// baseURL is the base URL of the LLM provider's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
+	// provider's public API. Candor rejects link-local addresses and does not follow redirects.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Base URL"
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
@@ -199,8 +199,8 @@ type Model struct {
 	// +kubebuilder:default=JSONSchema
 	StructuredOutput StructuredOutput `json:"structuredOutput,omitempty"`
 
-	// tokenLimitParameter is the request parameter used to send maxOutputTokens: MaxCompletionTokens for max_completion_tokens, or
-	// MaxTokens for max_tokens, which Ollama and older servers require. Defaults to MaxCompletionTokens. This field has no effect for
+	// tokenLimitParameter selects the request parameter that carries maxOutputTokens: MaxCompletionTokens (max_completion_tokens) or
+	// MaxTokens (max_tokens). Ollama and older servers require MaxTokens. Defaults to MaxCompletionTokens. This field has no effect for
 	// Anthropic.
 	// +optional
 	// +kubebuilder:default=MaxCompletionTokens
@@ -255,8 +255,8 @@ type OperatingPolicyStatus struct {
 	// +optional
 	Budget *BudgetStatus `json:"budget,omitempty"`
 
-	// exploitedVulnerabilities lists up to 100 vulnerabilities with known exploits in open, unsuppressed Findings.
-	// The most recent additions to the KEV catalog come first.
+	// exploitedVulnerabilities lists up to 100 vulnerabilities that have known exploits and appear in open, unsuppressed Findings. The most
+	// recent additions to the KEV catalog come first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Exploited vulnerabilities"
 	// +optional
 	// +listType=map
@@ -264,7 +264,8 @@ type OperatingPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=100
 	ExploitedVulnerabilities []AffectedWorkloads `json:"exploitedVulnerabilities,omitempty"`
 
-	// conditions contains Ready, and may also contain BudgetExhausted, LLMPaused, ExploitDataAvailable and FieldsWithoutEffect.
+	// conditions contains the Ready condition and may also contain BudgetExhausted, LLMPaused, ExploitDataAvailable and
+	// FieldsWithoutEffect.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map

@@ -28,7 +28,7 @@ type SecretReference struct {
 	Name string `json:"name,omitempty"`
 }
 
-// SecretKeyReference refers to a key in a Secret in the same namespace. A Role in this namespace must allow Candor to get the Secret.
+// SecretKeyReference refers to a key in a Secret in the same namespace. A Role in that namespace must allow Candor to get the Secret.
 type SecretKeyReference struct {
 	// name is the name of the Secret.
 	// +required
@@ -36,7 +36,8 @@ type SecretKeyReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// key is the key in the Secret's data. Defaults to "url" in urlSecretRef, and to "secret" in signingKeySecretRef.
+	// key is the name of the entry to read from the Secret's data. Defaults to "url" in urlSecretRef, and to "secret" in
+	// signingKeySecretRef.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key,omitempty"`

@@ -9,12 +9,14 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:validation:Enum=Ignore;LOW;MEDIUM;HIGH;CRITICAL
 type UnknownSeverity string
 
-// UnknownSeverityIgnore excludes entries without a severity. A report in which no entry has a severity never resolves a Finding.
+// UnknownSeverityIgnore excludes entries without a severity. If all of a report's entries lack a severity, the report cannot resolve a
+// Finding.
 const UnknownSeverityIgnore UnknownSeverity = "Ignore"
 
 // SignalPolicySpec selects the problems that become Findings, and configures explanations and notifications for them.
 type SignalPolicySpec struct {
-	// providers lists the types of reports to read, such as trivy, trivy/config or webhook. The Ready condition reports unknown names.
+	// providers lists the types of reports to read, such as trivy, trivy/config or webhook. Unknown providers are reported in the Ready
+	// condition.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Providers"
 	// +required
 	// +listType=atomic
@@ -31,8 +33,8 @@ type SignalPolicySpec struct {
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
 	// exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include less severe vulnerabilities when
-	// they have known exploits, set it lower than minSeverity. This field requires spec.exploitData.kev in the OperatingPolicy. Defaults to
-	// minSeverity.
+	// they have known exploits, set this field lower than minSeverity. This field takes effect only if spec.exploitData.kev is set in the
+	// OperatingPolicy. Defaults to minSeverity.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Minimum severity of exploited vulnerabilities",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	ExploitedMinSeverity Severity `json:"exploitedMinSeverity,omitempty"`
@@ -43,13 +45,14 @@ type SignalPolicySpec struct {
 	// +kubebuilder:default=Ignore
 	UnknownSeverity UnknownSeverity `json:"unknownSeverity,omitempty"`
 
-	// ignoreUnfixed excludes vulnerabilities for which no fixed version is available. This field has no effect on failed checks or secrets.
+	// ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
+	// failed checks or secrets.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Ignore unfixed vulnerabilities",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	IgnoreUnfixed bool `json:"ignoreUnfixed,omitempty"`
 
-	// deadlines defines the number of days within which Findings should be resolved, by severity. If several SignalPolicies select a
-	// Finding, the earliest deadline applies.
+	// deadlines defines how many days are allowed for resolving Findings of each severity. If several SignalPolicies select a Finding, the
+	// earliest deadline applies.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Deadlines"
 	// +optional
 	Deadlines *Deadlines `json:"deadlines,omitempty"`
@@ -59,8 +62,8 @@ type SignalPolicySpec struct {
 	// +optional
 	Explanations *ExplanationPolicy `json:"explanations,omitempty"`
 
-	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. The
-	// OperatingPolicy's defaultNamespaceBudget applies to omitted fields and to namespaces without a budget.
+	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
+	// does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM budget"
 	// +optional
 	Budget *Budget `json:"budget,omitempty"`
@@ -78,7 +81,8 @@ type SignalPolicySpec struct {
 	// +kubebuilder:validation:MaxItems=8
 	Sinks []Sink `json:"sinks,omitempty"`
 
-	// webhookReceiver accepts signals from other tools over HTTPS. This field requires the webhook provider.
+	// webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add webhook to
+	// spec.providers.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Signal receiver"
 	// +optional
 	WebhookReceiver *WebhookReceiver `json:"webhookReceiver,omitempty"`
@@ -94,8 +98,8 @@ type SignalPolicySpec struct {
 	PullRequestBudget *PullRequestBudget `json:"pullRequestBudget,omitempty"`
 }
 
-// Deadlines defines the number of days within which Findings should be resolved, by severity. Days are counted from when the problem is
-// detected or recurs. Time during which a Finding is suppressed does not count.
+// Deadlines defines how many days are allowed for resolving Findings of each severity. Days are counted from when the problem is detected
+// or recurs. Time during which a Finding is suppressed does not count.
 type Deadlines struct {
 	// criticalDays is the deadline in days for Findings with severity CRITICAL. If unset, these Findings have no deadline.
 	// +optional
@@ -121,8 +125,9 @@ type Deadlines struct {
 	// +kubebuilder:validation:Maximum=3650
 	LowDays int32 `json:"lowDays,omitempty"`
 
-	// exploitedDays is the deadline in days for Findings that contain a vulnerability with known exploits. Days before the vulnerability
-	// was added to the KEV catalog do not count. If the deadline for the Finding's severity is earlier, it applies instead.
+	// exploitedDays is the deadline in days for Findings that contain a vulnerability with known exploits. The period starts no earlier
+	// than the date when the vulnerability was added to the KEV catalog. If the deadline for the Finding's severity is earlier, that
+	// deadline applies instead.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=3650
@@ -160,16 +165,16 @@ const (
 // ExplanationPolicy configures LLM explanations. If several SignalPolicies in a namespace select the same provider, the most restrictive
 // settings apply.
 type ExplanationPolicy struct {
-	// mode controls requests to the LLM: Active sends them, Audit only shows them in Explanations, and Disabled does neither.
-	// Defaults to Active.
+	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
+	// in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Active","urn:alm:descriptor:com.tectonic.ui:select:Audit","urn:alm:descriptor:com.tectonic.ui:select:Disabled"}
 	// +optional
 	// +kubebuilder:default=Active
 	Mode ExplanationMode `json:"mode,omitempty"`
 
-	// sharing defines which Findings with identical content can use the same explanation: Cluster for Findings in all namespaces, Namespace
-	// for Findings in the same namespace, or None. Shared requests do not include workload, container or namespace names. Defaults to
-	// Cluster.
+	// sharing defines which Findings with identical content can use the same explanation. Cluster shares explanations across all
+	// namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
+	// workload, container or namespace names. Defaults to Cluster.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Sharing",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Cluster","urn:alm:descriptor:com.tectonic.ui:select:Namespace","urn:alm:descriptor:com.tectonic.ui:select:None"}
 	// +optional
 	// +kubebuilder:default=Cluster
@@ -190,12 +195,13 @@ type Budget struct {
 	// +kubebuilder:validation:Minimum=0
 	MaxTokens *int64 `json:"maxTokens,omitempty"`
 
-	// maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit has no effect without prices.
+	// maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit applies only if prices are
+	// configured.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum cost"
 	// +optional
 	MaxCost *Amount `json:"maxCost,omitempty"`
 
-	// windowSeconds is the length of the time window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+	// windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
 	// values in a SignalPolicy are capped at the maximum.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Window in seconds",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
@@ -213,13 +219,14 @@ type Webhook struct {
 
 // WebhookReceiver configures the signal receiver for a SignalPolicy.
 type WebhookReceiver struct {
-	// secretRef refers to the Secret used to authenticate senders. Senders sign signals with the value of the "secret" key, or send the
-	// value of the "token" key. The Secret must contain at least one of the two keys, and each value must be at least 16 bytes long.
+	// secretRef refers to the Secret used to authenticate senders. A sender must either sign each signal with the value of the "secret" key
+	// or present the value of the "token" key. The Secret must contain at least one of the two keys, and each value must be at least 16
+	// bytes long.
 	// +required
 	SecretRef SecretReference `json:"secretRef"`
 
-	// maxFindings is the maximum number of open Findings that signals for this SignalPolicy can create. Signals that would
-	// exceed this number are rejected. Defaults to 1000.
+	// maxFindings limits the number of open Findings created from signals sent to this SignalPolicy. Signals that would exceed the limit
+	// are rejected. Defaults to 1000.
 	// +optional
 	// +kubebuilder:default=1000
 	// +kubebuilder:validation:Minimum=1
@@ -246,7 +253,7 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:MaxLength=253
 	Repo string `json:"repo"`
 
-	// path is the path of the file.
+	// path is the location of the file in the repository.
 	// +required
 	// +kubebuilder:validation:MaxLength=1024
 	Path string `json:"path"`
@@ -274,7 +281,7 @@ type PullRequestBudget struct {
 	// +kubebuilder:validation:Minimum=1
 	MaxPullRequests int32 `json:"maxPullRequests,omitempty"`
 
-	// windowSeconds is the length of the time window in seconds. Defaults to 86400.
+	// windowSeconds is the length of the budget window in seconds. Defaults to 86400.
 	// +optional
 	// +kubebuilder:default=86400
 	// +kubebuilder:validation:Minimum=60
@@ -293,7 +300,7 @@ type BudgetStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	CallsLeft int64 `json:"callsLeft"`
 
-	// tokens is the number of input and output tokens in the window.
+	// tokens is the number of input and output tokens used in the budget window.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Tokens int64 `json:"tokens"`
@@ -355,8 +362,8 @@ type SignalPolicyStatus struct {
 	// +kubebuilder:validation:MaxItems=9
 	Sinks []SinkStatus `json:"sinks,omitempty"`
 
-	// conditions contains Ready and ProviderAvailable, and may also contain Notifying, Receiving, ReceiverFull, BudgetExhausted and
-	// FieldsWithoutEffect.
+	// conditions contains the Ready and ProviderAvailable conditions, and may also contain Notifying, Receiving, ReceiverFull,
+	// BudgetExhausted and FieldsWithoutEffect.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -365,8 +372,8 @@ type SignalPolicyStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// SignalPolicy selects the problems in its namespace that become Findings, and configures explanations and notifications for them. If
-// several SignalPolicies select the same provider, the most inclusive filters apply.
+// SignalPolicy defines which problems in its namespace become Findings. It also configures explanations and notifications for those
+// Findings. If several SignalPolicies select the same provider, the most inclusive filters apply.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=sigpol,categories=candor

@@ -38,8 +38,8 @@ type WorkloadReference struct {
 // +kubebuilder:validation:XValidation:rule="self.reason.trim().size() > 0",message="reason must not be blank"
 // +kubebuilder:validation:XValidation:rule="has(self.fingerprint) || has(self.vulnerabilityIDs) || has(self.packages) || has(self.imageRepositories) || has(self.workload)",message="set at least one of fingerprint, vulnerabilityIDs, packages, imageRepositories and workload"
 type SuppressionSpec struct {
-	// fingerprint selects the Finding with this value in status.fingerprint. The Finding is no longer suppressed when its
-	// content changes.
+	// fingerprint selects the Finding with this value in status.fingerprint. If the Finding's content changes, the Suppression no longer
+	// matches.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Fingerprint",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -66,8 +66,8 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Packages []string `json:"packages,omitempty"`
 
-	// imageRepositories selects entries by image, with or without the registry, such as library/nginx. A pattern such as
-	// quay.io/prometheus/* selects all repositories under that path.
+	// imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry from the repository name. A
+	// pattern such as quay.io/prometheus/* selects all repositories under that path.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Image repositories"
 	// +optional
 	// +listType=set
@@ -87,7 +87,7 @@ type SuppressionSpec struct {
 	// +optional
 	Category SuppressionCategory `json:"category,omitempty"`
 
-	// reason explains the decision. It appears in the Suppressed condition of each suppressed Finding.
+	// reason explains why the problem is suppressed. It appears in the Suppressed condition of each suppressed Finding.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Reason",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -114,7 +114,8 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Findings int32 `json:"findings"`
 
-	// expirationTime is the time when the Suppression expires, according to expiresAt and the maximum age in the OperatingPolicy.
+	// expirationTime is the time when the Suppression expires. It is determined by spec.expiresAt and by the maximum age in the
+	// OperatingPolicy.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Expires"
 	// +optional
 	ExpirationTime *metav1.Time `json:"expirationTime,omitempty"`
@@ -125,7 +126,7 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:MaxLength=253
 	ExampleFinding string `json:"exampleFinding,omitempty"`
 
-	// conditions contains Ready and Expired.
+	// conditions contains the Ready and Expired conditions.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -134,8 +135,8 @@ type SuppressionStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// Suppression suppresses Findings in its namespace, or individual entries in them, such as a vulnerability. Suppressed Findings trigger no
-// notifications and have no deadline.
+// Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
+// only to Findings in the same namespace. Suppressed Findings trigger no notifications and have no deadline.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=suppr,categories=candor

@@ -16,7 +16,7 @@ const (
 	ConflictFail      ConflictPolicy = "Fail"
 )
 
-// ReleasePolicy defines what happens to a remote attribute when no resource sets it anymore.
+// ReleasePolicy defines what happens to a remote attribute that is no longer set by any resource.
 // +kubebuilder:validation:Enum=Restore;Remove
 type ReleasePolicy string
 
@@ -54,7 +54,8 @@ type CollectorSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// enabled defines whether the collector receives configurations. If unset, Candor does not change this setting.
+	// enabled controls whether the collector receives configurations. If unset, Candor keeps the collector's current setting in Fleet
+	// Management.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 
@@ -69,15 +70,15 @@ type CollectorSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must have at most 1024 characters"
 	RemoteAttributes map[string]string `json:"remoteAttributes,omitempty"`
 
-	// conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the
-	// value, Skip keeps it, and Fail changes none of the attributes. Defaults to Overwrite.
+	// conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the other
+	// client's value, Skip keeps it, and Fail leaves all of the collector's attributes unchanged. Defaults to Overwrite.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Conflict policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Overwrite","urn:alm:descriptor:com.tectonic.ui:select:Skip","urn:alm:descriptor:com.tectonic.ui:select:Fail"}
 	// +optional
 	// +kubebuilder:default=Overwrite
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
-	// releasePolicy defines what happens to a remote attribute when no resource sets it anymore. Restore restores the value that
-	// Candor replaced, and Remove removes the attribute. Defaults to Restore.
+	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts to the value that
+	// Candor replaced, and Remove deletes the attribute. Defaults to Restore.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Release policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Restore","urn:alm:descriptor:com.tectonic.ui:select:Remove"}
 	// +optional
 	// +kubebuilder:default=Restore
@@ -129,8 +130,8 @@ type CollectorStatus struct {
 	// +optional
 	LastPing *metav1.Time `json:"lastPing,omitempty"`
 
-	// health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the stack does
-	// not support version 2 of the API.
+	// health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the Grafana
+	// Cloud stack does not support version 2 of the Fleet Management API.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Health"
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -160,7 +161,7 @@ type CollectorStatus struct {
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
 
-	// updatedAt is the time when the collector last changed in Fleet Management. Candor updates this field together with lastPing.
+	// updatedAt is the time when the collector last changed in Fleet Management. Candor refreshes this field at the same time as lastPing.
 	// +optional
 	UpdatedAt *metav1.Time `json:"updatedAt,omitempty"`
 
@@ -168,12 +169,12 @@ type CollectorStatus struct {
 	// +optional
 	MarkedInactiveAt *metav1.Time `json:"markedInactiveAt,omitempty"`
 
-	// localAttributes are the attributes that the collector reports. At most 256 are listed.
+	// localAttributes are the attributes that the collector reports. At most 256 attributes are listed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	LocalAttributes map[string]string `json:"localAttributes,omitempty"`
 
-	// otherRemoteAttributes are the remote attributes that other clients have set. At most 256 are listed.
+	// otherRemoteAttributes are the remote attributes that other clients have set. At most 256 attributes are listed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	OtherRemoteAttributes map[string]string `json:"otherRemoteAttributes,omitempty"`
@@ -183,14 +184,14 @@ type CollectorStatus struct {
 	// +kubebuilder:validation:MaxProperties=256
 	EffectiveRemoteAttributes map[string]string `json:"effectiveRemoteAttributes,omitempty"`
 
-	// attributeOwners lists the resource that sets each of the effectiveRemoteAttributes.
+	// attributeOwners shows which resource sets each attribute in effectiveRemoteAttributes.
 	// +optional
 	// +listType=map
 	// +listMapKey=key
 	// +kubebuilder:validation:MaxItems=256
 	AttributeOwners []AttributeOwner `json:"attributeOwners,omitempty"`
 
-	// conditions contains Ready and Synced, plus AttributesInvalid if some attributes cannot be set.
+	// conditions contains the Ready and Synced conditions, plus AttributesInvalid if some attributes cannot be set.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -199,7 +200,7 @@ type CollectorStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// Collector sets remote attributes on a collector in Grafana Fleet Management and reports its state.
+// Collector sets remote attributes on a collector in Grafana Fleet Management and reports the collector's state.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmcol,categories=fleet-management

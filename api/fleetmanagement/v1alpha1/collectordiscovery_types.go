@@ -5,17 +5,17 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ConflictHandling defines what a discovery does if another resource already has the required name.
+// ConflictHandling defines what a discovery does if the name for a new resource is already taken.
 // +kubebuilder:validation:Enum=Skip
 type ConflictHandling string
 
-// ConflictHandlingSkip keeps the other resource.
+// ConflictHandlingSkip leaves the existing resource unchanged.
 const ConflictHandlingSkip ConflictHandling = "Skip"
 
 // CollectorDiscoverySelector selects collectors in Fleet Management. An empty selector selects all collectors.
 type CollectorDiscoverySelector struct {
 	// matchers select collectors by their local and remote attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value.
-	// Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must match all matchers.
+	// Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -23,7 +23,7 @@ type CollectorDiscoverySelector struct {
 	// +kubebuilder:validation:items:MaxLength=200
 	Matchers []string `json:"matchers,omitempty"`
 
-	// collectorIDs select collectors by ID, in addition to those selected by matchers.
+	// collectorIDs lists the IDs of collectors to select in addition to those selected by matchers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
@@ -33,25 +33,25 @@ type CollectorDiscoverySelector struct {
 	CollectorIDs []string `json:"collectorIDs,omitempty"`
 }
 
-// CollectorDiscoveryPolicy defines how a discovery handles removed collectors and conflicts.
+// CollectorDiscoveryPolicy defines how a discovery handles conflicts and removed collectors.
 type CollectorDiscoveryPolicy struct {
-	// onCollectorRemoved defines what happens to a Collector when its collector is removed from Fleet Management. Keep marks the Collector
-	// as stale. Delete deletes it, unless a user has edited its spec. Collectors are also kept if their collector is inactive or no longer
-	// matches the selector. Defaults to Keep.
+	// onCollectorRemoved defines what happens to a Collector resource when its collector is removed from Fleet Management. With Keep,
+	// Candor marks the resource as stale. With Delete, Candor deletes the resource unless a user has edited its spec. A collector that
+	// becomes inactive or stops matching the selector does not count as removed. Defaults to Keep.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On collector removed",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Keep","urn:alm:descriptor:com.tectonic.ui:select:Delete"}
 	// +optional
 	// +kubebuilder:default=Keep
 	OnCollectorRemoved RemovalPolicy `json:"onCollectorRemoved,omitempty"`
 
-	// onConflict defines what happens if another Collector already has the required name. Skip keeps the other Collector and reports the
-	// conflict in the status.
+	// onConflict defines what happens if the name for a new Collector is already taken. Skip leaves the existing Collector unchanged and
+	// reports the conflict in the status.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On conflict",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Skip"}
 	// +optional
 	// +kubebuilder:default=Skip
 	OnConflict ConflictHandling `json:"onConflict,omitempty"`
 }
 
-// CollectorDiscoverySpec defines the collectors for which Candor creates Collectors.
+// CollectorDiscoverySpec defines which collectors Candor imports from Fleet Management.
 type CollectorDiscoverySpec struct {
 	// pollInterval is the interval between checks for new and removed collectors, for example 5m. The minimum is 1m. Defaults to 5m.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Poll interval",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
@@ -61,7 +61,7 @@ type CollectorDiscoverySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^\\\\+?(([0-9]+\\\\.?[0-9]*|\\\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+$') && duration(self) >= duration('1m')",message="pollInterval must be a duration of at least 1m, for example 5m"
 	PollInterval string `json:"pollInterval,omitempty"`
 
-	// selector selects collectors in Fleet Management. If unset, all collectors are selected.
+	// selector specifies which collectors to import from Fleet Management. If unset, all collectors are selected.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Selector"
 	// +optional
 	Selector CollectorDiscoverySelector `json:"selector,omitempty"`
@@ -74,20 +74,20 @@ type CollectorDiscoverySpec struct {
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$`
 	TargetNamespace string `json:"targetNamespace,omitempty"`
 
-	// includeInactive also creates Collectors for collectors that Fleet Management has marked as inactive.
+	// includeInactive controls whether Candor imports collectors that Fleet Management has marked as inactive.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Include inactive",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	IncludeInactive bool `json:"includeInactive,omitempty"`
 
-	// policy defines how Candor handles removed collectors and conflicts.
+	// policy defines how Candor handles conflicts and removed collectors.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Policy"
 	// +optional
 	// +kubebuilder:default={}
 	Policy CollectorDiscoveryPolicy `json:"policy,omitzero"`
 
-	// maxShrinkPercent is the maximum percentage of this discovery's Collectors that can be deleted or marked as stale at once without
-	// approval. Removals of up to five Collectors need no approval, unless the value is 0 or Fleet Management returns no collectors. If set
-	// to 100, approval is never required. Defaults to 20.
+	// maxShrinkPercent is the maximum percentage of this CollectorDiscovery's Collectors that can be deleted or marked as stale at once
+	// without approval. The limit applies to removals of five or fewer Collectors only if this field is 0 or Fleet Management returns no
+	// collectors. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -96,7 +96,7 @@ type CollectorDiscoverySpec struct {
 	MaxShrinkPercent *int32 `json:"maxShrinkPercent,omitempty"`
 }
 
-// CollectorConflict describes a collector for which Candor cannot create a Collector.
+// CollectorConflict describes a collector that Candor cannot import.
 type CollectorConflict struct {
 	// collectorID is the ID of the collector in Fleet Management.
 	// +required
@@ -135,42 +135,43 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	CollectorsObserved int32 `json:"collectorsObserved"`
 
-	// collectorsManaged is the number of selected collectors for which this discovery manages a Collector.
+	// collectorsManaged is the number of selected collectors that have a Collector resource managed by this CollectorDiscovery.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Managed"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	CollectorsManaged int32 `json:"collectorsManaged"`
 
-	// staleCollectors lists the IDs of up to 100 removed collectors whose Collector is marked as stale, in alphabetical order.
+	// staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale. The list is sorted
+	// alphabetically.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=512
 	StaleCollectors []string `json:"staleCollectors,omitempty"`
 
-	// staleTotal is the number of removed collectors whose Collector is marked as stale.
+	// staleTotal is the number of removed collectors whose Collector resource is marked as stale.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	StaleTotal int32 `json:"staleTotal,omitempty"`
 
-	// outOfScope is the number of this discovery's Collectors whose collector is inactive or no longer matches the selector.
+	// outOfScope is the number of imported collectors that are now inactive or no longer match the selector.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists up to 100 collectors for which Candor cannot create a Collector, in alphabetical order.
+	// conflicts lists up to 100 collectors that Candor cannot import. The list is sorted alphabetically.
 	// +optional
 	// +listType=map
 	// +listMapKey=collectorID
 	// +kubebuilder:validation:MaxItems=100
 	Conflicts []CollectorConflict `json:"conflicts,omitempty"`
 
-	// conflictsTotal is the number of collectors for which Candor cannot create a Collector.
+	// conflictsTotal is the number of collectors that Candor cannot import.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ConflictsTotal int32 `json:"conflictsTotal"`
 
-	// conditions contains Ready, Synced and TruncatedConflicts, plus RemovalSuspended while a removal is awaiting approval.
+	// conditions contains the Ready, Synced and TruncatedConflicts conditions, plus RemovalSuspended while a removal is awaiting approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -179,8 +180,8 @@ type CollectorDiscoveryStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// CollectorDiscovery creates Collectors for existing collectors in Fleet Management. If you delete the CollectorDiscovery, the Collectors
-// it created are kept.
+// CollectorDiscovery imports existing collectors from Fleet Management by creating a Collector resource for each one. If you delete the
+// CollectorDiscovery, the Collectors it created are kept.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmcd,categories=fleet-management
@@ -200,7 +201,7 @@ type CollectorDiscovery struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec defines the collectors for which Candor creates Collectors.
+	// spec defines which collectors Candor imports from Fleet Management.
 	// +required
 	// +kubebuilder:validation:XValidation:rule="(has(self.targetNamespace) ? self.targetNamespace : '') == (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '')",message="targetNamespace cannot be changed: create another discovery"
 	Spec CollectorDiscoverySpec `json:"spec"`

@@ -6,23 +6,24 @@ package v1alpha1
 // Condition types. True is the normal status, except for Paused, Drifted, AttributesInvalid, Truncated, TruncatedConflicts,
 // RemovalSuspended and Stalled.
 const (
-	// ConditionReady is True when the resource has been applied without errors, and remains True while Fleet Management is temporarily
-	// unavailable. Used on all resources.
+	// ConditionReady is True when the resource has been applied without errors. The condition remains True while Fleet Management is
+	// temporarily unavailable. Used on all resources.
 	ConditionReady = "Ready"
 	// ConditionSynced is True when the last synchronization with Fleet Management succeeded. Used on all resources except TenantPolicy.
 	ConditionSynced = "Synced"
 	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and none rejects it. The
 	// condition is absent while the pipeline is disabled. Used on Pipeline.
 	ConditionApplied = "Applied"
-	// ConditionPaused is True while spec.paused is blocking changes, and absent otherwise. Used on Pipeline.
+	// ConditionPaused is True while spec.paused is blocking changes. The condition is absent otherwise. Used on Pipeline.
 	ConditionPaused = "Paused"
-	// ConditionDrifted is True while Candor reports, but does not correct, another client's change to the pipeline in Fleet Management. The
-	// condition is absent otherwise. Used on Pipeline.
+	// ConditionDrifted is True when another client has changed the pipeline in Fleet Management and Candor has left the change in place.
+	// The condition is absent otherwise. Used on Pipeline.
 	ConditionDrifted = "Drifted"
-	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run, and absent unless a dry run is requested.
-	// Used on Pipeline.
+	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run. The condition is present only if a dry run
+	// is requested. Used on Pipeline.
 	ConditionValidated = "Validated"
-	// ConditionAttributesInvalid is True while Candor can set only some of the attributes, and absent otherwise. Used on Collector.
+	// ConditionAttributesInvalid is True while Candor can set only some of the attributes. The condition is absent otherwise. Used on
+	// Collector.
 	ConditionAttributesInvalid = "AttributesInvalid"
 	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is truncated because it is too large. Used on
 	// RemoteAttributePolicy and ExternalAttributeSync.
@@ -30,10 +31,10 @@ const (
 	// ConditionTruncatedConflicts is True when status.conflicts is truncated because it is too large. Used on PipelineDiscovery and
 	// CollectorDiscovery.
 	ConditionTruncatedConflicts = "TruncatedConflicts"
-	// ConditionRemovalSuspended is True while a mass removal of resources is awaiting approval, and absent otherwise. Used on
+	// ConditionRemovalSuspended is True while a mass removal of resources is awaiting approval. The condition is absent otherwise. Used on
 	// PipelineDiscovery and CollectorDiscovery.
 	ConditionRemovalSuspended = "RemovalSuspended"
-	// ConditionStalled is True while a mass removal of attributes is awaiting approval, and absent otherwise. Used on
+	// ConditionStalled is True while a mass removal of attributes is awaiting approval. The condition is absent otherwise. Used on
 	// ExternalAttributeSync.
 	ConditionStalled = "Stalled"
 	// ConditionValid is True when the policy is valid. Used on TenantPolicy.
@@ -42,9 +43,9 @@ const (
 
 // Reasons for the Ready and Synced conditions of a Pipeline or Collector.
 const (
-	// ReasonSynced means that Fleet Management matches the spec.
+	// ReasonSynced means that the state in Fleet Management matches the spec.
 	ReasonSynced = "Synced"
-	// ReasonReadOnly means that the Pipeline is a mirror. If the status is False, Candor cannot find or copy the mirrored pipeline.
+	// ReasonReadOnly means that the Pipeline is a mirror. If the condition is False, Candor cannot find or copy the mirrored pipeline.
 	ReasonReadOnly = "ReadOnly"
 	// ReasonSyncFailed means that a request to Fleet Management failed. Candor retries the request.
 	ReasonSyncFailed = "SyncFailed"
@@ -54,10 +55,10 @@ const (
 	// ReasonDeleteFailed means that Candor has not yet been able to delete the pipeline or release the attributes in Fleet Management.
 	// Candor retries the request.
 	ReasonDeleteFailed = "DeleteFailed"
-	// ReasonRateLimited means that Fleet Management is rate limiting requests. Candor waits before sending the next one.
+	// ReasonRateLimited means that Fleet Management is rate limiting requests. Candor waits before sending another request.
 	ReasonRateLimited = "RateLimited"
-	// ReasonAuthFailed means that Fleet Management rejected the credentials, or they lack a permission. Candor retries every minute and
-	// whenever the credentials change.
+	// ReasonAuthFailed means that Fleet Management rejected the credentials, or the credentials lack a required permission. Candor retries
+	// every minute and whenever the credentials change.
 	ReasonAuthFailed = "AuthFailed"
 	// ReasonNoCredentials means that no credentials are configured.
 	ReasonNoCredentials = "NoCredentials"
@@ -67,7 +68,9 @@ const (
 	ReasonPaused = "Paused"
 	// ReasonDryRun means that the dry-run annotation prevents changes.
 	ReasonDryRun = "DryRun"
-	// ReasonNameInUse means that another pipeline already has this name and Candor cannot adopt it. The message gives the cause.
+	// ReasonNameInUse means that another pipeline with the same name exists in Fleet Management and cannot be adopted. The message gives
+	// the
+	// cause.
 	ReasonNameInUse = "NameInUse"
 	// ReasonManagedElsewhere means that the pipeline matches the spec but is managed by a Pipeline in another cluster.
 	ReasonManagedElsewhere = "ManagedElsewhere"
@@ -83,11 +86,14 @@ const (
 
 // Reasons for the Drifted condition of a Pipeline. RemoteDeleted and Contended are also reasons for Ready and Synced.
 const (
-	// ReasonRemoteModified means that another client changed the pipeline in Fleet Management, and the drift policy keeps the change.
+	// ReasonRemoteModified means that another client changed the pipeline in Fleet Management, and the drift policy prevents Candor from
+	// reverting the change.
 	ReasonRemoteModified = "RemoteModified"
-	// ReasonRemoteDeleted means that another client deleted the pipeline in Fleet Management, and the drift policy does not recreate it.
+	// ReasonRemoteDeleted means that another client deleted the pipeline in Fleet Management, and the drift policy prevents Candor from
+	// recreating it.
 	ReasonRemoteDeleted = "RemoteDeleted"
-	// ReasonContended means that another client keeps reverting Candor's changes to the pipeline. Candor waits before the next correction.
+	// ReasonContended means that another client keeps reverting Candor's changes to the pipeline. Candor backs off before correcting the
+	// pipeline again.
 	ReasonContended = "Contended"
 )
 
@@ -111,17 +117,19 @@ const (
 const (
 	// ReasonValid means that Fleet Management accepted the pipeline in a dry run, or the TenantPolicy is valid.
 	ReasonValid = "Valid"
-	// ReasonAttributesRefused means that some keys or values are too long or reserved, or Fleet Management rejected them.
+	// ReasonAttributesRefused means that some attribute keys or values are too long or reserved, or Fleet Management rejected them.
 	ReasonAttributesRefused = "AttributesRefused"
 	// ReasonMatched means that the selector matches at least one collector.
 	ReasonMatched = "Matched"
-	// ReasonNoMatch means that the selector matches no collectors, or no record applies to a selected collector.
+	// ReasonNoMatch means that no collectors match. On an ExternalAttributeSync, this reason can also mean that none of the records
+	// applies to a
+	// selected collector.
 	ReasonNoMatch = "NoMatch"
 	// ReasonListFailed means that Candor could not read the Collectors or TenantPolicies. Candor retries the request.
 	ReasonListFailed = "ListFailed"
 	// ReasonMatchedIDsTruncated means that the selector matches more than 1,000 collectors.
 	ReasonMatchedIDsTruncated = "MatchedIDsTruncated"
-	// ReasonNotTruncated means that the list in the status is complete.
+	// ReasonNotTruncated means that the list in status.matchedCollectorIDs or status.ownedKeys is complete.
 	ReasonNotTruncated = "NotTruncated"
 )
 
@@ -169,18 +177,18 @@ const (
 
 // Reasons for the conditions of a TenantPolicy, and of resources that a TenantPolicy does not allow.
 const (
-	// ReasonParseError means that the policy is invalid. Until it is fixed, Candor rejects requests from its subjects and does not apply
-	// resources in its namespaces.
+	// ReasonParseError means that the policy is invalid. Until it is fixed, Candor rejects requests from the policy's subjects and does not
+	// apply resources in the namespaces that the policy selects.
 	ReasonParseError = "ParseError"
-	// ReasonNotEnforced means that the policy is valid but has no effect without the --enable-tenant-policy-enforcement flag.
+	// ReasonNotEnforced means that the policy is valid but has no effect because --enable-tenant-policy-enforcement is not set.
 	ReasonNotEnforced = "NotEnforced"
-	// ReasonTenantForbidden means that a TenantPolicy does not allow the spec in this namespace.
+	// ReasonTenantForbidden means that the resource's spec violates a TenantPolicy that applies to its namespace.
 	ReasonTenantForbidden = "TenantForbidden"
 )
 
 // Event reasons that are not condition reasons.
 const (
-	// EventCreated reports a new pipeline.
+	// EventCreated reports that Candor created the pipeline.
 	EventCreated = "Created"
 	// EventUpdated reports that a changed spec was applied to the pipeline.
 	EventUpdated = "Updated"
@@ -196,11 +204,13 @@ const (
 	EventDriftCorrected = "DriftCorrected"
 	// EventDeleted reports that Candor deleted the pipeline or released the collector's attributes.
 	EventDeleted = "Deleted"
-	// EventRemoteNotOwned reports that the Pipeline was deleted but Candor kept the pipeline because the Pipeline did not manage it.
+	// EventRemoteNotOwned reports that Candor kept the pipeline in Fleet Management because the deleted Pipeline resource did not manage
+	// it.
 	EventRemoteNotOwned = "RemoteNotOwned"
 	// EventResumed reports that the Pipeline is no longer paused.
 	EventResumed = "Resumed"
-	// EventOrphaned reports that the Pipeline was deleted but Candor kept the pipeline because of spec.deletionPolicy.
+	// EventOrphaned reports that the Pipeline resource was deleted. Candor kept the pipeline in Fleet Management in accordance with
+	// spec.deletionPolicy.
 	EventOrphaned = "Orphaned"
 	// EventAttributesUpdated reports the number of changed attributes.
 	EventAttributesUpdated = "AttributesUpdated"
@@ -214,12 +224,12 @@ const (
 	EventPipelinePruned = "PipelinePruned"
 	// EventPruned reports the number of deleted Collectors.
 	EventPruned = "Pruned"
-	// EventPipelineConflict reports a pipeline for which Candor cannot create a Pipeline.
+	// EventPipelineConflict reports that Candor cannot import a pipeline.
 	EventPipelineConflict = "PipelineConflict"
-	// EventConflict reports a collector for which Candor cannot create a Collector.
+	// EventConflict reports that Candor cannot import a collector.
 	EventConflict = "Conflict"
-	// EventPipelineRebound reports that a pipeline was deleted and recreated with the same name. Its Pipeline now refers to the new
-	// pipeline.
+	// EventPipelineRebound reports that a pipeline was deleted and recreated with the same name. The Pipeline resource now refers to the
+	// new pipeline.
 	EventPipelineRebound = "PipelineRebound"
 	// EventPriorityTie reports that several resources with equal priority set different values for the same attribute.
 	EventPriorityTie = "PriorityTie"

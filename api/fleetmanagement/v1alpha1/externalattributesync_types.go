@@ -38,7 +38,8 @@ const (
 
 // HTTPSource is an HTTP server that returns JSON.
 type HTTPSource struct {
-	// url is the URL to fetch the records from. It must use HTTPS if secretRef is set. Do not put credentials in the URL; use secretRef.
+	// url is the URL to fetch the records from. Provide credentials through secretRef, not in the URL. If secretRef is set, the URL must
+	// use HTTPS.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="URL",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -46,13 +47,13 @@ type HTTPSource struct {
 	// +kubebuilder:validation:Pattern=`^[hH][tT][tT][pP][sS]?://[^/?#]`
 	URL string `json:"url,omitempty"`
 
-	// method is the HTTP method. Requests have no body. Defaults to GET.
+	// method is the HTTP method used to fetch the records. Requests have no body. Defaults to GET.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Method",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:GET","urn:alm:descriptor:com.tectonic.ui:select:POST"}
 	// +optional
 	// +kubebuilder:default=GET
 	Method HTTPMethod `json:"method,omitempty"`
 
-	// recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself is the
+	// recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself must be the
 	// list.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Records path",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
@@ -93,7 +94,7 @@ type SecretReference struct {
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$`
 	Name string `json:"name,omitempty"`
 
-	// namespace must be empty or match the namespace of the resource. Candor does not read Secrets in other namespaces.
+	// namespace must be empty or match the ExternalAttributeSync's namespace. Candor does not read Secrets in other namespaces.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
@@ -109,16 +110,16 @@ type ExternalSource struct {
 	// +required
 	Kind SourceKind `json:"kind,omitempty"`
 
-	// http is an HTTP server that returns JSON.
+	// http configures an HTTP source that returns records as JSON.
 	// +optional
 	HTTP *HTTPSource `json:"http,omitempty"`
 
-	// sql is a database query.
+	// sql configures the database query that returns the records.
 	// +optional
 	SQL *SQLSource `json:"sql,omitempty"`
 
-	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or "username"
-	// and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
+	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or both
+	// "username" and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Secret with the credentials"
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.name) && size(self.name) > 0",message="secretRef.name must be set"
@@ -127,7 +128,7 @@ type ExternalSource struct {
 
 // AttributeMapping defines how the fields of a record become attributes.
 type AttributeMapping struct {
-	// collectorIDField is the field that contains the collector ID.
+	// collectorIDField is the record field that contains the collector ID.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Collector ID field",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -135,7 +136,7 @@ type AttributeMapping struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="the name of a field must not be blank"
 	CollectorIDField string `json:"collectorIDField,omitempty"`
 
-	// attributeFields maps attribute keys to the fields that contain their values.
+	// attributeFields maps each attribute key to the record field that contains the attribute's value.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Attribute fields"
 	// +required
 	// +kubebuilder:validation:MinProperties=1
@@ -162,8 +163,8 @@ type ExternalAttributeSyncSpec struct {
 	// +required
 	Source ExternalSource `json:"source,omitzero"`
 
-	// schedule defines when Candor fetches the records: an interval, for example 10m, or a five-field cron expression. Intervals shorter
-	// than 30s are rounded up to 30s.
+	// schedule defines when Candor fetches the records. The value is either an interval, such as 10m, or a five-field cron expression.
+	// Intervals shorter than 30s are rounded up to 30s.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Schedule",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -183,7 +184,7 @@ type ExternalAttributeSyncSpec struct {
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// selector selects the Collectors in the namespace that can receive attributes.
+	// selector specifies which Collectors in the namespace can receive attributes.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Selector"
 	// +required
 	Selector PolicySelector `json:"selector"`
@@ -201,14 +202,15 @@ type ExternalAttributeSyncSpec struct {
 	// +kubebuilder:default=Last
 	OnDuplicate DuplicatePolicy `json:"onDuplicate,omitempty"`
 
-	// allowEmptyResults allows Candor to remove all attributes if the source returns no records.
+	// allowEmptyResults controls what happens when the source returns no records. If true, an empty result removes all attributes set by
+	// this resource, and no approval is required.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Allow empty results",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	AllowEmptyResults bool `json:"allowEmptyResults,omitempty"`
 
 	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
-	// the percentage of collectors that would lose all their attributes. Removals from fewer than five collectors need no approval, unless
-	// the value is 0 or no attributes would remain. If set to 100, approval is never required. Defaults to 25.
+	// the percentage of collectors that would lose all their attributes. When a removal affects fewer than five collectors, the limit
+	// applies only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=25
@@ -217,7 +219,7 @@ type ExternalAttributeSyncSpec struct {
 	MaxShrinkPercent *int32 `json:"maxShrinkPercent,omitempty"`
 }
 
-// OwnedKeys contains the attributes from the source for one collector.
+// OwnedKeys contains the attributes that the source provides for one collector.
 type OwnedKeys struct {
 	// collectorID is the ID of the collector in Fleet Management.
 	// +required
@@ -277,15 +279,15 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Duplicates int32 `json:"duplicates,omitempty"`
 
-	// ownedKeys lists the attributes of each collector. If the list would exceed 1,000 collectors or 512 KiB, it is empty and the Truncated
-	// condition is True.
+	// ownedKeys lists the attributes that this resource sets on each collector. If the list would exceed 1,000 collectors or 512 KiB,
+	// Candor leaves it empty and sets the Truncated condition to True.
 	// +optional
 	// +listType=map
 	// +listMapKey=collectorID
 	// +kubebuilder:validation:MaxItems=1000
 	OwnedKeys []OwnedKeys `json:"ownedKeys,omitempty"`
 
-	// sample contains the attributes from the first five records after a dry run.
+	// sample contains the attributes from the first five records. This field is set only during a dry run.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=5
@@ -296,7 +298,7 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	HandledFetchNow string `json:"handledFetchNow,omitempty"`
 
-	// conditions contains Ready, Synced and Truncated, plus Stalled while a removal is awaiting approval.
+	// conditions contains the Ready, Synced and Truncated conditions, plus Stalled while a removal is awaiting approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -305,8 +307,8 @@ type ExternalAttributeSyncStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// ExternalAttributeSync sets remote attributes from an HTTP server or a database. If you delete the ExternalAttributeSync, Candor removes
-// its attributes or restores their previous values.
+// ExternalAttributeSync fetches remote attributes from an HTTP server or a database and sets them on collectors. If you delete the
+// ExternalAttributeSync, Candor removes those attributes or restores their previous values.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmeas,categories=fleet-management
@@ -329,8 +331,8 @@ type ExternalAttributeSync struct {
 	// +required
 	Spec ExternalAttributeSyncSpec `json:"spec,omitzero"`
 
-	// status is the result of the last fetch. Users who can write the status can set attributes on collectors, because Candor restores them
-	// from the status after a restart.
+	// status is the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user who
+	// can write the status can set attributes on collectors.
 	// +optional
 	Status ExternalAttributeSyncStatus `json:"status,omitempty"`
 }

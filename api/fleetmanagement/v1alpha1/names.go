@@ -3,7 +3,7 @@
 
 package v1alpha1
 
-// Finalizers for resources that may have a pipeline or attributes in Fleet Management.
+// Finalizers for resources that may require cleanup in Fleet Management.
 const (
 	PipelineFinalizer  = "pipeline.fleetmanagement.grafana.com/finalizer"
 	CollectorFinalizer = "collector.fleetmanagement.grafana.com/finalizer"
@@ -14,25 +14,25 @@ const AnnotationRetry = "fleetmanagement.grafana.com/retry"
 
 // Annotations that users or a discovery set on a Pipeline.
 const (
-	// AnnotationImportMode is ImportModeReadOnly for a mirror, or ImportModeAdopt for an imported Pipeline that manages its pipeline. With
-	// any other value, Candor does not apply the Pipeline.
+	// AnnotationImportMode controls whether an imported Pipeline mirrors its pipeline (ImportModeReadOnly) or manages it (ImportModeAdopt).
+	// If the annotation has any other value, Candor does not apply the Pipeline.
 	AnnotationImportMode = "fleetmanagement.grafana.com/import-mode"
 	ImportModeReadOnly   = "read-only"
 	ImportModeAdopt      = "adopt"
-	// AnnotationPipelineID is the ID of the pipeline in Fleet Management that the Pipeline mirrors or adopts.
+	// AnnotationPipelineID is the ID of the Fleet Management pipeline that the Pipeline mirrors or adopts.
 	AnnotationPipelineID = "fleetmanagement.grafana.com/fleet-pipeline-id"
-	// AnnotationNameScope is NameScopeNamespace or NameScopeNone, and takes precedence over --pipeline-name-scope.
+	// AnnotationNameScope overrides --pipeline-name-scope for one Pipeline. Valid values are NameScopeNamespace and NameScopeNone.
 	AnnotationNameScope = "fleetmanagement.grafana.com/name-scope"
-	// AnnotationDryRun is "true" if Fleet Management should only validate the pipeline. If the value is neither "true" nor "false", Candor
-	// does not apply the Pipeline.
+	// AnnotationDryRun requests a dry run when set to "true": Fleet Management validates the pipeline but does not store it. If the value
+	// is neither "true" nor "false", Candor does not apply the Pipeline.
 	AnnotationDryRun = "fleetmanagement.grafana.com/dry-run"
-	// AnnotationSkipRemoteDelete allows a Pipeline or Collector to be deleted without cleaning up Fleet Management, unless the value is
-	// "false".
+	// AnnotationSkipRemoteDelete skips the cleanup in Fleet Management when a Pipeline or Collector is deleted. Any value other than
+	// "false" enables this behavior.
 	AnnotationSkipRemoteDelete = "fleetmanagement.grafana.com/skip-remote-delete"
 )
 
-// Labels and annotations that a discovery sets on the resources it creates. Discoveries set no owner references because the created
-// resources are kept when a discovery is deleted.
+// Labels and annotations that a discovery sets on the resources it creates. They are used instead of owner references because the resources
+// must outlive the discovery.
 const (
 	LabelPipelineDiscoveryName      = "fleetmanagement.grafana.com/pipeline-discovery-name"
 	LabelPipelineDiscoveryNamespace = "fleetmanagement.grafana.com/pipeline-discovery-namespace"
@@ -67,7 +67,8 @@ const (
 // --external-source-secret-label-selector.
 const LabelExternalSource = "fleetmanagement.grafana.com/external-source"
 
-// Name scopes, which define the prefix of pipeline names in Fleet Management: none, the namespace, or the cluster ID and the namespace.
+// Name scopes determine how pipeline names are prefixed in Fleet Management. NameScopeNone adds no prefix, NameScopeNamespace adds the
+// namespace, and NameScopeCluster adds both the cluster ID and the namespace.
 const (
 	NameScopeNone      = "none"
 	NameScopeNamespace = "namespace"

@@ -24,7 +24,7 @@ const (
 	SourceGit       SourceType = "Git"
 	SourceTerraform SourceType = "Terraform"
 	SourceGrafana   SourceType = "Grafana"
-	// SourceKubernetes is not sent because Fleet Management does not support this type.
+	// SourceKubernetes is never sent to Fleet Management, which does not support this type.
 	SourceKubernetes  SourceType = "Kubernetes"
 	SourceUnspecified SourceType = "Unspecified"
 )
@@ -61,15 +61,15 @@ const (
 	DriftIgnore  DriftPolicy = "Ignore"
 )
 
-// PipelineSource is the source that a pipeline comes from.
+// PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
 	// type is the kind of source: Git, Terraform or Grafana. Pipelines of type Grafana are mirrors, which Candor never writes to Fleet
 	// Management. The value Kubernetes has no effect.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
-	// namespace groups pipelines from the same source, for example all pipelines in a repository. Tools that synchronize a source delete
-	// any pipelines in its namespace that are missing from the source.
+	// namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool synchronizes the source, it
+	// deletes any pipelines in this namespace that the source does not contain.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Namespace string `json:"namespace,omitempty"`
@@ -94,8 +94,8 @@ type PipelineSpec struct {
 	Contents string `json:"contents,omitempty"`
 
 	// matchers use attributes to select the collectors that receive the configuration. Each matcher has a key, an operator (=, !=, =~ or
-	// !~) and a value. A collector must match all matchers. Without matchers, all collectors of the type specified by configType receive
-	// the configuration.
+	// !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
+	// all collectors whose type matches configType.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Matchers"
 	// +optional
 	// +listType=atomic
@@ -104,19 +104,19 @@ type PipelineSpec struct {
 	// +kubebuilder:validation:items:MaxLength=200
 	Matchers []string `json:"matchers,omitempty"`
 
-	// enabled defines whether collectors receive the configuration. Defaults to true.
+	// enabled controls whether collectors receive the configuration. Defaults to true.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Enabled",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
 
-	// configType is the language of contents: Alloy, or OpenTelemetryCollector for YAML. Defaults to Alloy.
+	// configType is the language of the contents field: Alloy or OpenTelemetryCollector (YAML). Defaults to Alloy.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Language"
 	// +optional
 	// +kubebuilder:default=Alloy
 	ConfigType ConfigType `json:"configType,omitempty"`
 
-	// source is the source of the pipeline, as shown in Grafana.
+	// source describes where the pipeline comes from, as shown in Grafana.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!(has(self.type) && self.type in ['Git', 'Terraform', 'Grafana']) || (has(self.__namespace__) && self.__namespace__.matches('\\\\S'))",message="namespace is required for the types Git, Terraform and Grafana"
 	// +kubebuilder:validation:XValidation:rule="(has(self.type) && self.type != 'Unspecified') || !has(self.__namespace__) || size(self.__namespace__) == 0",message="namespace must be empty if type is not set: set type, or remove namespace"
@@ -135,26 +135,26 @@ type PipelineSpec struct {
 	// +kubebuilder:default=IfIdentical
 	AdoptionPolicy AdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
-	// deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete deletes the pipeline, and
-	// Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
+	// deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete removes the pipeline,
+	// and Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Deletion policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Delete","urn:alm:descriptor:com.tectonic.ui:select:Orphan"}
 	// +optional
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 
-	// driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline, Warn
-	// sets the Drifted condition, and Ignore does nothing. Defaults to the value of --pipeline-drift-policy, which defaults to Correct.
+	// driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline,
+	// Warn sets the Drifted condition, and Ignore does nothing. If unset, Candor uses --pipeline-drift-policy, which defaults to Correct.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Drift policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Correct","urn:alm:descriptor:com.tectonic.ui:select:Warn","urn:alm:descriptor:com.tectonic.ui:select:Ignore"}
 	// +optional
 	DriftPolicy DriftPolicy `json:"driftPolicy,omitempty"`
 }
 
-// PipelineDrift describes the last change by another client that Candor corrected or will correct.
+// PipelineDrift describes the most recent drift that Candor has corrected or will correct.
 type PipelineDrift struct {
 	// detectedTime is the time when Candor detected the change.
 	// +optional
 	DetectedTime metav1.Time `json:"detectedTime,omitzero"`
 
-	// fields lists the names of the changed fields, or "pipeline" if the pipeline was deleted.
+	// fields lists the names of the changed fields. If the pipeline was deleted, the list contains "pipeline" instead.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -166,8 +166,8 @@ type PipelineDrift struct {
 	// +kubebuilder:validation:Minimum=0
 	UndoneCorrections int32 `json:"undoneCorrections,omitempty"`
 
-	// retryTime is the time of the next correction. This field is set while corrections are paused because another client keeps reverting
-	// them.
+	// retryTime is the time of the next correction. This field is set only while Candor is backing off because another client keeps
+	// reverting the corrections.
 	// +optional
 	RetryTime *metav1.Time `json:"retryTime,omitempty"`
 }
@@ -185,7 +185,7 @@ type ObservedSource struct {
 	Namespace string `json:"namespace,omitempty"`
 }
 
-// PipelineCollectors counts the active collectors that receive a pipeline, by the state that they report.
+// PipelineCollectors counts the active collectors that receive a pipeline, grouped by the state that they report.
 type PipelineCollectors struct {
 	// matched is the number of collectors that receive the pipeline.
 	// +required
@@ -262,7 +262,7 @@ type PipelineStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	SyncedName string `json:"syncedName,omitempty"`
 
-	// syncedHash is the SHA-256 hash of the pipeline that was last applied, or that a mirror shows.
+	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a mirror, it is the hash of the mirrored pipeline.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	SyncedHash string `json:"syncedHash,omitempty"`
@@ -279,16 +279,18 @@ type PipelineStatus struct {
 	// +optional
 	UpdatedAt *metav1.Time `json:"updatedAt,omitempty"`
 
-	// source is the source of the pipeline as reported by Fleet Management.
+	// source describes where the pipeline comes from, as reported by Fleet Management.
 	// +optional
 	Source *ObservedSource `json:"source,omitempty"`
 
-	// drift describes the last change by another client that Candor corrected or will correct.
+	// drift describes the most recent change that another client made to the pipeline. It covers only changes that Candor has corrected or
+	// will correct.
 	// +optional
 	Drift *PipelineDrift `json:"drift,omitempty"`
 
-	// collectors counts the collectors that receive the pipeline. The counts can be off by up to 1% of the collectors because Candor does
-	// not record small changes.
+	// collectors counts the collectors that receive the pipeline. Candor does not update the status for small changes, so each count can
+	// be off by up to
+	// 1% of the total.
 	// +optional
 	Collectors *PipelineCollectors `json:"collectors,omitempty"`
 
@@ -301,7 +303,7 @@ type PipelineStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// Pipeline is a configuration pipeline in Grafana Fleet Management: a configuration and the collectors that receive it.
+// Pipeline is a configuration pipeline in Grafana Fleet Management. It defines a configuration and selects the collectors that receive it.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmp,categories=fleet-management

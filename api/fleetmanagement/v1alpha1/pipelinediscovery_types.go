@@ -5,7 +5,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ImportMode defines whether discovered Pipelines can change their pipelines.
+// ImportMode defines whether imported Pipelines manage the pipelines in Fleet Management or only mirror them.
 // +kubebuilder:validation:Enum=Adopt;ReadOnly
 type ImportMode string
 
@@ -32,9 +32,9 @@ type ConflictReason string
 
 // Reasons for conflicts.
 const (
-	// ConflictNotOwned means that the name belongs to an existing resource that no discovery created.
+	// ConflictNotOwned means that the name belongs to an existing resource that was not created by a discovery.
 	ConflictNotOwned ConflictReason = "NotOwnedByDiscovery"
-	// ConflictOwnedByOther means that another discovery created the resource with this name.
+	// ConflictOwnedByOther means that the name belongs to a resource created by another discovery.
 	ConflictOwnedByOther ConflictReason = "OwnedByOtherDiscovery"
 	// ConflictName means that Candor cannot derive a valid name, or that the name belongs to another pipeline or collector.
 	ConflictName ConflictReason = "NameSanitizationFailed"
@@ -42,7 +42,8 @@ const (
 
 // PipelineDiscoverySelector selects pipelines in Fleet Management. An empty selector selects all pipelines.
 type PipelineDiscoverySelector struct {
-	// configType selects pipelines by the language of their configuration. If unset, both types are selected.
+	// configType selects pipelines by the language of their configuration. If unset, both Alloy and OpenTelemetry Collector pipelines are
+	// selected.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Config type",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Alloy","urn:alm:descriptor:com.tectonic.ui:select:OpenTelemetryCollector"}
 	// +optional
 	ConfigType *ConfigType `json:"configType,omitempty"`
@@ -54,16 +55,17 @@ type PipelineDiscoverySelector struct {
 
 // PipelineDiscoveryPolicy defines how a discovery handles removed pipelines.
 type PipelineDiscoveryPolicy struct {
-	// onPipelineRemoved defines what happens to a Pipeline when its pipeline is deleted in Fleet Management. Keep marks the Pipeline as
-	// stale. If the Pipeline manages its pipeline and the drift policy is Correct, Candor recreates the pipeline instead. Delete deletes
-	// the Pipeline. Pipelines whose pipeline no longer matches the selector are kept. Defaults to Keep.
+	// onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
+	// deletes the resource. With Keep, Candor marks the resource as stale. If you use Keep and the resource manages the pipeline with the
+	// Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+	// Defaults to Keep.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On pipeline removed",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Keep","urn:alm:descriptor:com.tectonic.ui:select:Delete"}
 	// +optional
 	// +kubebuilder:default=Keep
 	OnPipelineRemoved RemovalPolicy `json:"onPipelineRemoved,omitempty"`
 }
 
-// PipelineDiscoverySpec defines the pipelines for which Candor creates Pipelines.
+// PipelineDiscoverySpec defines which pipelines Candor imports from Fleet Management.
 type PipelineDiscoverySpec struct {
 	// pollInterval is the interval between checks for new and removed pipelines, for example 5m. The minimum is 1m. Defaults to 5m.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Poll interval",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
@@ -73,7 +75,7 @@ type PipelineDiscoverySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^\\\\+?(([0-9]+\\\\.?[0-9]*|\\\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+$') && duration(self) >= duration('1m')",message="pollInterval must be a duration of at least 1m, for example 5m"
 	PollInterval string `json:"pollInterval,omitempty"`
 
-	// selector selects pipelines in Fleet Management. If unset, all pipelines are selected.
+	// selector specifies which pipelines to import from Fleet Management. If unset, all pipelines are selected.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Selector"
 	// +optional
 	Selector PipelineDiscoverySelector `json:"selector,omitempty"`
@@ -99,9 +101,9 @@ type PipelineDiscoverySpec struct {
 	// +kubebuilder:default={}
 	Policy PipelineDiscoveryPolicy `json:"policy,omitzero"`
 
-	// maxShrinkPercent is the maximum percentage of this discovery's Pipelines that can be deleted or marked as stale at once without
-	// approval. Removals of up to five Pipelines need no approval, unless the value is 0 or Fleet Management returns no pipelines. If set
-	// to 100, approval is never required. Defaults to 20.
+	// maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
+	// without approval. The limit applies to removals of five or fewer Pipelines only if this field is 0 or Fleet Management returns no
+	// pipelines. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -110,7 +112,7 @@ type PipelineDiscoverySpec struct {
 	MaxShrinkPercent *int32 `json:"maxShrinkPercent,omitempty"`
 }
 
-// PipelineConflict describes a pipeline for which Candor cannot create a Pipeline.
+// PipelineConflict describes a pipeline that Candor cannot import.
 type PipelineConflict struct {
 	// pipelineID is the ID of the pipeline in Fleet Management.
 	// +required
@@ -149,42 +151,43 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	PipelinesObserved int32 `json:"pipelinesObserved"`
 
-	// pipelinesManaged is the number of selected pipelines for which this discovery manages a Pipeline.
+	// pipelinesManaged is the number of selected pipelines that have a Pipeline resource managed by this PipelineDiscovery.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Managed"
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	PipelinesManaged int32 `json:"pipelinesManaged"`
 
-	// stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline is marked as stale, in alphabetical order.
+	// stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline resource is marked as stale. The list is sorted
+	// alphabetically.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=512
 	StalePipelines []string `json:"stalePipelines,omitempty"`
 
-	// staleTotal is the number of removed pipelines whose Pipeline is marked as stale.
+	// staleTotal is the number of removed pipelines whose Pipeline resource is marked as stale.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	StaleTotal int32 `json:"staleTotal,omitempty"`
 
-	// outOfScope is the number of this discovery's Pipelines whose pipeline no longer matches the selector.
+	// outOfScope is the number of imported pipelines that no longer match the selector.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists up to 100 pipelines for which Candor cannot create a Pipeline, in alphabetical order.
+	// conflicts lists up to 100 pipelines that Candor cannot import. The list is sorted alphabetically.
 	// +optional
 	// +listType=map
 	// +listMapKey=pipelineID
 	// +kubebuilder:validation:MaxItems=100
 	Conflicts []PipelineConflict `json:"conflicts,omitempty"`
 
-	// conflictsTotal is the number of pipelines for which Candor cannot create a Pipeline.
+	// conflictsTotal is the number of pipelines that Candor cannot import.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ConflictsTotal int32 `json:"conflictsTotal"`
 
-	// conditions contains Ready, Synced and TruncatedConflicts, plus RemovalSuspended while a removal is awaiting approval.
+	// conditions contains the Ready, Synced and TruncatedConflicts conditions, plus RemovalSuspended while a removal is awaiting approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -193,8 +196,8 @@ type PipelineDiscoveryStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// PipelineDiscovery creates Pipelines for existing pipelines in Fleet Management. If you delete the PipelineDiscovery, the Pipelines it
-// created are kept.
+// PipelineDiscovery imports existing pipelines from Fleet Management by creating a Pipeline resource for each one. If you delete the
+// PipelineDiscovery, the Pipelines it created are kept.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmpd,categories=fleet-management
@@ -215,7 +218,7 @@ type PipelineDiscovery struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec defines the pipelines for which Candor creates Pipelines.
+	// spec defines which pipelines Candor imports from Fleet Management.
 	// +required
 	// +kubebuilder:validation:XValidation:rule="(has(self.targetNamespace) ? self.targetNamespace : '') == (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '')",message="targetNamespace cannot be changed: create another discovery"
 	Spec PipelineDiscoverySpec `json:"spec"`

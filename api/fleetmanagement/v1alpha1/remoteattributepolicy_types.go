@@ -25,8 +25,8 @@ type RemoteAttributePolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must have at most 1024 characters"
 	Attributes map[string]string `json:"attributes,omitempty"`
 
-	// priority determines which policy applies if several policies set the same attribute. The highest priority wins. In a tie, the first
-	// policy in alphabetical order wins. Defaults to 0.
+	// priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
+	// equal, the policy whose name comes first alphabetically wins. Defaults to 0.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Priority",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=0

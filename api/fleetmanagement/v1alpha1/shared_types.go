@@ -7,7 +7,7 @@ package v1alpha1
 // +kubebuilder:validation:XValidation:rule="(has(self.matchers) && size(self.matchers) > 0) || (has(self.collectorIDs) && size(self.collectorIDs) > 0)",message="at least one of matchers and collectorIDs must be set"
 type PolicySelector struct {
 	// matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular expressions
-	// must match the entire value. Missing attributes are treated as empty. A collector must match all matchers.
+	// must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -15,7 +15,7 @@ type PolicySelector struct {
 	// +kubebuilder:validation:items:MaxLength=200
 	Matchers []string `json:"matchers,omitempty"`
 
-	// collectorIDs select collectors by ID, in addition to those selected by matchers.
+	// collectorIDs lists the IDs of collectors to select in addition to those selected by matchers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
@@ -24,8 +24,8 @@ type PolicySelector struct {
 	// +kubebuilder:validation:items:XValidation:rule="self.matches('\\\\S')",message="an ID must not be blank"
 	CollectorIDs []string `json:"collectorIDs,omitempty"`
 
-	// includeRemoteAttributes also evaluates matchers against remote attributes, except those that Candor sets. By default, matchers are
-	// evaluated only against the attributes that a collector reports.
+	// includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. Matchers always ignore attributes
+	// that Candor has set. By default, matchers are evaluated only against the attributes that a collector reports.
 	// +optional
 	IncludeRemoteAttributes bool `json:"includeRemoteAttributes,omitempty"`
 }

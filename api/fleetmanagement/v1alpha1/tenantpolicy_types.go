@@ -25,7 +25,7 @@ type AllowedAttribute struct {
 
 // TenantPolicySpec defines tenants and their limits.
 type TenantPolicySpec struct {
-	// subjects are the users, groups and service accounts that the policy applies to, in the same format as in a RoleBinding.
+	// subjects are the users, groups and service accounts that the policy applies to. The format is the same as in a RoleBinding.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Subjects"
 	// +required
 	// +listType=atomic
@@ -36,8 +36,9 @@ type TenantPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(s, (s.kind == 'ServiceAccount') == (has(s.__namespace__) && size(s.__namespace__) > 0))",message="namespace must be set for a ServiceAccount, and must not be set for a User or Group"
 	Subjects []rbacv1.Subject `json:"subjects,omitempty"`
 
-	// requiredMatchers is a list of matchers. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync and CollectorDiscovery that
-	// belongs to the tenant must include at least one of them. If several policies apply, their lists are combined.
+	// requiredMatchers restricts the collectors that the tenant can target. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync
+	// and CollectorDiscovery that
+	// belongs to the tenant must include at least one of these matchers. If several policies apply, their lists are combined.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Required matchers"
 	// +required
 	// +listType=atomic
@@ -48,7 +49,7 @@ type TenantPolicySpec struct {
 	RequiredMatchers []string `json:"requiredMatchers,omitempty"`
 
 	// namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-	// selected namespaces, regardless of who created them. If unset, the policy applies to requests from the subjects in all namespaces.
+	// selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in every namespace.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Namespace selector"
 	// +optional
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`
@@ -61,7 +62,7 @@ type TenantPolicySpec struct {
 	// +kubebuilder:validation:MaxItems=100
 	AllowedAttributes []AllowedAttribute `json:"allowedAttributes,omitempty"`
 
-	// collectorMatchers select the collectors on which the tenant can set attributes. A collector must match all matchers. If unset, all
+	// collectorMatchers select the collectors on which the tenant can set attributes. A collector must satisfy every matcher. If unset, all
 	// collectors are allowed. If several policies apply, at least one policy must allow the collector.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Collector matchers"
 	// +optional

@@ -43,8 +43,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: Collector sets the remote attributes of a collector in Grafana
-          Fleet Management, and shows the state of the collector.
+        description: Collector sets remote attributes on a collector in Grafana Fleet
+          Management and reports the collector's state.
         properties:
           apiVersion:
             description: |-
@@ -69,16 +69,17 @@ spec:
               conflictPolicy:
                 default: Overwrite
                 description: |-
-                  conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the
-                  value, Skip keeps it, and Fail changes none of the attributes. Defaults to Overwrite.
+                  conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the other
+                  client's value, Skip keeps it, and Fail leaves all of the collector's attributes unchanged. Defaults to Overwrite.
                 enum:
                 - Overwrite
                 - Skip
                 - Fail
                 type: string
               enabled:
-                description: enabled defines whether the collector receives configurations.
-                  If unset, Candor does not change this setting.
+                description: |-
+                  enabled controls whether the collector receives configurations. If unset, Candor keeps the collector's current setting in Fleet
+                  Management.
                 type: boolean
               id:
                 description: id is the ID of the collector in Fleet Management. This
@@ -99,8 +100,8 @@ spec:
               releasePolicy:
                 default: Restore
                 description: |-
-                  releasePolicy defines what happens to a remote attribute when no resource sets it anymore. Restore restores the value that
-                  Candor replaced, and Remove removes the attribute. Defaults to Restore.
+                  releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts to the value that
+                  Candor replaced, and Remove deletes the attribute. Defaults to Restore.
                 enum:
                 - Restore
                 - Remove
@@ -109,9 +110,8 @@ spec:
                 additionalProperties:
                   type: string
                 description: |-
-                  remoteAttributes are attributes that Candor sets on the collector. Attributes of a Collector take precedence over attributes of a
-                  RemoteAttributePolicy. A key can have up to 100 characters. The maximum length of a value is set by --attribute-value-max, which
-                  defaults to 150 characters.
+                  remoteAttributes are attributes that Candor sets on the collector. They take precedence over attributes from a RemoteAttributePolicy.
+                  Keys can be up to 100 characters long. The maximum value length is set by --attribute-value-max, which defaults to 150 characters.
                 maxProperties: 100
                 type: object
                 x-kubernetes-validations:
@@ -131,8 +131,8 @@ spec:
             description: status is the state of the collector in Fleet Management.
             properties:
               attributeOwners:
-                description: attributeOwners lists the resource that sets each of
-                  the effectiveRemoteAttributes.
+                description: attributeOwners shows which resource sets each attribute
+                  in effectiveRemoteAttributes.
                 items:
                   description: AttributeOwner describes which resource sets a remote
                     attribute.
@@ -144,8 +144,8 @@ spec:
                       minLength: 1
                       type: string
                     ownerKind:
-                      description: ownerKind is the kind of the resource that sets
-                        the attribute.
+                      description: ownerKind is the kind of resource that sets the
+                        attribute.
                       maxLength: 64
                       minLength: 1
                       type: string
@@ -175,13 +175,13 @@ spec:
                 - key
                 x-kubernetes-list-type: map
               collectorType:
-                description: 'collectorType is the type of the collector: Alloy, OpenTelemetryCollector
+                description: 'collectorType is the collector type: Alloy, OpenTelemetryCollector
                   or Unspecified.'
                 maxLength: 64
                 type: string
               conditions:
-                description: conditions contains Ready and Synced, and AttributesInvalid
-                  if some attributes cannot be set.
+                description: conditions contains the Ready and Synced conditions,
+                  plus AttributesInvalid if some attributes cannot be set.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -263,8 +263,8 @@ spec:
                 type: boolean
               health:
                 description: |-
-                  health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the stack does
-                  not support version 2 of the API.
+                  health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the Grafana
+                  Cloud stack does not support version 2 of the Fleet Management API.
                 maxLength: 64
                 type: string
               lastPing:
@@ -277,7 +277,7 @@ spec:
                 additionalProperties:
                   type: string
                 description: localAttributes are the attributes that the collector
-                  reports, up to 256.
+                  reports. At most 256 attributes are listed.
                 maxProperties: 256
                 type: object
               markedInactiveAt:
@@ -299,7 +299,7 @@ spec:
                 additionalProperties:
                   type: string
                 description: otherRemoteAttributes are the remote attributes that
-                  other clients have set, up to 256.
+                  other clients have set. At most 256 attributes are listed.
                 maxProperties: 256
                 type: object
               registered:
@@ -308,7 +308,8 @@ spec:
                 type: boolean
               updatedAt:
                 description: updatedAt is the time when the collector last changed
-                  in Fleet Management. Candor updates this field together with lastPing.
+                  in Fleet Management. Candor refreshes this field at the same time
+                  as lastPing.
                 format: date-time
                 type: string
             type: object

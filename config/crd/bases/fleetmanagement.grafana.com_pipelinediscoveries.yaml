@@ -50,8 +50,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          PipelineDiscovery creates Pipelines for existing pipelines in Fleet Management. If you delete the PipelineDiscovery, the created
-          Pipelines are kept.
+          PipelineDiscovery imports existing pipelines from Fleet Management by creating a Pipeline resource for each one. If you delete the
+          PipelineDiscovery, the Pipelines it created are kept.
         properties:
           apiVersion:
             description: |-
@@ -71,12 +71,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines the pipelines for which Candor creates Pipelines.
+            description: spec defines which pipelines Candor imports from Fleet Management.
             properties:
               importMode:
                 default: ReadOnly
                 description: |-
-                  importMode defines whether the new Pipelines only show the pipelines in Fleet Management (ReadOnly), or also manage them (Adopt).
+                  importMode defines whether the new Pipelines only mirror the pipelines in Fleet Management (ReadOnly) or also manage them (Adopt).
                   Defaults to ReadOnly.
                 enum:
                 - Adopt
@@ -85,9 +85,9 @@ spec:
               maxShrinkPercent:
                 default: 20
                 description: |-
-                  maxShrinkPercent is the maximum percentage of this discovery's Pipelines that can be deleted or marked as stale at once without
-                  approval. Removals of up to five Pipelines need no approval, unless the value is 0 or Fleet Management returns no pipelines. With 100,
-                  no removal needs approval. Defaults to 20.
+                  maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
+                  without approval. The limit applies to removals of five or fewer Pipelines only if this field is 0 or Fleet Management returns no
+                  pipelines. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -99,9 +99,10 @@ spec:
                   onPipelineRemoved:
                     default: Keep
                     description: |-
-                      onPipelineRemoved defines what happens to a Pipeline if its pipeline was deleted in Fleet Management. Keep marks the Pipeline as
-                      stale. If the Pipeline manages its pipeline and the drift policy is Correct, Candor recreates the pipeline instead. Delete deletes the
-                      Pipeline. Pipelines whose pipeline no longer matches the selector are kept. Defaults to Keep.
+                      onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
+                      deletes the resource. With Keep, Candor marks the resource as stale. If you use Keep and the resource manages the pipeline with the
+                      Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+                      Defaults to Keep.
                     enum:
                     - Keep
                     - Delete
@@ -120,12 +121,13 @@ spec:
                   rule: self == '' || self.matches('^\\+?(([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+$')
                     && duration(self) >= duration('1m')
               selector:
-                description: selector selects pipelines in Fleet Management. If unset,
-                  all pipelines are selected.
+                description: selector specifies which pipelines to import from Fleet
+                  Management. If unset, all pipelines are selected.
                 properties:
                   configType:
-                    description: configType selects pipelines by the language of their
-                      configuration. If unset, both types are selected.
+                    description: |-
+                      configType selects pipelines by the language of their configuration. If unset, both Alloy and OpenTelemetry Collector pipelines are
+                      selected.
                     enum:
                     - Alloy
                     - OpenTelemetryCollector
@@ -138,8 +140,8 @@ spec:
                 type: object
               targetNamespace:
                 description: |-
-                  targetNamespace is the namespace in which Candor creates Pipelines. This field is immutable. Defaults to the namespace of the
-                  PipelineDiscovery.
+                  targetNamespace is the namespace in which Candor creates Pipelines. This field is immutable. Defaults to the PipelineDiscovery's
+                  namespace.
                 maxLength: 63
                 pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$
                 type: string
@@ -153,8 +155,8 @@ spec:
               pipelines.
             properties:
               conditions:
-                description: conditions contains Ready, Synced and TruncatedConflicts,
-                  and RemovalSuspended while a removal needs approval.
+                description: conditions contains the Ready, Synced and TruncatedConflicts
+                  conditions, plus RemovalSuspended while a removal is awaiting approval.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -215,11 +217,11 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               conflicts:
-                description: conflicts lists pipelines for which Candor cannot create
-                  a Pipeline, up to 100 in alphabetical order.
+                description: conflicts lists up to 100 pipelines that Candor cannot
+                  import. The list is sorted alphabetically.
                 items:
-                  description: PipelineConflict describes a pipeline for which Candor
-                    cannot create a Pipeline.
+                  description: PipelineConflict describes a pipeline that Candor cannot
+                    import.
                   properties:
                     crName:
                       description: crName is the name that the new Pipeline would
@@ -247,8 +249,8 @@ spec:
                 - pipelineID
                 x-kubernetes-list-type: map
               conflictsTotal:
-                description: conflictsTotal is the number of pipelines for which Candor
-                  cannot create a Pipeline.
+                description: conflictsTotal is the number of pipelines that Candor
+                  cannot import.
                 format: int32
                 minimum: 0
                 type: integer
@@ -269,14 +271,14 @@ spec:
                 minimum: 0
                 type: integer
               outOfScope:
-                description: outOfScope is the number of Pipelines of this discovery
-                  whose pipeline no longer matches the selector.
+                description: outOfScope is the number of imported pipelines that no
+                  longer match the selector.
                 format: int32
                 minimum: 0
                 type: integer
               pipelinesManaged:
                 description: pipelinesManaged is the number of selected pipelines
-                  for which this discovery manages a Pipeline.
+                  that have a Pipeline resource managed by this PipelineDiscovery.
                 format: int32
                 minimum: 0
                 type: integer
@@ -286,8 +288,9 @@ spec:
                 minimum: 0
                 type: integer
               stalePipelines:
-                description: stalePipelines contains the IDs of removed pipelines
-                  whose Pipeline is marked as stale, up to 100 in alphabetical order.
+                description: |-
+                  stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline resource is marked as stale. The list is sorted
+                  alphabetically.
                 items:
                   maxLength: 512
                   type: string
@@ -296,7 +299,7 @@ spec:
                 x-kubernetes-list-type: atomic
               staleTotal:
                 description: staleTotal is the number of removed pipelines whose Pipeline
-                  is marked as stale.
+                  resource is marked as stale.
                 format: int32
                 minimum: 0
                 type: integer

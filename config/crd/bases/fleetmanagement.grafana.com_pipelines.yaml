@@ -63,8 +63,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: 'Pipeline is a configuration pipeline of Grafana Fleet Management:
-          a configuration and the collectors that receive it.'
+        description: Pipeline is a configuration pipeline in Grafana Fleet Management.
+          It defines a configuration and selects the collectors that receive it.
         properties:
           apiVersion:
             description: |-
@@ -90,9 +90,9 @@ spec:
               adoptionPolicy:
                 default: IfIdentical
                 description: |-
-                  adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor adopts no pipeline. With
-                  IfIdentical, Candor adopts an unmanaged pipeline that matches the spec. With IfUnmanaged, Candor adopts any unmanaged pipeline, and
-                  overwrites differences from the spec. Pipelines that another Pipeline manages are never adopted. Defaults to IfIdentical.
+                  adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. Never disables adoption. IfIdentical adopts an
+                  unmanaged pipeline only if it matches the spec. IfUnmanaged adopts any unmanaged pipeline and updates it to match the spec. A
+                  pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
                 enum:
                 - Never
                 - IfIdentical
@@ -100,15 +100,15 @@ spec:
                 type: string
               configType:
                 default: Alloy
-                description: 'configType is the language of contents: Alloy, or OpenTelemetryCollector
-                  for YAML. Defaults to Alloy.'
+                description: 'configType is the language of the contents field: Alloy
+                  or OpenTelemetryCollector (YAML). Defaults to Alloy.'
                 enum:
                 - Alloy
                 - OpenTelemetryCollector
                 type: string
               contents:
-                description: contents is the configuration, in the language that configType
-                  defines.
+                description: contents is the configuration, in the language specified
+                  by configType.
                 maxLength: 1048576
                 minLength: 1
                 type: string
@@ -117,16 +117,16 @@ spec:
                   rule: self.matches('\\S')
               deletionPolicy:
                 description: |-
-                  deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete deletes the pipeline, and
-                  Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
+                  deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete removes the pipeline,
+                  and Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               driftPolicy:
                 description: |-
-                  driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline, Warn
-                  sets the Drifted condition, and Ignore does nothing. Defaults to the value of --pipeline-drift-policy, which defaults to Correct.
+                  driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline,
+                  Warn sets the Drifted condition, and Ignore does nothing. If unset, Candor uses --pipeline-drift-policy, which defaults to Correct.
                 enum:
                 - Correct
                 - Warn
@@ -134,14 +134,14 @@ spec:
                 type: string
               enabled:
                 default: true
-                description: enabled defines whether collectors receive the configuration.
+                description: enabled controls whether collectors receive the configuration.
                   Defaults to true.
                 type: boolean
               matchers:
                 description: |-
-                  matchers select the collectors that receive the configuration, by their attributes. Each matcher has a key, an operator (=, !=, =~ or
-                  !~) and a value. A collector must match all matchers. Without matchers, all collectors of the type in configType receive the
-                  configuration.
+                  matchers use attributes to select the collectors that receive the configuration. Each matcher has a key, an operator (=, !=, =~ or
+                  !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
+                  all collectors whose type matches configType.
                 items:
                   maxLength: 200
                   minLength: 1
@@ -151,27 +151,28 @@ spec:
                 x-kubernetes-list-type: atomic
               name:
                 description: |-
-                  name is the name of the pipeline in Fleet Management, which must be unique in the stack. If you change this field, Candor renames the
-                  existing pipeline. Defaults to the name of the Pipeline.
+                  name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
+                  the existing pipeline. Defaults to the name of the Pipeline.
                 maxLength: 253
                 type: string
               paused:
-                description: paused stops Candor from creating and updating the pipeline.
+                description: paused stops Candor from creating or updating the pipeline.
                   If the Pipeline is deleted, deletionPolicy still applies.
                 type: boolean
               source:
-                description: source is the source of the pipeline, as shown in Grafana.
+                description: source describes where the pipeline comes from, as shown
+                  in Grafana.
                 properties:
                   namespace:
                     description: |-
-                      namespace groups the pipelines of one source, for example all pipelines of a repository. Tools that synchronize a source delete the
-                      pipelines in its namespace that the source does not contain.
+                      namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool synchronizes the source, it
+                      deletes any pipelines in this namespace that the source does not contain.
                     maxLength: 512
                     type: string
                   type:
                     description: |-
-                      type is the kind of source: Git, Terraform or Grafana. Pipelines with the type Grafana are mirrors, which Candor never writes to
-                      Fleet Management. Kubernetes has no effect.
+                      type is the kind of source: Git, Terraform or Grafana. Pipelines of type Grafana are mirrors, which Candor never writes to Fleet
+                      Management. The value Kubernetes has no effect.
                     enum:
                     - Git
                     - Terraform
@@ -207,13 +208,14 @@ spec:
                 type: boolean
               collectors:
                 description: |-
-                  collectors counts the collectors that receive the pipeline. The counts can be off by up to 1% of the collectors, because Candor does not
-                  record small changes.
+                  collectors counts the collectors that receive the pipeline. Candor does not update the status for small changes, so each count can
+                  be off by up to
+                  1% of the total.
                 properties:
                   applied:
                     description: |-
-                      applied is the number of matched collectors that run their current configuration. This field is unset if no matched collector reports a
-                      state, which requires version 2 of the Fleet Management API, and Alloy 1.12 or later.
+                      applied is the number of matched collectors that are running their current configuration. This field is unset if no matched collector
+                      reports a state. State reporting requires version 2 of the Fleet Management API and Alloy 1.12 or later.
                     format: int32
                     minimum: 0
                     type: integer
@@ -224,7 +226,7 @@ spec:
                     minimum: 0
                     type: integer
                   errors:
-                    description: errors contains up to 3 errors that name this pipeline,
+                    description: errors lists up to 3 errors that name this pipeline,
                       most frequent first.
                     items:
                       description: PipelineError is an error that collectors report
@@ -277,7 +279,7 @@ spec:
                 - matched
                 type: object
               conditions:
-                description: conditions contains Ready and Synced, and can contain
+                description: conditions contains Ready and Synced, and may also contain
                   Applied, Paused, Drifted and Validated.
                 items:
                   description: Condition contains details for one aspect of the current
@@ -344,16 +346,18 @@ spec:
                 format: date-time
                 type: string
               drift:
-                description: drift describes the last change by another client that
-                  Candor corrected or will correct.
+                description: |-
+                  drift describes the most recent change that another client made to the pipeline. It covers only changes that Candor has corrected or
+                  will correct.
                 properties:
                   detectedTime:
-                    description: detectedTime is the time when Candor found the change.
+                    description: detectedTime is the time when Candor detected the
+                      change.
                     format: date-time
                     type: string
                   fields:
-                    description: fields contains the names of the changed fields,
-                      or "pipeline" if the pipeline was deleted.
+                    description: fields lists the names of the changed fields. If
+                      the pipeline was deleted, the list contains "pipeline" instead.
                     items:
                       maxLength: 64
                       type: string
@@ -362,8 +366,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   retryTime:
                     description: |-
-                      retryTime is the time of the next correction. This field is set while Candor pauses corrections because another client keeps reverting
-                      them.
+                      retryTime is the time of the next correction. This field is set only while Candor is backing off because another client keeps
+                      reverting the corrections.
                     format: date-time
                     type: string
                   undoneCorrections:
@@ -384,11 +388,11 @@ spec:
                 minimum: 0
                 type: integer
               source:
-                description: source is the source of the pipeline as reported by Fleet
-                  Management.
+                description: source describes where the pipeline comes from, as reported
+                  by Fleet Management.
                 properties:
                   namespace:
-                    description: namespace groups the pipelines of one source.
+                    description: namespace groups pipelines from the same source.
                     maxLength: 512
                     type: string
                   type:
@@ -399,13 +403,13 @@ spec:
                 type: object
               stack:
                 description: |-
-                  stack identifies the Fleet Management stack that the status describes. If the credentials change to another stack, Candor applies the
-                  Pipeline there as if it were new.
+                  stack identifies the Fleet Management stack that the status describes. If the credentials are changed to point to another stack,
+                  Candor applies the Pipeline there as if it were new.
                 maxLength: 64
                 type: string
               syncedHash:
                 description: syncedHash is the SHA-256 hash of the pipeline that was
-                  last applied, or that a mirror shows.
+                  last applied. For a mirror, it is the hash of the mirrored pipeline.
                 maxLength: 64
                 type: string
               syncedName:

@@ -42,5 +42,5 @@ status:
   - type: Ready
     status: "True"
     reason: Synced
-    message: 2 attributes for 1 collector, from 120 records.
+    message: Synced 2 attributes for 1 collector from 120 records.
     lastTransitionTime: "2026-11-30T09:00:00Z"

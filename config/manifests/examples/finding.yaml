@@ -48,7 +48,7 @@ status:
   - type: Verified
     status: "True"
     reason: StillPresent
-    message: Detected by the latest VulnerabilityReport.
+    message: Present in the latest VulnerabilityReport.
     lastTransitionTime: "2026-11-30T06:00:00Z"
   - type: Suppressed
     status: "False"

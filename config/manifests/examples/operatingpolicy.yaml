@@ -41,6 +41,6 @@ status:
   - type: Ready
     status: "True"
     reason: Active
-    message: Findings are explained by claude-haiku-4-5 (Anthropic API).
+    message: Findings will be explained by claude-haiku-4-5 (Anthropic API).
     lastTransitionTime: "2026-06-01T00:10:00Z"
     observedGeneration: 1

@@ -171,7 +171,7 @@ var _ = Describe("The API", func() {
 	})
 })
 
-// printTable returns the output of kubectl get: the header and the rows. It replaces ages with a typical value.
+// printTable returns the header and rows that kubectl get would print for resource. Every age is replaced with 365d.
 func printTable(ctx SpecContext, resource, namespace string) (header, rows [][]string) {
 	GinkgoHelper()
 	clients, err := discovery.NewDiscoveryClientForConfig(cluster.Config)

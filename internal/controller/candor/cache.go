@@ -19,17 +19,18 @@ import (
 
 // Indexes on the manager's cache.
 const (
-	// indexFingerprint finds Findings by the fingerprint of their spec, which can be newer than status.fingerprint.
+	// indexFingerprint indexes Findings by fingerprint. The fingerprint is computed from the spec, because status.fingerprint can lag
+	// behind.
 	indexFingerprint = "fingerprint"
-	// indexWorkload finds Findings by the kind and name of their workload.
+	// indexWorkload indexes Findings by the kind and name of their workload.
 	indexWorkload = "workload"
-	// indexSuppressedBy finds Findings by the names in spec.evidence.suppressedBy.
+	// indexSuppressedBy indexes Findings by the names in spec.evidence.suppressedBy.
 	indexSuppressedBy = "suppressedBy"
-	// indexExplanation finds Findings by the name of their Explanation.
+	// indexExplanation indexes Findings by the name of their Explanation.
 	indexExplanation = "explanation"
-	// indexReceiverPolicy finds Findings from the webhook provider by the name of the SignalPolicy that received the signal.
+	// indexReceiverPolicy indexes the webhook provider's Findings by the name of the SignalPolicy that received the signal.
 	indexReceiverPolicy = "receiverPolicy"
-	// indexController finds ReplicaSets and Jobs by the kind and name of their controller.
+	// indexController indexes ReplicaSets and Jobs by the kind and name of their controller.
 	indexController = "controller"
 )
 
@@ -83,11 +84,11 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// placeholderPrefix prefixes the ID of the entry that replaces evidence.top in cached Findings.
+// placeholderPrefix is the ID prefix that marks an entry as a placeholder. See TransformFinding.
 const placeholderPrefix = "cached/"
 
-// TransformFinding reduces a cached Finding's memory usage. It replaces the entries in evidence.top with a placeholder that holds their
-// hash, which is enough to detect changes.
+// TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder. The
+// placeholder holds a hash of the entries, which is enough to detect changes.
 func TransformFinding(object any) (any, error) {
 	f, ok := object.(*candorv1alpha1.Finding)
 	if !ok {
@@ -108,8 +109,8 @@ func isPlaceholder(entries []candorv1alpha1.Entry) bool {
 	return len(entries) == 1 && strings.HasPrefix(entries[0].ID, placeholderPrefix)
 }
 
-// reusePlaceholder replaces the entries in new evidence with the cached Finding's placeholder if they have not changed. Patches then omit
-// unchanged entries.
+// reusePlaceholder keeps unchanged entries out of a patch. If evidence.Top matches the hash in the cached Finding's placeholder,
+// reusePlaceholder sets evidence.Top to that placeholder.
 func reusePlaceholder(cached *candorv1alpha1.Finding, evidence *candorv1alpha1.Evidence) {
 	placeholder := placeholderFor(evidence.Top)
 	if cached.Spec.Evidence != nil && slices.Equal(placeholder, cached.Spec.Evidence.Top) {
@@ -117,8 +118,8 @@ func reusePlaceholder(cached *candorv1alpha1.Finding, evidence *candorv1alpha1.E
 	}
 }
 
-// TransformExplanation replaces a cached Explanation's request with its size. The explanation controller gets the full request from the
-// response to a status update.
+// TransformExplanation shrinks an Explanation before it is cached. It drops spec.request and keeps only the request's size. The explanation
+// controller still gets the full request, because the API server returns the whole Explanation after a status update.
 func TransformExplanation(object any) (any, error) {
 	if e, ok := object.(*candorv1alpha1.Explanation); ok {
 		e.ManagedFields = nil
@@ -127,7 +128,7 @@ func TransformExplanation(object any) (any, error) {
 	return object, nil
 }
 
-// TransformIntermediate removes metadata that the controllers do not read, such as labels, from a cached ReplicaSet or Job.
+// TransformIntermediate shrinks a ReplicaSet or Job before it is cached. It keeps only the metadata that the controllers read.
 func TransformIntermediate(object any) (any, error) {
 	full, ok := object.(*metav1.PartialObjectMetadata)
 	if !ok {

@@ -145,7 +145,8 @@ func useManager(ctx context.Context, change func(*app.Options)) func() string {
 	}
 }
 
-// installWebhookService installs config/webhook with a Service that points to a local port.
+// installWebhookService installs the webhook configuration from config/webhook. It also creates a Service that routes the webhook requests
+// to the given port on localhost.
 func installWebhookService(ctx context.Context, port int) {
 	GinkgoHelper()
 	var webhooks admissionregistrationv1.ValidatingWebhookConfiguration
@@ -161,7 +162,8 @@ func installWebhookService(ctx context.Context, port int) {
 	})
 }
 
-// installOwnCertificate installs manifests from config/own-certificate for the manager's ServiceAccount.
+// installOwnCertificate applies the given files from config/own-certificate. It sets the subject of each binding to the manager's
+// ServiceAccount.
 func installOwnCertificate(ctx context.Context, files ...string) {
 	GinkgoHelper()
 	for _, file := range files {
@@ -221,7 +223,7 @@ func commonName(port int) func() string {
 	}
 }
 
-// writeCertificate writes a self-signed certificate and its key.
+// writeCertificate writes a self-signed certificate and its key to folder. name is the certificate's common name.
 func writeCertificate(folder, name string) {
 	GinkgoHelper()
 	key, err := rsa.GenerateKey(rand.Reader, 2048)

@@ -36,25 +36,28 @@ import (
 const (
 	// maxCallSlots is the maximum value of spec.model.maxConcurrent in the OperatingPolicy.
 	maxCallSlots = 32
-	// collectDelay is how long new requests are collected so that the most urgent request is sent first.
+	// collectDelay is how long the controller waits after an event. The delay lets requests accumulate so that the most urgent one can be
+	// sent first.
 	collectDelay = 2 * time.Second
 	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A longer delay means that the process was
 	// suspended and that another replica might have become the leader.
 	maxAttemptAge = 10 * time.Second
-	// storeTimeout is how long the controller keeps trying to store a response. A leader that cannot renew its lease exits sooner.
+	// storeTimeout is how long the controller keeps trying to store a response. If the leader cannot renew its lease, it exits before this
+	// timeout expires.
 	storeTimeout = 2 * time.Minute
-	// keyCheckInterval is the time between API key checks. Changes to the mounted Secret do not trigger events.
+	// keyCheckInterval is how often the API key is checked. Polling is necessary because changes to the mounted Secret do not trigger
+	// events.
 	keyCheckInterval = 30 * time.Second
 )
 
-// CallSlot identifies one of the concurrent LLM requests. The first slot is 0. The explanation controller's work queue holds slots instead
-// of Explanations: after an event, each free slot looks for the most urgent request.
+// CallSlot identifies a slot, which sends one LLM request at a time. Slots are numbered from 0. The explanation controller's work queue
+// holds slots instead of Explanations. After an event, each free slot picks the most urgent request.
 type CallSlot int32
 
-// ExplanationReconciler sends pending Explanation requests to the LLM as the budgets allow, starting with the most severe Findings. It
-// writes Explanation.status and the OperatingPolicy's LLMPaused condition.
+// ExplanationReconciler sends the requests in pending Explanations to the LLM. It starts with the most severe Findings and stays within the
+// budgets. It writes Explanation.status and the OperatingPolicy's LLMPaused condition.
 type ExplanationReconciler struct {
-	// Client must read its own writes. Otherwise, two slots could spend the same budget twice.
+	// Client must read its own writes. Otherwise, two slots could both spend the remaining budget.
 	Client client.Client
 	// APIReader reads from the API server instead of the cache.
 	APIReader client.Reader
@@ -69,7 +72,7 @@ type ExplanationReconciler struct {
 	pausedModel modelID
 }
 
-// Reconcile sends at most one request.
+// Reconcile sends at most one request to the LLM.
 func (r *ExplanationReconciler) Reconcile(ctx context.Context, slot CallSlot) (ctrl.Result, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
@@ -97,8 +100,8 @@ func (r *ExplanationReconciler) Reconcile(ctx context.Context, slot CallSlot) (c
 	return ctrl.Result{RequeueAfter: time.Millisecond}, nil // the slot is free for the next request
 }
 
-// reserveRequest selects the next request and records an attempt with its maximum cost. If no request can be sent, reserveRequest returns
-// the time until the next check.
+// reserveRequest selects the next request and records an attempt, which reserves the request's maximum cost. If no request can be sent,
+// reserveRequest returns nil and the time until the next check.
 func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.Request, time.Duration, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -139,8 +142,7 @@ func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlo
 	return request, 0, nil
 }
 
-// sendRequest sends a request whose attempt has been recorded, and stores the response or the error. It returns false if the request was
-// not sent.
+// sendRequest sends a reserved request and stores the result in the Explanation. It reports whether the request was sent.
 func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explanation.Request) (bool, error) {
 	log := logf.FromContext(ctx).WithValues("explanation", request.Explanation.Name)
 	attempts := request.Explanation.Status.Attempts
@@ -163,8 +165,7 @@ func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explan
 	return true, errors.Join(err, r.updatePause(ctx, id, result.Err))
 }
 
-// confirmRequest returns the current model, or an error if the request is no longer needed or allowed. It reads the Finding and the
-// policies from the API server because the cache can be outdated.
+// confirmRequest checks that request is still needed and allowed, and returns the current model. It bypasses the cache, which may be stale.
 func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *explanation.Request, startTime time.Time) (*candorv1alpha1.Model, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.APIReader)
 	if err != nil {
@@ -184,14 +185,14 @@ func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *exp
 		return nil, errors.New("the OperatingPolicy no longer allows LLM requests")
 	case !explanation.IsRequested(&f, policies.Items, model) || explanationName(&f) != request.Explanation.Name:
 		return nil, errors.New("the Finding no longer needs this explanation")
-	case r.Clock.Now().Round(0).Sub(startTime) > maxAttemptAge: // Round removes the monotonic clock, which can stop while the process is suspended
+	case r.Clock.Now().Round(0).Sub(startTime) > maxAttemptAge: // Round strips the monotonic clock, which can stop during suspension
 		return nil, errors.New("the process was suspended")
 	}
 	return model, nil
 }
 
-// updateStatus changes an Explanation's status. It retries on any error except NotFound because a lost response would cause another billed
-// request.
+// updateStatus applies change to the latest version of e and stores the status. Losing an LLM response would mean paying for another
+// request, so every error except NotFound is retried until storeTimeout.
 func (r *ExplanationReconciler) updateStatus(ctx context.Context, e *candorv1alpha1.Explanation, change func(*candorv1alpha1.Explanation)) error {
 	var lastErr error
 	err := wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, storeTimeout, true, func(ctx context.Context) (bool, error) {
@@ -208,7 +209,7 @@ func (r *ExplanationReconciler) updateStatus(ctx context.Context, e *candorv1alp
 	return nil
 }
 
-// updatePause starts, extends or ends the pause on LLM requests after a response or an error, and sets the OperatingPolicy's LLMPaused
+// updatePause starts, extends or ends the pause on LLM requests, depending on requestErr. It then updates the OperatingPolicy's LLMPaused
 // condition.
 func (r *ExplanationReconciler) updatePause(ctx context.Context, id modelID, requestErr *llm.Error) error {
 	r.mu.Lock()

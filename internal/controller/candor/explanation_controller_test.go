@@ -111,7 +111,8 @@ func (e *explanationTest) setOperatingPolicy(change func(*candorv1alpha1.Operati
 	e.Expect(e.Client.Create(e.Context(), p)).To(Succeed())
 }
 
-// addFinding creates an open Finding with a vulnerability, and a SignalPolicy for its namespace. It then requests an explanation.
+// addFinding creates an open Finding for vulnerability and requests an explanation. If namespace has no SignalPolicy, addFinding creates
+// one.
 func (e *explanationTest) addFinding(namespace, name string, severity candorv1alpha1.Severity, vulnerability string) *candorv1alpha1.Finding {
 	e.Helper()
 	policy := &candorv1alpha1.SignalPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "default"}, Spec: candorv1alpha1.SignalPolicySpec{Providers: []string{"trivy"}}}
@@ -137,7 +138,7 @@ func (e *explanationTest) explain(f *candorv1alpha1.Finding) {
 	e.Expect(e.Client.Status().Update(e.Context(), f)).To(Succeed())
 }
 
-// explained returns the Explained condition's reason after the finding controller has processed the latest changes.
+// explained refreshes f's explanation and returns the reason of its Explained condition.
 func (e *explanationTest) explained(f *candorv1alpha1.Finding) string {
 	e.Helper()
 	e.Expect(e.Client.Get(e.Context(), client.ObjectKeyFromObject(f), f)).To(Succeed())
@@ -148,7 +149,7 @@ func (e *explanationTest) explained(f *candorv1alpha1.Finding) string {
 	return ""
 }
 
-// reconcile reconciles a slot several times and returns the last delay.
+// reconcile reconciles slot the given number of times and returns the last requeue delay.
 func (e *explanationTest) reconcile(slot CallSlot, times int) time.Duration {
 	e.Helper()
 	var delay time.Duration
@@ -160,7 +161,7 @@ func (e *explanationTest) reconcile(slot CallSlot, times int) time.Duration {
 	return delay
 }
 
-// requested returns the vulnerabilities in the requests that the LLM received.
+// requested returns the first vulnerability ID in each request that the LLM received.
 func (e *explanationTest) requested() []string {
 	requests := []string{}
 	for _, call := range e.server.Journal() {
@@ -469,7 +470,7 @@ func TestFailuresThatCanBeBilledCountAsAttempts(t *testing.T) {
 	}
 }
 
-// timeouts is a Backend whose requests time out during an outage.
+// timeouts is a Backend whose requests time out while isOutage is true.
 type timeouts struct {
 	llm.Backend
 	isOutage bool

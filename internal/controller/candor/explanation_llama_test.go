@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/test/llama"
 )
 
-// The model is too small to follow Candor's instructions, so llama.cpp replaces the prompt with one of these templates. The model repeats
-// an example, or writes a story until it reaches the token limit.
+// The model is too small to follow Candor's instructions, so llama.cpp replaces the prompt with one of these templates. The first two make
+// the model repeat an example. The third makes it write until it reaches the token limit.
 const (
 	hypothesesTemplate = `Example: {"hypotheses":[{"cause":"An old package","confidence":80,"rationale":"It is old","recommendedAction":"Notify"}]}` + "\nExample: "
 	otherTemplate      = `Example: {"answer":"It is old"}` + "\nExample: "
@@ -48,7 +48,7 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		DeferCleanup(server.Kill)
 		return server
 	}
-	// startCounter configures a server that counts the requests and forwards them to llama.cpp.
+	// startCounter starts a proxy that counts requests and forwards them to llama.cpp.
 	startCounter := func(ctx context.Context, server *llama.Server, change func(*candorv1alpha1.OperatingPolicySpec)) *llmserver.Server {
 		GinkgoHelper()
 		counter := startLLM(ctx, change)

@@ -25,8 +25,9 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=delete
 
-// ExplanationUsageReconciler counts the Findings that use an Explanation, and deletes Explanations that are no longer used. It also applies
-// the candor.dev/retry annotation and marks an Explanation as failed if its LLM requests were interrupted too many times.
+// ExplanationUsageReconciler counts the Findings that use each Explanation and deletes unused Explanations once they expire. It also
+// handles the candor.dev/retry annotation. If an Explanation's LLM requests are interrupted too many times, the reconciler marks the
+// Explanation as failed.
 type ExplanationUsageReconciler struct {
 	Client client.Client
 	Clock  clock.PassiveClock

@@ -144,7 +144,7 @@ var _ = Describe("Explanation controller", func() {
 
 	It("completes a request during a shutdown", func(ctx SpecContext) {
 		server, gate := startLLM(ctx), llmserver.NewGate()
-		server.Queue(gate.AfterStatusUpdate(llmserver.Good()))
+		server.Queue(gate.Then(llmserver.Good()))
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		Eventually(gate.Arrived()).Should(Receive())

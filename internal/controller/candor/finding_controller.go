@@ -36,14 +36,14 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=update;patch
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// maxReasonBytes is the maximum number of bytes of a Suppression's reason that are copied to its Findings.
+// maxReasonBytes caps the length of a Suppression's reason when the reason is copied to a Finding.
 const maxReasonBytes = 256
 
-// FindingReconciler writes Finding.status, except for notifiedStates, and creates the Explanations that Findings need. It deletes closed
-// Findings after the retention period.
+// FindingReconciler writes all of Finding.status except notifiedStates. It also creates Explanations as needed and deletes closed Findings
+// whose retention period has elapsed.
 type FindingReconciler struct {
 	Client client.Client
-	// APIReader reads the entries of Findings, which are not cached.
+	// APIReader is used to read a Finding's entries, because the cache omits them.
 	APIReader client.Reader
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
@@ -124,7 +124,7 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 	return outcome, nil
 }
 
-// updateDeadline sets deadlineStartTime, dueTime and the Overdue condition. It returns the time of the next check, and whether the
+// updateDeadline sets deadlineStartTime, dueTime and the Overdue condition. It returns the time of the next check and reports whether the
 // condition's status or reason changed.
 func (r *FindingReconciler) updateDeadline(ctx context.Context, f *candorv1alpha1.Finding, previous *candorv1alpha1.FindingStatus) (time.Time, bool, error) {
 	now := r.Clock.Now()
@@ -156,8 +156,8 @@ func (r *FindingReconciler) updateDeadline(ctx context.Context, f *candorv1alpha
 	return check, lifecycle.SetCondition(f, now, condition), nil
 }
 
-// updateSuppressed sets the Suppressed condition. It returns the time when the Suppression expires, and whether suppression has just
-// started or ended.
+// updateSuppressed sets the Suppressed condition. It returns the expiration time of the matching Suppression, if any, and reports whether
+// suppression has just started or ended.
 func (r *FindingReconciler) updateSuppressed(ctx context.Context, f *candorv1alpha1.Finding) (time.Time, bool, error) {
 	suppressions, maxAge, err := listSuppressions(ctx, r.Client, f.Namespace)
 	if err != nil {
@@ -171,7 +171,7 @@ func (r *FindingReconciler) updateSuppressed(ctx context.Context, f *candorv1alp
 		expiration = suppression.ExpirationTime(s, maxAge)
 		condition.Message = fmt.Sprintf("Suppressed by %s%s: %s", s.Name, formatUntil(expiration), signals.TruncateJSON(signals.Clean(s.Spec.Reason, maxReasonBytes), maxReasonBytes))
 	} else if evidence != nil && evidence.Suppressed > 0 && evidence.Suppressed >= evidence.Total {
-		condition.Message = fmt.Sprintf("All entries are suppressed. Suppressions: %s.", strings.Join(evidence.SuppressedBy, ", "))
+		condition.Message = fmt.Sprintf("All of the Finding's entries are suppressed. Suppressions: %s.", strings.Join(evidence.SuppressedBy, ", "))
 	} else {
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionFalse, candorv1alpha1.ReasonNotSuppressed, "No Suppression matches the whole Finding."
 		if last != nil && last.Reason != candorv1alpha1.ReasonNotSuppressed {
@@ -182,7 +182,7 @@ func (r *FindingReconciler) updateSuppressed(ctx context.Context, f *candorv1alp
 	return expiration, changed && (last != nil || condition.Status == metav1.ConditionTrue), nil
 }
 
-// delete deletes a Finding after its retention period, unless it has changed in the meantime.
+// delete deletes f unless f has changed since it was read.
 func (r *FindingReconciler) delete(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.Outcome, error) {
 	err := r.Client.Delete(ctx, f, client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion})
 	if apierrors.IsConflict(err) {
@@ -194,7 +194,8 @@ func (r *FindingReconciler) delete(ctx context.Context, f *candorv1alpha1.Findin
 	return lifecycle.Outcome{Gone: true}, nil
 }
 
-// verifiedCondition returns the Verified condition. No event is recorded for new Findings, or for changes to or from OutOfPolicy.
+// verifiedCondition returns the outcome that determines the Verified condition. No event is recorded if the Finding is new, is unmanaged,
+// or is entering or leaving OutOfPolicy.
 func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcome, isManaged bool) lifecycle.Outcome {
 	current := f.Status.VerificationOutcome
 	o := lifecycle.Outcome{
@@ -206,7 +207,7 @@ func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcom
 	}
 	if !isManaged {
 		o.Reason, o.Silent = candorv1alpha1.ReasonNotManaged, true
-		o.Message = fmt.Sprintf("Candor does not manage this Finding because its name is not %s. Delete it.", signals.IdentityOf(f).FindingName())
+		o.Message = fmt.Sprintf("Candor does not manage this Finding because it does not have the expected name, %s. Delete the Finding.", signals.IdentityOf(f).FindingName())
 	}
 	return o
 }
@@ -222,7 +223,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 	}
 	switch f.Status.VerificationOutcome {
 	case candorv1alpha1.OutcomeStillPresent:
-		return fmt.Sprintf("Detected by the latest %s.", report)
+		return fmt.Sprintf("Present in the latest %s.", report)
 	case candorv1alpha1.OutcomeRecurred:
 		return fmt.Sprintf("Detected again after the problem was resolved (recurrence %d).", f.Status.TimesRecurred)
 	case candorv1alpha1.OutcomeResolved:
@@ -236,9 +237,9 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 		return fmt.Sprintf("No SignalPolicy in this namespace selects this problem. Check that spec.providers contains %s, and check spec.minSeverity and spec.ignoreUnfixed.", source.Provider)
 	default:
 		if isSignal {
-			return "The signal was not repeated within spec.webhookReceiver.staleAfterHours. Check that the sender is running."
+			return "The signal was not received again within spec.webhookReceiver.staleAfterHours. Check that the sender is running."
 		}
-		return fmt.Sprintf("No usable %s for %s %s within --evidence-grace. Check that the %s is running.", report, source.Kind, source.Name, reporter)
+		return fmt.Sprintf("No usable %s was found for %s %s within --evidence-grace. Check that the %s is running.", report, source.Kind, source.Name, reporter)
 	}
 }
 
@@ -264,8 +265,8 @@ func (r *FindingReconciler) SetupWithManager(mgr manager.Manager, options contro
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
 
-// requestsForSuppression returns a request for each Finding that a Suppression selects as a whole. The report controller handles
-// Suppressions of individual entries.
+// requestsForSuppression maps a Suppression to the Findings that it can select. It skips Suppressions of individual entries, which the
+// report controller handles.
 func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client.Object) []reconcile.Request {
 	s := o.(*candorv1alpha1.Suppression)
 	if !suppression.SelectsWholeFindings(s) {
@@ -274,7 +275,7 @@ func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client
 	return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{}, client.InNamespace(s.Namespace), findingSelector(s))
 }
 
-// findingSelector returns the index and value used to list the Findings that a Suppression can select.
+// findingSelector returns a field selector for the Findings that s can select.
 func findingSelector(s *candorv1alpha1.Suppression) client.MatchingFields {
 	if s.Spec.Workload != nil {
 		return client.MatchingFields{indexWorkload: objectRef{s.Spec.Workload.Kind, s.Spec.Workload.Name}.indexKey()}

@@ -28,8 +28,8 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=get;list;watch;create
 
-// updateExplanation sets the Explained condition, the hypotheses and the reference to the Explanation. It creates the Explanation if the
-// Finding's current content has not been explained yet, the Finding is open and not suppressed, and explanations are not disabled.
+// updateExplanation sets f's Explained condition, hypotheses and Explanation reference. If the current content has no Explanation yet,
+// updateExplanation creates one. It does so only if explanations are enabled and f is open and unsuppressed.
 func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1alpha1.Finding) error {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
@@ -65,7 +65,8 @@ func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1al
 			f.Status.Explanation = &candorv1alpha1.FindingExplanation{Name: e.Name, InputsHash: inputsHash}
 		}
 	} else if !isCurrent && meta.IsStatusConditionFalse(f.Status.Conditions, candorv1alpha1.ConditionExplained) {
-		// The workload was rolled back before its new content was explained. Refer to the earlier Explanation again if it still exists.
+		// The workload was rolled back before the Finding's new content was explained. If the earlier Explanation still exists, restore the
+		// reference to it.
 		earlier, err := r.buildExplanation(ctx, f, sharing, model)
 		if err != nil {
 			return err
@@ -91,7 +92,7 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 	last := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionExplained)
 	switch {
 	case !signals.NeedsEnrichment(f):
-		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExplained, "The hypotheses explain the current content."
+		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExplained, "The explanation is up to date."
 		if e != nil && e.Status.Model != "" {
 			c.Message = fmt.Sprintf("Explained by %s.", e.Status.Model)
 		} else if last != nil && last.Status == metav1.ConditionTrue {
@@ -102,9 +103,9 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 	case !explanation.IsOpenAndUnsuppressed(f):
 		c.Reason, c.Message = candorv1alpha1.ReasonNotOpen, "Only open Findings are explained."
 	case mode == candorv1alpha1.ExplanationModeDisabled:
-		c.Reason, c.Message = candorv1alpha1.ReasonDisabled, "A SignalPolicy in this namespace disables explanations in spec.explanations.mode."
+		c.Reason, c.Message = candorv1alpha1.ReasonDisabled, "Explanations are turned off because a SignalPolicy in this namespace sets spec.explanations.mode to Disabled."
 	case explanation.IsPending(e):
-		c.Reason, c.Message = candorv1alpha1.ReasonPending, fmt.Sprintf("The LLM has not responded yet. The request is in Explanation %s.", e.Name)
+		c.Reason, c.Message = candorv1alpha1.ReasonPending, fmt.Sprintf("The LLM has not responded yet. For details, see Explanation %s.", e.Name)
 	default:
 		c.Reason, c.Message = candorv1alpha1.ReasonFailed, meta.FindStatusCondition(e.Status.Conditions, candorv1alpha1.ConditionReady).Message
 	}
@@ -123,7 +124,7 @@ func (r *FindingReconciler) getExplanation(ctx context.Context, name string) (*c
 	return &e, nil
 }
 
-// buildExplanation returns the Explanation for a Finding's current content without storing it.
+// buildExplanation builds the Explanation for a Finding's current content. It does not create the Explanation in the cluster.
 func (r *FindingReconciler) buildExplanation(ctx context.Context, cached *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
 	var f candorv1alpha1.Finding
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), &f); err != nil {
@@ -136,7 +137,7 @@ func (r *FindingReconciler) buildExplanation(ctx context.Context, cached *candor
 	return explanation.New(&f, sharing, model, request), nil
 }
 
-// createExplanation creates the Explanation for a Finding, unless it already exists.
+// createExplanation returns the Explanation for f, creating it if necessary.
 func (r *FindingReconciler) createExplanation(ctx context.Context, f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
 	e, err := r.buildExplanation(ctx, f, sharing, model)
 	if err != nil {
@@ -178,7 +179,6 @@ var explanationReferenceChanged = predicate.Funcs{
 	DeleteFunc: func(e event.DeleteEvent) bool { return explanationName(e.Object.(*candorv1alpha1.Finding)) != "" },
 }
 
-// explanationName returns the name of the Explanation that a Finding refers to, or an empty string.
 func explanationName(f *candorv1alpha1.Finding) string {
 	if f.Status.Explanation == nil {
 		return ""

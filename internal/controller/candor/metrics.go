@@ -25,7 +25,7 @@ const (
 	resultFiltered  = "filtered"
 )
 
-// resolutionBuckets are 1, 3, 7, 14, 30, 60, 90, 180 and 365 days in seconds.
+// resolutionBuckets holds the bucket boundaries in seconds. They correspond to 1, 3, 7, 14, 30, 60, 90, 180 and 365 days.
 var resolutionBuckets = []float64{86400, 259200, 604800, 1209600, 2592000, 5184000, 7776000, 15552000, 31536000}
 
 // scrapeTimeout is the timeout for reading the cache during a scrape.
@@ -53,7 +53,7 @@ func NewMetrics(cache client.Reader) *Metrics {
 		reportsDropped: counter("candor_reports_dropped_total", "Number of reports that were fully or partially ignored, by reason.", "provider", "reason"),
 		transitions:    counter("candor_verification_transitions_total", "Number of Finding outcome changes, by new outcome and severity.", "outcome", "severity"),
 		resolutionTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "candor_finding_resolution_seconds", Help: "Time until a Finding was resolved, excluding time spent suppressed, by severity. Measured from status.deadlineStartTime if it is set, and from status.firstSeenTime otherwise.",
+			Name: "candor_finding_resolution_seconds", Help: "Time taken to resolve a Finding, excluding time spent suppressed, by severity. Measured from status.deadlineStartTime if it is set, and from status.firstSeenTime otherwise.",
 			Buckets: resolutionBuckets,
 		}, []string{"severity"}),
 		providerUp: prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -61,25 +61,25 @@ func NewMetrics(cache client.Reader) *Metrics {
 		}, []string{"provider"}),
 		findings: &findingsCollector{
 			cache:      cache,
-			byOutcome:  prometheus.NewDesc("candor_findings", "Number of Findings that are not suppressed, by severity and outcome.", []string{"severity", "outcome"}, nil),
+			byOutcome:  prometheus.NewDesc("candor_findings", "Number of unsuppressed Findings, by severity and outcome.", []string{"severity", "outcome"}, nil),
 			suppressed: prometheus.NewDesc("candor_findings_suppressed", "Number of suppressed Findings.", nil, nil),
-			exploited:  prometheus.NewDesc("candor_findings_exploited", "Number of open Findings that are not suppressed and have known exploits, by severity.", []string{"severity"}, nil),
+			exploited:  prometheus.NewDesc("candor_findings_exploited", "Number of open, unsuppressed Findings with known exploits, by severity.", []string{"severity"}, nil),
 			overdue:    prometheus.NewDesc("candor_findings_overdue", "Number of open Findings whose deadline has passed, by severity.", []string{"severity"}, nil),
 		},
-		notifications: counter("candor_notifications_total", "Number of events sent to notification sinks, by outcome: delivered or failed. Failed events are retried.",
+		notifications: counter("candor_notifications_total", "Number of events sent to notification sinks, by outcome: delivered or failed. Failed deliveries are retried.",
 			"sink_type", "event", "outcome"),
 		sinks: &sinksCollector{cache: cache, count: prometheus.NewDesc(
 			"candor_notification_sinks", "Number of notification sinks, by the reason of their Ready condition.", []string{"sink_type", "reason"}, nil)},
 		explanations: &explanationsCollector{
 			cache:           cache,
-			byStatus:        prometheus.NewDesc("candor_explanations", "Number of Explanations by status: Pending, InProgress, Explained or Failed.", []string{"status"}, nil),
+			byStatus:        prometheus.NewDesc("candor_explanations", "Number of Explanations, by status: Pending, InProgress, Explained or Failed.", []string{"status"}, nil),
 			budgetRemaining: prometheus.NewDesc("candor_budget_remaining", "Remaining cluster-wide LLM budget, by unit: calls or tokens.", []string{"unit"}, nil),
 			paused:          prometheus.NewDesc("candor_llm_paused", "1 while requests to the LLM provider are paused after failures, 0 otherwise.", nil, nil),
 		},
 	}
 }
 
-// Collectors returns all metrics for registration.
+// Collectors returns the collectors to register with Prometheus.
 func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{m.reportsIngested, m.reportsDropped, m.transitions, m.resolutionTime, m.providerUp, m.findings, m.notifications, m.sinks, m.explanations}
 }
@@ -101,7 +101,7 @@ func (m *Metrics) countDroppedReport(provider, reason string) {
 	m.reportsDropped.WithLabelValues(provider, reason).Inc()
 }
 
-// countTransition counts a change of outcome. openFor is the result of deadline.OpenFor.
+// countTransition counts a change in f's outcome. If f is now resolved, openFor is recorded as its resolution time.
 func (m *Metrics) countTransition(f *candorv1alpha1.Finding, openFor time.Duration) {
 	m.transitions.WithLabelValues(string(f.Status.VerificationOutcome), string(f.Spec.Severity)).Inc()
 	if f.Status.VerificationOutcome == candorv1alpha1.OutcomeResolved {
@@ -109,7 +109,8 @@ func (m *Metrics) countTransition(f *candorv1alpha1.Finding, openFor time.Durati
 	}
 }
 
-// countNotification counts the events in a message to a sink, or the message itself if it contains no events.
+// countNotification increments the notification counter once for each event in message. A message without events counts as one
+// notification.
 func (m *Metrics) countNotification(message notify.Message, err error) {
 	outcome := "delivered"
 	if err != nil {
@@ -156,7 +157,7 @@ func (c *sinksCollector) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// findingsCollector counts the cached Findings so that the numbers are correct after a restart.
+// findingsCollector counts the cached Findings on every scrape. It keeps no state, so the counts are correct after a restart.
 type findingsCollector struct {
 	cache                                     client.Reader
 	byOutcome, suppressed, exploited, overdue *prometheus.Desc

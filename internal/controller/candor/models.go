@@ -19,7 +19,7 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=operatingpolicies,verbs=get;list;watch
 
-// Models resolves the LLM that is configured in the OperatingPolicy or with flags, and creates clients for it.
+// Models determines which LLM to use and creates clients for it. A model in the OperatingPolicy takes precedence over the flags.
 type Models struct {
 	// Default is the model that is configured with flags. Its provider is empty if --llm-provider is not set.
 	Default candorv1alpha1.Model
@@ -31,7 +31,7 @@ type Models struct {
 	APIKey func(provider candorv1alpha1.ModelProvider) string
 }
 
-// Get returns the configured model with defaults applied, or nil if no model is configured. The OperatingPolicy can be nil.
+// Get returns the configured model with defaults applied, or nil if no model is configured. operatingPolicy may be nil.
 func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1alpha1.Model {
 	spec := m.Default
 	if operatingPolicy != nil && operatingPolicy.Spec.Model != nil {
@@ -49,8 +49,8 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	return &spec
 }
 
-// CheckModel returns the reason and message for the Ready condition if no requests can be sent to a model. The reason is empty if requests
-// can be sent.
+// CheckModel checks that requests can be sent to model. If they cannot, it returns a reason and message for the Ready condition. Otherwise,
+// both are empty.
 func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string) {
 	if err := m.CheckURL(model.BaseURL); err != nil {
 		return candorv1alpha1.ReasonModelInvalid, fmt.Sprintf("spec.model.baseURL: %v.", err)

@@ -20,10 +20,10 @@ import (
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
-// eventReceiver applies the events that a sink accepts, and ignores repeated keys.
+// eventReceiver reconstructs the state of Findings from the events that a sink accepts. It deduplicates events by key.
 type eventReceiver struct {
 	events map[string]sinkserver.Event
-	// open holds the severity of each Finding according to the events. The severity is empty for resolved Findings.
+	// open maps each Finding to the severity in its latest event. The severity is empty for resolved Findings.
 	open map[string]string
 }
 
@@ -40,7 +40,7 @@ func (r *eventReceiver) accept(n *notificationTest, request *sinkserver.Request)
 	}
 }
 
-// changeRandomly changes or creates a Finding, and returns the number of Findings.
+// changeRandomly changes a random Finding or creates a new one. It returns the resulting number of Findings.
 func (n *notificationTest) changeRandomly(dice *rand.Rand, findings int) int {
 	name := fmt.Sprint("f", dice.IntN(findings+1))
 	if name == fmt.Sprint("f", findings) {

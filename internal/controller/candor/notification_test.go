@@ -44,7 +44,8 @@ func startSinks(o *app.NotifyOptions) {
 	Expect(os.WriteFile(o.CABundle, sinks.CA(), 0o600)).To(Succeed())
 }
 
-// addSinks adds sinks to the default SignalPolicy. Each sink has a Secret with the same name, which Candor cannot read yet.
+// addSinks adds one sink of each given type to the default SignalPolicy. It creates a Secret named after each sink but does not grant
+// Candor access to it.
 func (t *team) addSinks(ctx context.Context, types ...candorv1alpha1.SinkType) {
 	GinkgoHelper()
 	policy := builder.Policy(t.name, "default", []string{"trivy"}, withoutExplanations)
@@ -60,7 +61,7 @@ func (t *team) addSinks(ctx context.Context, types ...candorv1alpha1.SinkType) {
 	t.apply(ctx, policy)
 }
 
-// notifications returns a function that reads the requests that the sinks received for the namespace in the given format.
+// notifications returns a function that lists the requests received by t's sinks. Only requests in the given format are included.
 func (t *team) notifications(format sinkserver.Format) func() []*sinkserver.Request {
 	return func() []*sinkserver.Request {
 		var all []*sinkserver.Request
@@ -74,7 +75,7 @@ func (t *team) notifications(format sinkserver.Format) func() []*sinkserver.Requ
 	}
 }
 
-// kinds returns a function that reads the kinds of the messages and events that the sinks received for the namespace in the given format.
+// kinds is like notifications, but lists the kind of each event. For a message without events, it lists the kind of the message.
 func (t *team) kinds(format sinkserver.Format) func() []string {
 	return func() []string {
 		var kinds []string

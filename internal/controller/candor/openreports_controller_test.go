@@ -18,7 +18,8 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// publishedResults returns a function that reads a namespace's Report as WORKLOAD/RESULT. It returns nil if there is no Report.
+// publishedResults returns a function that lists the results in t's Report, each formatted as WORKLOAD/RESULT. If there is no Report, the
+// function returns nil.
 func (t *team) publishedResults(ctx context.Context) func() []string {
 	return func() []string {
 		report := openreports.NewReport(t.name)
@@ -35,7 +36,7 @@ func (t *team) publishedResults(ctx context.Context) func() []string {
 	}
 }
 
-// publications returns the write requests for Reports that a change causes.
+// publications calls change and returns the manager's resulting writes to Reports.
 func (t *team) publications(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	before := len(t.writes())

@@ -30,8 +30,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/validation"
 )
 
-// OperatingPolicyReconciler writes the OperatingPolicy's status: whether requests can be sent to the LLM, the cluster's remaining budget,
-// and the exploited vulnerabilities in the cluster. Other controllers set the LLMPaused and ExploitDataAvailable conditions.
+// OperatingPolicyReconciler writes the OperatingPolicy's status. It reports the LLM's readiness, the cluster's remaining budget and the
+// vulnerabilities with known exploits. Other controllers set the LLMPaused and ExploitDataAvailable conditions.
 type OperatingPolicyReconciler struct {
 	Client   client.Client
 	Models   *Models
@@ -51,10 +51,10 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	}
 	budget := explanation.NewBudgets(p, nil, explanations.Items, now).Cluster()
 	p.Status.Budget = budget.Status()
-	outcome := lifecycle.Outcome{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings are not explained."}
+	outcome := lifecycle.Outcome{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings will not be explained."}
 	becameExhausted, isWaiting := false, false
 	if model := r.Models.Get(p); model != nil {
-		outcome.Message = fmt.Sprintf("Findings are explained by %s (%s API).", model.Name, model.Provider)
+		outcome.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", model.Name, model.Provider)
 		var exhausted *explanation.Budget
 		var cost explanation.Cost
 		cost, isWaiting = explanation.PendingCost(explanations.Items, model)
@@ -66,11 +66,11 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 			outcome = lifecycle.Outcome{Status: metav1.ConditionFalse, Reason: reason, Message: message}
 		}
 	}
-	if !isWaiting { // no request is left to end the pause
+	if !isWaiting { // without a pending request, nothing else would clear the condition
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionLLMPaused)
 	}
 	if isAudit(p) {
-		outcome = lifecycle.Outcome{Reason: candorv1alpha1.ReasonAudit, Message: "No requests are sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
+		outcome = lifecycle.Outcome{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
 	}
 	var findings candorv1alpha1.FindingList
 	if err := r.Client.List(ctx, &findings, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
@@ -103,7 +103,7 @@ func (r *OperatingPolicyReconciler) SetupWithManager(mgr manager.Manager, option
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
-// exploitedChanged selects changes to Findings that can affect the OperatingPolicy's status.exploitedVulnerabilities.
+// exploitedChanged matches the Finding events that can affect the OperatingPolicy's status.exploitedVulnerabilities.
 var exploitedChanged = predicate.Funcs{
 	CreateFunc: func(e event.CreateEvent) bool { return exploits.LatestDate(e.Object.(*candorv1alpha1.Finding)) != "" },
 	UpdateFunc: func(e event.UpdateEvent) bool {
@@ -117,16 +117,16 @@ var exploitedChanged = predicate.Funcs{
 	DeleteFunc: func(e event.DeleteEvent) bool { return exploits.LatestDate(e.Object.(*candorv1alpha1.Finding)) != "" },
 }
 
-// updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. The condition stays True until no request is
-// waiting. Otherwise, it would flap each time the budget allows another request.
+// updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. Once True, the condition stays True as long
+// as requests are waiting. Otherwise, it would flap each time the budget allowed another request.
 func updateBudgetExhausted(o lifecycle.Object, isWaiting bool, exhausted *explanation.Budget, now time.Time) bool {
 	condition := metav1.Condition{
 		Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonWithinBudget,
-		Message: "No explanations are waiting for budget.",
+		Message: "No explanations are being delayed by the budget.",
 	}
 	if isWaiting && exhausted != nil {
 		condition.Status, condition.Reason = metav1.ConditionTrue, candorv1alpha1.ReasonLimitReached
-		condition.Message = fmt.Sprintf("Budget exhausted for %s. Explanations resume when the budget resets or is increased.", exhausted)
+		condition.Message = fmt.Sprintf("Budget exhausted for %s. Explanations will resume when the budget resets or is increased.", exhausted)
 	} else if isWaiting && meta.IsStatusConditionTrue(*o.StatusConditions(), condition.Type) {
 		return false
 	}

@@ -45,12 +45,11 @@ const (
 	staleRecheck = 5 * time.Minute
 )
 
-// ReportReconciler writes the spec of Findings. Its work queue holds identities instead of reports. An identity consists of the provider,
-// the workload and the container that a report is about. Each scan and each rollout replaces the reports, but the identity and the Finding
-// stay the same.
+// ReportReconciler writes the spec of Findings. Its work queue holds identities instead of reports. An identity consists of a report's
+// provider, workload and container. Reports are replaced on every scan and rollout, but the identity and its Finding stay the same.
 type ReportReconciler struct {
 	Client client.Client
-	// APIReader reads the entries of Findings, which the cache does not contain.
+	// APIReader is used to read a Finding's entries, because the cache omits them.
 	APIReader client.Reader
 	Providers *Providers
 	Workloads *WorkloadResolver
@@ -68,7 +67,7 @@ type ReportReconciler struct {
 	missingSince map[signals.Identity]time.Time
 }
 
-// Reconcile applies the namespace's SignalPolicies to the reports for an identity and creates or patches the Finding if necessary.
+// Reconcile evaluates the reports for id against the namespace's SignalPolicies. It then creates or patches the Finding as needed.
 func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
 	if id.Provider == signals.ProviderWebhook {
 		return r.reconcileSignal(ctx, id)
@@ -97,8 +96,8 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 		snapshot.Observed = finding.Spec.Observed
 	}
 	if finding != nil && id.Provider == signals.Vulnerabilities && snapshot.Filter.MinExploitedRank != signals.Unknown && !r.Exploits.Get().ReadAttempted {
-		// Without the KEV catalog, the filter would remove suppressed vulnerabilities with known exploits from the Finding, which would change
-		// its fingerprint. ExploitDataChanged enqueues the identity again.
+		// Wait for the KEV catalog. Without it, the filter would drop suppressed vulnerabilities that have known exploits, and the
+		// Finding's fingerprint would change. ExploitDataChanged enqueues the identity again.
 		return ctrl.Result{}, nil
 	}
 
@@ -181,7 +180,8 @@ func (r *ReportReconciler) enqueueWorkloadOfPod(ctx context.Context, id signals.
 	return nil
 }
 
-// write creates the desired Finding, or patches the current one. It returns the result label for candor_reports_ingested_total.
+// write creates desired if current is nil, and otherwise patches current to match it. It returns the result label for
+// candor_reports_ingested_total.
 func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1alpha1.Finding) (string, error) {
 	var err error
 	result := resultCreated
@@ -202,7 +202,8 @@ func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1
 		err = client.IgnoreNotFound(r.Client.Patch(ctx, desired, client.MergeFrom(current)))
 	}
 	if apierrors.IsInvalid(err) {
-		// The API server would also reject a retry. It next change to a report or a policy triggers another attempt.
+		// Do not retry, because the API server would reject the Finding again. The next change to a report or policy triggers another
+		// attempt.
 		logf.FromContext(ctx).Error(err, "The API server rejected a Finding")
 		r.Metrics.countDroppedReport(desired.Spec.Source.Provider, signals.DropRejected)
 		return resultFiltered, nil
@@ -213,8 +214,8 @@ func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1
 	return result, nil
 }
 
-// selectReport returns the report for an identity, or nil if there is none. During a rollout, each revision of the workload can have a
-// report, and only the newest revision counts. If several tools write reports about a workload, selectReport combines their entries.
+// selectReport returns the report for id, or nil if there is none. If several revisions of the workload have a report, as happens during a
+// rollout, the newest revision is used. If several tools report on the workload, their entries are combined.
 func (r *ReportReconciler) selectReport(ctx context.Context, reader client.Reader, class signals.Class, id signals.Identity) (*signals.Report, error) {
 	type candidate struct {
 		signals.Report
@@ -263,7 +264,7 @@ func (r *ReportReconciler) selectReport(ctx context.Context, reader client.Reade
 	return &sum, nil
 }
 
-// revisions returns the objects that reports about the workload can refer to.
+// revisions returns the workload in id and those of its ReplicaSets, Jobs and pods that can be the subject of a report.
 func (r *ReportReconciler) revisions(ctx context.Context, reader client.Reader, class signals.Class, id signals.Identity) ([]revision, error) {
 	workload := objectRef{id.Kind, id.Name}
 	top, exists, err := r.Workloads.resolve(ctx, id.Namespace, workload)
@@ -306,8 +307,8 @@ func (r *ReportReconciler) readTopEntries(ctx context.Context, cached *candorv1a
 	return finding.Spec.Evidence.Top, nil
 }
 
-// trackMissingReport returns how long a Finding has had no conclusive report. A restart resets the timer because reports could have existed
-// in the meantime.
+// trackMissingReport returns how long id has been without a conclusive report. The first call starts the timer. The timer is not persisted
+// across restarts, because a report might have existed while the manager was down.
 func (r *ReportReconciler) trackMissingReport(id signals.Identity) time.Duration {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -337,7 +338,6 @@ func getFinding(ctx context.Context, reader client.Reader, id signals.Identity) 
 	return &finding, nil
 }
 
-// copyOrNewFinding returns a copy of the current Finding, or a new one.
 func copyOrNewFinding(current *candorv1alpha1.Finding, id signals.Identity) *candorv1alpha1.Finding {
 	if current != nil {
 		return current.DeepCopy()
@@ -357,8 +357,8 @@ func setObserved(f *candorv1alpha1.Finding, observed candorv1alpha1.Outcome) {
 	metav1.SetMetaDataLabel(&f.ObjectMeta, candorv1alpha1.LabelState, verify.StateLabel(observed))
 }
 
-// suppressEntries sets the fields of spec.evidence that depend on Suppressions, and the exploit data for entries that are not suppressed.
-// It returns the time when the next Suppression expires, or zero.
+// suppressEntries applies the namespace's Suppressions to the entries in evidence and records the result in f.Spec.Evidence. It also sets
+// the exploit data from the remaining entries. It returns the time when the next Suppression expires, or the zero time if none will.
 func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence signals.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
 	if f.Spec.Evidence == nil { // the field is optional, so Findings created by other clients may lack it
 		return time.Time{}, nil
@@ -376,7 +376,7 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 	return result.NextExpiration, nil
 }
 
-// listSuppressions returns the Suppressions in a namespace and their maximum age.
+// listSuppressions returns the Suppressions in namespace. It also returns the maximum Suppression age that the OperatingPolicy allows.
 func listSuppressions(ctx context.Context, reader client.Reader, namespace string) ([]candorv1alpha1.Suppression, time.Duration, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, reader)
 	if err != nil {

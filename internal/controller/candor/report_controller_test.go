@@ -107,11 +107,11 @@ var _ = Describe("Report controller", func() {
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		uid := finding().UID
 
-		t.apply(ctx, report("web-2", []any{})) // before the cache contains the ReplicaSet
+		t.apply(ctx, report("web-2", []any{})) // the report arrives before its ReplicaSet
 		t.apply(ctx, builder.ReplicaSet(web, t.name, "web-2", 2))
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeResolved))
 
-		// Rolling back creates a newer revision from the old ReplicaSet.
+		// A rollback reuses the old ReplicaSet and gives it a new revision number.
 		t.apply(ctx, builder.ReplicaSet(web, t.name, "web-1", 3))
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeRecurred))
 		Expect(finding().UID).To(Equal(uid))

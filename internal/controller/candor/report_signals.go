@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// reconcileSignal updates a Finding from the webhook provider if its SignalPolicy or a Suppression has changed, or if its signal is no
-// longer being repeated.
+// reconcileSignal reconciles a Finding that belongs to the webhook provider. It applies changes to the SignalPolicy and to Suppressions,
+// and detects when the sender has stopped repeating the signal.
 func (r *ReportReconciler) reconcileSignal(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
 	finding, err := getFinding(ctx, r.Client, id)
 	if finding == nil || err != nil {
@@ -55,7 +55,7 @@ func (r *ReportReconciler) reconcileSignal(ctx context.Context, id signals.Ident
 	return ctrl.Result{RequeueAfter: requeueAfter}, nil
 }
 
-// observeSignal returns the value for spec.observed of an open Finding, and the time until the next check.
+// observeSignal returns the new value of f.Spec.Observed and the time until the next check.
 func (r *ReportReconciler) observeSignal(ctx context.Context, id signals.Identity, f *candorv1alpha1.Finding) (candorv1alpha1.Outcome, time.Duration, error) {
 	var p candorv1alpha1.SignalPolicy
 	err := r.Client.Get(ctx, types.NamespacedName{Namespace: id.Namespace, Name: id.Policy()}, &p)

@@ -42,7 +42,7 @@ type Providers struct {
 	Gates map[string]*crdgate.Gate
 }
 
-// Reader returns a reader for a provider's reports. It returns false until the cache contains all reports.
+// Reader returns a reader for a provider's reports. The second result is false until the cache has synced.
 func (p *Providers) Reader(provider string) (client.Reader, bool) {
 	gate, ok := p.Gates[provider]
 	if !ok {
@@ -95,7 +95,7 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 	return nil
 }
 
-// watchKind enqueues the identities for an object when it is created or deleted, and when an update is relevant.
+// watchKind returns a source that watches objects of type T and enqueues their identities. Updates are filtered by isRelevant.
 func watchKind[T client.Object](mgr manager.Manager, object T, identities func(context.Context, T) []signals.Identity, isRelevant func(before, after T) bool) source.TypedSource[signals.Identity] {
 	return source.TypedKind(mgr.GetCache(), object, handler.TypedEnqueueRequestsFromMapFunc(identities), predicate.TypedFuncs[T]{
 		UpdateFunc: func(e event.TypedUpdateEvent[T]) bool { return isRelevant(e.ObjectOld, e.ObjectNew) },
@@ -106,7 +106,8 @@ func generationChanged[T client.Object](before, after T) bool {
 	return before.GetGeneration() != after.GetGeneration()
 }
 
-// WatchReports watches the reports of a class until ctx is canceled. The cache must contain only these reports.
+// WatchReports starts a watch on the reports of the given class. The watch runs until ctx is canceled. c must be a dedicated cache for
+// these reports.
 func (r *ReportReconciler) WatchReports(ctx context.Context, class signals.Class, c cache.Cache) error {
 	report := &unstructured.Unstructured{}
 	report.SetGroupVersionKind(class.Kind)
@@ -139,7 +140,7 @@ func (r *ReportReconciler) WatchReports(ctx context.Context, class signals.Class
 	return nil
 }
 
-// recordDroppedReport logs and counts a report that Candor fully or partially ignores.
+// recordDroppedReport checks whether Candor ignores all or part of report. If so, it logs the reason and counts the report as dropped.
 func (r *ReportReconciler) recordDroppedReport(ctx context.Context, class signals.Class, report *unstructured.Unstructured) {
 	_, err := class.Subjects(report)
 	var drop *signals.Drop
@@ -149,13 +150,13 @@ func (r *ReportReconciler) recordDroppedReport(ctx context.Context, class signal
 	r.Metrics.countDroppedReport(class.Provider, drop.Reason)
 	log := logf.FromContext(ctx).WithValues("kind", class.Kind.Kind, "report", client.ObjectKeyFromObject(report).String())
 	if drop.Reason == signals.DropScanJob || drop.Reason == signals.DropOwnReport {
-		log = log.V(1) // these reports are always ignored
+		log = log.V(1) // ignoring these reports is routine
 	}
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
 }
 
-// ProviderChanged enqueues all identities of a provider after its CRD has been removed or its reports have been listed. Candor cannot
-// detect missing reports until all reports are listed.
+// ProviderChanged enqueues all of a provider's identities if the new phase is Serving or Absent. In other phases, the reports have not been
+// listed yet, so Candor cannot determine which ones are missing.
 func (r *ReportReconciler) ProviderChanged(ctx context.Context, provider string, state crdgate.State) {
 	if state.Phase != crdgate.Serving && state.Phase != crdgate.Absent {
 		return
@@ -178,7 +179,7 @@ func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string)
 	}
 }
 
-// identitiesForFinding returns a Finding's identity, or nothing if Candor did not create the Finding.
+// identitiesForFinding returns f's identity, or nil if Candor does not manage f.
 func (r *ReportReconciler) identitiesForFinding(_ context.Context, f *candorv1alpha1.Finding) []signals.Identity {
 	id := signals.IdentityOf(f)
 	if _, isKnown := r.Providers.Classes.ByProvider(id.Provider); !isKnown && id.Provider != signals.ProviderWebhook || id.FindingName() != f.Name {
@@ -191,8 +192,8 @@ func (r *ReportReconciler) identitiesForPolicy(ctx context.Context, p *candorv1a
 	return r.listIdentities(ctx, r.Providers.Classes, listOptions{client.InNamespace(p.Namespace)}, listOptions{client.InNamespace(p.Namespace)})
 }
 
-// identitiesForSuppression returns the identities of Findings whose entries a Suppression can match. The finding controller handles
-// Suppressions of whole Findings.
+// identitiesForSuppression returns the identities of the Findings that s selects. It skips Suppressions of whole Findings, which the
+// finding controller handles.
 func (r *ReportReconciler) identitiesForSuppression(ctx context.Context, s *candorv1alpha1.Suppression) []signals.Identity {
 	if suppression.SelectsWholeFindings(s) {
 		return nil
@@ -223,8 +224,8 @@ func (r *ReportReconciler) identitiesForOperatingPolicy(ctx context.Context, _ *
 	return ids
 }
 
-// identitiesForIntermediate returns the identities that a ReplicaSet or a Job affects. Reports can arrive before the cache contains the
-// ReplicaSet or Job that they refer to.
+// identitiesForIntermediate returns a function that maps a ReplicaSet or Job to the affected identities. This is needed because a report
+// can arrive before its ReplicaSet or Job is in the cache.
 func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.Context, *metav1.PartialObjectMetadata) []signals.Identity {
 	return func(ctx context.Context, object *metav1.PartialObjectMetadata) []signals.Identity {
 		self, namespace := objectRef{kind, object.Name}, client.InNamespace(object.Namespace)
@@ -236,7 +237,7 @@ func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.C
 
 type listOptions []client.ListOption
 
-// listIdentities returns the identities of all selected reports and Findings with duplicates removed.
+// listIdentities lists reports using forReports and Findings using forFindings. It returns their deduplicated identities.
 func (r *ReportReconciler) listIdentities(ctx context.Context, classes signals.Classes, forReports, forFindings listOptions) []signals.Identity {
 	ids := map[signals.Identity]struct{}{}
 	for _, class := range classes {
@@ -267,8 +268,8 @@ func (r *ReportReconciler) listIdentities(ctx context.Context, classes signals.C
 	return slices.Collect(maps.Keys(ids))
 }
 
-// resolveSubjects returns the identities of the workloads that a report is about. It omits subjects that do not exist. If a ReplicaSet is
-// missing only from the cache, the identity is enqueued when the ReplicaSet arrives.
+// resolveSubjects maps subjects to the identities of their workloads. It skips ReplicaSets and Jobs that are not in the cache. If one of
+// them arrives later, its own event enqueues the identity.
 func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Class, subjects []signals.Subject) []signals.Identity {
 	var ids []signals.Identity
 	for _, subject := range subjects {
@@ -288,10 +289,10 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Cl
 	return ids
 }
 
-// indexSubject finds reports by the kind and name of their subjects.
+// indexSubject indexes reports by the kind and name of their subjects.
 const indexSubject = "subject"
 
-// anyPod is an additional index key for reports about pods.
+// anyPod is an extra indexSubject key that is shared by all reports about pods.
 var anyPod = objectRef{kind: podKind}.indexKey()
 
 func subjectKeys(class signals.Class, report *unstructured.Unstructured) []string {
@@ -329,7 +330,7 @@ func listReports(ctx context.Context, reader client.Reader, class signals.Class,
 	return reports, nil
 }
 
-// listReportedPods returns the names of all pods in a namespace that have reports.
+// listReportedPods returns the names of the pods that the reports in namespace refer to.
 func listReportedPods(ctx context.Context, reader client.Reader, class signals.Class, namespace string) ([]string, error) {
 	list := newReportList(class)
 	err := reader.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{indexSubject: anyPod}, client.UnsafeDisableDeepCopy)

@@ -23,8 +23,8 @@ import (
 const (
 	// secretTTL is how long a Secret is cached.
 	secretTTL = 20 * time.Second
-	// secretErrorTTL is how long the error for a missing or forbidden Secret is cached. Without this cache, each request to the signal
-	// receiver would trigger a request to the API server, even without valid credentials.
+	// secretErrorTTL is how long a SecretError is cached. Without caching, even unauthenticated requests to the signal receiver would each
+	// cause a request to the API server.
 	secretErrorTTL = 5 * time.Second
 	// maxSecrets is the maximum number of cached Secrets.
 	maxSecrets = 1024
@@ -32,13 +32,14 @@ const (
 	maxValueBytes = 8 << 10
 )
 
-// Secrets reads tenant Secrets by name, which requires a Role in the Secret's namespace. Candor neither lists nor watches Secrets.
+// Secrets reads and caches tenant Secrets. It gets each Secret by name and never lists or watches them. A Role in the Secret's namespace
+// must grant Candor access.
 type Secrets struct {
 	reader client.Reader
 	cache  *lru.LRUExpireCache
 }
 
-// NewSecrets returns Secrets that use reader, which must not be a cache.
+// NewSecrets returns a Secrets backed by reader. reader must read directly from the API server.
 func NewSecrets(reader client.Reader, c clock.PassiveClock) *Secrets {
 	return &Secrets{reader: reader, cache: lru.NewLRUExpireCacheWithClock(maxSecrets, c)}
 }
@@ -49,22 +50,22 @@ type SecretError struct{ Message string }
 // Error implements error.
 func (e *SecretError) Error() string { return e.Message }
 
-// Get returns the value of a key in a Secret. The error is a SecretError if a user must fix the problem.
+// Get returns the value of key in the named Secret. Problems that a user must fix are returned as a SecretError.
 func (s *Secrets) Get(ctx context.Context, name types.NamespacedName, key string) ([]byte, error) {
 	data, err := s.Read(ctx, name, key)
 	if err != nil {
 		return nil, err
 	}
 	if len(data[key]) == 0 {
-		return nil, &SecretError{fmt.Sprintf("Secret %s has no value for the key %s. Add the value.", name.Name, key)}
+		return nil, &SecretError{fmt.Sprintf("Secret %s has no value for the key %s. Set a value for that key.", name.Name, key)}
 	}
 	return data[key], nil
 }
 
-// Read returns the values of the given keys in a Secret. Callers must not modify the values. Other values are not cached, because they can
-// be large. The error is a SecretError if a user must fix the problem.
+// Read returns the values of keys in the named Secret. Callers must not modify the result. Only the requested values are cached, because
+// the rest of the Secret can be large. Problems that a user must fix are returned as a SecretError.
 func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...string) (map[string][]byte, error) {
-	if len(validation.IsDNS1123Subdomain(name.Name)) > 0 { // the name becomes part of a command below
+	if len(validation.IsDNS1123Subdomain(name.Name)) > 0 { // describeForbidden includes the name in a shell command
 		return nil, &SecretError{fmt.Sprintf("%.63q is not a valid Secret name.", name.Name)}
 	}
 	cacheKey := name.String() + ":" + strings.Join(keys, ",")
@@ -101,7 +102,7 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 
 var serviceAccountPattern = regexp.MustCompile(`"system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)"`)
 
-// describeForbidden returns the commands that allow Candor to read a Secret.
+// describeForbidden returns the message for a Forbidden error. The message includes the kubectl commands that grant access to the Secret.
 func describeForbidden(name types.NamespacedName, err error) string {
 	account := "NAMESPACE:NAME"
 	if match := serviceAccountPattern.FindStringSubmatch(err.Error()); match != nil {

@@ -81,8 +81,8 @@ func TestErrorsDescribeHowToFixASecret(t *testing.T) {
 		isFixable bool
 	}{
 		"missing":     {fakeSecrets{err: apierrors.NewNotFound(secrets, "slack")}, "Secret slack does not exist. Create it with the key url.", true},
-		"another key": {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "Secret slack has no value for the key url. Add the value.", true},
-		"empty key":   {fakeSecrets{data: map[string][]byte{"url": {}}}, "Secret slack has no value for the key url. Add the value.", true},
+		"another key": {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "Secret slack has no value for the key url. Set a value for that key.", true},
+		"empty key":   {fakeSecrets{data: map[string][]byte{"url": {}}}, "Secret slack has no value for the key url. Set a value for that key.", true},
 		"forbidden": {
 			fakeSecrets{err: apierrors.NewForbidden(secrets, "slack", errors.New(`User "system:serviceaccount:candor-system:candor-controller-manager" cannot get resource "secrets"`))},
 			"Candor is not allowed to read Secret slack. To grant access, run: kubectl -n team-a create role candor-slack --verb=get --resource=secrets --resource-name=slack " +

@@ -31,12 +31,13 @@ const (
 	signingKeyName, tokenKeyName = "secret", "token"
 	// minCredentialBytes is the minimum length of a signing key or token.
 	minCredentialBytes = 16
-	// signalTimeUpdates is the maximum number of times that repeated signals update AnnotationSignalTime within staleAfterHours.
+	// signalTimeUpdates limits the writes caused by repeated signals. They update AnnotationSignalTime at most this many times per
+	// staleAfterHours period.
 	signalTimeUpdates = 8
 )
 
-// SignalReceiver writes signals from other tools to the spec of Findings. It runs on all replicas and uses the resourceVersion to detect
-// concurrent writes.
+// SignalReceiver creates and updates Findings in response to signals from other tools. It runs on every replica and relies on optimistic
+// locking to detect concurrent writes.
 type SignalReceiver struct {
 	Client    client.Client
 	APIReader client.Reader
@@ -59,7 +60,7 @@ func (r *SignalReceiver) GetCredentials(ctx context.Context, name types.Namespac
 	return credentials, err
 }
 
-// getPolicy returns a SignalPolicy, or nil if it does not accept signals.
+// getPolicy returns the named SignalPolicy, or nil if it is missing or does not accept signals.
 func (r *SignalReceiver) getPolicy(ctx context.Context, name types.NamespacedName) (*candorv1alpha1.SignalPolicy, error) {
 	var p candorv1alpha1.SignalPolicy
 	err := r.Client.Get(ctx, name, &p, client.DisableReadYourWritesConsistency)
@@ -72,8 +73,8 @@ func (r *SignalReceiver) getPolicy(ctx context.Context, name types.NamespacedNam
 	return &p, nil
 }
 
-// readCredentials returns the credentials for a SignalPolicy, and a warning if the signing key or the token is too short. The error is a
-// SecretError if a user must fix the Secret.
+// readCredentials reads the signing key and the token from p's Secret. A value that is too short is ignored and reported in the returned
+// warning. If neither value is usable, the error is a SecretError.
 func (r *SignalReceiver) readCredentials(ctx context.Context, p *candorv1alpha1.SignalPolicy) (receiver.Credentials, string, error) {
 	name := types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.WebhookReceiver.SecretRef.Name}
 	data, err := r.Secrets.Read(ctx, name, signingKeyName, tokenKeyName)
@@ -96,7 +97,7 @@ func (r *SignalReceiver) readCredentials(ctx context.Context, p *candorv1alpha1.
 	}
 	if len(credentials.SigningKey) == 0 && len(credentials.Token) == 0 {
 		if warning == "" {
-			warning = fmt.Sprintf("Secret %s has neither the key %s nor the key %s. Add one of them.", name.Name, signingKeyName, tokenKeyName)
+			warning = fmt.Sprintf("Secret %s has neither the key %s nor the key %s. Add one of these keys.", name.Name, signingKeyName, tokenKeyName)
 		}
 		return credentials, "", &SecretError{warning}
 	}
@@ -125,7 +126,7 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	}
 	id := signals.WebhookIdentity(p.Namespace, p.Name, signal.ID, workload.kind, workload.name, signal.Container)
 
-	// Most signals are repeats, for which the cache is sufficient. For resolved signals, always read from the API server, because another
+	// Most signals are repeats and can be checked against the cache. For resolved signals, always read from the API server, because another
 	// replica may have just created the Finding.
 	cached, err := getFinding(ctx, r.Client, id)
 	if err != nil {
@@ -174,12 +175,12 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	return result, nil
 }
 
-// isConcurrentWrite reports whether another replica or the report controller changed the Finding in the meantime.
+// isConcurrentWrite reports whether err means that another client created, changed or deleted the Finding after it was read.
 func isConcurrentWrite(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err)
 }
 
-// applySignal returns the updated Finding (nil if nothing changed) and the signal's result.
+// applySignal returns the Finding to write for signal and the result to report to the sender. The Finding is nil if no write is needed.
 func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy, now time.Time) (*candorv1alpha1.Finding, receiver.Result) {
 	lastSignal, signalledAt := signalTime(current, now), signal.Time
 	if signalledAt.IsZero() { // signals without a timestamp are applied in the order they arrive
@@ -224,8 +225,8 @@ func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal re
 	return desired, receiver.Updated
 }
 
-// signalTime returns the time of the latest signal for a Finding. It ignores future timestamps, which come from a skewed clock. Otherwise,
-// all later signals would be rejected as late.
+// signalTime returns the time of f's latest signal, or the zero time if it is unknown. A timestamp too far in the future is ignored,
+// because it would cause all subsequent signals to be rejected as late.
 func signalTime(f *candorv1alpha1.Finding, now time.Time) time.Time {
 	if f == nil {
 		return time.Time{}

@@ -39,10 +39,10 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update
 
 const (
-	// countDelay is how long changes are collected before the counts in a status are updated.
+	// countDelay is how long a controller batches changes before it updates the counts in a status.
 	countDelay = 5 * time.Second
-	// recountDelay replaces countDelay for counts that change often, such as the number of Findings in a SignalPolicy. Otherwise, status
-	// updates would account for a large share of the requests to the API server while reports are arriving.
+	// recountDelay is a longer delay for counts that change often, such as a SignalPolicy's number of Findings. With countDelay, status
+	// updates would make up much of the API server traffic during a scan.
 	recountDelay = 30 * time.Second
 )
 
@@ -91,7 +91,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	return outcome, nil
 }
 
-// updateFindingCounts sets the number of selected Findings and pending Explanations.
+// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. Only Findings that p selects are counted.
 func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding) {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0
 	pending := map[string]struct{}{}
@@ -118,8 +118,8 @@ func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alph
 	p.Status.PendingExplanations = int32(len(pending))
 }
 
-// updateBudget sets status.budget and a SignalPolicy's BudgetExhausted condition. It returns the time when the budget resets, and whether
-// the condition became True.
+// updateBudget sets p's status.budget and BudgetExhausted condition. It returns the time when the budget resets and reports whether the
+// condition became True.
 func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy) (resetTime time.Time, becameExhausted bool, err error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
@@ -162,7 +162,7 @@ type providerState struct {
 	reason, message string
 }
 
-// updateProviders sets the ProviderAvailable condition and returns the Ready condition.
+// updateProviders sets the ProviderAvailable condition and returns the outcome for the Ready condition.
 func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy, receiver receiverState) lifecycle.Outcome {
 	worst := providerState{status: metav1.ConditionTrue, reason: candorv1alpha1.ReasonAvailable}
 	var messages, unknown []string
@@ -243,8 +243,8 @@ func recordConditionEvent(recorder events.EventRecorder, o lifecycle.Object, con
 	}
 }
 
-// SetupWithManager registers the signalpolicy controller. providerChanged triggers reconciliation of all SignalPolicies when a
-// provider's CRD changes.
+// SetupWithManager registers the signalpolicy controller. Send an event on providerChanged whenever a provider's state changes. The
+// controller then reconciles all SignalPolicies.
 func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options controller.Options, providerChanged <-chan event.GenericEvent) error {
 	all := func(ctx context.Context, _ client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SignalPolicyList{})
@@ -284,8 +284,8 @@ func conditionReason(f *candorv1alpha1.Finding, condition string) string {
 	return ""
 }
 
-// enqueueAfter enqueues the requests for an object after a delay so that a burst of events causes only one reconciliation. For an update,
-// it enqueues the requests for both the old and the new object.
+// enqueueAfter returns an event handler that maps an object to requests and enqueues them after delay. The delay coalesces a burst of
+// events into one reconciliation. On an update, both the old and the new object are mapped.
 func enqueueAfter[T comparable](delay time.Duration, requests func(context.Context, client.Object) []T) handler.TypedEventHandler[client.Object, T] {
 	add := func(ctx context.Context, o client.Object, queue workqueue.TypedRateLimitingInterface[T]) {
 		for _, request := range requests(ctx, o) {
@@ -306,7 +306,7 @@ func enqueueAfter[T comparable](delay time.Duration, requests func(context.Conte
 	}
 }
 
-// policiesForExplanation returns the SignalPolicies whose budget an Explanation counts towards.
+// policiesForExplanation maps an Explanation to the SignalPolicies in each namespace that was charged for an attempt.
 func (r *SignalPolicyReconciler) policiesForExplanation(ctx context.Context, o client.Object) []reconcile.Request {
 	var requests []reconcile.Request
 	namespaces := map[string]bool{}

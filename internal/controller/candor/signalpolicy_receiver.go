@@ -23,9 +23,10 @@ import (
 )
 
 const (
-	// secretRecheck is the interval at which receivers and misconfigured sinks are checked because Candor does not watch Secrets.
+	// secretRecheck is how often receivers and misconfigured sinks are rechecked. Polling is necessary because Candor does not watch
+	// Secrets.
 	secretRecheck = time.Minute
-	// maxTotalFactor caps a SignalPolicy's Findings, including those that are no longer open, at a multiple of maxFindings. Otherwise,
+	// maxTotalFactor is multiplied by maxFindings to cap a SignalPolicy's total number of Findings, both open and closed. Without the cap,
 	// signals with new IDs could fill etcd within the retention period.
 	maxTotalFactor = 10
 )
@@ -47,7 +48,7 @@ func (r *SignalPolicyReconciler) receiverState(ctx context.Context, p *candorv1a
 	case !selectsProvider && !hasReceiver:
 		return receiverState{}
 	case !hasReceiver:
-		return notReady(candorv1alpha1.ReasonNotConfigured, "The webhook provider requires spec.webhookReceiver. Add this field, or remove webhook from spec.providers.")
+		return notReady(candorv1alpha1.ReasonNotConfigured, "The webhook provider requires spec.webhookReceiver. Set spec.webhookReceiver, or remove webhook from spec.providers.")
 	case !selectsProvider:
 		return notReady(candorv1alpha1.ReasonProviderNotNamed, "spec.webhookReceiver requires the webhook provider. Add webhook to spec.providers.")
 	case r.Receiver == nil:
@@ -97,10 +98,10 @@ func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionReceiverFull)
 		return false
 	}
-	message := fmt.Sprintf("New signals are rejected because %d Findings are open. Resolve some of them, or increase spec.webhookReceiver.maxFindings (%d).", counts.open, policy.MaxFindings(p))
+	message := fmt.Sprintf("New signals are being rejected because %d Findings are open. Resolve some of the open Findings, or increase spec.webhookReceiver.maxFindings (%d).", counts.open, policy.MaxFindings(p))
 	if counts.open < policy.MaxFindings(p) {
-		message = fmt.Sprintf("New signals are rejected because the SignalPolicy has %d Findings, including those that are no longer open. The limit is %d "+
-			"(%d times spec.webhookReceiver.maxFindings). Increase maxFindings, or wait until old Findings are deleted after --finding-retention.",
+		message = fmt.Sprintf("New signals are being rejected because the SignalPolicy has %d Findings, including those that are no longer open. The limit is %d "+
+			"(%d times spec.webhookReceiver.maxFindings). Increase maxFindings, or wait for old Findings to be deleted (see --finding-retention).",
 			counts.total, maxTotalFactor*policy.MaxFindings(p), maxTotalFactor)
 	}
 	return lifecycle.SetCondition(p, r.Clock.Now(), metav1.Condition{
@@ -108,7 +109,7 @@ func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1
 	})
 }
 
-// signalFindings counts the open and total Findings created by a SignalPolicy's signals.
+// signalFindings counts the Findings that were created from a SignalPolicy's signals.
 type signalFindings struct{ open, total int }
 
 func (r *SignalReceiver) countFindings(ctx context.Context, p *candorv1alpha1.SignalPolicy) (signalFindings, error) {

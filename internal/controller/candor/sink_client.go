@@ -29,7 +29,7 @@ import (
 )
 
 const (
-	// MaxSinkResponse is the maximum length of a sink's response in bytes. Only the status code is used.
+	// MaxSinkResponse is the maximum number of bytes read from a sink's response body. The body is discarded.
 	MaxSinkResponse = 4 << 10
 	// DefaultSinkTimeout is the default timeout for a request to a sink.
 	DefaultSinkTimeout = 10 * time.Second
@@ -40,9 +40,9 @@ const (
 // SinkClient sends messages to the sinks of SignalPolicies.
 type SinkClient struct {
 	HTTP *http.Client
-	// Guard checks URLs before they are used. HTTP checks the IP address of each connection.
+	// Guard checks URLs before they are used. The HTTP client is responsible for checking the IP address of each connection.
 	Guard *netguard.Guard
-	// AllowSetting is the environment variable that allows additional networks. Error messages refer to it.
+	// AllowSetting is the name of the environment variable that lists additional allowed networks. It is used in error messages.
 	AllowSetting string
 	Secrets      *Secrets
 	Clock        clock.PassiveClock
@@ -57,7 +57,7 @@ type Destination struct {
 
 // SinkError describes why a sink did not receive a message. Its text contains no secrets.
 type SinkError struct {
-	// Reason is the reason for the sink's Ready condition.
+	// Reason and Message are copied to the sink's Ready condition.
 	Reason, Message string
 	// RetryAfter is the delay that the sink requested.
 	RetryAfter time.Duration
@@ -68,8 +68,8 @@ type SinkError struct {
 // Error implements error.
 func (e *SinkError) Error() string { return e.Message }
 
-// retryDelay returns the time until the next attempt. The delay equals the time that the sink has been failing, so it doubles with each
-// attempt.
+// retryDelay returns the time until the next attempt. The delay is normally failingFor, so it doubles with each attempt up to
+// maxRetryDelay. Misconfigured sinks are retried at a fixed interval.
 func (e *SinkError) retryDelay(failingFor time.Duration) time.Duration {
 	if e.Reason == candorv1alpha1.ReasonSinkMisconfigured {
 		return secretRecheck
@@ -90,7 +90,7 @@ func notDelivered(format string, values ...any) *SinkError {
 	return &SinkError{Reason: candorv1alpha1.ReasonDeliveryFailed, Message: fmt.Sprintf(format, values...)}
 }
 
-// Resolve reads a sink's URL and signing key. The error is a SinkError if a user must fix the problem.
+// Resolve reads a sink's URL and signing key. Problems that a user must fix are returned as a SinkError.
 func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv1alpha1.Sink) (Destination, error) {
 	text, field := sink.URL, "url"
 	if sink.URLSecretRef != nil {
@@ -129,7 +129,7 @@ func (c *SinkClient) readSecret(ctx context.Context, namespace, field string, re
 	return value, err
 }
 
-// Send sends a message. The error is a SinkError if the sink did not accept the message.
+// Send posts message to a sink. If delivery fails, it returns a SinkError.
 func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Message) error {
 	content, err := message.Request()
 	if err != nil {
@@ -148,7 +148,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 		return c.connectionError(err)
 	}
 	defer func() { _ = response.Body.Close() }()
-	_, _ = io.Copy(io.Discard, response.Body) // so that the connection can be reused
+	_, _ = io.Copy(io.Discard, response.Body) // drain the body so that the connection can be reused
 	status := response.StatusCode
 	if status >= 200 && status <= 299 {
 		return nil
@@ -159,7 +159,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	return failure
 }
 
-// connectionError describes why there was no response. It omits the original error, which contains the URL.
+// connectionError converts an error from the HTTP client to a SinkError. It does not wrap err, because err contains the sink's URL.
 func (c *SinkClient) connectionError(err error) error {
 	var (
 		certificate *tls.CertificateVerificationError
@@ -172,7 +172,7 @@ func (c *SinkClient) connectionError(err error) error {
 	case errors.Is(err, egress.ErrRedirect):
 		return notDelivered("The sink responded with a redirect. Set the URL to the redirect target.")
 	case errors.As(err, &certificate):
-		return notDelivered("The sink's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.")
+		return notDelivered("The sink's certificate is not trusted. An administrator can add the issuing CA with --notification-ca-bundle.")
 	case errors.As(err, &name) && name.IsNotFound:
 		return notDelivered("The sink's host name does not exist. Check the URL.")
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
@@ -185,5 +185,5 @@ func (c *SinkClient) connectionError(err error) error {
 }
 
 func (c *SinkClient) blocked() error {
-	return misconfigured("The sink is in a network that is blocked for notifications. An administrator can allow the network with %s.", c.AllowSetting)
+	return misconfigured("Notifications to the sink's network are blocked. An administrator can allow the network with %s.", c.AllowSetting)
 }

@@ -99,11 +99,11 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 		err          error
 		want, reason string
 	}{
-		"blocked network": {netguard.ErrDisallowed, "The sink is in a network that is blocked for notifications. An administrator can allow the network with ALLOW.", candorv1alpha1.ReasonSinkMisconfigured},
+		"blocked network": {netguard.ErrDisallowed, "Notifications to the sink's network are blocked. An administrator can allow the network with ALLOW.", candorv1alpha1.ReasonSinkMisconfigured},
 		"redirect":        {egress.ErrRedirect, "The sink responded with a redirect. Set the URL to the redirect target.", candorv1alpha1.ReasonDeliveryFailed},
 		"certificate": {
 			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{}}},
-			"The sink's certificate is not trusted. An administrator can add its CA with --notification-ca-bundle.", candorv1alpha1.ReasonDeliveryFailed,
+			"The sink's certificate is not trusted. An administrator can add the issuing CA with --notification-ca-bundle.", candorv1alpha1.ReasonDeliveryFailed,
 		},
 		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "The sink's host name does not exist. Check the URL.", candorv1alpha1.ReasonDeliveryFailed},
 		"timeout":            {context.DeadlineExceeded, "The sink did not respond within 300ms. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
@@ -124,7 +124,7 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
 	const (
 		invalid = "urlSecretRef: The value is not a valid URL. It must start with https:// or http:// and contain a host name."
-		blocked = "The sink is in a network that is blocked for notifications. An administrator can allow the network with ALLOW."
+		blocked = "Notifications to the sink's network are blocked. An administrator can allow the network with ALLOW."
 	)
 	for name, test := range map[string]struct{ url, want string }{
 		"a password":                 {"https://user:secret@hooks.example/x", ""},

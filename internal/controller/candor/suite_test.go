@@ -30,8 +30,8 @@ import (
 	"github.com/candor-dev/candor/test/suite"
 )
 
-// All specs share an API server and a manager, which has only the permissions of its ServiceAccount. Each spec has its own namespace. The
-// clock runs at normal speed, and specs can advance it.
+// All specs share an API server and a manager, but each spec has its own namespace. The manager has only the permissions of its
+// ServiceAccount. The clock runs at normal speed, and specs can advance it.
 var (
 	cluster *suite.Cluster
 	clock   *clocktesting.FakeClock
@@ -142,7 +142,8 @@ func (t *team) scan(ctx context.Context, workload string, entries []any) {
 	t.apply(ctx, report)
 }
 
-// finding returns a function that reads the Finding for a StatefulSet's app container, or nil.
+// finding returns a function that reads the Finding for a StatefulSet's app container. If there is no such Finding, the function returns
+// nil.
 func (t *team) finding(ctx context.Context, workload string) func() *candorv1alpha1.Finding {
 	return t.findingOf(ctx, signals.Identity{Provider: "trivy", Kind: "StatefulSet", Name: workload, Container: "app"})
 }
@@ -175,7 +176,7 @@ func outcome(finding func() *candorv1alpha1.Finding) func() candorv1alpha1.Outco
 	}
 }
 
-// condition returns a function that reads a condition as STATUS/REASON.
+// condition returns a function that reads one of object's conditions and formats it as STATUS/REASON.
 func condition(ctx context.Context, object client.Object, conditionType string) func() string {
 	return func() string {
 		if err := cluster.Client.Get(ctx, client.ObjectKeyFromObject(object), object); err != nil {
@@ -197,7 +198,7 @@ func conditionOf(object client.Object, conditionType string) string {
 	return string(c.Status) + "/" + c.Reason
 }
 
-// writes returns the manager's write requests for a namespace, in order.
+// writes returns the manager's write requests in t's namespace, oldest first. Events are excluded.
 func (t *team) writes() []string {
 	var all []string
 	for _, r := range requests.Requests() {
@@ -208,7 +209,7 @@ func (t *team) writes() []string {
 	return all
 }
 
-// writesDuring returns the write requests for Findings that a change causes.
+// writesDuring calls change and returns the manager's resulting writes to Findings.
 func (t *team) writesDuring(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	settle(ctx)
@@ -243,7 +244,7 @@ func settle(ctx context.Context) {
 	}
 }
 
-// abandonedWork is the work that previous managers had not finished when they were stopped. The metrics still include it.
+// abandonedWork is the amount of work that previous managers left unfinished. The metrics still include it.
 var abandonedWork float64
 
 // countWork returns the number of queued requests plus busy workers.

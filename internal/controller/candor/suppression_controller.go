@@ -79,7 +79,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 	outcome.Message = fmt.Sprintf("Matches %d %s%s.", s.Status.Findings, noun, formatUntil(expiration))
 	if s.Status.Findings == 0 {
 		outcome.Reason = candorv1alpha1.ReasonNoMatch
-		outcome.Message = "Matches no Finding in this namespace. All selectors in spec must match; copy their values from kubectl get finding -o yaml."
+		outcome.Message = "No Findings in this namespace match the Suppression. All selectors in spec must match; copy their values from kubectl get finding -o yaml."
 	}
 	return outcome, nil
 }
@@ -107,7 +107,7 @@ func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options co
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
-// requestsForFinding returns the Suppressions that match a Finding or some of its entries.
+// requestsForFinding maps a Finding to the Suppressions that match it in whole or in part.
 func (r *SuppressionReconciler) requestsForFinding(ctx context.Context, o client.Object) []reconcile.Request {
 	f := o.(*candorv1alpha1.Finding)
 	var names []string

@@ -31,7 +31,8 @@ import (
 
 const podKind = "Pod"
 
-// intermediateKinds are the kinds between a workload and its pods. Reports often refer to a ReplicaSet or Job instead of the workload.
+// intermediateKinds lists the kinds that sit between a workload and its pods in the ownership chain. Reports often refer to one of these
+// instead of the workload.
 var intermediateKinds = map[string]schema.GroupVersionKind{
 	"ReplicaSet": appsv1.SchemeGroupVersion.WithKind("ReplicaSet"),
 	"Job":        batchv1.SchemeGroupVersion.WithKind("Job"),
@@ -57,7 +58,7 @@ type WorkloadResolver struct {
 	cached client.Reader
 	// live reads pods and workloads from the API server. Watching all pods would use too much memory.
 	live client.Reader
-	// podOwners caches the controllers of pods, which rarely change. The value for a deleted pod is empty.
+	// podOwners caches each pod's controller, since it rarely changes. Deleted pods map to an empty objectRef.
 	podOwners *lru.LRUExpireCache
 }
 
@@ -66,8 +67,8 @@ func NewWorkloadResolver(cached, live client.Reader, clk clock.PassiveClock) *Wo
 	return &WorkloadResolver{cached: cached, live: live, podOwners: lru.NewLRUExpireCacheWithClock(maxPodOwners, clk)}
 }
 
-// resolve returns the workload that an object belongs to, which can be the object itself. It returns false if the object is a pod,
-// ReplicaSet or Job that does not exist. It does not check the existence of other objects.
+// resolve returns the workload that object belongs to. An object without a controller is its own workload. The second result is false if
+// object is a missing pod, ReplicaSet or Job. Objects of other kinds are assumed to exist.
 func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object objectRef) (objectRef, bool, error) {
 	if object.kind == podKind {
 		owner, found, err := r.podOwner(ctx, namespace, object.name)
@@ -98,7 +99,7 @@ func (r *WorkloadResolver) podOwner(ctx context.Context, namespace, name string)
 	pod := &metav1.PartialObjectMetadata{}
 	pod.SetGroupVersionKind(signals.WorkloadKinds[podKind])
 	if err := r.live.Get(ctx, key, pod); apierrors.IsNotFound(err) {
-		if generatedPodName.MatchString(name) { // reports can refer to hundreds of deleted pods
+		if generatedPodName.MatchString(name) { // cache the miss, because reports can refer to hundreds of deleted pods
 			r.podOwners.Add(key, objectRef{}, podOwnerTTL)
 		}
 		return objectRef{}, false, nil
@@ -106,15 +107,15 @@ func (r *WorkloadResolver) podOwner(ctx context.Context, namespace, name string)
 		return objectRef{}, false, fmt.Errorf("reading pod %s: %w", key, err)
 	}
 	owner := controllerOf(pod, objectRef{podKind, name})
-	if owner.kind == "Node" { // static pods belong to their node
+	if owner.kind == "Node" { // a static pod is owned by its node, which is not a workload
 		owner = objectRef{podKind, name}
 	}
 	r.podOwners.Add(key, owner, podOwnerTTL)
 	return owner, true, nil
 }
 
-// resolveDeletedPod returns the workload that a deleted pod belonged to. It derives the controller from the pod name, which consists of the
-// controller's name, a hyphen and a suffix. It returns false if the controller does not exist either.
+// resolveDeletedPod returns the workload that a deleted pod belonged to. It derives the controller's name by stripping the last hyphen and
+// suffix from the pod name. The second result is false if no such controller exists.
 func (r *WorkloadResolver) resolveDeletedPod(ctx context.Context, namespace, pod string) (objectRef, bool, error) {
 	name := pod[:max(strings.LastIndex(pod, "-"), 0)]
 	for _, kind := range []string{"ReplicaSet", "Job", "DaemonSet", "StatefulSet"} {
@@ -133,8 +134,8 @@ func (r *WorkloadResolver) resolveDeletedPod(ctx context.Context, namespace, pod
 	return objectRef{}, false, nil
 }
 
-// controllerOf returns an object's controller, or the object itself if it has none. It ignores invalid owner references, which can contain
-// any text.
+// controllerOf returns the controller named in metadata, or object if there is none. Owner references can contain arbitrary text, so a
+// reference with an invalid kind or name is ignored.
 func controllerOf(metadata *metav1.PartialObjectMetadata, object objectRef) objectRef {
 	owner := metav1.GetControllerOfNoCopy(metadata)
 	if owner == nil || !signals.ValidObject(owner.Kind, owner.Name) {
@@ -143,7 +144,7 @@ func controllerOf(metadata *metav1.PartialObjectMetadata, object objectRef) obje
 	return objectRef{owner.Kind, owner.Name}
 }
 
-// revision is an object that reports can refer to instead of a workload, together with its revision number.
+// revision pairs a workload, or one of its ReplicaSets, Jobs or pods, with a revision number.
 type revision struct {
 	objectRef
 	number int
@@ -166,7 +167,6 @@ func (r *WorkloadResolver) revisions(ctx context.Context, namespace string, work
 	return all, nil
 }
 
-// workloadState is the result of looking up a workload.
 type workloadState int
 
 const (
@@ -177,8 +177,8 @@ const (
 	workloadUnknown
 )
 
-// state looks up a workload in the API server. report is the kind of the reports about the workload. It is only needed for Pipelines, which
-// are their own reports and are not in signals.WorkloadKinds.
+// state reads workload from the API server and returns its state. report is the kind of the provider's reports. It matters only for
+// Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
 func (r *WorkloadResolver) state(ctx context.Context, namespace string, workload objectRef, report schema.GroupVersionKind) (workloadState, error) {
 	gvk, isKnown := signals.WorkloadKinds[workload.kind]
 	if workload.kind == report.Kind {
@@ -204,7 +204,7 @@ func (r *WorkloadResolver) state(ctx context.Context, namespace string, workload
 	}
 }
 
-// IntermediateObjects returns an empty metadata object of each kind between workloads and pods, for use in the cache options.
+// IntermediateObjects returns empty metadata objects for the ReplicaSet and Job kinds. Use them to configure the manager's cache.
 func IntermediateObjects() []client.Object {
 	return []client.Object{intermediateMetadata("ReplicaSet"), intermediateMetadata("Job")}
 }

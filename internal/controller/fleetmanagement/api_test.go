@@ -127,7 +127,8 @@ var _ = Describe("The CRDs and the webhook", func() {
 
 func describeEntry(want rejectedBy, spec string) string { return fmt.Sprintf("%s: %.120s", want, spec) }
 
-// expectRejection returns a function that sends a resource with the given YAML spec to the CRD and to the webhook.
+// expectRejection returns a table body that builds a resource from a YAML spec. It checks that the CRD and the webhook each accept or
+// reject the resource as expected.
 func expectRejection(kind string) func(SpecContext, rejectedBy, string) {
 	return func(ctx SpecContext, want rejectedBy, spec string) {
 		var object unstructured.Unstructured
@@ -153,7 +154,7 @@ func expectRejection(kind string) func(SpecContext, rejectedBy, string) {
 	}
 }
 
-// validate returns the errors that the webhook reports with the default options.
+// validate runs the webhook's validation on object, using the default options.
 func validate(kind string, object map[string]any) field.ErrorList {
 	GinkgoHelper()
 	o := validation.Options{MaxPipelineBytes: 512 << 10, AttributeValueMax: 150}

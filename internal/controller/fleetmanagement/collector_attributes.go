@@ -16,8 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// planAttributes compares a collector's remote attributes with those defined by its Collector and by the policies and syncs in the
-// namespace. If TenantPolicies do not allow attributes for this collector, forbidden gives the reason.
+// planAttributes plans the changes to live's remote attributes. The desired attributes come from c and from the policies and syncs in c's
+// namespace. If TenantPolicies forbid setting attributes on this collector, forbidden holds the reason.
 func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, rules tenant.Rules,
 ) (plan attributes.Plan, desired attributes.Merged, forbidden string, err error) {
 	owned, f := c.Status.AttributeOwners, factsFromFleet(live, c.Status.AttributeOwners)
@@ -40,8 +40,8 @@ func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagement
 	return plan, desired, forbidden, nil
 }
 
-// layers returns the attributes that each resource defines for a collector. unknown lists the ExternalAttributeSyncs whose attributes must
-// not change yet. Their layers hold the attributes recorded in the Collector's status.
+// layers returns one layer for each resource that defines attributes for c. unknown names the ExternalAttributeSyncs whose attributes must
+// not change yet. The layers for those syncs are built from c's status.
 func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
 ) (layers []attributes.Layer, unknown []string, err error) {
 	layers = []attributes.Layer{{
@@ -98,7 +98,7 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 	return layers, unknown, nil
 }
 
-// ownedBy returns the attributes that belong to a layer according to a Collector's status.
+// ownedBy returns the attributes that c's status records as owned by layer.
 func ownedBy(layer attributes.Layer, c *fleetmanagementv1alpha1.Collector) map[string]string {
 	owned := map[string]string{}
 	for _, owner := range c.Status.AttributeOwners {

@@ -20,8 +20,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// The manager can stop at any time between a fetch and the update of a Collector's status. The next manager can read only the stored
-// statuses and the remote attributes of the collector.
+// The manager can stop after a fetch but before it updates a Collector's status. The next manager must then rely on the collector's remote
+// attributes and the stored statuses.
 func TestARestartWhileAttributesAreSetChangesNothing(t *testing.T) {
 	owned := func(value string, previous *string) []fleetmanagementv1alpha1.AttributeOwner {
 		return []fleetmanagementv1alpha1.AttributeOwner{{

@@ -44,7 +44,7 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=externalattributesyncs,verbs=get;list;watch
 
 const (
-	// lastPingAccuracy is the minimum time between updates to status.lastPing if the rest of the status is unchanged.
+	// lastPingAccuracy is how far status.lastPing can fall behind before it forces a status update.
 	lastPingAccuracy = 24 * time.Hour
 	// minListInterval is the minimum time between list requests triggered by new Collectors.
 	minListInterval = 10 * time.Second
@@ -52,7 +52,8 @@ const (
 	duplicateRecheck = 5 * time.Minute
 )
 
-// CollectorAPI defines the requests that the collector controller sends, except for list requests.
+// CollectorAPI is the subset of the Fleet Management client that the collector controller calls directly. List requests go through the
+// cache.
 type CollectorAPI interface {
 	collectors.API
 	// Available returns an error if all requests are currently paused, or if the credentials are missing or invalid.
@@ -78,9 +79,8 @@ type CollectorConfig struct {
 	PollInterval time.Duration
 }
 
-// CollectorSyncer sets the remote attributes defined by Collectors, RemoteAttributePolicies and ExternalAttributeSyncs. Changes are
-// submitted to a Writer, which batches identical changes to many collectors. After each request, the Writer enqueues the affected
-// Collectors.
+// CollectorSyncer sets the remote attributes defined by Collectors, RemoteAttributePolicies and ExternalAttributeSyncs. It submits changes
+// to a Writer, which batches the collectors that need the same change. After each request, the Writer enqueues the affected Collectors.
 type CollectorSyncer struct {
 	CollectorConfig
 	Writer *collectors.Writer
@@ -90,7 +90,7 @@ type CollectorSyncer struct {
 	listLogger listLogger
 }
 
-// NewCollectorSyncer returns a CollectorSyncer. SetupCollectors adds it to a manager.
+// NewCollectorSyncer returns a CollectorSyncer. Use SetupCollectors to add it to a manager.
 func NewCollectorSyncer(config CollectorConfig) *CollectorSyncer {
 	s := &CollectorSyncer{CollectorConfig: config, recovered: make(chan struct{}, 1)}
 	s.Cache.Changed = s.enqueueChanged
@@ -105,7 +105,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		return lifecycle.Outcome{}, err
 	}
 	if s.Cache.Listed().IsZero() {
-		return lifecycle.Outcome{}, cmp.Or(s.API.Available(), lifecycle.ErrPending) // the first list enqueues all Collectors
+		return lifecycle.Outcome{}, cmp.Or(s.API.Available(), lifecycle.ErrPending) // all Collectors are enqueued after the first list
 	}
 	live, registered := s.Cache.Get(c.Spec.ID)
 	isNew := len(c.Status.Conditions) == 0
@@ -120,7 +120,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		lifecycle.RemoveCondition(c, fleetmanagementv1alpha1.ConditionAttributesInvalid)
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonNotRegistered, Status: metav1.ConditionFalse,
-			Message: "No collector with the ID in spec.id is registered in Fleet Management. Start the collector, or create another Collector with the correct ID.",
+			Message: "No collector with the ID in spec.id is registered in Fleet Management. Start the collector, or recreate this Collector with the correct ID.",
 		}, nil
 	}
 	if s.Writer.Pending(c.Spec.ID) {
@@ -167,8 +167,8 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	invalid := invalidAttributes(desired, rejected)
 	newlyInvalid := s.setAttributesInvalid(c, invalid)
 	outcome := lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
-	// A discovery can create thousands of Collectors, so no Synced event is recorded for new Collectors. After a change, the AttributesUpdated
-	// event is sufficient.
+	// Skip the Synced event for new Collectors, because a discovery can create thousands of them. Also skip it when attributes have
+	// changed, because the AttributesUpdated event already reports the change.
 	outcome.Silent = isNew || changed > 0
 	outcome.AfterStatusUpdate = func() {
 		s.Writer.Recorded(c.Spec.ID)
@@ -189,21 +189,21 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	switch {
 	case conflict:
 		failed(fleetmanagementv1alpha1.ReasonAttributeConflict, fmt.Sprintf(
-			"Another client set %s, so Candor changed no attributes. Remove these attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", list(plan.Conflicts)))
+			"Another client set %s, so no attributes were changed. Remove the conflicting attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", list(plan.Conflicts)))
 	case notAllowed != "":
-		failed(fleetmanagementv1alpha1.ReasonTenantForbidden, "Candor sets no attributes. "+notAllowed)
+		failed(fleetmanagementv1alpha1.ReasonTenantForbidden, "No attributes were set. "+notAllowed)
 	case settingsRejected:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Fleet Management rejected spec.name or spec.enabled: %s", outcome.Message, settingsReason))
 	case len(invalid) > 0:
-		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s %d more cannot be set. The AttributesInvalid condition lists them.", outcome.Message, len(invalid)))
+		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s %d more could not be set. See the AttributesInvalid condition for details.", outcome.Message, len(invalid)))
 	case len(plan.Conflicts) > 0:
-		outcome.Message += fmt.Sprintf(" Attributes set by another client are left unchanged: %s.", list(plan.Conflicts))
+		outcome.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", list(plan.Conflicts))
 	}
 	return outcome, nil
 }
 
-// submit submits a change to remote attributes. The status must first record the new attributes and the values that they replace.
-// Otherwise, Candor could not restore the previous values after a restart.
+// submit passes the operations in plan to the Writer. It first updates c's status with the new attributes and the values they replace, so
+// that Candor can still restore those values after a restart.
 func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1.Collector, plan attributes.Plan, desired attributes.Merged) error {
 	if err := s.API.Available(); err != nil {
 		return err
@@ -225,12 +225,12 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	if len(ties) > 0 {
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventPriorityTie, fmt.Sprintf(
-			"Several resources with equal priority set different values: %s. To choose a value, set spec.priority on the RemoteAttributePolicies. Among ExternalAttributeSyncs, the first in alphabetical order wins.", list(ties)))
+			"Resources with equal priority set different values for the same attribute: %s. To control which value is used, set spec.priority on the RemoteAttributePolicies. If ExternalAttributeSyncs conflict, the one whose name comes first alphabetically takes precedence.", list(ties)))
 	}
 	return lifecycle.ErrPending
 }
 
-// updateOwnedValues copies the values written since the last status update into status.attributeOwners.
+// updateOwnedValues updates status.attributeOwners with the values that the Writer has set since the last status update.
 func (s *CollectorSyncer) updateOwnedValues(c *fleetmanagementv1alpha1.Collector) {
 	written := s.Writer.Written(c.Spec.ID)
 	for i := range c.Status.AttributeOwners {
@@ -252,7 +252,7 @@ func (s *CollectorSyncer) Delete(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	s.Metrics.setDeletionFailure(c.UID, err)
 	f := fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonDeleteFailed, Err: fmt.Errorf(
-		"cannot release the remote attributes: %w (to delete only the Collector, set its %s annotation to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
+		"cannot release the remote attributes: %w (to delete only the Collector resource, set its %s annotation to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
 	if cause := fault.Of(err, f.Reason); cause.Kind == fault.Wait {
 		f.Kind, f.After = fault.Wait, cause.After
 	}
@@ -284,7 +284,7 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 		s.Writer.Submit(c.Spec.ID, plan.Ops)
 		return lifecycle.ErrPending
 	}
-	if len(rejected) > 0 { // otherwise, the Collector could never be deleted
+	if len(rejected) > 0 { // only warn, because an error would block the deletion forever
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonDeleteFailed, fmt.Sprintf(
 			"Fleet Management did not allow Candor to remove %s. Remove these attributes manually.", list(quoted(rejected))))
 	}
@@ -292,8 +292,8 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 	return nil
 }
 
-// checkDuplicate returns a fault if another Collector with the same ID takes precedence. Collectors that own attributes take precedence,
-// followed by older Collectors. Competing Collectors that TenantPolicies do not allow are ignored.
+// checkDuplicate returns a fault if another Collector has the same ID and takes precedence over c. If only one of the two owns attributes,
+// that one wins. Otherwise, the older one wins. A Collector that TenantPolicies forbid never takes precedence over c.
 func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) error {
 	same, err := s.withID(ctx, c.Spec.ID)
 	if err != nil {
@@ -314,7 +314,7 @@ func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagement
 	return nil
 }
 
-// withID returns the Collectors with the given ID in all namespaces. The Collectors belong to the cache and must not be modified.
+// withID searches all namespaces for Collectors with the given ID. The results belong to the cache and must not be modified.
 func (s *CollectorSyncer) withID(ctx context.Context, id string) ([]fleetmanagementv1alpha1.Collector, error) {
 	var list fleetmanagementv1alpha1.CollectorList
 	err := s.Client.List(ctx, &list, client.MatchingFields{indexCollectorID: id}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
@@ -324,8 +324,8 @@ func (s *CollectorSyncer) withID(ctx context.Context, id string) ([]fleetmanagem
 	return list.Items, nil
 }
 
-// Taken returns the namespace and name of another Collector with the same ID, or an empty string. The admission webhook calls Taken before
-// c is stored.
+// Taken returns the namespace and name of another Collector that has the same ID as c, or an empty string if there is none. The admission
+// webhook calls Taken before c is stored.
 func (s *CollectorSyncer) Taken(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (string, error) {
 	same, err := s.withID(ctx, c.Spec.ID)
 	for i := range same {
@@ -370,7 +370,7 @@ func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, liv
 	}
 }
 
-// firstAttributes returns the first maxAttributes attributes sorted by key, or nil if there are none.
+// firstAttributes caps the map at maxAttributes entries, keeping the keys that sort first. It returns nil for an empty map.
 func firstAttributes(all map[string]string) map[string]string {
 	if len(all) == 0 {
 		return nil
@@ -401,11 +401,11 @@ func changedKeys(before, after map[string]string) []string {
 	return changed
 }
 
-// invalidAttributes describes each attribute that cannot be set, without its value.
+// invalidAttributes returns a message for each attribute that cannot be set. The messages omit the attribute values.
 func invalidAttributes(desired attributes.Merged, rejected map[string]collectors.Rejection) []string {
 	var invalid []string
 	for _, r := range desired.Invalid {
-		invalid = append(invalid, fmt.Sprintf("%q of %s %s: %s", cut(r.Key, 100), r.Kind, r.Name, r.Reason))
+		invalid = append(invalid, fmt.Sprintf("%q from %s %s: %s", cut(r.Key, 100), r.Kind, r.Name, r.Reason))
 	}
 	for _, key := range slices.Sorted(maps.Keys(rejected)) {
 		invalid = append(invalid, fmt.Sprintf("%q: %s", cut(key, 100), rejected[key].Reason))
@@ -421,12 +421,12 @@ func (s *CollectorSyncer) setAttributesInvalid(c *fleetmanagementv1alpha1.Collec
 	}
 	return lifecycle.SetCondition(c, s.Clock.Now(), metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionAttributesInvalid, Status: metav1.ConditionTrue,
-		Reason: fleetmanagementv1alpha1.ReasonAttributesRefused, Message: "These attributes are not set: " + list(invalid) + ".",
+		Reason: fleetmanagementv1alpha1.ReasonAttributesRefused, Message: "The following attributes could not be set: " + list(invalid) + ".",
 	})
 }
 
-// newTies describes the attributes for which resources with equal priority define different values. Attributes whose owner is already in
-// the status are skipped.
+// newTies returns a message for each tie whose winner is not yet recorded in c's status. A tie occurs when resources of equal priority
+// define different values for an attribute.
 func newTies(c *fleetmanagementv1alpha1.Collector, desired attributes.Merged) []string {
 	var ties []string
 	for _, tie := range desired.Ties {
@@ -449,7 +449,7 @@ func SetupCollectors(mgr manager.Manager, options controller.Options, s *Collect
 		return []string{o.(*fleetmanagementv1alpha1.Collector).Spec.ID}
 	})
 	if err != nil {
-		return fmt.Errorf("adding the index %s: %w", indexCollectorID, err)
+		return fmt.Errorf("adding index %s: %w", indexCollectorID, err)
 	}
 	for _, runnable := range []manager.Runnable{&collectorLister{s}, s.Writer} {
 		if err := mgr.Add(runnable); err != nil {
@@ -473,7 +473,7 @@ func SetupCollectors(mgr manager.Manager, options controller.Options, s *Collect
 		func(o *fleetmanagementv1alpha1.Collector) *metav1.Time { return o.Status.LastPing }), "collector")
 }
 
-// enqueueID enqueues the Collectors with the given ID in all namespaces.
+// enqueueID enqueues every Collector that has the given ID, regardless of namespace.
 func (s *CollectorSyncer) enqueueID(id string) {
 	same, err := s.withID(context.Background(), id)
 	if err != nil {
@@ -484,14 +484,14 @@ func (s *CollectorSyncer) enqueueID(id string) {
 	}
 }
 
-// enqueueChanged enqueues the Collectors with the given IDs in all namespaces.
+// enqueueChanged enqueues every Collector whose ID is in ids, regardless of namespace.
 func (s *CollectorSyncer) enqueueChanged(ids map[string]bool) {
 	if len(ids) > 0 {
 		s.enqueueMatching(context.Background(), "", func(c *fleetmanagementv1alpha1.Collector) bool { return ids[c.Spec.ID] })
 	}
 }
 
-// EnqueueIDs enqueues the Collectors with the given IDs in a namespace.
+// EnqueueIDs enqueues the Collectors in namespace that have one of the given IDs.
 func (s *CollectorSyncer) EnqueueIDs(ctx context.Context, namespace string, ids []string) {
 	if len(ids) == 0 {
 		return
@@ -515,8 +515,8 @@ func (s *CollectorSyncer) enqueueMatching(ctx context.Context, namespace string,
 	}
 }
 
-// selectedBy returns the Collectors that a policy or sync selects, or all registered Collectors in the namespace if the selector is
-// invalid.
+// selectedBy returns a request for each Collector that the policy or sync o selects. An invalid selector is treated as selecting every
+// registered Collector in o's namespace.
 func (s *CollectorSyncer) selectedBy(ctx context.Context, o client.Object) []reconcile.Request {
 	selector, err := compileSelector(o)
 	var list fleetmanagementv1alpha1.CollectorList

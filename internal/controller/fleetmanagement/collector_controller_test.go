@@ -26,7 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 )
 
-// rejectingAPI has one collector and rejects all updates.
+// rejectingAPI is a CollectorAPI that rejects all updates.
 type rejectingAPI struct {
 	CollectorAPI
 	updates int

@@ -44,7 +44,7 @@ var discoveredCollector = discoveredKind{
 	truncatedReason:        fleetmanagementv1alpha1.ReasonConflictsTruncated,
 }
 
-// CollectorDiscoverySyncer creates Collectors for existing collectors and does not write to Fleet Management.
+// CollectorDiscoverySyncer creates Collector resources for the collectors in Fleet Management. It never writes to Fleet Management.
 type CollectorDiscoverySyncer struct {
 	discoverer
 	collectors *CollectorSyncer
@@ -82,7 +82,7 @@ func (s *CollectorDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv
 	if errors.Is(failure, lifecycle.ErrPending) {
 		return lifecycle.Outcome{}, failure
 	}
-	if len(plan.Changes) > 0 { // the status describes the state after the changes
+	if len(plan.Changes) > 0 { // plan again so that the status reflects the changes
 		if plan, err = s.plan(ctx, d, run); err != nil {
 			return lifecycle.Outcome{}, err
 		}
@@ -134,8 +134,8 @@ func (s *CollectorDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv
 	return run.decide(remotes, resources, d.Spec.Policy.OnCollectorRemoved, d.Spec.MaxShrinkPercent), nil
 }
 
-// exists reports whether a collector exists in Fleet Management. An existing collector is added to the cache, and the Collectors with its
-// ID are enqueued.
+// exists reports whether Fleet Management has a collector with the given ID. If so, it caches the collector and enqueues the Collectors
+// that refer to it.
 func (s *CollectorDiscoverySyncer) exists(ctx context.Context, id string) (bool, error) {
 	live, err := s.collectors.API.GetCollector(ctx, id)
 	if err != nil {
@@ -146,7 +146,7 @@ func (s *CollectorDiscoverySyncer) exists(ctx context.Context, id string) (bool,
 	return true, nil
 }
 
-// isEdited reports whether a user has edited a Collector. The ID and the defaults that the API server sets do not count as edits.
+// isEdited reports whether a user has edited spec. It ignores the ID and any defaults set by the API server.
 func isEdited(spec fleetmanagementv1alpha1.CollectorSpec) bool {
 	created := fleetmanagementv1alpha1.CollectorSpec{ID: spec.ID}
 	if spec.ConflictPolicy == fleetmanagementv1alpha1.ConflictOverwrite {

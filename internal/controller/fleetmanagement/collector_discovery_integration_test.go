@@ -143,7 +143,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.fleet.DeleteCollector("c02")
 		release := make(chan struct{})
 		env.fleet.Fail(fleetserver.Rule{Procedure: "GetCollector", Times: 1, Respond: fleetserver.Hold(release)})
-		env.clock.Step(untilNextDiscovery) // without waiting for the request
+		env.clock.Step(untilNextDiscovery) // advanceClock would block on the held request
 		triggerReconciliation(env.discovery)
 		Eventually(func() int { return env.fleet.Count("GetCollector") }).Should(Equal(1))
 		Eventually(func() bool { // the request is still in flight, so the manager is not idle
@@ -175,7 +175,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 			env.fleet.DeleteCollector(id)
 		}
 		env.discoverAgain()
-		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(ContainSubstring("no longer contains 20 of the 20 collectors of this discovery"))
+		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(ContainSubstring("no longer contains 20 of this discovery's 20 collectors"))
 		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(20)))
 		Expect(env.fleet.Count("GetCollector")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"False/NotRegistered": 20}))
@@ -273,7 +273,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.createDiscovery(ctx, func(o *fleetmanagementv1alpha1.CollectorDiscovery) { o.Spec.TargetNamespace = target })
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/UpsertFailed"))
-		Expect(env.discoveryMessage(ctx)).To(HavePrefix(fmt.Sprintf("the namespace %q does not exist: create it", target)))
+		Expect(env.discoveryMessage(ctx)).To(HavePrefix(fmt.Sprintf("namespace %q does not exist: create the namespace", target)))
 		cluster.CreateNamespace(ctx, target)
 		DeferCleanup(func(ctx SpecContext) {
 			env.stopManager()
@@ -290,7 +290,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.createDiscovery(ctx)
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/UpsertFailed"))
-		Expect(env.discoveryMessage(ctx)).To(HavePrefix("1 Collector cannot be created, for example for collector xxx"))
+		Expect(env.discoveryMessage(ctx)).To(HavePrefix("1 Collector could not be created, including the one for collector xxx"))
 		Expect(env.resourceNames(ctx)()).To(Equal([]string{"edge-1", "edge-2"}))
 		for _, name := range []string{"edge-1", "edge-2"} {
 			eventually(env, func() bool { return env.getCollector(ctx, name).Status.Registered }).Should(BeTrue())

@@ -125,7 +125,7 @@ func (env *environment) newPolicy(
 	return p
 }
 
-// getCollector returns a Collector, or nil if it does not exist.
+// getCollector returns the named Collector, or nil if it does not exist.
 func (env *environment) getCollector(ctx context.Context, name string) *fleetmanagementv1alpha1.Collector {
 	GinkgoHelper()
 	env.waitUntilIdle()
@@ -136,7 +136,7 @@ func (env *environment) getCollector(ctx context.Context, name string) *fleetman
 	return &c
 }
 
-// collectorCondition returns a function that reads a condition of a Collector as STATUS/REASON.
+// collectorCondition returns a function that reads the given condition from a Collector and formats it as STATUS/REASON.
 func (env *environment) collectorCondition(ctx context.Context, name, condition string) func() string {
 	return func() string {
 		if c := env.getCollector(ctx, name); c != nil {
@@ -160,7 +160,7 @@ func (env *environment) collectorReady(ctx context.Context, name string) func() 
 	return env.collectorCondition(ctx, name, fleetmanagementv1alpha1.ConditionReady)
 }
 
-// policyStatus returns a function that reads the Ready and Synced conditions and status.matchedCount of a RemoteAttributePolicy.
+// policyStatus returns a function that reads a RemoteAttributePolicy's Ready condition, Synced condition and status.matchedCount.
 func (env *environment) policyStatus(ctx context.Context, name string) func() string {
 	return func() string {
 		env.waitUntilIdle()
@@ -188,7 +188,7 @@ func (env *environment) attributeOwners(ctx context.Context, name string) func()
 	}
 }
 
-// changesPath returns a function that matches bulk updates to any of the paths.
+// changesPath returns a function that reports whether a bulk update changes any of the given paths.
 func changesPath(paths ...string) func(proto.Message) bool {
 	return func(m proto.Message) bool {
 		for _, op := range m.(*collectorv1.BulkUpdateCollectorsRequest).GetOps() {
@@ -291,7 +291,7 @@ var _ = Describe("A Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(four))
 		Expect(env.collectorCondition(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)()).To(Equal("True/AttributesRefused"))
 		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(And(
-			ContainSubstring(`"long" of Collector `), ContainSubstring("at most 150 characters")))
+			ContainSubstring(`"long" from Collector `), ContainSubstring("at most 150 characters")))
 		eventually(env, env.eventNotes(ctx, "AttributesRefused")).Should(HaveLen(1))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(1))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
@@ -520,7 +520,7 @@ var _ = Describe("A Collector during failures", func() {
 	})
 })
 
-// crashBeforeStatusUpdate runs a manager that sets a Collector's attributes, but does not update the status afterwards.
+// crashBeforeStatusUpdate simulates a manager that crashes between setting a Collector's attributes and updating its status.
 func crashBeforeStatusUpdate(ctx context.Context, env *environment) {
 	GinkgoHelper()
 	var updates atomic.Int32 // the first update stores the owners before the attributes are set

@@ -15,10 +15,10 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// listRetryDelay is the time between a failed list request and the next attempt, unless the fault specifies a delay.
+// listRetryDelay is the default delay before a failed list request is retried. A fault can specify a different delay.
 const listRetryDelay = time.Minute
 
-// collectorLister lists all collectors every PollInterval. Each list enqueues the Collectors whose collector has changed.
+// collectorLister refreshes the collector cache every PollInterval. If a collector has changed, its Collector resource is enqueued.
 type collectorLister struct{ *CollectorSyncer }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
@@ -59,10 +59,10 @@ func (l *collectorLister) Start(ctx context.Context) error {
 	}
 }
 
-// Recovered triggers a list request without blocking. Call it when the credentials have changed or are accepted again.
+// Recovered triggers a list request. It does not block. Call it when the credentials change or start working again.
 func (s *CollectorSyncer) Recovered() { signal(s.recovered) }
 
-// Known returns an error until the collectors have been listed.
+// Known returns an error if the collectors have not been listed yet.
 func (s *CollectorSyncer) Known() error {
 	if !s.Cache.Listed().IsZero() {
 		return nil

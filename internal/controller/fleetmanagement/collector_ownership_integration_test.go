@@ -136,7 +136,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-b", "tier": "gold"}))
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix("Attributes set by another client are left unchanged: team."))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix("Attributes set by another client were left unchanged: team."))
 	})
 
 	It("are not set if conflictPolicy is Fail and another client has set one", func(ctx SpecContext) {
@@ -428,7 +428,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		patch(ctx, env.newCollector("edge", ""), `{"spec": {"remoteAttributes": {"restored": null, "c": "2"}}}`)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		message := env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)
-		Expect(message).To(And(ContainSubstring(`"c" of Collector`), ContainSubstring("can have at most 100 attributes, including 99 from other clients")))
+		Expect(message).To(And(ContainSubstring(`"c" from Collector`), ContainSubstring("can have at most 100 attributes, including 99 from other clients")))
 		Expect(message).NotTo(ContainSubstring("é"))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "no request exceeds the limit")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })

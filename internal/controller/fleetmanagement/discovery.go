@@ -37,31 +37,31 @@ import (
 
 const (
 	defaultDiscoveryInterval = 5 * time.Minute
-	// maxConfirmations and maxChanges limit the number of requests to Fleet Management and to the API server per reconciliation. The next
-	// reconciliation sends the remaining requests.
+	// maxConfirmations caps the existence checks that one reconciliation sends to Fleet Management. maxChanges caps its writes to the API
+	// server. Any remaining work is left for the next reconciliation.
 	maxConfirmations, maxChanges = 50, 500
 	// concurrentChanges is the maximum number of concurrent requests to the API server.
 	concurrentChanges = 8
-	// outdatedRetry is the time until the next reconciliation if a resource has changed since it was read.
+	// outdatedRetry is the requeue delay after a write fails because the cache is outdated.
 	outdatedRetry = time.Second
-	// missingNamespaceRetry is the time until the next reconciliation if the target namespace does not exist.
+	// missingNamespaceRetry is the requeue delay used when the target namespace does not exist.
 	missingNamespaceRetry = time.Minute
 	// maxStatusItems is the maximum number of items in each status list. maxIDLength is the maximum length of an ID in the status, in bytes.
 	maxStatusItems, maxIDLength = 100, 512
 	// maxConflictEvents is the maximum number of conflict events per reconciliation.
 	maxConflictEvents = 10
-	// lastSyncAccuracy is the minimum time between updates to status.lastSyncTime if the rest of the status is unchanged.
+	// lastSyncAccuracy is how far status.lastSyncTime can fall behind before it forces a status update.
 	lastSyncAccuracy = 30 * time.Minute
 )
 
-// Results that a discovery keeps between reconciliations, and how long they stay valid. After a restart, a partly completed removal may
-// need approval again.
+// A discovery caches these results between reconciliations, each with its own TTL. The cache is lost on restart, so a partly completed
+// removal may need to be approved again.
 const (
-	// resultGone means that a separate request confirmed a removal in Fleet Management.
+	// resultGone means that a direct lookup confirmed that the pipeline or collector no longer exists.
 	resultGone, goneTTL = "gone", time.Minute
-	// resultRejected, followed by the value of the retry annotation, means that the API server rejected a resource.
+	// resultRejected means that the API server rejected a resource. The value of the retry annotation is appended to it.
 	resultRejected, rejectedTTL = "rejected ", 30 * time.Minute
-	// resultApproved, followed by the approval token, means that a user approved a removal.
+	// resultApproved means that a user approved a removal. The approval token is appended to it.
 	resultApproved, approvedTTL = "approved ", 24 * time.Hour
 )
 
@@ -77,7 +77,7 @@ type DiscoveryConfig struct {
 
 // discoveredKind holds the names that differ between the two discovery controllers.
 type discoveredKind struct {
-	// discovery and resource are kinds of custom resources, and remote is the noun for a pipeline or collector in Fleet Management.
+	// discovery and resource are the kinds of the discovery and of the resources it creates. remote is "pipeline" or "collector".
 	discovery, resource, remote string
 	newList                     func() client.ObjectList // returns an empty list of discoveries
 	newResource                 func() client.Object
@@ -86,7 +86,7 @@ type discoveredKind struct {
 	createdEvent, deletedEvent, conflictEvent, truncatedReason                       string
 }
 
-// discoverer holds the steps that both discovery controllers share.
+// discoverer implements the logic that both discovery controllers share.
 type discoverer struct {
 	DiscoveryConfig
 	kind    discoveredKind
@@ -110,7 +110,7 @@ func (s *discoverer) watch(b *builder.Builder) *builder.Builder {
 	})
 }
 
-// Recovered enqueues all discoveries without blocking. Call it when the credentials have changed or are accepted again.
+// Recovered enqueues all discoveries. It does not block. Call it when the credentials change or start working again.
 func (s *discoverer) Recovered() { go s.queue.addAll(s.Client, s.kind.newList()) }
 
 // discoveryRun is a single reconciliation of a discovery.
@@ -121,8 +121,8 @@ type discoveryRun struct {
 	token, retry string
 	// interval is the maximum age of the list of pipelines or collectors.
 	interval time.Duration
-	// namespace is the target namespace, and resources contains its Pipelines or Collectors by name. The resources belong to the cache and
-	// must not be modified.
+	// namespace is the target namespace. resources holds its Pipelines or Collectors, keyed by name. They belong to the cache and must not
+	// be modified.
 	namespace string
 	resources map[string]client.Object
 	// rules holds the rules for the target namespace and for the discovery's namespace. Checking both prevents tenants from importing
@@ -130,7 +130,7 @@ type discoveryRun struct {
 	rules []tenant.Rules
 }
 
-// start reads the interval, the target namespace and the TenantPolicies of a discovery.
+// start prepares a run for d. It parses pollInterval, resolves the target namespace and loads the tenant rules.
 func (s *discoverer) start(ctx context.Context, d lifecycle.Object, pollInterval, targetNamespace string) (*discoveryRun, error) {
 	interval, err := readInterval(pollInterval)
 	if err != nil {
@@ -153,7 +153,7 @@ func (s *discoverer) start(ctx context.Context, d lifecycle.Object, pollInterval
 	return r, nil
 }
 
-// hasResult returns a function that reports whether there is a valid result for an ID.
+// hasResult returns a function that reports whether result is cached for a given ID.
 func (r *discoveryRun) hasResult(result string) func(id string) bool {
 	return func(id string) bool {
 		_, exists := r.results.Get(resultKey{r.object.GetUID(), result, id})
@@ -165,7 +165,7 @@ func (r *discoveryRun) setResult(result, id string, value any, ttl time.Duration
 	r.results.Set(resultKey{r.object.GetUID(), result, id}, value, ttl)
 }
 
-// isAllowed reports whether all rules allow a pipeline or collector.
+// isAllowed reports whether check passes for every entry in r.rules.
 func (r *discoveryRun) isAllowed(check func(tenant.Rules) bool) bool {
 	return !slices.ContainsFunc(r.rules, func(rules tenant.Rules) bool { return !check(rules) })
 }
@@ -185,11 +185,12 @@ func readInterval(text string) (time.Duration, error) {
 func (r *discoveryRun) missingNamespace() error {
 	return &fault.Fault{
 		Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: missingNamespaceRetry,
-		Err: fmt.Errorf("the namespace %q does not exist: create it, or create a new discovery with a different spec.targetNamespace", r.namespace),
+		Err: fmt.Errorf("namespace %q does not exist: create the namespace, or recreate this resource with a different spec.targetNamespace", r.namespace),
 	}
 }
 
-// requestFailed adds the failed action to an error from Fleet Management. reason replaces only the generic SyncFailed reason.
+// requestFailed wraps err in a fault whose message starts with action. If err has no reason more specific than SyncFailed, the fault uses
+// reason.
 func requestFailed(err error, reason, action string) error {
 	f := *fault.Of(err, reason)
 	if f.Reason == fleetmanagementv1alpha1.ReasonSyncFailed {
@@ -199,7 +200,7 @@ func requestFailed(err error, reason, action string) error {
 	return &f
 }
 
-// listResources reads the Pipelines or Collectors in the target namespace into a list. The resources belong to the cache and must not be
+// listResources fills list with the Pipelines or Collectors in the target namespace. The items belong to the cache and must not be
 // modified.
 func (r *discoveryRun) listResources(ctx context.Context, list client.ObjectList) error {
 	r.resources = map[string]client.Object{}
@@ -209,7 +210,7 @@ func (r *discoveryRun) listResources(ctx context.Context, list client.ObjectList
 	return nil
 }
 
-// describe adds a Pipeline or Collector to resources, and returns a description based on its metadata.
+// describe builds a discovery.Resource from o's metadata. It also adds o to r.resources.
 func (r *discoveryRun) describe(o client.Object) discovery.Resource {
 	r.resources[o.GetName()] = o
 	id := o.GetAnnotations()[r.kind.idAnnotation]
@@ -222,8 +223,8 @@ func (r *discoveryRun) describe(o client.Object) discovery.Resource {
 	}
 }
 
-// createdBy returns the discovery that created a resource. The labels can contain a shortened name or lack the namespace, so an annotation
-// that matches them takes precedence.
+// createdBy returns the namespace and name of the discovery that created o. The labels may shorten the name or omit the namespace, so the
+// annotation is preferred as long as it is consistent with them.
 func (k discoveredKind) createdBy(o client.Object) types.NamespacedName {
 	label := types.NamespacedName{Namespace: o.GetLabels()[k.namespaceLabel], Name: o.GetLabels()[k.nameLabel]}
 	if label.Name == "" {
@@ -238,7 +239,7 @@ func (k discoveredKind) createdBy(o client.Object) types.NamespacedName {
 
 // decide compares all pipelines or collectors in Fleet Management with the resources in the target namespace.
 func (r *discoveryRun) decide(remotes []discovery.Remote, resources []discovery.Resource, policy fleetmanagementv1alpha1.RemovalPolicy, maxShrinkPercent *int32) discovery.Plan {
-	for _, remote := range remotes { // after a pipeline or collector has reappeared, its next removal needs another approval
+	for _, remote := range remotes { // if an ID reappears, removing it again needs a new approval
 		r.results.Delete(resultKey{r.object.GetUID(), resultApproved + r.token, remote.ID})
 	}
 	plan := discovery.Decide(discovery.Input{
@@ -252,15 +253,14 @@ func (r *discoveryRun) decide(remotes []discovery.Remote, resources []discovery.
 	return plan
 }
 
-// apply checks whether missing pipelines or collectors still exist in Fleet Management, and applies the planned changes. exists reports
-// whether an ID exists in Fleet Management, and build returns the new resource for an ID. If apply returns ErrPending, the next
-// reconciliation applies the remaining changes.
+// apply carries out plan. It calls exists to check each unconfirmed removal against Fleet Management, and calls build to construct each new
+// resource. If it needs another reconciliation to finish, it requeues the discovery and returns ErrPending.
 func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists func(context.Context, string) (bool, error), build func(id string) client.Object) error {
 	var failure error
 	for _, id := range plan.Unconfirmed[:min(len(plan.Unconfirmed), maxConfirmations)] {
 		found, err := exists(ctx, id)
 		if err != nil {
-			failure = requestFailed(err, fleetmanagementv1alpha1.ReasonStaleProcessingFailed, fmt.Sprintf("checking whether the %s %q still exists", r.kind.remote, id))
+			failure = requestFailed(err, fleetmanagementv1alpha1.ReasonStaleProcessingFailed, fmt.Sprintf("checking whether %s %q still exists", r.kind.remote, id))
 			break
 		}
 		if !found {
@@ -294,7 +294,7 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 		case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err), apierrors.IsNotFound(err):
 			r.queue.addAfter(client.ObjectKeyFromObject(r.object), outdatedRetry)
 		default:
-			f := &fault.Fault{Reason: fleetmanagementv1alpha1.ReasonStaleProcessingFailed, Err: fmt.Errorf("changing the %s %s/%s: %w", r.kind.resource, r.namespace, change.Name, err)}
+			f := &fault.Fault{Reason: fleetmanagementv1alpha1.ReasonStaleProcessingFailed, Err: fmt.Errorf("changing %s %s/%s: %w", r.kind.resource, r.namespace, change.Name, err)}
 			if isCreation {
 				f.Reason = fleetmanagementv1alpha1.ReasonUpsertFailed
 			}
@@ -304,7 +304,8 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 	r.reportChanges(r.kind.createdEvent, "Created", "", changed[discovery.Create])
 	r.reportChanges(r.kind.deletedEvent, "Deleted", " after removal from Fleet Management", changed[discovery.Delete])
 	r.reportChanges(fleetmanagementv1alpha1.EventPipelineRebound, "Updated", " after recreation in Fleet Management", changed[discovery.Rebind])
-	// If the API server rejects all changes, for example because of a quota, leave the remaining changes for the next check.
+	// Requeue immediately only after making progress. If the API server rejected every change, for example because of a quota, the
+	// remaining changes wait until the next poll.
 	if failure == nil && (len(plan.Unconfirmed) > 0 || len(plan.Changes) > len(changes) && len(changed) > 0) {
 		r.queue.add(client.ObjectKeyFromObject(r.object))
 		return lifecycle.ErrPending
@@ -312,7 +313,7 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 	return failure
 }
 
-// change sends a change to the API server. A resource that a user may have edited since the last read is not deleted.
+// change sends one change to the API server. To protect user edits, a deletion fails if the resource has changed since it was read.
 func (r *discoveryRun) change(ctx context.Context, change discovery.Change, build func(id string) client.Object) error {
 	if change.Action == discovery.Create {
 		o := build(change.ID)
@@ -344,7 +345,7 @@ func (r *discoveryRun) change(ctx context.Context, change discovery.Change, buil
 	return r.Client.Patch(ctx, o, client.RawPatch(types.MergePatchType, patch))
 }
 
-// isRejection reports whether err means that the API server rejects this resource, for example because of a quota or an admission webhook.
+// isRejection reports whether err means that the API server rejected the resource, for example because of a quota or an admission webhook.
 func isRejection(err error) bool {
 	return !apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) &&
 		(apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsRequestEntityTooLargeError(err))
@@ -356,15 +357,15 @@ func (r *discoveryRun) reportChanges(reason, verb, cause string, names []string)
 	}
 }
 
-// finish updates the conditions and timestamps in the status, and returns the outcome. changed is true if other status fields have changed.
-// isKnown reports whether the status already contained a conflict for an ID.
+// finish updates the status conditions and timestamps, and returns the outcome. changed indicates whether the caller has modified other
+// status fields. isKnown reports whether the previous status listed a conflict for an ID.
 func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, lastSync, lastSuccess **metav1.Time, isKnown func(id string) bool) (lifecycle.Outcome, error) {
 	now := r.Clock.Now()
 	if failure == nil && len(plan.Rejected) > 0 {
 		id := plan.Rejected[0]
 		cause, _ := r.results.Get(resultKey{r.object.GetUID(), resultRejected + r.retry, id})
 		failure = &fault.Fault{Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: r.interval, Err: fmt.Errorf(
-			"%s cannot be created, for example for %s %s: %v", count(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
+			"%s could not be created, including the one for %s %s: %v", count(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
 	}
 	outcome := lifecycle.Outcome{
 		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, AfterStatusUpdate: func() { r.reportConflicts(plan.Conflicts, isKnown) },
@@ -412,16 +413,16 @@ func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 	if r.token != "" {
 		message += "The current approval token is for a different removal. "
 	}
-	return message + fmt.Sprintf("To approve the removal, set the annotation %s to %q. If the %ss reappear, no approval is needed.",
+	return message + fmt.Sprintf("To approve the removal, set the %s annotation to %q. If the %ss reappear, no approval is needed.",
 		fleetmanagementv1alpha1.AnnotationApproveRemoval, s.Token, r.kind.remote)
 }
 
-// reportConflicts records an event for each new conflict. The event refers to the existing resource because similar events would otherwise
-// be merged.
+// reportConflicts records an event for each new conflict, up to maxConflictEvents. Each event names the existing resource as its related
+// object, which stops the recorder from merging the events.
 func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
 	conflicts = slices.DeleteFunc(slices.Clone(firstInStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
 	for _, c := range conflicts[:min(len(conflicts), maxConflictEvents)] {
-		message := fmt.Sprintf("The existing %s %s/%s already refers to %s %s or has its name. Candor does not change the existing resource.", r.kind.resource, r.namespace, c.Name, r.kind.remote, c.ID)
+		message := fmt.Sprintf("%s %s/%s already refers to %s %s or has a conflicting name. Candor will not change the existing resource.", r.kind.resource, r.namespace, c.Name, r.kind.remote, c.ID)
 		switch c.Reason {
 		case fleetmanagementv1alpha1.ConflictOwnedByOther:
 			message += " Another discovery created the existing resource."
@@ -432,5 +433,5 @@ func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown f
 	}
 }
 
-// firstInStatus returns the items that fit in a status list.
+// firstInStatus truncates items to maxStatusItems.
 func firstInStatus[T any](items []T) []T { return items[:min(len(items), maxStatusItems)] }

@@ -36,7 +36,8 @@ type discoveryEnvironment struct {
 	status func(client.Object) discoveryStatus
 	// listProcedure is the procedure that lists the pipelines or collectors in Fleet Management.
 	listProcedure string
-	// resources is an empty list of the kind that the discovery creates. staleAnnotation marks resources without a pipeline or collector.
+	// resources is an empty list of the kind that the discovery creates. staleAnnotation marks resources whose pipeline or collector no
+	// longer exists.
 	resources       client.ObjectList
 	staleAnnotation string
 }
@@ -90,7 +91,7 @@ func (env *discoveryEnvironment) patchDiscovery(ctx context.Context, body string
 	patch(ctx, env.discovery.DeepCopyObject().(client.Object), body)
 }
 
-// approveRemoval sets the approval token from the RemovalSuspended condition.
+// approveRemoval copies the approval token from the RemovalSuspended condition to the approve-removal annotation.
 func (env *discoveryEnvironment) approveRemoval(ctx context.Context) {
 	GinkgoHelper()
 	token := approvalToken(messageOf(env.getStatus(ctx).conditions, fleetmanagementv1alpha1.ConditionRemovalSuspended))
@@ -242,7 +243,7 @@ func withSelector(matchers ...string) func(*fleetmanagementv1alpha1.CollectorDis
 	return func(d *fleetmanagementv1alpha1.CollectorDiscovery) { d.Spec.Selector.Matchers = matchers }
 }
 
-// addRemoteCollectors registers collectors with the local attribute env=prod in Fleet Management.
+// addRemoteCollectors registers collectors in Fleet Management. Each one has the local attribute env=prod.
 func (env *collectorDiscoveryEnvironment) addRemoteCollectors(ids ...string) {
 	for _, id := range ids {
 		env.addRemoteCollector(id, map[string]string{"env": "prod"}, nil)
@@ -276,7 +277,7 @@ var _ = Describe("A discovery", func() {
 			lists := env.fleet.Count(env.listProcedure)
 			env.fleet.Fail(fleetserver.Rule{Procedure: env.listProcedure, Respond: response})
 			env.advanceClock(untilNextDiscovery)
-			env.reconcileDiscovery() // during the pause after the error, the message is different
+			env.reconcileDiscovery() // the message changes once requests are paused
 			Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionSynced)()).To(Equal(condition))
 			writes := env.writes()
 			for range 5 {

@@ -40,28 +40,28 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// Reading a credentials Secret requires a Role in its namespace because the manager has no cluster-wide access to Secrets.
+// The manager has no cluster-wide access to Secrets. To read a credentials Secret, it needs a Role in the Secret's namespace.
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=externalattributesyncs,verbs=get;list;watch
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=externalattributesyncs/status,verbs=update
 
 const (
-	// ownedKeysInterval is the minimum time between updates to status.ownedKeys, except after a fetch or an approved removal.
+	// ownedKeysInterval is the minimum time between updates to status.ownedKeys. Fetches and approved removals bypass this limit.
 	ownedKeysInterval = time.Minute
-	// listedRecheck is the requeue delay until the collectors have been listed.
+	// listedRecheck is the requeue delay used while waiting for the first list of collectors.
 	listedRecheck = 5 * time.Second
 )
 
 // Sources opens an ExternalAttributeSync's source, which is an HTTP server or a database.
 type Sources interface {
-	// Open returns a source and the name of its server or database, stripped of credentials. secret is the data of the Secret that the spec
-	// refers to. All errors are of type *fault.Fault. The caller must close the source.
+	// Open opens the source that spec describes. secret holds the data of the referenced Secret. The returned target identifies the server
+	// or database and contains no credentials. All errors are of type *fault.Fault. The caller must close the source.
 	Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (s source.Source, target string, err error)
 }
 
 // ExternalSyncConfig holds the dependencies and options of an ExternalSyncSyncer.
 type ExternalSyncConfig struct {
 	Client client.Reader
-	// Secrets reads from the API server without a cache.
+	// Secrets reads directly from the API server, bypassing the cache.
 	Secrets client.Reader
 	Sources Sources
 	// Collectors caches the collectors in Fleet Management. The collector controller updates the cache.
@@ -75,8 +75,7 @@ type ExternalSyncConfig struct {
 	EnqueueCollectors func(ctx context.Context, namespace string, ids []string)
 	// SecretSelector selects the Secrets that ExternalAttributeSyncs can use. A nil SecretSelector selects all Secrets.
 	SecretSelector labels.Selector
-	// TargetRate is the maximum number of fetches per second from one server or database, or 0 for no limit. TargetBurst is the maximum
-	// burst of fetches.
+	// TargetRate caps the fetches per second for each server or database. Zero means no limit. TargetBurst is the maximum burst of fetches.
 	TargetRate  float64
 	TargetBurst int
 	Recorder    events.EventRecorder
@@ -89,11 +88,11 @@ type ExternalSyncConfig struct {
 type ExternalSyncSyncer struct {
 	ExternalSyncConfig
 	rateLimiter extsync.RateLimiter
-	// states holds the *extsync.State of each ExternalAttributeSync by UID.
+	// states maps the UID of each ExternalAttributeSync to its *extsync.State.
 	states sync.Map
 }
 
-// NewExternalSyncSyncer returns an ExternalSyncSyncer. SetupExternalSyncs adds it to a manager.
+// NewExternalSyncSyncer returns an ExternalSyncSyncer. Use SetupExternalSyncs to add it to a manager.
 func NewExternalSyncSyncer(config ExternalSyncConfig) *ExternalSyncSyncer {
 	return &ExternalSyncSyncer{
 		ExternalSyncConfig: config, rateLimiter: extsync.RateLimiter{Rate: config.TargetRate, Burst: config.TargetBurst},
@@ -118,14 +117,14 @@ func SetupExternalSyncs(mgr manager.Manager, options controller.Options, s *Exte
 		func(o *fleetmanagementv1alpha1.ExternalAttributeSync) *metav1.Time { return o.Status.LastSuccessTime }), "external-sync")
 }
 
-// Sync implements lifecycle.Syncer. If a fetch is due, Sync fetches the records. Collectors then get the attributes from the records,
-// except in a dry run or while a removal needs approval.
+// Sync implements lifecycle.Syncer. It fetches the records when they are due and assigns their attributes to collectors. During a dry run,
+// or while a removal is awaiting approval, the new records are not applied.
 func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync) (lifecycle.Outcome, error) {
 	schedule, err := s.checkSpec(ctx, o)
 	if err != nil {
 		return lifecycle.Outcome{}, err
 	}
-	isListed := !s.Collectors.Listed().IsZero() // read before listCollectors because the first list request can finish in between
+	isListed := !s.Collectors.Listed().IsZero() // read this first, because the initial list may finish during listCollectors
 	existing, selected, err := s.listCollectors(ctx, o)
 	if err != nil {
 		return lifecycle.Outcome{}, err
@@ -172,7 +171,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	case !state.HasFetched(o):
 		return lifecycle.Outcome{}, &fault.Fault{
 			Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonRateLimited, After: recheck, Unclear: true,
-			Err: errors.New("the first fetch is delayed because --controller-sync-target-rate limits the requests to this server or database"),
+			Err: errors.New("the first fetch is delayed because --controller-sync-target-rate limits requests to the source's server or database"),
 		}
 	}
 	outcome := describeResult(o, state, plan, selected, isUpdated)
@@ -182,7 +181,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 		outcome.Message += shortScheduleNote
 	}
 	outcome.AfterStatusUpdate = func() {
-		if plan.AppliesRecords { // after the status update so that the next leader does not restore the previous attributes
+		if plan.AppliesRecords { // the status is stored first so that the next leader cannot restore the old attributes
 			s.Attributes.SetFetched(o.UID, state.Records.Attributes)
 			state.Applied = true
 			assign()
@@ -194,7 +193,8 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	return outcome, nil
 }
 
-// checkSpec returns the schedule, or a fault if the spec is invalid or TenantPolicies do not allow the selector.
+// checkSpec validates o's spec and returns the parsed schedule. It returns a fault if the spec is invalid or if TenantPolicies forbid the
+// selector.
 func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync) (extsync.Schedule, error) {
 	invalid := func(reason string, err error) (extsync.Schedule, error) {
 		o.Status.NextSyncTime = nil
@@ -218,8 +218,8 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	return schedule, forbidden(rules.CheckSelector(o.Spec.Selector.Matchers, o.Spec.Selector.CollectorIDs))
 }
 
-// listCollectors returns the Collectors in a sync's namespace, keyed by collector ID. The Collectors belong to the cache and must not be
-// modified. selected maps the ID of each registered collector to whether the selector matches it.
+// listCollectors returns the Collectors in o's namespace, keyed by collector ID. They belong to the cache and must not be modified.
+// selected has an entry for each registered collector. The entry is true if o's selector matches that collector.
 func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync,
 ) (existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool, err error) {
 	selector, err := s.Selectors.get(o)
@@ -257,8 +257,8 @@ func (s *ExternalSyncSyncer) loadState(o *fleetmanagementv1alpha1.ExternalAttrib
 	return state.(*extsync.State)
 }
 
-// fetch returns a sync's records, or the previous records if the source reports no changes. If the rate limit does not allow a fetch yet,
-// delay is the time to wait.
+// fetch reads o's records from its source. If the source reports no changes, fetch returns the previous records. If the rate limit has been
+// reached, it returns only the delay until the next attempt.
 func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State,
 	existing map[string]*fleetmanagementv1alpha1.Collector,
 ) (records *extsync.Records, delay time.Duration, err error) {
@@ -305,7 +305,7 @@ func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alph
 	return records, 0, nil
 }
 
-// readSecret returns the credentials Secret's data, or nil if the spec does not refer to one.
+// readSecret returns the data in o's credentials Secret, or nil if o has no secretRef.
 func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync) (map[string][]byte, error) {
 	ref := o.Spec.Source.SecretRef
 	if ref == nil {
@@ -322,10 +322,10 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 		return nil, unreadable("Secret %s (spec.source.secretRef) does not exist in namespace %s: create it", ref.Name, o.Namespace)
 	case apierrors.IsForbidden(err):
 		return nil, unreadable("Candor is not allowed to read Secret %s (spec.source.secretRef). In namespace %s, create a Role that allows "+
-			"the get verb on secrets with the resourceName %s, and a RoleBinding for the service account in this error: %w",
+			"the get verb on secrets with the resourceName %s, and a RoleBinding for the service account named in the following error: %w",
 			ref.Name, o.Namespace, ref.Name, err)
 	case err != nil:
-		return nil, unreadable("reading the Secret %s: %w", ref.Name, err)
+		return nil, unreadable("reading Secret %s: %w", ref.Name, err)
 	case s.SecretSelector != nil && !s.SecretSelector.Matches(labels.Set(secret.Labels)):
 		return nil, unreadable("Secret %s does not have the labels that --external-source-secret-label-selector requires: %s",
 			ref.Name, s.SecretSelector)
@@ -333,12 +333,12 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 	return secret.Data, nil
 }
 
-// layerOf returns a sync's layer, without attributes.
+// layerOf returns an empty attribute layer for o.
 func layerOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) attributes.Layer {
 	return attributes.Layer{Kind: fleetmanagementv1alpha1.OwnerExternalAttributeSync, Name: client.ObjectKeyFromObject(o).String()}
 }
 
-// currentAttributes returns the attributes that registered collectors currently get from a sync.
+// currentAttributes returns the attributes that o currently assigns to each registered collector.
 func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.ExternalAttributeSync,
 	existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool,
 ) extsync.Attributes {
@@ -358,7 +358,8 @@ func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.Extern
 	return current
 }
 
-// updateOwnedKeys updates status.ownedKeys and the collector and attribute counts, or returns the time until the next update is allowed.
+// updateOwnedKeys updates status.ownedKeys, status.recordsApplied and status.attributesApplied. If the last update was too recent, it
+// leaves them unchanged and returns the time to wait.
 func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, isFetched bool, now time.Time,
 ) (isUpdated bool, delay time.Duration) {
 	collectors, attributes := plan.Assigned.Count()
@@ -369,7 +370,7 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 	}
 	if isTruncated {
 		truncated.Status, truncated.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonOwnedKeysTruncated
-		truncated.Message = fmt.Sprintf("status.ownedKeys is empty because the attributes of %s exceed its maximum size. The collectors still get all attributes.",
+		truncated.Message = fmt.Sprintf("status.ownedKeys is empty because the attributes of %s exceed the field's size limit. The collectors will still receive all attributes.",
 			count(collectors, "collector"))
 	}
 	status, last := &o.Status, meta.FindStatusCondition(o.Status.Conditions, fleetmanagementv1alpha1.ConditionTruncated)
@@ -390,8 +391,8 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 	return true, 0
 }
 
-// updateStalled updates the Stalled condition. The condition is not removed while the sync is paused, or while the records are unknown
-// after a restart.
+// updateStalled sets or removes the Stalled condition. An existing condition is kept while the sync is paused. After a restart, it is also
+// kept until the records have been fetched again.
 func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, now time.Time,
 ) {
 	isDecided := plan.Desired != nil && (plan.HasNewRecords || state.Applied)
@@ -406,9 +407,9 @@ func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *exts
 		cause = state.Records.ExplainNoMatch(maps.Keys(selected))
 	}
 	message := sentences(
-		fmt.Sprintf("Removing attributes needs approval: %s. Existing attributes are kept.", describeRemoval(plan.Removal)), cause,
+		fmt.Sprintf("Attribute removal needs approval: %s. Existing attributes were kept.", describeRemoval(plan.Removal)), cause,
 		state.Records.DescribeSkipped(), extsync.DescribeWrongToken(o),
-		fmt.Sprintf("To approve the removal, set the annotation %s to %q.", fleetmanagementv1alpha1.AnnotationApproveRemoval, plan.Removal.Token),
+		fmt.Sprintf("To approve the removal, set the %s annotation to %q.", fleetmanagementv1alpha1.AnnotationApproveRemoval, plan.Removal.Token),
 	)
 	lifecycle.SetCondition(o, now, metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionStalled, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonStalled, Message: message,
@@ -434,10 +435,10 @@ func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *
 	}
 }
 
-// shortScheduleNote is appended to the message of a synced ExternalAttributeSync if schedule.IsTooShort is true.
-const shortScheduleNote = " spec.schedule is less than 30s, so Candor fetches the records every 30s."
+// shortScheduleNote is appended to the Synced condition's message when schedule.IsTooShort is true.
+const shortScheduleNote = " spec.schedule is less than 30s, so Candor will fetch the records every 30s."
 
-// describeResult returns the outcome for a sync that is paused, or whose last fetch was successful.
+// describeResult returns the outcome of reconciling o. Call it only if o is paused or its last fetch succeeded.
 func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, isUpdated bool,
 ) lifecycle.Outcome {
 	status, records, isDryRun := &o.Status, state.Records, extsync.DryRunMode(o) != ""
@@ -448,7 +449,7 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	}
 	switch err := pipelines.CheckAnnotation(o, fleetmanagementv1alpha1.AnnotationDryRun, extsync.DryRuns...); {
 	case o.Spec.Paused:
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonPaused, Message: "Paused by spec.paused. Existing attributes are kept."}
+		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonPaused, Message: "Syncing is paused because spec.paused is true. Existing attributes will be kept."}
 	case err != nil:
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Status: metav1.ConditionFalse,
@@ -463,22 +464,22 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	case records != nil && !state.Applied && !plan.AppliesRecords:
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonSynced, Status: metav1.ConditionUnknown, Silent: true,
-			Message: fmt.Sprintf("Fetched %s. Candor sets the attributes once it has listed the collectors.", count(records.Count, "record")),
+			Message: fmt.Sprintf("Fetched %s. Candor will set the attributes once it has listed the collectors.", count(records.Count, "record")),
 		}
 	case status.RecordsSeen == 0:
 		return lifecycle.Outcome{
-			Reason: fleetmanagementv1alpha1.ReasonSynced, Message: sentences("The source returned no records. Candor sets no attributes.", records.DescribeSkipped()),
+			Reason: fleetmanagementv1alpha1.ReasonSynced, Message: sentences("The source returned no records, so no attributes were set.", records.DescribeSkipped()),
 		}
 	case status.RecordsApplied == 0 && len(selected) == 0: // this is not an error, because the collectors may register later
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: sentences(fmt.Sprintf(
 			"Fetched %s. This namespace has no registered Collectors yet.", count(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
 	case status.RecordsApplied == 0:
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: sentences(
-			fmt.Sprintf("Fetched %s, but Candor sets no attributes.", count(int(status.RecordsSeen), "record")),
+			fmt.Sprintf("Fetched %s, but no attributes were set.", count(int(status.RecordsSeen), "record")),
 			records.ExplainNoMatch(maps.Keys(selected)), records.DescribeSkipped())}
 	default:
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: sentences(
-			fmt.Sprintf("%s for %s, from %s.", count(int(status.AttributesApplied), "attribute"), count(int(status.RecordsApplied), "collector"),
+			fmt.Sprintf("Synced %s for %s from %s.", count(int(status.AttributesApplied), "attribute"), count(int(status.RecordsApplied), "collector"),
 				count(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
 	}
 }
@@ -496,7 +497,7 @@ func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[st
 	if plan.NeedsApproval {
 		approval = fmt.Sprintf("The removal would need approval: %s.", describeRemoval(plan.Removal))
 	}
-	return sentences("Dry run: attributes are not changed.", result, cause, approval, records.DescribeSkipped())
+	return sentences("Dry run: no attributes were changed.", result, cause, approval, records.DescribeSkipped())
 }
 
 func describeRemoval(r extsync.Removal) string {
@@ -512,7 +513,7 @@ func describeDuplicates(records *extsync.Records) string {
 	return fmt.Sprintf("%s the same collector ID as an earlier record, for example %q", subject, records.DuplicateIDs)
 }
 
-// sentences joins the non-empty sentences.
+// sentences joins its non-empty arguments with spaces.
 func sentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" }), " ")
 }

@@ -104,7 +104,8 @@ func newSync(changes ...func(*fleetmanagementv1alpha1.ExternalAttributeSync)) *f
 	return o
 }
 
-// newExternalSyncTest creates n registered collectors with the IDs edge-0000, edge-0001 and so on, and their Collectors.
+// newExternalSyncTest returns a fixture with n registered collectors and a Collector resource for each. The IDs are edge-0000, edge-0001
+// and so on.
 func newExternalSyncTest(t *testing.T, n int, objects ...client.Object) *externalSyncTest {
 	t.Helper()
 	e := &externalSyncTest{T: t, WithT: *NewWithT(t), clock: clocktesting.NewFakePassiveClock(time.Date(2026, time.November, 30, 12, 0, 0, 0, time.UTC))}
@@ -172,7 +173,7 @@ func (e *externalSyncTest) get() *fleetmanagementv1alpha1.ExternalAttributeSync 
 	return o
 }
 
-// reconcile reconciles the sync, and returns the stored sync and the result.
+// reconcile runs one reconciliation and returns the updated sync along with the result.
 func (e *externalSyncTest) reconcile() (*fleetmanagementv1alpha1.ExternalAttributeSync, ctrl.Result) {
 	e.Helper()
 	result, err := e.reconciler.Reconcile(e.Context(), e.get())
@@ -207,7 +208,7 @@ func annotated(key, value string) func(*fleetmanagementv1alpha1.ExternalAttribut
 func pause(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec)   { s.Paused = true }
 func unpause(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Paused = false }
 
-// mapSite maps the team attribute to another field.
+// mapSite maps the team attribute to the record's site field.
 func mapSite(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 	s.Mapping.AttributeFields = map[string]string{"team": "site"}
 }
@@ -223,7 +224,7 @@ func hosts(n int, owner string) []source.Record {
 
 const syncedTrue = "True/Synced"
 
-// stateOf returns a condition's status and reason, or an empty string if it does not exist.
+// stateOf formats the given condition as STATUS/REASON. It returns an empty string if o does not have the condition.
 func stateOf(o *fleetmanagementv1alpha1.ExternalAttributeSync, condition string) string {
 	if c := meta.FindStatusCondition(o.Status.Conditions, condition); c != nil {
 		return string(c.Status) + "/" + c.Reason
@@ -300,10 +301,10 @@ func TestRecordsAreFetchedOnlyWhenTheyAreDue(t *testing.T) {
 func TestShortSchedulesAreReported(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { o.Spec.Schedule = "5s" }))
 	e.records = hosts(1, "x")
-	const message = "1 attribute for 1 collector, from 1 record."
+	const message = "Synced 1 attribute for 1 collector from 1 record."
 	o, result := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(Equal(message + " spec.schedule is less than 30s, so Candor fetches the records every 30s."))
+	e.Expect(messageOf(o)).To(Equal(message + " spec.schedule is less than 30s, so Candor will fetch the records every 30s."))
 	e.Expect(result.RequeueAfter).To(BeNumerically("~", 30*time.Second, 3*time.Second))
 	statusWrites := e.statusWrites
 	e.restart()
@@ -324,7 +325,7 @@ func TestUnchangedRecordsAreNotFetchedAgain(t *testing.T) {
 	e.Expect(o.Status.LastSuccessTime.Time).To(BeTemporally("==", e.clock.Now()))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{10, 10}))
 
-	// A mapping change requires all records, so the known version must not be sent until a fetch succeeds.
+	// After a mapping change, all records must be fetched again. The known version must therefore be omitted until a fetch succeeds.
 	e.err = errors.New("unavailable")
 	o = e.updateSpec(mapSite)
 	e.Expect(e.known).To(BeEmpty())
@@ -555,12 +556,12 @@ func TestAnotherMappingAppliesAfterAPauseAndARestart(t *testing.T) {
 
 func TestDryRunsChangeNothing(t *testing.T) {
 	for mode, test := range map[string]struct{ value, state, message string }{
-		"true":     {"x", "True/DryRun", "Dry run: attributes are not changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples."},
-		"redacted": {"(redacted)", "True/DryRun", "Dry run: attributes are not changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples."},
+		"true":     {"x", "True/DryRun", "Dry run: no attributes were changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples."},
+		"redacted": {"(redacted)", "True/DryRun", "Dry run: no attributes were changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples."},
 		"True": {
 			"(redacted)", "False/ValidationError",
 			`metadata.annotations[fleetmanagement.grafana.com/dry-run] is "True", but must be true or false or redacted. Correct or remove the annotation. ` +
-				"Dry run: attributes are not changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples.",
+				"Dry run: no attributes were changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples.",
 		},
 	} {
 		t.Run(mode, func(t *testing.T) {

@@ -26,7 +26,7 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// syncInterval is the sync schedule. After untilNextFetch, the next fetch is due, even with the maximum jitter.
+// syncInterval is the time between fetches. untilNextFetch is long enough for the next fetch to become due, even with maximum jitter.
 const (
 	syncInterval   = 10 * time.Minute
 	untilNextFetch = syncInterval + syncInterval/10 + time.Second
@@ -67,7 +67,7 @@ func (s *inventoryServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, _ = w.Write([]byte(s.body))
 }
 
-// respondWith sets the response to subsequent requests.
+// respondWith sets the response for subsequent requests.
 func (s *inventoryServer) respondWith(status int, body string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -108,7 +108,7 @@ func hostRecords(n int, owner string) string {
 // collectorID returns the ID of a collector created by createCollectors.
 func collectorID(i int) string { return fmt.Sprintf("edge-%04d", i) }
 
-// syncEnvironment is an environment with the controllers for Collectors and ExternalAttributeSyncs, and a server that serves records.
+// syncEnvironment is an environment that runs the Collector and ExternalAttributeSync controllers against an inventoryServer.
 type syncEnvironment struct {
 	*environment
 	inventory *inventoryServer
@@ -207,7 +207,7 @@ func (env *syncEnvironment) syncMessage(ctx context.Context, name string) string
 	return messageOf(env.getSync(ctx, name).Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
-// approveRemoval sets the approval token from the Ready condition.
+// approveRemoval copies the approval token from the Ready condition to the approve-removal annotation.
 func (env *syncEnvironment) approveRemoval(ctx context.Context, name string) {
 	GinkgoHelper()
 	patch(ctx, env.newSync(name), fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}}`, fleetmanagementv1alpha1.AnnotationApproveRemoval, approvalToken(env.syncMessage(ctx, name))))
@@ -226,7 +226,7 @@ func (env *syncEnvironment) createSecret(ctx context.Context, name, token string
 	return s
 }
 
-// allowSecret creates a Role that allows the manager to read a Secret.
+// allowSecret grants the manager permission to read the named Secret.
 func (env *syncEnvironment) allowSecret(ctx context.Context, name string) {
 	GinkgoHelper()
 	meta := metav1.ObjectMeta{Namespace: env.namespace, Name: "read-" + name}
@@ -264,7 +264,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{
 			"long=9007199254740993" + by, "number=1000000" + by, "on=true" + by, "price=1.50" + by, "team=from the server" + by + ", before: of another client",
 		}))
-		Expect(env.syncMessage(ctx, "cmdb")).To(Equal("5 attributes for 1 collector, from 1 record. Skipped values that are lists or objects: 1."))
+		Expect(env.syncMessage(ctx, "cmdb")).To(Equal("Synced 5 attributes for 1 collector from 1 record. Skipped values that are lists or objects: 1."))
 		eventually(env, env.eventNotes(ctx, "Synced")).Should(HaveLen(1))
 		Expect(cluster.Client.Delete(ctx, o)).To(Succeed())
 		eventually(env, env.remoteAttributes("edge-0")).Should(Equal(map[string]string{"rack": "7", "number": "0", "team": "of the Collector"}),
@@ -400,7 +400,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		patch(ctx, o, `{"spec": {"selector": {"matchers": ["os=linux"]}}}`)
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/Stalled 6"))
 		Expect(env.syncMessage(ctx, "cmdb")).To(And(ContainSubstring("6 of 6 collectors would lose all attributes"),
-			ContainSubstring("spec.selector does not match the Collectors in the records."), ContainSubstring("approve-removal")))
+			ContainSubstring("spec.selector does not match any Collector that the records refer to."), ContainSubstring("approve-removal")))
 		env.reconcileCollectors("c-0", "c-5")
 		Expect(env.countCollectorsWithTeam()).To(Equal(n))
 		env.restartManager(ctx)
@@ -422,7 +422,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		env.approveRemoval(ctx, "cmdb")
 		eventually(env, env.countCollectorsWithTeam).Should(BeZero())
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/NoMatch 0"))
-		Expect(env.syncMessage(ctx, "cmdb")).To(Equal("Fetched 6 records, but Candor sets no attributes. spec.selector does not match the Collectors in the records."))
+		Expect(env.syncMessage(ctx, "cmdb")).To(Equal("Fetched 6 records, but no attributes were set. spec.selector does not match any Collector that the records refer to."))
 	})
 
 	It("takes precedence over an ExternalAttributeSync whose name sorts later", func(ctx SpecContext) {
@@ -540,7 +540,7 @@ var _ = Describe("The source of an ExternalAttributeSync", func() {
 		eventually(env, fetch).Should(Equal("Secret token (spec.source.secretRef) does not exist in namespace " + env.namespace + ": create it"))
 		Expect(env.countFetches()).To(BeZero())
 		secret := env.createSecret(ctx, "token", "glsa_first")
-		eventually(env, fetch).Should(Equal("1 attribute for 1 collector, from 1 record."))
+		eventually(env, fetch).Should(Equal("Synced 1 attribute for 1 collector from 1 record."))
 		Expect(env.inventory.lastAuthorization()).To(Equal("Bearer glsa_first"))
 		patch(ctx, secret, `{"stringData": {"bearer-token": "glsa_second"}}`)
 		eventually(env, func() string { fetch(); return env.inventory.lastAuthorization() }).Should(Equal("Bearer glsa_second"))

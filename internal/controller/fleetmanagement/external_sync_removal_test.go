@@ -18,7 +18,7 @@ import (
 // tokenOf returns the approval token in a sync's message.
 func (e *externalSyncTest) tokenOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	e.Helper()
-	match := regexp.MustCompile(`approve-removal to "([0-9a-f]{8})"\.$`).FindStringSubmatch(messageOf(o))
+	match := regexp.MustCompile(`approve-removal annotation to "([0-9a-f]{8})"\.$`).FindStringSubmatch(messageOf(o))
 	e.Expect(match).NotTo(BeNil(), "no token in %q", messageOf(o))
 	return match[1]
 }
@@ -30,7 +30,7 @@ func (e *externalSyncTest) approve(o *fleetmanagementv1alpha1.ExternalAttributeS
 	return o
 }
 
-// fetch returns the sync after the next fetch, which returns records for the first n collectors.
+// fetch makes the source return records for the first n collectors, triggers a fetch and returns the updated sync.
 func (e *externalSyncTest) fetch(n int) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	e.Helper()
 	e.records, e.enqueued = hosts(n, "x"), nil
@@ -47,7 +47,7 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e := newExternalSyncTest(t, 500, newSync())
 	o := e.fetch(500)
 	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(Equal("500 attributes for 500 collectors, from 500 records."))
+	e.Expect(messageOf(o)).To(Equal("Synced 500 attributes for 500 collectors from 500 records."))
 	e.Expect(e.enqueued).To(HaveLen(500))
 	e.Expect(stateOf(o, "Stalled")).To(BeEmpty())
 
@@ -60,15 +60,15 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e.Expect(e.enqueued).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{1, 500}))
-	e.Expect(messageOf(o)).To(HavePrefix("Removing attributes needs approval: 499 of 500 collectors would lose all attributes, and 499 of 500 attributes " +
+	e.Expect(messageOf(o)).To(HavePrefix("Attribute removal needs approval: 499 of 500 collectors would lose all attributes, and 499 of 500 attributes " +
 		`would be removed, for example from ["edge-0001" "edge-0002" "edge-0003" "edge-0004" "edge-0005"], but spec.maxShrinkPercent is 25. ` +
-		"Existing attributes are kept. To approve the removal, set the annotation"))
+		"Existing attributes were kept. To approve the removal, set the fleetmanagement.grafana.com/approve-removal annotation"))
 	token := e.tokenOf(o)
 
 	statusWrites := e.statusWrites
 	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, "deadbeef")
 	e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-	e.Expect(messageOf(o)).To(ContainSubstring(`approve-removal annotation, "deadbeef", approves a different removal. To approve the removal, set the annotation`))
+	e.Expect(messageOf(o)).To(ContainSubstring(`approve-removal annotation, "deadbeef", approves a different removal. To approve the removal, set the fleetmanagement.grafana.com/approve-removal annotation`))
 	e.Expect(e.tokenOf(o)).To(Equal(token))
 	e.Expect(e.statusWrites).To(Equal(statusWrites + 1))
 	e.restart()
@@ -151,7 +151,7 @@ func TestLargeRemovalsByAnEditNeedApproval(t *testing.T) {
 		sourceFails bool
 		message     string
 	}{
-		"selector":                     {edit: matchers("os=linux"), message: "Existing attributes are kept. spec.selector does not match the Collectors in the records."},
+		"selector":                     {edit: matchers("os=linux"), message: "Existing attributes were kept. spec.selector does not match any Collector that the records refer to."},
 		"selector of a failing source": {edit: matchers("os=linux"), sourceFails: true},
 		"collectorIDField": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
@@ -308,7 +308,7 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 		},
 		"a collectorIDField without IDs": {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "secret" },
-			`The "secret" field (spec.mapping.collectorIDField) does not contain the ID of a registered Collector in this namespace.` + fields,
+			`The "secret" field (spec.mapping.collectorIDField) does not contain the ID of any registered Collector in this namespace.` + fields,
 		},
 		"attributeFields": {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
@@ -320,14 +320,14 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"site"} },
 			"No record contains all fields in spec.mapping.requiredKeys." + fields + " Skipped records that lack a field in mapping.requiredKeys: 1.",
 		},
-		"selector": {matchers("os=linux"), "spec.selector does not match the Collectors in the records."},
+		"selector": {matchers("os=linux"), "spec.selector does not match any Collector that the records refer to."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { test.change(&o.Spec) }))
 			e.records = []source.Record{record}
 			o, _ := e.reconcile()
 			e.Expect(stateOf(o, "Ready")).To(Equal("False/NoMatch"))
-			e.Expect(messageOf(o)).To(Equal("Fetched 1 record, but Candor sets no attributes. " + test.message))
+			e.Expect(messageOf(o)).To(Equal("Fetched 1 record, but no attributes were set. " + test.message))
 			statusWrites := e.statusWrites
 			e.restart()
 			e.reconcile()
@@ -340,5 +340,5 @@ func TestAnEmptySourceIsNoError(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
 	o, _ := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(Equal("The source returned no records. Candor sets no attributes."))
+	e.Expect(messageOf(o)).To(Equal("The source returned no records, so no attributes were set."))
 }

@@ -13,13 +13,14 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// listLogger logs a failed list request if the reason is new, and the first successful list request after a failure.
+// listLogger logs the results of list requests. It logs a failure only if the reason has changed, and a success only if it follows a
+// failure.
 type listLogger struct {
 	mu     sync.Mutex
 	reason string
 }
 
-// logResult logs the result of a list request. what is "pipelines" or "collectors".
+// logResult logs the result of a list request. The what argument is either "pipelines" or "collectors".
 func (t *listLogger) logResult(ctx context.Context, what string, err error) {
 	reason := ""
 	if err != nil {

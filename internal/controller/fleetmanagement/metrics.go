@@ -33,15 +33,14 @@ const (
 	reasonPending = "Pending"
 )
 
-// Values of the action label of fleet_pipeline_drift_total.
+// Values of the "action" label on fleet_pipeline_drift_total.
 const (
 	driftCorrected = "corrected"
 	driftWarned    = "warned"
 	driftContended = "contended"
 )
 
-// Values of the limit label of fleet_stack_limit. stackCollectors and stackPipelines are also values of the kind label of
-// fleet_stack_objects.
+// Values of the "limit" label on fleet_stack_limit. The first two are also used for the "kind" label on fleet_stack_objects.
 const (
 	stackCollectors = "collectors"
 	stackPipelines  = "pipelines"
@@ -63,29 +62,29 @@ type Metrics struct {
 	scrape                 *scrapeCollector
 }
 
-// NewMetrics returns unregistered metrics. Callers must register the result of Collectors.
+// NewMetrics creates the metrics but does not register them. Callers must register the result of Metrics.Collectors.
 func NewMetrics() *Metrics {
 	return &Metrics{
 		reconciliations: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_resource_synced_total",
-			Help: "Reconciliations by kind and reason. The reason comes from the Synced condition, or from the Ready condition if the kind has no Synced condition.",
+			Help: "Number of reconciliations, by kind and reason. The reason comes from the Synced condition, or from the Ready condition if the kind has no Synced condition.",
 		}, []string{"kind", "reason"}),
 		drift: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_pipeline_drift_total",
-			Help: "Changes to pipelines by other clients, by field and action. The action is corrected, warned or contended.",
+			Help: "Number of changes that other clients made to pipelines, by field and action. The action is corrected, warned or contended.",
 		}, []string{"field", "action"}),
 		renames: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "fleet_pipeline_name_migrations_total",
-			Help: "Pipelines renamed in Fleet Management after a change to the name or name scope of the Pipeline resource.",
+			Help: "Number of pipelines renamed in Fleet Management because their configured name or name scope changed.",
 		}),
 		age: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "fleet_resource_sync_age_seconds",
-			Help:    "Age of the data in a status when Candor updates it, in seconds, by kind. The age is the time since the last change or heartbeat in Fleet Management, or since the last successful fetch or discovery.",
+			Help:    "Age in seconds of the data that Candor writes to a resource's status, by kind. The age is the time since the last change or heartbeat in Fleet Management, or since the last successful fetch or discovery.",
 			Buckets: []float64{0, 60, 300, 600, 1800, 3600, 7200},
 		}, []string{"kind"}),
 		orphans: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "fleet_pipelines_orphaned",
-			Help: "Pipelines in Fleet Management that belong to this cluster but had no Pipeline resource at the last check.",
+			Help: "Number of pipelines in Fleet Management that belong to this cluster but had no Pipeline resource at the last check.",
 		}),
 		limits: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "fleet_stack_limit",
@@ -93,7 +92,7 @@ func NewMetrics() *Metrics {
 		}, []string{"limit"}),
 		fetches: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_external_sync_fetches_total",
-			Help: "ExternalAttributeSync fetches, by source kind and outcome. The outcome is fetched, unchanged or failed.",
+			Help: "Number of ExternalAttributeSync fetches, by source kind and outcome. The outcome is fetched, unchanged or failed.",
 		}, []string{"kind", "outcome"}),
 		fetchTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "fleet_external_sync_fetch_duration_seconds",
@@ -102,11 +101,11 @@ func NewMetrics() *Metrics {
 		}, []string{"kind"}),
 		discoveryChanges: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_discovery_changes_total",
-			Help: "Changes made by discoveries, by discovery kind and change: created, rebound, stale, found_again or deleted.",
+			Help: "Number of changes made by discoveries, by discovery kind and change: created, rebound, stale, found_again or deleted.",
 		}, []string{"kind", "change"}),
 		discoveredCollectors: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "fleet_discovery_list_collectors_result_size",
-			Help: "Collectors in Fleet Management at the last check by a CollectorDiscovery, whether selected or not.",
+			Help: "Number of collectors found in Fleet Management by the latest CollectorDiscovery check, including those that do not match the selector.",
 		}),
 		scrape: newScrapeCollector(),
 	}
@@ -135,7 +134,7 @@ func (m *Metrics) recordAge(kind string, age time.Duration) {
 
 func (m *Metrics) setOrphans(n int) { m.orphans.Set(float64(n)) }
 
-// setStackLimits sets the stack limit metrics. Metrics for limits that the API does not return are removed.
+// setStackLimits exports the limits in l. If the API did not return a limit, the corresponding series is removed.
 func (m *Metrics) setStackLimits(l fleetclient.Limits) {
 	for limit, value := range map[string]float64{
 		stackCollectors: float64(l.Collectors), stackPipelines: float64(l.Pipelines), stackRequests: l.APIRequestsPerSecond,
@@ -228,7 +227,8 @@ func (m *Metrics) countDiscoveries(mgr manager.Manager, kind string, list client
 	m.scrape.add(k)
 }
 
-// setDeletionFailure records why an object could not be deleted. The condition reports only DeleteFailed.
+// setDeletionFailure records why an object could not be deleted. The metric cannot use the condition's reason, which is always
+// DeleteFailed.
 func (m *Metrics) setDeletionFailure(uid types.UID, err error) {
 	if errors.Is(err, lifecycle.ErrPending) {
 		return
@@ -244,7 +244,7 @@ func (m *Metrics) clearDeletionFailure(uid types.UID) {
 	delete(m.scrape.deletionFailures, uid)
 }
 
-// countInventory returns a function that returns the number of items in an inventory, and whether they have been listed.
+// countInventory returns a function that counts the items in i and reports whether i has been populated.
 func countInventory[T any](i *inventory.Inventory[T]) func() (int, bool) {
 	return func() (n int, listed bool) {
 		i.All(func(T) bool {
@@ -258,13 +258,13 @@ func countInventory[T any](i *inventory.Inventory[T]) func() (int, bool) {
 // kindMetrics defines the metrics for a kind.
 type kindMetrics struct {
 	kind string
-	// list is an empty list of the kind.
+	// list is an empty list object for this kind.
 	list   client.ObjectList
 	reader client.Reader
 	// elected is closed when this replica becomes the leader. The caches of other replicas are empty.
 	elected <-chan struct{}
-	// stackKind is the kind label of fleet_stack_objects. stackCount returns the metric's value, or false if it is unknown. Both are
-	// optional.
+	// stackKind is the value of the "kind" label on fleet_stack_objects. stackCount returns that metric's value and reports whether it is
+	// known. Both fields are optional.
 	stackKind  string
 	stackCount func() (int, bool)
 	sums       []sum
@@ -277,7 +277,7 @@ type sum struct {
 	labels []string
 }
 
-// scrapeCollector counts the objects in the caches on each scrape so that the metrics are correct immediately after a restart.
+// scrapeCollector counts the cached objects on every scrape. This keeps the metrics accurate even immediately after a restart.
 type scrapeCollector struct {
 	resources, blocked, stack *prometheus.Desc
 	// records, ownedKeys and stalled are metrics for ExternalAttributeSyncs.
@@ -287,27 +287,27 @@ type scrapeCollector struct {
 
 	mu    sync.Mutex
 	kinds []kindMetrics
-	// deletionFailures records why objects cannot be deleted, keyed by UID.
+	// deletionFailures maps an object's UID to the reason its deletion failed.
 	deletionFailures map[types.UID]string
 }
 
 func newScrapeCollector() *scrapeCollector {
 	return &scrapeCollector{
 		resources: prometheus.NewDesc("fleet_resources",
-			"Resources in the fleetmanagement.grafana.com API group, by kind and by the Ready condition's status and reason. Resources without this condition have the status Unknown and the reason Pending.",
+			"Number of resources in the fleetmanagement.grafana.com API group, by kind and by the Ready condition's status and reason. Resources without this condition have the status Unknown and the reason Pending.",
 			[]string{"kind", "ready", "reason"}, nil),
 		blocked: prometheus.NewDesc("fleet_deletions_blocked",
-			"Resources whose deletion is blocked because Candor cannot delete their pipeline or attributes in Fleet Management, by reason.", []string{"kind", "reason"}, nil),
+			"Number of resources whose deletion is blocked because Candor cannot delete their pipeline or attributes in Fleet Management, by reason.", []string{"kind", "reason"}, nil),
 		stack: prometheus.NewDesc("fleet_stack_objects",
 			"Number of collectors or pipelines in the Fleet Management stack, by kind.", []string{"kind"}, nil),
 		records: prometheus.NewDesc("fleet_external_sync_records",
-			"Records in the last successful fetches of all ExternalAttributeSyncs.", nil, nil),
+			"Number of records returned by the last successful fetch, summed over all ExternalAttributeSyncs.", nil, nil),
 		ownedKeys: prometheus.NewDesc("fleet_external_sync_owned_keys",
-			"Collectors that get attributes from ExternalAttributeSyncs, summed over all syncs.", nil, nil),
+			"Number of collectors that receive attributes from ExternalAttributeSyncs, summed over all syncs.", nil, nil),
 		stalled: prometheus.NewDesc("fleet_external_syncs_stalled",
-			"ExternalAttributeSyncs with a removal that needs approval.", nil, nil),
+			"Number of ExternalAttributeSyncs that are waiting for a removal to be approved.", nil, nil),
 		discovered: prometheus.NewDesc("fleet_discovery_objects",
-			"Resources and conflicts across all discoveries, by discovery kind and state: managed, stale, out_of_scope or conflict.", []string{"kind", "state"}, nil),
+			"Number of resources and conflicts across all discoveries, by discovery kind and state: managed, stale, out_of_scope or conflict.", []string{"kind", "state"}, nil),
 		deletionFailures: map[types.UID]string{},
 	}
 }
@@ -356,7 +356,7 @@ func (c *scrapeCollector) Collect(ch chan<- prometheus.Metric) {
 	c.removeDeletionFailures(deleting)
 }
 
-// collectKind sends the metrics for a kind and adds the UIDs of objects that are being deleted to deleting.
+// collectKind sends the metrics for k to ch. If an object is being deleted, its UID is added to the deleting set.
 func (c *scrapeCollector) collectKind(ctx context.Context, ch chan<- prometheus.Metric, k kindMetrics, deleting map[types.UID]bool) error {
 	list := k.list.DeepCopyObject().(client.ObjectList)
 	if err := k.reader.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
@@ -391,7 +391,7 @@ func (c *scrapeCollector) collectKind(ctx context.Context, ch chan<- prometheus.
 	return err
 }
 
-// readyCondition returns the Ready condition's status and reason, or Unknown and Pending if the object has none.
+// readyCondition returns the status and reason of o's Ready condition. If the condition is missing, it returns Unknown and Pending.
 func readyCondition(o lifecycle.Object) (status, reason string) {
 	ready := meta.FindStatusCondition(*o.StatusConditions(), fleetmanagementv1alpha1.ConditionReady)
 	if ready == nil {

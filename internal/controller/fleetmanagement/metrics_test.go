@@ -59,7 +59,7 @@ func newReplica(t *testing.T, objects ...client.Object) *replica {
 	return &replica{cache: replicaCache{objects: fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()}, elected: make(chan struct{})}
 }
 
-// named sets an object's name, and the Ready condition if reason is not empty.
+// named sets o's namespace, name and UID. If reason is not empty, it also sets the Ready condition.
 func named(o interface {
 	client.Object
 	StatusConditions() *[]metav1.Condition
@@ -81,7 +81,7 @@ func deleting(o client.Object) client.Object {
 	return o
 }
 
-// exported returns the series of a collector that exports gauges.
+// exported returns the series that c exports. All of them must be gauges.
 func exported(t *testing.T, c prometheus.Collector) []string {
 	t.Helper()
 	g, registry := NewWithT(t), prometheus.NewPedanticRegistry()

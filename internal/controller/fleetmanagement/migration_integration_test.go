@@ -112,7 +112,8 @@ var _ = Describe("A Pipeline of fleet-management-operator", func() {
 	})
 })
 
-// createMigrated creates a resource with a finalizer, the status from setStatus, and conditions that are True.
+// createMigrated creates o as fleet-management-operator would have left it. It adds finalizer, calls setStatus and sets the given
+// conditions to True.
 func createMigrated(ctx context.Context, o lifecycle.Object, finalizer string, setStatus func(), conditions ...string) {
 	GinkgoHelper()
 	if finalizer != "" {

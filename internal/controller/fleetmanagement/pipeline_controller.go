@@ -41,9 +41,9 @@ import (
 // +kubebuilder:rbac:groups="",resources=namespaces,resourceNames=kube-system,verbs=get
 
 const (
-	// maxDecisions is the maximum number of decisions per reconciliation. An outdated inventory requires another decision.
+	// maxDecisions caps how many times one reconciliation calls pipelines.Decide. The call is repeated when the inventory may be outdated.
 	maxDecisions = 4
-	// rejectedRetry is the delay before a pipeline that Fleet Management rejected is sent again.
+	// rejectedRetry is how long to wait before resending a pipeline that Fleet Management has rejected.
 	rejectedRetry = 30 * time.Minute
 	// maxSourceNamespace is the maximum length of status.source.namespace, in characters.
 	maxSourceNamespace = 512
@@ -58,7 +58,7 @@ const (
 // PipelineConfig holds the dependencies and options of a PipelineSyncer.
 type PipelineConfig struct {
 	Client client.Client
-	// Reader reads from the API server without a cache.
+	// Reader reads directly from the API server, bypassing the cache.
 	Reader    client.Reader
 	API       *fleetclient.Client
 	Inventory *inventory.Inventory[fleetclient.Pipeline]
@@ -67,7 +67,8 @@ type PipelineConfig struct {
 	Recorder   events.EventRecorder
 	Clock      clock.WithTicker
 	Metrics    *Metrics
-	// Cluster is the ID of this cluster in ownership metadata and names. RetiredClusters contains the IDs of clusters that no longer exist.
+	// Cluster identifies this cluster in pipeline names and ownership metadata. RetiredClusters lists the IDs of clusters that no longer
+	// exist.
 	Cluster         string
 	RetiredClusters []string
 	// NameScope and DriftPolicy are the defaults for Pipelines that do not set them.
@@ -79,9 +80,9 @@ type PipelineConfig struct {
 	Tenancy *Tenancy
 	// DriftInterval is the interval at which all pipelines are listed. If it is zero, only reconciliations trigger list requests.
 	DriftInterval time.Duration
-	// CollectorPollInterval is the interval at which the collectors that run the pipelines are counted.
+	// CollectorPollInterval is how often each Pipeline's collector counts are refreshed.
 	CollectorPollInterval time.Duration
-	// GCOrphans enables deletion of pipelines whose Pipelines no longer exist.
+	// GCOrphans controls whether Candor deletes pipelines whose Pipeline resources no longer exist.
 	GCOrphans bool
 }
 
@@ -93,7 +94,7 @@ type PipelineSyncer struct {
 	recovered chan struct{}
 }
 
-// NewPipelineSyncer returns a PipelineSyncer. SetupPipelines adds it to a manager.
+// NewPipelineSyncer returns a PipelineSyncer. Use SetupPipelines to add it to a manager.
 func NewPipelineSyncer(config PipelineConfig) *PipelineSyncer {
 	return &PipelineSyncer{PipelineConfig: config, recovered: make(chan struct{}, 1)}
 }
@@ -113,7 +114,7 @@ func SetupPipelines(mgr manager.Manager, options controller.Options, s *Pipeline
 			return []string{value(o.(*fleetmanagementv1alpha1.Pipeline))}
 		})
 		if err != nil {
-			return fmt.Errorf("adding the index %s: %w", field, err)
+			return fmt.Errorf("adding index %s: %w", field, err)
 		}
 	}
 	if err := mgr.Add(&pipelinePoller{PipelineSyncer: s}); err != nil {
@@ -129,7 +130,8 @@ func SetupPipelines(mgr manager.Manager, options controller.Options, s *Pipeline
 		func(o *fleetmanagementv1alpha1.Pipeline) *metav1.Time { return o.Status.UpdatedAt }), "pipeline")
 }
 
-// enqueueWaiting enqueues the Pipelines that are waiting for a name when another Pipeline releases it.
+// enqueueWaiting returns a handler for Pipeline events. When a Pipeline releases its name in Fleet Management, the handler enqueues the
+// Pipelines that are waiting for that name.
 func (s *PipelineSyncer) enqueueWaiting() handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	enqueue := func(ctx context.Context, q queue, name string) {
@@ -160,7 +162,7 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 	return outcome, err
 }
 
-// syncPipeline compares a Pipeline with the last list of pipelines and usually sends at most one request.
+// syncPipeline reconciles p against the inventory. In most cases, this takes no more than one request to Fleet Management.
 func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.Outcome, error) {
 	ctx = s.bindStack(ctx, p)
 	if pipelines.IsMirror(p) {
@@ -181,7 +183,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	}
 	lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionValidated)
 	if p.Spec.Paused {
-		return s.reportHeld(p, fleetmanagementv1alpha1.ReasonPaused, "The spec is not applied while spec.paused is true."), nil
+		return s.reportHeld(p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
 	}
 
 	if err := s.Inventory.Ensure(ctx); err != nil {
@@ -191,7 +193,8 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	if err != nil && fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonValidationError {
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: rejectedRetry,
-			// The response can quote secrets from the contents, and more users can read events than Pipelines.
+			// Keep the response out of the event. It may quote secrets from spec.contents, and events are more widely readable than
+			// Pipelines.
 			EventMessage: "Fleet Management rejected the pipeline. See the Synced condition.",
 		}, nil
 	}
@@ -215,8 +218,8 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}, nil
 }
 
-// bindStack returns a context for requests to the current stack. It clears p's status if that describes a pipeline in another stack, or one
-// that p previously mirrored.
+// bindStack returns a context that is bound to the current stack. If p's status is left over from another stack, or from a pipeline that p
+// used to mirror, bindStack resets it.
 func (s *PipelineSyncer) bindStack(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) context.Context {
 	ctx, stack := s.API.Bind(ctx)
 	otherStack := stack != "" && p.Status.Stack != "" && p.Status.Stack != stack
@@ -234,10 +237,10 @@ func (s *PipelineSyncer) bindStack(ctx context.Context, p *fleetmanagementv1alph
 	return ctx
 }
 
-// apply creates or updates the pipeline if necessary. The returned decision's Live field is the pipeline after the change.
+// apply creates or updates p's pipeline as needed. In the returned decision, Live holds the resulting pipeline.
 func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (pipelines.Decision, error) {
 	reread := ""
-	// Keep an existing finalizer because an earlier request that got no response may have created the pipeline.
+	// Never remove an existing finalizer here. An earlier request may have created the pipeline even though no response arrived.
 	hadFinalizer := controllerutil.ContainsFinalizer(p, fleetmanagementv1alpha1.PipelineFinalizer)
 	for range maxDecisions {
 		input := s.input(ctx, p)
@@ -265,7 +268,7 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 			return decision, err
 		}
 		managesNone := !hadFinalizer && p.Status.ID == "" && (decision.Live == nil || !input.Owns(*decision.Live))
-		// Resend a rejected pipeline without adding a finalizer, because it will probably be rejected again.
+		// A rejected pipeline will probably be rejected again, so add the finalizer up front only if there may be something to clean up.
 		if !managesNone || !isRejected(p) {
 			if err := lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer); err != nil {
 				return decision, err
@@ -303,8 +306,8 @@ func isRejected(p *fleetmanagementv1alpha1.Pipeline) bool {
 	return synced != nil && synced.Reason == fleetmanagementv1alpha1.ReasonValidationError && synced.ObservedGeneration == p.Generation
 }
 
-// validateContents returns a fault if the contents or matchers are invalid. The API server stores invalid Pipelines while the admission
-// webhook is unavailable.
+// validateContents returns a fault if p's contents or matchers are invalid. The check is needed because invalid Pipelines can be stored
+// while the admission webhook is unavailable.
 func (s *PipelineSyncer) validateContents(p *fleetmanagementv1alpha1.Pipeline) error {
 	before := p.DeepCopy()
 	before.Spec.Contents, before.Spec.Matchers = "", nil // validation.Pipeline validates only changed fields
@@ -314,8 +317,8 @@ func (s *PipelineSyncer) validateContents(p *fleetmanagementv1alpha1.Pipeline) e
 	return nil
 }
 
-// write sends a decision's pipeline. If Fleet Management rejects a new name for a pipeline, write creates another pipeline, and adds the
-// old one to the duplicates.
+// write sends decision.Write to Fleet Management. If a rename is rejected, write creates a pipeline under the new name and adds the old
+// pipeline to decision.Duplicates.
 func (s *PipelineSyncer) write(ctx context.Context, decision *pipelines.Decision) (fleetclient.Pipeline, error) {
 	if decision.Action == pipelines.Create {
 		return s.API.CreatePipeline(ctx, decision.Write)
@@ -365,12 +368,13 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline) {
 	}
 	p.Status.Collectors = counts
 	if lifecycle.SetCondition(p, s.Clock.Now(), applied) && applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed {
-		// The errors can quote secrets from the contents, and more users can read events than Pipelines.
-		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, applied.Reason, "Collectors reject the pipeline. See status.collectors.errors.")
+		// Keep the errors out of the event. They may quote secrets from spec.contents, and events are more widely readable than Pipelines.
+		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, applied.Reason, "One or more collectors rejected the pipeline. See status.collectors.errors.")
 	}
 }
 
-// updateDrifted updates status.drift and the Drifted condition, which reports changes by another client that Candor has not reverted.
+// updateDrifted updates status.drift and the Drifted condition. The condition is set when another client has changed the pipeline and
+// Candor has not reverted the change.
 func (s *PipelineSyncer) updateDrifted(p *fleetmanagementv1alpha1.Pipeline, decision pipelines.Decision) {
 	p.Status.Drift = decision.Drift
 	if len(decision.Drifted) == 0 || decision.Action == pipelines.Create || decision.Action == pipelines.Update {
@@ -387,7 +391,7 @@ func (s *PipelineSyncer) updateDrifted(p *fleetmanagementv1alpha1.Pipeline, deci
 		return
 	}
 	s.Metrics.recordDrift(driftWarned, decision.Drifted)
-	if decision.Action == pipelines.None { // otherwise, the Synced condition has the same reason and already records an event
+	if decision.Action == pipelines.None { // otherwise, the event for the Synced condition already reports this reason
 		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, decision.Reason, decision.Message)
 	}
 }
@@ -400,7 +404,7 @@ func (s *PipelineSyncer) updatePaused(p *fleetmanagementv1alpha1.Pipeline) {
 		lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionPaused)
 		return
 	}
-	const message = "Candor does not create or update the pipeline while spec.paused is true. Deletions are not paused."
+	const message = "Candor will not create or update the pipeline while spec.paused is true. Deletions are not paused."
 	if lifecycle.SetCondition(p, s.Clock.Now(), metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionPaused, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonPaused, Message: message,
 	}) {
@@ -426,11 +430,11 @@ func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.
 		lifecycle.SetCondition(p, s.Clock.Now(), result)
 	}
 	return s.reportHeld(p, fleetmanagementv1alpha1.ReasonDryRun,
-		"The spec is not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation."), nil
+		"The spec was not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation."), nil
 }
 
-// reportHeld returns the outcome for a Pipeline that is paused or in a dry run. If the spec is already applied, the Pipeline remains
-// Synced.
+// reportHeld returns the outcome for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
+// remains Synced.
 func (s *PipelineSyncer) reportHeld(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.Outcome {
 	drifted := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionDrifted)
 	exists := p.Status.ID != "" && (drifted == nil || drifted.Reason == fleetmanagementv1alpha1.ReasonRemoteModified)
@@ -445,18 +449,18 @@ func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 	return "The spec was applied to pipeline " + p.Status.ID + "."
 }
 
-// Delete implements lifecycle.Deleter. Depending on the deletion policy, Delete removes the pipelines that p manages, or only their
+// Delete implements lifecycle.Deleter. Depending on the deletion policy, it either deletes the pipelines that p manages or removes their
 // ownership metadata.
 func (s *PipelineSyncer) Delete(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	if pipelines.SkipsRemoteDelete(p) {
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline is kept because of the "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+" annotation.")
+		s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline was kept in Fleet Management because of the "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+" annotation.")
 		s.Metrics.clearDeletionFailure(p.UID)
 		return nil
 	}
 	if err := s.deleteManaged(s.bindStack(ctx, p), p); err != nil {
 		s.Metrics.setDeletionFailure(p.UID, err)
 		failed := &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonDeleteFailed, Err: fmt.Errorf(
-			"cannot delete the pipeline: %w (to delete only the Pipeline, set its %s annotation to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
+			"cannot delete the pipeline: %w (to delete only the Pipeline resource, set its %s annotation to true)", err, fleetmanagementv1alpha1.AnnotationSkipRemoteDelete)}
 		if f := fault.Of(err, ""); f.Kind == fault.Wait {
 			failed.Kind, failed.After = fault.Wait, f.After
 		}
@@ -479,7 +483,7 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 	input := s.input(ctx, p)
 	managed := pipelines.Managed(input)
 	if live, exists := s.Inventory.Get(p.Status.ID); exists && len(managed) == 0 {
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("The pipeline %q is kept because the Pipeline does not manage it.", live.Name))
+		s.reportDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("Kept pipeline %q because this resource does not manage it.", live.Name))
 	}
 	for _, live := range managed {
 		if !input.Owns(live) {
@@ -494,13 +498,13 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 			if err := s.releasePipeline(ctx, input, live); err != nil {
 				return err
 			}
-			s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("The pipeline %q is kept in Fleet Management.", live.Name))
+			s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("Kept pipeline %q in Fleet Management.", live.Name))
 			continue
 		}
 		if err := s.deletePipeline(ctx, live.ID); err != nil {
 			return err
 		}
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted the pipeline %q.", live.Name))
+		s.reportDeletion(p, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted pipeline %q.", live.Name))
 	}
 	return nil
 }
@@ -519,8 +523,8 @@ func (s *PipelineSyncer) releasePipeline(ctx context.Context, input pipelines.In
 	case err == nil:
 		s.Inventory.Put(released)
 	case !s.GCOrphans && fault.Of(err, "").Kind == fault.Terminal:
-		// Fleet Management no longer accepts the contents, so the metadata cannot be removed. Without GCOrphans, the remaining metadata does not
-		// cause a deletion.
+		// Fleet Management no longer accepts the contents, so the metadata cannot be removed. Leaving it is safe because GCOrphans is
+		// disabled.
 		return nil
 	}
 	return fault.IgnoreNotFound(err)
@@ -534,8 +538,8 @@ func (s *PipelineSyncer) deletePipeline(ctx context.Context, id string) error {
 	return nil
 }
 
-// rereadPipeline refreshes p's pipeline in the inventory because the last list may be outdated. If the status has no ID, rereadPipeline
-// searches by name, because the response with the ID may have been lost.
+// rereadPipeline refreshes the inventory entry for p's pipeline. If p's status has no ID, the response to a create request may have been
+// lost, so the pipeline is looked up by name.
 func (s *PipelineSyncer) rereadPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	if p.Status.ID != "" {
 		return s.readPipeline(ctx, p.Status.ID)
@@ -573,7 +577,8 @@ func (s *PipelineSyncer) input(ctx context.Context, p *fleetmanagementv1alpha1.P
 	}
 }
 
-// managerOf returns the namespace and name of another Pipeline in this cluster that manages a live pipeline, or an empty string.
+// managerOf returns the namespace and name of the Pipeline that manages live in place of p. If this cluster has no such Pipeline, it
+// returns an empty string.
 func (s *PipelineSyncer) managerOf(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) string {
 	if owner, owned := pipelines.OwnerOf(live); owned && owner.Cluster == s.Cluster {
 		key := client.ObjectKey{Namespace: owner.Namespace, Name: owner.Name}
@@ -594,7 +599,7 @@ func (s *PipelineSyncer) managerOf(ctx context.Context, p *fleetmanagementv1alph
 	return ""
 }
 
-// recordPipeline copies the state of a live pipeline into a status.
+// recordPipeline copies live's ID, name, timestamps and source into status.
 func recordPipeline(status *fleetmanagementv1alpha1.PipelineStatus, live fleetclient.Pipeline) {
 	status.ID, status.SyncedName = live.ID, live.Name
 	status.CreatedAt, status.UpdatedAt = stored(live.CreatedAt), stored(live.UpdatedAt)
@@ -605,7 +610,7 @@ func recordPipeline(status *fleetmanagementv1alpha1.PipelineStatus, live fleetcl
 	}
 }
 
-// stored returns a time in whole seconds, the precision of the API server, or nil for the zero time.
+// stored truncates t to whole seconds to match the API server's precision. It returns nil if t is zero.
 func stored(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
@@ -621,8 +626,8 @@ func (s *PipelineSyncer) name(p *fleetmanagementv1alpha1.Pipeline) string {
 	return pipelines.EffectiveName(p, s.NameScope, s.Cluster)
 }
 
-// Taken returns the namespace and name of another Pipeline that uses the same name in Fleet Management as p, or an empty string. It ignores
-// mirrors because several mirrors can show the same pipeline.
+// Taken returns the namespace and name of another Pipeline that has the same Fleet Management name as p, or an empty string if there is
+// none. Mirrors are ignored because several of them can refer to the same pipeline.
 func (s *PipelineSyncer) Taken(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (string, error) {
 	if pipelines.IsMirror(p) {
 		return "", nil
@@ -639,8 +644,8 @@ func (s *PipelineSyncer) Taken(ctx context.Context, p *fleetmanagementv1alpha1.P
 	return "", nil
 }
 
-// Check returns an error if Fleet Management rejects a Pipeline or does not respond. It is called by the admission webhook, which runs on
-// every replica, not only on the leader.
+// Check sends p to Fleet Management for validation. It returns an error if p is rejected or the request fails. The admission webhook calls
+// Check on every replica, not just the leader.
 func (s *PipelineSyncer) Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	return s.API.ValidatePipeline(ctx, s.desired(p))
 }

@@ -28,8 +28,8 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelinediscoveries/status,verbs=update
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelines,verbs=get;list;watch;create;patch;delete
 
-// maxAdoptedAge is the maximum age of the pipeline list when a discovery in Adopt mode creates Pipelines. With an older list, the new
-// Pipelines could revert recent changes in Fleet Management.
+// maxAdoptedAge limits the age of the pipeline list that a discovery uses to create Pipelines in Adopt mode. Pipelines created from an
+// older list could revert recent changes in Fleet Management.
 const maxAdoptedAge = 30 * time.Second
 
 var discoveredPipeline = discoveredKind{
@@ -47,7 +47,7 @@ var discoveredPipeline = discoveredKind{
 	truncatedReason:        fleetmanagementv1alpha1.ReasonConflictListTruncated,
 }
 
-// PipelineDiscoverySyncer creates Pipelines for existing pipelines and does not write to Fleet Management.
+// PipelineDiscoverySyncer creates Pipeline resources for the pipelines in Fleet Management. It never writes to Fleet Management.
 type PipelineDiscoverySyncer struct {
 	discoverer
 	pipelines *PipelineSyncer
@@ -90,7 +90,7 @@ func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1
 	if errors.Is(failure, lifecycle.ErrPending) {
 		return lifecycle.Outcome{}, failure
 	}
-	if len(plan.Changes) > 0 { // the status describes the state after the changes
+	if len(plan.Changes) > 0 { // plan again so that the status reflects the changes
 		if plan, err = s.plan(ctx, d, run, run.interval); err != nil {
 			return lifecycle.Outcome{}, err
 		}
@@ -109,8 +109,8 @@ func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1
 	})
 }
 
-// plan compares the pipelines in Fleet Management with the Pipelines in the target namespace. maxAge is the maximum age of the pipeline
-// list.
+// plan compares the pipelines in Fleet Management with the Pipelines in the target namespace. If the inventory is older than maxAge, plan
+// refreshes it first.
 func (s *PipelineDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv1alpha1.PipelineDiscovery, run *discoveryRun, maxAge time.Duration) (discovery.Plan, error) {
 	if err := s.pipelines.ensureListed(ctx, maxAge); err != nil {
 		return discovery.Plan{}, requestFailed(err, fleetmanagementv1alpha1.ReasonListPipelinesFailed, "listing the pipelines in Fleet Management")
@@ -143,8 +143,8 @@ func (s *PipelineDiscoverySyncer) exists(ctx context.Context, id string) (bool, 
 	return exists, err
 }
 
-// newDiscoveredPipeline returns a Pipeline with a live pipeline's contents. The Pipeline is a mirror if the import mode is not Adopt, or if
-// Grafana itself manages the live pipeline.
+// newDiscoveredPipeline builds a Pipeline from live. The Pipeline is a mirror if mode is not Adopt or if Grafana itself manages the
+// pipeline.
 func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alpha1.ImportMode) *fleetmanagementv1alpha1.Pipeline {
 	p := &fleetmanagementv1alpha1.Pipeline{Spec: fleetmanagementv1alpha1.PipelineSpec{
 		Name: live.Name, Contents: live.Contents, Matchers: live.Matchers, Enabled: &live.Enabled, ConfigType: live.ConfigType,
@@ -161,8 +161,8 @@ func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alph
 	return p
 }
 
-// discoveryThatDeletes returns the namespace and name of the PipelineDiscovery that would delete a Pipeline if its pipeline were deleted in
-// Fleet Management, or an empty string.
+// discoveryThatDeletes looks up the PipelineDiscovery that created p. If that discovery's onPipelineRemoved policy is Delete, it returns
+// the discovery's namespace and name. Otherwise, it returns an empty string.
 func (s *PipelineSyncer) discoveryThatDeletes(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) string {
 	key := discoveredPipeline.createdBy(p)
 	if key.Name == "" {

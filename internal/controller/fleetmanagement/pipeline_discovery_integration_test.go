@@ -239,7 +239,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 })
 
 var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipelines", func() {
-	// discovered returns an environment with n adopted pipelines, and their names.
+	// discovered returns an environment with n adopted pipelines. It also returns the pipeline names.
 	discovered := func(ctx SpecContext, n int) (*pipelineDiscoveryEnvironment, []string) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(n)
@@ -305,7 +305,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
 		expectUnchanged(ctx, env, names)
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(Equal("True/RemovalSuspended"))
-		Expect(env.discoveryMessage(ctx)).To(ContainSubstring("no longer contains 10 of the 20 pipelines of this discovery"))
+		Expect(env.discoveryMessage(ctx)).To(ContainSubstring("no longer contains 10 of this discovery's 20 pipelines"))
 		Expect(env.fleet.Count("GetPipeline")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 10, "False/ReadOnly": 10}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })
@@ -386,7 +386,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 		env.fleet.DeletePipeline("p02")
 		release := make(chan struct{})
 		env.fleet.Fail(fleetserver.Rule{Procedure: "GetPipeline", Respond: fleetserver.Hold(release)})
-		env.clock.Step(untilNextDiscovery) // without waiting for the request
+		env.clock.Step(untilNextDiscovery) // advanceClock would block on the held request
 		triggerReconciliation(env.discovery)
 		Eventually(func() int { return env.fleet.Count("GetPipeline") }).Should(Equal(1))
 		env.fleet.PutPipeline(missing)

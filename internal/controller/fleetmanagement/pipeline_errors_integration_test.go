@@ -60,11 +60,11 @@ func entries() []TableEntry {
 	return all
 }
 
-// expectReportedOnce asserts that further reconciliations of a failing Pipeline do not update its status. During a pause, reconciliations
-// also send no requests to Fleet Management.
+// expectReportedOnce asserts that further reconciliations of a failing Pipeline leave its status unchanged. If c.isRetried is false, it
+// also asserts that they send no requests to Fleet Management.
 func (env *environment) expectReportedOnce(name string, c errorCase) {
 	GinkgoHelper()
-	env.reconcilePipelines(name) // during a pause, the message differs from the first error
+	env.reconcilePipelines(name) // the message changes once requests are paused
 	writes, requests := env.writes(), len(env.fleetRequests())
 	env.reconcilePipelines(name, name)
 	Expect(env.writes().Since(writes)).To(BeEmpty(), "writes to the API server")
@@ -73,7 +73,7 @@ func (env *environment) expectReportedOnce(name string, c errorCase) {
 	}
 }
 
-// endErrors makes Fleet Management available again and reconciles the Pipeline after the pause.
+// endErrors clears the injected faults, advances the clock by pause and triggers a reconciliation of the named Pipeline.
 func (env *environment) endErrors(name string, pause time.Duration) {
 	GinkgoHelper()
 	env.fleet.ClearFaults()
@@ -81,8 +81,8 @@ func (env *environment) endErrors(name string, pause time.Duration) {
 	triggerReconciliation(env.newPipeline(name))
 }
 
-// waitForNewList waits until Candor has listed the pipelines again. Candor needs a new list only after a credential or URL error because
-// the corrected settings may point to another stack.
+// waitForNewList waits for the list request that follows a credential or URL error. Candor sends this request because the corrected
+// settings may point to another stack. For other errors, waitForNewList returns immediately.
 func (env *environment) waitForNewList(c errorCase) {
 	GinkgoHelper()
 	if c.reason != fleetmanagementv1alpha1.ReasonAuthFailed && c.reason != fleetmanagementv1alpha1.ReasonBaseURLWrong {
@@ -349,7 +349,7 @@ var _ = Describe("A Pipeline after a failed request", func() {
 	)
 })
 
-// rejectStatusUpdates returns a transport that fails status updates while during returns true.
+// rejectStatusUpdates returns a transport wrapper that fails status updates whenever the during callback returns true.
 func rejectStatusUpdates(during func() bool, code int, reason metav1.StatusReason) func(http.RoundTripper) http.RoundTripper {
 	return func(next http.RoundTripper) http.RoundTripper {
 		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {

@@ -33,7 +33,7 @@ var pipelineWrites = []string{"CreatePipeline", "UpdatePipeline", "UpsertPipelin
 
 type pipelineOption = func(*fleetmanagementv1alpha1.Pipeline)
 
-// newPipeline returns a Pipeline in the spec's namespace.
+// newPipeline returns a Pipeline in the test namespace.
 func (env *environment) newPipeline(name string, change ...pipelineOption) *fleetmanagementv1alpha1.Pipeline {
 	p := &fleetmanagementv1alpha1.Pipeline{
 		ObjectMeta: metav1.ObjectMeta{Namespace: env.namespace, Name: name},
@@ -78,7 +78,7 @@ func (env *environment) deletePipelines(ctx context.Context, names ...string) {
 	}
 }
 
-// getPipeline returns a Pipeline, or nil if it does not exist.
+// getPipeline returns the named Pipeline, or nil if it does not exist.
 func (env *environment) getPipeline(ctx context.Context, name string) *fleetmanagementv1alpha1.Pipeline {
 	GinkgoHelper()
 	env.waitUntilIdle()
@@ -96,7 +96,7 @@ func (env *environment) pipelineStatus(ctx context.Context, name string) fleetma
 	return fleetmanagementv1alpha1.PipelineStatus{}
 }
 
-// pipelineCondition returns a function that reads a condition of a Pipeline as STATUS/REASON.
+// pipelineCondition returns a function that reads the given condition from a Pipeline and formats it as STATUS/REASON.
 func (env *environment) pipelineCondition(ctx context.Context, name, condition string) func() string {
 	return func() string { return conditionOf(env.pipelineStatus(ctx, name).Conditions, condition) }
 }
@@ -130,7 +130,7 @@ func (env *environment) reconcilePipelines(names ...string) {
 	}
 }
 
-// expectNoPipelineWrites asserts that do changes no pipelines in Fleet Management.
+// expectNoPipelineWrites calls do and asserts that no pipelines are written to Fleet Management.
 func (env *environment) expectNoPipelineWrites(do func()) {
 	GinkgoHelper()
 	env.waitUntilIdle()
@@ -149,7 +149,7 @@ func (env *environment) pollPipelines() {
 	Expect(env.fleet.Count("ListPipelines")).To(BeNumerically(">", before))
 }
 
-// remotePipeline returns a pipeline in Fleet Management, or nil if it does not exist.
+// remotePipeline looks up a pipeline in Fleet Management. It returns nil if the pipeline does not exist.
 func (env *environment) remotePipeline(idOrName string) *pipelinev1.Pipeline {
 	env.waitUntilIdle()
 	return env.fleet.Pipeline(idOrName)
@@ -170,7 +170,8 @@ func (env *environment) remotePipelineNames() []string {
 	return all
 }
 
-// addRemotePipeline creates an unmanaged pipeline in Fleet Management, with the same spec as newPipeline, and returns its ID.
+// addRemotePipeline creates an unmanaged pipeline in Fleet Management and returns its ID. The contents and matchers default to those that
+// newPipeline uses.
 func (env *environment) addRemotePipeline(name string, change ...func(*pipelinev1.Pipeline)) string {
 	p := &pipelinev1.Pipeline{Name: name, Contents: contents, Matchers: []string{`env="prod"`}}
 	for _, c := range change {
@@ -535,7 +536,7 @@ var _ = Describe("The name of a pipeline", func() {
 		env := newEnvironment(ctx)
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared")), env.newPipeline("two"))
-		inUse := MatchError(ContainSubstring("the Pipeline " + env.namespace + "/one uses this name"))
+		inUse := MatchError(ContainSubstring("Pipeline " + env.namespace + "/one already uses this name"))
 		Expect(user.Create(ctx, env.newPipeline("three", withName("shared")), client.DryRunAll)).To(inUse)
 		Expect(user.Patch(ctx, env.newPipeline("two"), mergePatch(`{"spec": {"name": "shared"}}`))).To(inUse)
 	})
@@ -566,7 +567,7 @@ var _ = Describe("The name of a pipeline", func() {
 })
 
 var _ = Describe("Collectors that run a Pipeline", func() {
-	// start starts a manager with four collectors, three of which match the "web" Pipeline.
+	// start registers four collectors and starts the manager. Three of the collectors match the "web" Pipeline.
 	start := func(ctx SpecContext, change ...func(*fleetserver.Options)) *environment {
 		env := newEnvironment(ctx, change...)
 		env.options.Fleet.CollectorPollInterval = time.Minute

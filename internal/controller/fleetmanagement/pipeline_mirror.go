@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// mirrorOwner is the field owner of the spec fields that are copied from Fleet Management.
+// mirrorOwner is the field manager used when copying a pipeline into a mirror's spec.
 const mirrorOwner = client.FieldOwner("candor-mirror")
 
 // syncMirror copies a pipeline from Fleet Management into a mirror's spec. If the mirror previously managed the pipeline, syncMirror also
@@ -55,7 +55,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	if !exists {
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Status: metav1.ConditionFalse, Message: s.missingMessage(p)}, nil
 	}
-	// Check the matchers in Fleet Management because the spec still contains the previous copy.
+	// Check the live matchers, because the copy in the spec may be outdated.
 	if err := s.Tenancy.checkMatchers(ctx, p.Namespace, live.Matchers); err != nil {
 		return lifecycle.Outcome{}, err
 	}
@@ -64,20 +64,20 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	if len(pipelines.Diff(shown, remote)) == 0 {
 		p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(remote), true
 		recordPipeline(&p.Status, live)
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Message: "The spec is a copy of pipeline " + live.ID + "."}, nil
+		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Message: "The spec is a copy of Fleet Management pipeline " + live.ID + "."}, nil
 	}
 	if last := p.Status.SyncedHash; last != "" && last != pipelines.Hash(shown) && last != pipelines.Hash(pipelines.Desired(p, p.Status.SyncedName)) {
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Status: metav1.ConditionFalse,
-			Message: "The spec of this mirror was edited, which has no effect in Fleet Management. Revert the edit, or set the annotation " +
-				fleetmanagementv1alpha1.AnnotationImportMode + " to " + fleetmanagementv1alpha1.ImportModeAdopt + " to manage the pipeline.",
+			Message: "The spec of this mirror was edited, which has no effect in Fleet Management. Revert the edit, or set the " +
+				fleetmanagementv1alpha1.AnnotationImportMode + " annotation to " + fleetmanagementv1alpha1.ImportModeAdopt + " to manage the pipeline.",
 		}, nil
 	}
 	return lifecycle.Outcome{}, s.copySpec(ctx, p, live)
 }
 
-// checkFormerMirror returns a fault if p was a mirror and its import mode is not adopt. Without this check, removing the annotation would
-// adopt the pipeline, because a mirror's spec always matches its pipeline.
+// checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to adopt. A mirror's spec matches
+// its pipeline, so without this check, simply removing the annotation would trigger an adoption.
 func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 	ready := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 	if ready == nil || ready.Reason != fleetmanagementv1alpha1.ReasonReadOnly && ready.Reason != fleetmanagementv1alpha1.ReasonMirrorEdited ||
@@ -85,11 +85,12 @@ func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 		return nil
 	}
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Err: fmt.Errorf(
-		"the Pipeline was a mirror: set its %s annotation to %s to manage the pipeline, or to %s to restore the mirror",
+		"this Pipeline was previously a mirror: set its %s annotation to %s to manage the pipeline, or to %s to restore the mirror",
 		fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt, fleetmanagementv1alpha1.ImportModeReadOnly)}
 }
 
-// mirrored finds a mirror's pipeline by the ID in the annotation or the status, or by name if both are empty.
+// mirrored returns the pipeline that p mirrors. It prefers the ID in p's annotation to the ID in p's status. If neither is set, it looks up
+// the pipeline by name.
 func (s *PipelineSyncer) mirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, bool) {
 	if id := cmp.Or(p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID], p.Status.ID); id != "" {
 		return s.Inventory.Get(id)
@@ -103,12 +104,12 @@ func (s *PipelineSyncer) mirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetcli
 func (s *PipelineSyncer) missingMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 	annotation := fleetmanagementv1alpha1.AnnotationPipelineID
 	if id := cmp.Or(p.Annotations[annotation], p.Status.ID); id != "" {
-		return fmt.Sprintf("Fleet Management has no pipeline with the ID %q. Correct the annotation %s, or delete the Pipeline.", id, annotation)
+		return fmt.Sprintf("Fleet Management has no pipeline with the ID %q. Correct the %s annotation, or delete the Pipeline.", id, annotation)
 	}
-	return fmt.Sprintf("Fleet Management has no pipeline named %q. Set the annotation %s to the pipeline's ID.", s.name(p), annotation)
+	return fmt.Sprintf("Fleet Management has no pipeline named %q. Set the %s annotation to the pipeline's ID.", s.name(p), annotation)
 }
 
-// copySpec copies a live pipeline to a mirror's spec. The change triggers another reconciliation, which updates the status.
+// copySpec copies live into p's spec. The change triggers another reconciliation, which updates the status.
 func (s *PipelineSyncer) copySpec(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) error {
 	matchers := make([]any, 0, len(live.Matchers))
 	for _, m := range live.Matchers {

@@ -26,7 +26,7 @@ const (
 	defaultDriftInterval = 5 * time.Minute
 	// failedListDelay is the minimum time between a failed list request and the next list request.
 	failedListDelay = 10 * time.Second
-	// orphanedPolls is the number of consecutive polls after which an orphaned pipeline is deleted.
+	// orphanedPolls is the number of consecutive polls that must find a pipeline orphaned before it is deleted.
 	orphanedPolls = 2
 )
 
@@ -50,8 +50,8 @@ func NewPipelineInventory(list func(context.Context) ([]fleetclient.Pipeline, er
 	}
 }
 
-// delayAfterFailure returns a list function that repeats the last error for failedListDelay. Otherwise, each Pipeline would cause a request
-// after a failure. The returned function must not be called concurrently.
+// delayAfterFailure wraps list so that, after a failure, calls return the cached error until failedListDelay has elapsed. This stops every
+// Pipeline from retrying the request separately. The returned function is not safe for concurrent use.
 func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error), c clock.PassiveClock) func(context.Context) ([]fleetclient.Pipeline, error) {
 	var failed error
 	var since time.Time
@@ -61,7 +61,8 @@ func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error
 		}
 		all, err := list(ctx)
 		failed = nil
-		// After a Wait fault, the client itself delays requests. A canceled request is not a server failure.
+		// Cache only retryable server failures. The client already pauses after a Wait fault, and a canceled request is not a server
+		// failure.
 		if err != nil && fault.Of(err, "").Kind == fault.Retry && ctx.Err() == nil && !errors.Is(err, fleetclient.ErrOtherStack) {
 			failed, since = err, c.Now()
 		}
@@ -72,7 +73,7 @@ func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error
 // pipelinePoller lists the pipelines and the collectors at regular intervals, and enqueues all Pipelines after each list.
 type pipelinePoller struct {
 	*PipelineSyncer
-	// orphaned counts the consecutive polls in which each pipeline was orphaned, keyed by ID.
+	// orphaned maps a pipeline's ID to the number of consecutive polls that have found it orphaned.
 	orphaned                        map[string]int
 	pipelineLogger, collectorLogger listLogger
 }
@@ -120,14 +121,14 @@ func (p *pipelinePoller) poll(ctx context.Context, list func(context.Context) er
 	p.deleteOrphans(ctx, p.enqueueAll(ctx))
 }
 
-// Recovered enqueues all Pipelines without blocking. The first reconciliation then lists the pipelines again. Call it when the credentials
-// have changed or are accepted again.
+// Recovered invalidates the inventory and enqueues all Pipelines. It does not block. Call it when the credentials change or start working
+// again.
 func (s *PipelineSyncer) Recovered() {
 	s.Inventory.Forget()
 	signal(s.recovered)
 }
 
-// ensureListed lists the pipelines and enqueues all Pipelines if the last list is older than age.
+// ensureListed refreshes the inventory if it is older than age. After a refresh, it enqueues all Pipelines.
 func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) error {
 	listed, err := s.Inventory.EnsureWithin(ctx, age)
 	if listed {
@@ -136,8 +137,8 @@ func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) er
 	return err
 }
 
-// enqueueAll returns all Pipelines and enqueues those that have not been rejected. The Pipelines belong to the cache and must not be
-// modified.
+// enqueueAll enqueues every Pipeline that has not been rejected. It returns all Pipelines, including the rejected ones. They belong to the
+// cache and must not be modified.
 func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alpha1.Pipeline {
 	var list fleetmanagementv1alpha1.PipelineList
 	if err := s.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
@@ -154,8 +155,9 @@ func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alph
 	return list.Items
 }
 
-// deleteOrphans counts this cluster's pipelines whose Pipelines no longer exist, and deletes them if GCOrphans is set. If the cluster has
-// no Pipelines at all, nothing is deleted, because the Pipelines have probably not been restored from a backup yet.
+// deleteOrphans counts the pipelines that belong to this cluster but no longer have a Pipeline resource. If GCOrphans is set, it also
+// deletes them. If existing is empty, no pipeline counts as an orphan, because the cluster is probably waiting to be restored from a
+// backup.
 func (p *pipelinePoller) deleteOrphans(ctx context.Context, existing []fleetmanagementv1alpha1.Pipeline) {
 	owners := make(map[types.NamespacedName]bool, len(existing))
 	for i := range existing {

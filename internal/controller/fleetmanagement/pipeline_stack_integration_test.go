@@ -13,10 +13,11 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 
-// otherPipelineID is the ID of the first pipeline in every stack, so after switching stacks, the ID in a status refers to another pipeline.
+// otherPipelineID is the ID that every fake stack assigns to its first pipeline. After a switch to another stack, the ID in a Pipeline's
+// status therefore refers to an unrelated pipeline.
 const otherPipelineID = "1001"
 
-// newStack returns another stack with an unmanaged pipeline.
+// newStack starts a second stack that contains one unmanaged pipeline.
 func (env *environment) newStack(name string) *fleetserver.Server {
 	GinkgoHelper()
 	env.username = "456"

@@ -34,7 +34,7 @@ type PolicySyncer struct {
 	// Client reads from a cache.
 	Client    client.Reader
 	Selectors *Selectors
-	// Known, if set, returns an error until the collectors have been listed.
+	// Known returns an error if the collectors have not been listed yet. The field is optional.
 	Known func() error
 	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy
@@ -70,9 +70,9 @@ func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Remo
 		return lifecycle.Outcome{}, err
 	}
 	if violation := rules.CheckSelector(p.Spec.Selector.Matchers, p.Spec.Selector.CollectorIDs); violation != nil {
-		message := "Candor does not set this policy's attributes. "
+		message := "This policy's attributes will not be set. "
 		if rules.InvalidPolicies() != nil {
-			message = "Candor changes no attributes in this namespace. "
+			message = "Attribute changes in this namespace are suspended. "
 		}
 		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonTenantForbidden, Status: metav1.ConditionFalse, Message: message + violation.Error()}, nil
 	}
@@ -123,7 +123,7 @@ func (s *PolicySyncer) setTruncated(p *fleetmanagementv1alpha1.RemoteAttributePo
 	}
 	if matched > maxMatchedIDs {
 		c.Status, c.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonMatchedIDsTruncated
-		c.Message = fmt.Sprintf("status.matchedCollectorIDs contains the first %d of %d IDs. All selected collectors get the attributes.", maxMatchedIDs, matched)
+		c.Message = fmt.Sprintf("status.matchedCollectorIDs contains the first %d of %d IDs. The policy still applies to all selected collectors.", maxMatchedIDs, matched)
 	}
 	lifecycle.SetCondition(p, s.Clock.Now(), c)
 }

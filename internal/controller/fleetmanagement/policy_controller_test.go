@@ -26,7 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// policyFixture reconciles a policy in a namespace with Collectors.
+// policyFixture reconciles a RemoteAttributePolicy against a set of Collectors.
 type policyFixture struct {
 	client client.Client
 	// listErr is returned when Collectors are listed.

@@ -25,8 +25,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
 
-// Selectors compiles the selector of each RemoteAttributePolicy and ExternalAttributeSync once per generation. The zero value is ready to
-// use. Selectors is safe for concurrent use.
+// Selectors caches the compiled selectors of RemoteAttributePolicies and ExternalAttributeSyncs. Each selector is compiled once per
+// generation. The zero value is ready to use. Selectors is safe for concurrent use.
 type Selectors struct {
 	mu       sync.Mutex
 	compiled map[types.UID]compiledSelector
@@ -44,7 +44,7 @@ type selector struct {
 	includeRemoteAttributes bool
 }
 
-// get returns an object's selector. The error lists every invalid matcher.
+// get returns o's compiled selector. If compilation fails, the error lists every invalid matcher.
 func (s *Selectors) get(o client.Object) (selector, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -78,7 +78,7 @@ func (s *Selectors) forget(uid types.UID) {
 	delete(s.compiled, uid)
 }
 
-// matches reports whether a registered collector matches the selector.
+// matches reports whether the collector described by f is registered and matches s.
 func (s selector) matches(f facts) bool {
 	return f.registered && s.Matches(f.id, func(key string) string {
 		if s.includeRemoteAttributes {
@@ -92,8 +92,8 @@ func (s selector) matches(f facts) bool {
 type facts struct {
 	id         string
 	registered bool
-	// local holds the attributes that the collector reports. others contains the remote attributes without Candor's changes so that these
-	// changes cannot affect the selection.
+	// local holds the attributes that the collector reports. others holds the remote attributes set by other clients. Candor's own changes
+	// are excluded so that they cannot affect the selection.
 	local, others map[string]string
 }
 
@@ -109,7 +109,6 @@ func (f facts) equal(g facts) bool {
 	return f.id == g.id && f.registered == g.registered && maps.Equal(f.local, g.local) && maps.Equal(f.others, g.others)
 }
 
-// factsFromStatus returns the facts about a collector from its Collector's status.
 func factsFromStatus(c *fleetmanagementv1alpha1.Collector) facts {
 	return facts{
 		id: c.Spec.ID, registered: c.Status.Registered, local: c.Status.LocalAttributes,
@@ -117,7 +116,7 @@ func factsFromStatus(c *fleetmanagementv1alpha1.Collector) facts {
 	}
 }
 
-// factsFromFleet returns the facts about a collector from Fleet Management. owned contains the attributes that Candor set.
+// factsFromFleet builds facts from live. owned lists the attributes that Candor has set.
 func factsFromFleet(live fleetclient.Collector, owned []fleetmanagementv1alpha1.AttributeOwner) facts {
 	others := live.RemoteAttributes
 	if len(owned) > 0 {
@@ -129,7 +128,8 @@ func factsFromFleet(live fleetclient.Collector, owned []fleetmanagementv1alpha1.
 	return facts{id: live.ID, registered: true, local: live.LocalAttributes, others: withPreviousValues(others, owned)}
 }
 
-// withPreviousValues adds the values that Candor has overwritten to the attributes set by other clients.
+// withPreviousValues returns the attributes in others, plus the original value of each attribute that Candor has overwritten. It does not
+// modify others.
 func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner) map[string]string {
 	var all map[string]string
 	for _, owner := range owned {
@@ -148,12 +148,12 @@ func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha
 	return all
 }
 
-// matchDelay is the time between a change to a Collector and the reconciliation of the resources that select it. Changes to thousands of
-// Collectors then cause only one reconciliation.
+// matchDelay is how long to wait after a Collector or namespace changes before reconciling the resources that select it. The delay
+// coalesces a burst of changes into one reconciliation.
 const matchDelay = time.Second
 
-// enqueueSelecting enqueues the objects of a kind whose selector starts or stops matching a Collector because of a change. list is an empty
-// list of the kind.
+// enqueueSelecting returns a handler for Collector events. The handler enqueues each object whose selector starts or stops matching the
+// Collector. list must be an empty list of the kind to enqueue.
 func (s *Selectors) enqueueSelecting(reader client.Reader, list client.ObjectList) handler.Funcs {
 	enqueue := func(ctx context.Context, q requests, before, after *fleetmanagementv1alpha1.Collector) {
 		var oldFacts, newFacts facts

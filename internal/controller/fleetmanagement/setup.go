@@ -35,7 +35,8 @@ const (
 	maxBackoff = 5 * time.Minute
 )
 
-// builderFor returns a builder that watches a kind for changes to the spec and to the cached annotations.
+// builderFor returns a controller builder for object's kind. The controller reconciles a resource when its spec or cached annotations
+// change.
 func builderFor(mgr manager.Manager, options controller.Options, name string, object client.Object) *builder.Builder {
 	if options.RateLimiter == nil {
 		options.RateLimiter = workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minBackoff, maxBackoff)
@@ -43,8 +44,8 @@ func builderFor(mgr manager.Manager, options controller.Options, name string, ob
 	return lifecycle.BuilderFor(mgr, options, name, object, predicate.AnnotationChangedPredicate{})
 }
 
-// reconcilerFor returns a lifecycle.Reconciler that counts reconciliations by reason. changed returns the timestamp for
-// fleet_resource_sync_age_seconds and can be nil.
+// reconcilerFor wraps s in a reconciler that counts reconciliations by reason. If changed is not nil, it supplies the timestamp for
+// fleet_resource_sync_age_seconds.
 func reconcilerFor[T lifecycle.Object](mgr manager.Manager, c clock.PassiveClock, s lifecycle.Syncer[T], kind, finalizer string, m *Metrics,
 	changed func(T) *metav1.Time,
 ) reconcile.Reconciler {
@@ -61,12 +62,13 @@ func complete(b *builder.Builder, r reconcile.Reconciler, name string) error {
 	return nil
 }
 
-// countingReconciler counts the reconciliations of a kind by their reason.
+// countingReconciler wraps a reconciler and counts its reconciliations by reason.
 type countingReconciler[T lifecycle.Object] struct {
 	kind    string
 	metrics *Metrics
 	clock   clock.PassiveClock
-	// changed, if set, returns the time of the last change or heartbeat in Fleet Management, or of the last successful fetch or discovery.
+	// changed, if set, returns the timestamp for fleet_resource_sync_age_seconds. Depending on the kind, this is the time of the last
+	// remote change, heartbeat, successful fetch or successful discovery.
 	changed func(T) *metav1.Time
 	next    reconcile.ObjectReconciler[T]
 }
@@ -91,8 +93,8 @@ func (c *countingReconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Resu
 	return result, err
 }
 
-// ownQueue adds objects to a controller's queue. Objects added before the controller starts are ignored because it reconciles everything at
-// startup anyway.
+// ownQueue gives a syncer access to its controller's work queue. Requests added before the controller starts are dropped, which is safe
+// because the controller reconciles everything at startup.
 type ownQueue struct {
 	queue atomic.Pointer[requests]
 }
@@ -112,7 +114,7 @@ func (o *ownQueue) addAfter(key client.ObjectKey, wait time.Duration) {
 	}
 }
 
-// addAll adds all objects of a kind. list is an empty list of the kind.
+// addAll enqueues every object of one kind. list must be an empty list of that kind.
 func (o *ownQueue) addAll(c client.Reader, list client.ObjectList) {
 	if o.queue.Load() == nil {
 		return
@@ -122,7 +124,7 @@ func (o *ownQueue) addAll(c client.Reader, list client.ObjectList) {
 	}
 }
 
-// signal sends to a channel with a buffer of one, unless a signal is already waiting.
+// signal performs a non-blocking send on c, which must have a buffer size of one.
 func signal(c chan<- struct{}) {
 	select {
 	case c <- struct{}{}:

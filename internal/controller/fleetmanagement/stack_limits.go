@@ -15,7 +15,7 @@ import (
 
 const (
 	limitsInterval = time.Hour
-	// shareOfRateLimit is the fraction of the stack's rate limit that Candor uses so that other clients can also send requests.
+	// shareOfRateLimit is the fraction of the stack's rate limit that Candor uses. The rest is left for other clients.
 	shareOfRateLimit = 0.8
 )
 
@@ -41,7 +41,8 @@ func NewStackLimits(api LimitsAPI, c clock.WithTicker, m *Metrics) *StackLimits 
 	return &StackLimits{api: api, clock: c, metrics: m, recovered: make(chan struct{}, 1)}
 }
 
-// Recovered triggers an update of the limits because new credentials may belong to another stack. It does not block.
+// Recovered triggers an update of the limits. It does not block. Call it when the credentials change, because they may belong to a
+// different stack.
 func (l *StackLimits) Recovered() { signal(l.recovered) }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
@@ -62,13 +63,13 @@ func (l *StackLimits) Start(ctx context.Context) error {
 	}
 }
 
-// update keeps the previous limits if the request fails.
+// update fetches and applies the stack's limits. If the request fails, the previous limits remain in effect.
 func (l *StackLimits) update(ctx context.Context) {
 	if l.api.Available() != nil {
 		return
 	}
 	select {
-	case <-l.recovered: // Available calls Recovered if the credentials have changed, but this update already uses the new credentials
+	case <-l.recovered: // drop any signal triggered by Available, because this update already uses the new credentials
 	default:
 	}
 	limits, err := l.api.Limits(ctx)

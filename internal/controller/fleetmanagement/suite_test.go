@@ -38,7 +38,7 @@ import (
 	"github.com/candor-dev/candor/test/suite"
 )
 
-// All specs share an API server. Each spec has its own namespace, fake Fleet Management and manager.
+// All specs share an API server. Each spec has its own namespace, manager and fake Fleet Management server.
 var cluster *suite.Cluster
 
 // make test runs this suite in several processes.
@@ -53,13 +53,13 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 const (
 	username = "123"
 	password = "glc_secret"
-	// pollInterval is long enough that collectors are only listed when a spec advances the clock that far.
+	// pollInterval is so long that a poll happens only when a spec deliberately advances the clock to trigger one.
 	pollInterval = 24 * time.Hour
 	// timeout is much longer than necessary because the machine may be busy.
 	timeout = 5 * time.Minute
 )
 
-// environment holds the manager and the fake Fleet Management of a spec. The clock stands still until the spec advances it.
+// environment holds one spec's manager and fake Fleet Management server. Its clock is frozen until the spec advances it.
 type environment struct {
 	namespace string
 	clock     *clocktesting.FakeClock
@@ -71,7 +71,7 @@ type environment struct {
 	requests *kube.Counter
 	// wrapTransport, if set, can modify the manager's requests to the API server.
 	wrapTransport func(http.RoundTripper) http.RoundTripper
-	// missingPermission is a resource that the manager is not expected to have access to, or empty.
+	// missingPermission, if set, names a resource for which the spec expects "forbidden" errors.
 	missingPermission string
 	// manager is nil while the manager is stopped.
 	manager *suite.Manager
@@ -111,8 +111,8 @@ func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *
 	return env
 }
 
-// isExpectedInLog reports whether a log line containing "forbidden" has a cause other than a missing permission: a response from Fleet
-// Management, a TenantPolicy, or an admission webhook.
+// isExpectedInLog reports whether a log line that contains "forbidden" is expected. Expected lines come from Fleet Management,
+// TenantPolicies or admission webhooks, or mention env.missingPermission.
 func (env *environment) isExpectedInLog(line string) bool {
 	return strings.HasPrefix(line, "Request Body") || strings.HasPrefix(line, "Response Body") || strings.Contains(line, "403 Forbidden") ||
 		strings.Contains(line, fleetmanagementv1alpha1.ReasonTenantForbidden) || strings.HasPrefix(line, "wrote response webhookGroup") ||
@@ -200,7 +200,7 @@ func (env *environment) waitUntilIdle() {
 	if env.manager == nil {
 		return
 	}
-	// After a change, the manager must be inactive for several checks, since the cache delivers events in the background.
+	// The cache delivers events asynchronously, so after a change, the manager must stay idle for several consecutive checks.
 	unchanged := 0
 	Eventually(func() bool {
 		activity, isActive := env.observeActivity()
@@ -287,8 +287,8 @@ func (env *environment) advanceClock(d time.Duration) {
 	env.waitUntilIdle()
 }
 
-// eventually calls get until the returned value matches, and advances the clock by one second between calls. The methods that read the
-// state of an environment first wait until the manager is idle.
+// eventually polls get until the assertion passes, advancing the clock by one second between polls. The environment's getters wait for the
+// manager to become idle before they read any state.
 func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() T) AsyncAssertion {
 	isFirst := true
 	return Eventually(func() T {
@@ -300,8 +300,8 @@ func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() 
 	}).WithTimeout(timeout)
 }
 
-// triggerReconciliation changes the candor.dev/retry annotation on a resource, if it exists. Unlike the fleetmanagement.grafana.com retry
-// annotation, this one does not repeat fetches or rejected changes.
+// triggerReconciliation changes o's candor.dev/retry annotation. It does nothing if o does not exist. Unlike the retry annotation in
+// fleetmanagement.grafana.com, this one does not make Candor repeat fetches or resend rejected changes.
 func triggerReconciliation(o client.Object) {
 	GinkgoHelper()
 	body := fmt.Sprintf(`{"metadata": {"annotations": {"candor.dev/retry": %q}}}`, uuid.NewUUID())
@@ -337,7 +337,7 @@ func (env *environment) removeCredentials() {
 	Expect(os.RemoveAll(env.options.Fleet.CredentialsFolder)).To(Succeed())
 }
 
-// metric returns a function that reads a metric of the manager. labels holds name-value pairs.
+// metric returns a function that reads one of the manager's metrics. labels holds name-value pairs.
 func (env *environment) metric(name string, labels ...string) func() float64 {
 	return func() float64 {
 		env.waitUntilIdle()
@@ -359,7 +359,7 @@ func (env *environment) fleetRequests() []fleetserver.Call {
 	return slices.DeleteFunc(env.fleet.Calls(), func(c fleetserver.Call) bool { return c.Procedure == "GetLimits" })
 }
 
-// expectNoRequests asserts that do causes neither writes to the API server nor requests to Fleet Management.
+// expectNoRequests calls do and asserts that the manager neither writes to the API server nor sends requests to Fleet Management.
 func (env *environment) expectNoRequests(do func()) {
 	GinkgoHelper()
 	writes, requests := env.writes(), len(env.fleetRequests())
@@ -368,8 +368,8 @@ func (env *environment) expectNoRequests(do func()) {
 	Expect(env.fleetRequests()[requests:]).To(BeEmpty(), "requests to Fleet Management")
 }
 
-// events returns a function that reads the type and reason of each event in the namespace. Use it with eventually because the manager sends
-// events in the background.
+// events returns a function that reads the type and reason of each event in the namespace. Events are sent asynchronously, so poll the
+// function with the eventually helper.
 func (env *environment) events(ctx context.Context) func() []string {
 	return func() []string {
 		env.waitUntilIdle()
@@ -381,7 +381,7 @@ func (env *environment) events(ctx context.Context) func() []string {
 	}
 }
 
-// eventNotes returns a function that reads the notes of the events with the given reason. Use it with eventually.
+// eventNotes is like events, but reads the note of each event that has the given reason.
 func (env *environment) eventNotes(ctx context.Context, reason string) func() []string {
 	return func() []string {
 		env.waitUntilIdle()
@@ -404,7 +404,7 @@ func mergePatch(body string) client.Patch {
 	return client.RawPatch("application/merge-patch+json", []byte(body))
 }
 
-// conditionOf returns a condition as STATUS/REASON, or an empty string if it does not exist.
+// conditionOf formats the given condition as STATUS/REASON. It returns an empty string if the condition is missing.
 func conditionOf(conditions []metav1.Condition, conditionType string) string {
 	if c := meta.FindStatusCondition(conditions, conditionType); c != nil {
 		return string(c.Status) + "/" + c.Reason
@@ -412,7 +412,7 @@ func conditionOf(conditions []metav1.Condition, conditionType string) string {
 	return ""
 }
 
-// messageOf returns a condition's message, or an empty string if it does not exist.
+// messageOf returns the given condition's message, or an empty string if the condition is missing.
 func messageOf(conditions []metav1.Condition, conditionType string) string {
 	if c := meta.FindStatusCondition(conditions, conditionType); c != nil {
 		return c.Message

@@ -45,8 +45,8 @@ func (t *Tenancy) Rules(ctx context.Context, namespace string) (tenant.Rules, er
 	return t.rules(ctx, namespace, func(tenant.Policy) bool { return true }, tenant.ForNamespace)
 }
 
-// RulesFor returns the rules for requests from a user in a namespace. If it returns an error, callers must reject the request. A missing
-// namespace is an error only if the user is a subject of a policy.
+// RulesFor returns the rules that apply when user sends a request to namespace. If it returns an error, callers must reject the request. A
+// missing namespace is an error only if a policy lists user as a subject.
 func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error) {
 	hasUser := func(p tenant.Policy) bool { return p.HasSubject(user) }
 	return t.rules(ctx, namespace, hasUser, func(policies []tenant.Policy, labels map[string]string) tenant.Rules {
@@ -54,7 +54,8 @@ func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace stri
 	})
 }
 
-// rules calls newRules with all policies and a namespace's labels. If isRelevant returns false for all policies, everything is allowed.
+// rules builds the rules for namespace by passing all policies and the namespace's labels to newRules. If no policy satisfies isRelevant,
+// the returned rules allow everything.
 func (t *Tenancy) rules(ctx context.Context, namespace string, isRelevant func(tenant.Policy) bool,
 	newRules func([]tenant.Policy, map[string]string) tenant.Rules,
 ) (tenant.Rules, error) {
@@ -103,12 +104,12 @@ func (t *Tenancy) labels(ctx context.Context, name string) (map[string]string, e
 		UnsafeDisableDeepCopy: ptr.To(true), DisableReadYourWritesConsistency: true,
 	})
 	if err != nil {
-		return nil, readFailed("reading the labels of the namespace "+name, err)
+		return nil, readFailed("reading the labels of namespace "+name, err)
 	}
 	return namespace.Labels, nil
 }
 
-// checkMatchers returns a fault if a namespace's rules do not allow the given matchers.
+// checkMatchers returns a fault if the rules for namespace forbid the given matchers.
 func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers []string) error {
 	rules, err := t.Rules(ctx, namespace)
 	if err != nil {
@@ -117,19 +118,19 @@ func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers 
 	return forbidden(rules.CheckMatchers(matchers))
 }
 
-// checkAdoption returns a fault if a namespace's rules do not allow its Pipelines to adopt a live pipeline.
+// checkAdoption returns a fault if Pipelines in namespace are not allowed to adopt live.
 func (t *Tenancy) checkAdoption(ctx context.Context, namespace string, live fleetclient.Pipeline) error {
 	rules, err := t.Rules(ctx, namespace)
 	if err != nil {
 		return err
 	}
 	if err := rules.CheckMatchers(live.Matchers); err != nil {
-		return forbidden(fmt.Errorf("cannot adopt the existing pipeline %q with its current matchers: %w: choose another spec.name", live.Name, err))
+		return forbidden(fmt.Errorf("cannot adopt existing pipeline %q with its current matchers: %w: choose another spec.name", live.Name, err))
 	}
 	return nil
 }
 
-// forbidden returns a fault for a TenantPolicy violation, or nil if err is nil.
+// forbidden wraps err in a TenantForbidden fault. It returns nil if err is nil.
 func forbidden(err error) error {
 	if err == nil {
 		return nil

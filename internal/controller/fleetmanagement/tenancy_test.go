@@ -66,8 +66,8 @@ func namespaceOf(name, team string) *corev1.Namespace {
 	return n
 }
 
-// tenantPolicy returns a policy with the subject jane that requires the matcher team=<team>, and selects the namespaces with the label
-// team=<team>. If team is empty, the policy has no namespaceSelector.
+// tenantPolicy returns a policy for the user jane. The policy requires the matcher team=<team> and selects namespaces labeled team=<team>.
+// If team is empty, it has no namespaceSelector.
 func tenantPolicy(name, team string) *fleetmanagementv1alpha1.TenantPolicy {
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), Generation: 1}}
 	p.Spec.Subjects = []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "jane"}}
@@ -121,7 +121,7 @@ func TestUsersWithoutPoliciesAreAllowedInMissingNamespaces(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(rules.HasPolicies()).To(BeFalse())
 	_, err = b.RulesFor(t.Context(), tenant.User{Name: "jane"}, "team-c")
-	g.Expect(err).To(MatchError(ContainSubstring("reading the labels of the namespace team-c")), "a policy can apply to the user in this namespace")
+	g.Expect(err).To(MatchError(ContainSubstring("reading the labels of namespace team-c")), "a policy can apply to the user in this namespace")
 }
 
 func TestPoliciesAreCompiledOncePerGeneration(t *testing.T) {
@@ -149,7 +149,7 @@ func TestReadErrorsDenyRequests(t *testing.T) {
 		want      string
 	}{
 		"policies":  {"team-b", errors.New("no cache"), "listing the TenantPolicies: no cache"},
-		"namespace": {"team-c", nil, "reading the labels of the namespace team-c"},
+		"namespace": {"team-c", nil, "reading the labels of namespace team-c"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

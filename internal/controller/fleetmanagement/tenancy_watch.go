@@ -22,11 +22,11 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// listRequests returns a request for each object of a kind in a namespace.
+// listRequests returns a reconcile request for each of a controller's objects in namespace.
 type listRequests func(ctx context.Context, namespace string) []reconcile.Request
 
-// watch makes a controller reconcile the objects in a namespace when the TenantPolicies for the namespace change. If t is nil, watch does
-// nothing.
+// watch adds TenantPolicy and Namespace watches to b. When the policies for a namespace change, the objects in that namespace are
+// reconciled. If t is nil, watch returns b unchanged.
 func (t *Tenancy) watch(b *builder.Builder, list listRequests) *builder.Builder {
 	if t == nil {
 		return b
@@ -38,7 +38,8 @@ func (t *Tenancy) watch(b *builder.Builder, list listRequests) *builder.Builder 
 
 type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// policyChanged enqueues the objects in all namespaces that a policy applies to before or after the change.
+// policyChanged returns a handler for TenantPolicy events. The handler enqueues the objects in every namespace that the old or new version
+// of the policy selects.
 func (t *Tenancy) policyChanged(list listRequests) handler.EventHandler {
 	enqueue := func(ctx context.Context, q requests, objects ...client.Object) {
 		namespaces, err := listNamespaces(ctx, t.Client)
@@ -62,8 +63,9 @@ func (t *Tenancy) policyChanged(list listRequests) handler.EventHandler {
 	}
 }
 
-// namespaceChanged enqueues the objects in a namespace if a label change affects which TenantPolicies select it. New namespaces are
-// ignored: reconciliations that fail because the namespace is not cached yet are retried anyway.
+// namespaceChanged returns a handler for Namespace updates. If a label change affects which TenantPolicies select a namespace, the handler
+// enqueues that namespace's objects. Create events are ignored, because a reconciliation that runs before its namespace is cached fails and
+// is retried anyway.
 func (t *Tenancy) namespaceChanged(list listRequests) handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
 		before, after := e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()
@@ -98,8 +100,7 @@ func listNamespaces(ctx context.Context, reader client.Reader) ([]metav1.Partial
 	return list.Items, err
 }
 
-// CompactNamespace removes all metadata from a Namespace except its name, UID, resourceVersion and labels. It is a cache transform
-// function.
+// CompactNamespace is a cache transform that reduces a Namespace's metadata to its name, UID, resourceVersion and labels.
 func CompactNamespace(o any) (any, error) {
 	if namespace, ok := o.(*metav1.PartialObjectMetadata); ok {
 		namespace.ObjectMeta = metav1.ObjectMeta{

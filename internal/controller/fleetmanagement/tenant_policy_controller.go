@@ -27,7 +27,8 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=tenantpolicies/status,verbs=update
 // +kubebuilder:rbac:groups="",resources=namespaces,verbs=get;list;watch
 
-// TenantPolicySyncer validates TenantPolicies, and reports their subject and namespace counts. Tenancy enforces the policies.
+// TenantPolicySyncer validates TenantPolicies and reports how many subjects and namespaces each one covers. Enforcement is handled by
+// Tenancy.
 type TenantPolicySyncer struct {
 	// Client reads from a cache.
 	Client  client.Reader
@@ -50,7 +51,7 @@ func SetupTenantPolicies(mgr manager.Manager, options controller.Options, s *Ten
 	return complete(b, r, "tenantpolicy")
 }
 
-// namespaceChanged enqueues the policies that start or stop selecting a namespace when it changes.
+// namespaceChanged returns a handler for Namespace events. The handler enqueues each policy that starts or stops selecting the namespace.
 func (s *TenantPolicySyncer) namespaceChanged() handler.Funcs {
 	return handler.Funcs{
 		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) { s.enqueue(ctx, q, nil, e.Object) },
@@ -94,7 +95,7 @@ func (s *TenantPolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha
 	if err != nil {
 		return lifecycle.Outcome{}, &fault.Fault{
 			Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonParseError,
-			Err: fmt.Errorf("the policy is invalid, so Candor rejects all requests from its subjects: %w", err),
+			Err: fmt.Errorf("the policy is invalid, so Candor will reject all requests from its subjects: %w", err),
 		}
 	}
 	reason := fleetmanagementv1alpha1.ReasonValid
@@ -111,7 +112,7 @@ func (s *TenantPolicySyncer) message(p *fleetmanagementv1alpha1.TenantPolicy, ma
 	}
 	switch {
 	case !s.Enforced:
-		return message + " as soon as --enable-tenant-policy-enforcement is set. Until then, the policy has no effect."
+		return message + " once --enable-tenant-policy-enforcement is set. Until then, the policy has no effect."
 	case p.Spec.NamespaceSelector == nil:
 		return message + ". Without spec.namespaceSelector, the policy does not apply to existing resources."
 	default:

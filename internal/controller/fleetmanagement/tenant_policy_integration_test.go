@@ -34,7 +34,8 @@ func newTenantEnvironment(ctx context.Context) *environment {
 	return env
 }
 
-// enforceTenantPolicies enables enforcement for the next start and gives the namespace a label that newTenantPolicy selects.
+// enforceTenantPolicies labels the test namespace so that newTenantPolicy selects it. It also enables enforcement, which takes effect when
+// the manager next starts.
 func (env *environment) enforceTenantPolicies(ctx context.Context) {
 	GinkgoHelper()
 	env.options.Fleet.EnforceTenantPolicies = true
@@ -65,7 +66,7 @@ func (env *environment) createOtherNamespace(ctx context.Context) string {
 
 type tenantPolicyOption = func(*fleetmanagementv1alpha1.TenantPolicySpec)
 
-// newTenantPolicy returns a TenantPolicy that requires the matcher team="a" in the spec's namespace.
+// newTenantPolicy returns a TenantPolicy that selects the test namespace and requires the matcher team="a".
 func (env *environment) newTenantPolicy(name string, change ...tenantPolicyOption) *fleetmanagementv1alpha1.TenantPolicy {
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: env.namespace + "-" + name}}
 	p.Spec = fleetmanagementv1alpha1.TenantPolicySpec{
@@ -190,7 +191,7 @@ var _ = Describe("A TenantPolicy", func() {
 		env.create(ctx, env.newTenantPolicy("p"))
 		env.startManager(ctx)
 		eventually(env, env.tenantPolicyStatus(ctx, "p")).Should(HavePrefix("True/NotEnforced True/NotEnforced"))
-		Expect(env.tenantPolicyMessage(ctx, "p")).To(HaveSuffix("as soon as --enable-tenant-policy-enforcement is set. Until then, the policy has no effect."))
+		Expect(env.tenantPolicyMessage(ctx, "p")).To(HaveSuffix("once --enable-tenant-policy-enforcement is set. Until then, the policy has no effect."))
 	})
 
 	It("reports invalid fields until they are fixed", func(ctx SpecContext) {
@@ -318,12 +319,12 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(withRack(map[string]string{"tier": "gold", "owner": "anna", "rack": "7"})))
 		policy, keys := "TenantPolicy "+env.newTenantPolicy("p").Name+": ", "only these attributes are allowed: owner, rack, tier"
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(Equal("These attributes are not set: " +
-			`"cost" of ExternalAttributeSync ` + env.namespace + "/inventory: " + policy + keys + ", " +
-			`"team" of Collector ` + env.namespace + "/edge: " + policy + keys + ", " +
-			`"env" of RemoteAttributePolicy ` + env.namespace + "/keys: " + policy + keys + ", " +
-			`"owner" of RemoteAttributePolicy ` + env.namespace + "/values: " + policy + "the value must match a.*, " +
-			`"tier" of RemoteAttributePolicy ` + env.namespace + "/values: " + policy + "the value must match gold|silver."))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(Equal("The following attributes could not be set: " +
+			`"cost" from ExternalAttributeSync ` + env.namespace + "/inventory: " + policy + keys + ", " +
+			`"team" from Collector ` + env.namespace + "/edge: " + policy + keys + ", " +
+			`"env" from RemoteAttributePolicy ` + env.namespace + "/keys: " + policy + keys + ", " +
+			`"owner" from RemoteAttributePolicy ` + env.namespace + "/values: " + policy + "the value must match a.*, " +
+			`"tier" from RemoteAttributePolicy ` + env.namespace + "/values: " + policy + "the value must match gold|silver."))
 		eventually(env, env.policyStatus(ctx, "keys")).Should(Equal(oneMatch))
 		eventually(env, env.policyStatus(ctx, "values")).Should(Equal(oneMatch))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
@@ -366,7 +367,7 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 		env.create(ctx, env.newTenantPolicy("p", withRequiredMatchers(`site!=""`), withCollectorMatchers("site=berlin", `collector.ID=~"edge-.*"`)))
 		eventually(env, env.collectorReady(ctx, "other")).Should(Equal(tenantForbidden))
 		Expect(env.collectorMessage(ctx, "other", "Ready")).To(Equal(
-			"Candor sets no attributes. TenantPolicy " + env.newTenantPolicy("p").Name + `: the collector must match site="berlin" and collector.ID=~"edge-.*"`))
+			"No attributes were set. TenantPolicy " + env.newTenantPolicy("p").Name + `: the collector must match site="berlin" and collector.ID=~"edge-.*"`))
 		Expect(env.remoteAttributes("edge-2")()).To(BeEmpty())
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(withRack(map[string]string{"own": "yes", "all": "yes"})))
 		Expect(env.collectorReady(ctx, "edge")()).To(Equal("True/Synced"))
@@ -482,7 +483,7 @@ var _ = Describe("A tenant in a namespace with a TenantPolicy", func() {
 					p.Spec.DeletionPolicy = fleetmanagementv1alpha1.DeletionDelete
 				}))
 			eventually(env, env.pipelineReady(ctx, "by-name")).Should(Equal(tenantForbidden))
-			Expect(env.pipelineMessage(ctx, "by-name")).To(Equal(`cannot adopt the existing pipeline "denied" with its current matchers: ` +
+			Expect(env.pipelineMessage(ctx, "by-name")).To(Equal(`cannot adopt existing pipeline "denied" with its current matchers: ` +
 				"TenantPolicy " + env.newTenantPolicy("p").Name + `: one of the matchers must be team="a": choose another spec.name`))
 			env.deletePipelines(ctx, "by-name")
 			eventually(env, env.isPipelineDeleted(ctx, "by-name")).Should(BeTrue())

@@ -36,7 +36,7 @@ func quoted(items []string) []string {
 	return all
 }
 
-// cut truncates a string to a maximum number of characters.
+// cut truncates text to the given number of characters.
 func cut(text string, characters int) string {
 	if runes := []rune(text); len(runes) > characters {
 		return string(runes[:characters])
@@ -44,7 +44,7 @@ func cut(text string, characters int) string {
 	return text
 }
 
-// count returns a number with a noun, such as "1 collector" or "2 collectors".
+// count formats n followed by noun, for example "1 collector" or "2 collectors".
 func count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun

@@ -69,7 +69,7 @@ func editorBinding(name string) ([]rbacv1.Subject, rbacv1.RoleRef) {
 		rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: editorRole}
 }
 
-// clientFor returns a client that impersonates a user in the given groups.
+// clientFor returns a client that impersonates the named user and the given groups.
 func clientFor(name string, groups ...string) client.Client {
 	GinkgoHelper()
 	config := rest.CopyConfig(cluster.Config)
@@ -79,7 +79,7 @@ func clientFor(name string, groups ...string) client.Client {
 	return c
 }
 
-// dryRunCreate returns a function that sends a resource to admission without storing it.
+// dryRunCreate returns a function that creates o in dry-run mode, so o goes through admission but is not stored.
 func dryRunCreate(ctx context.Context, c client.Client, o client.Object) func() error {
 	return func() error { return c.Create(ctx, o.DeepCopyObject().(client.Object), client.DryRunAll) }
 }
@@ -199,7 +199,7 @@ var _ = Describe("The Fleet Management webhooks", Ordered, ContinueOnFailure, fu
 	})
 })
 
-// serveWebhooks runs a manager with webhooks but no controllers until the spec ends.
+// serveWebhooks starts a manager that serves webhooks but runs no controllers. The manager stops when the spec ends.
 func serveWebhooks(o webhook.Options) {
 	GinkgoHelper()
 	mgr, err := ctrl.NewManager(cluster.Config, ctrl.Options{
@@ -286,8 +286,8 @@ var _ = Describe("A discovery with another target namespace", func() {
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, env.namespace))()).To(Succeed(), "the namespace of the discovery by name")
 		err := dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))()
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("spec.targetNamespace: Forbidden: carl must have permission to create collectors in the namespace " + target)))
-		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(MatchError(ContainSubstring("must have permission to create pipelines in the namespace " + target)))
+		Expect(err).To(MatchError(ContainSubstring("spec.targetNamespace: Forbidden: carl must have permission to create collectors in namespace " + target)))
+		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(MatchError(ContainSubstring("must have permission to create pipelines in namespace " + target)))
 		grantEdit(ctx, "carl", target)
 		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))).Should(Succeed())
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(Succeed())
@@ -441,7 +441,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		err := dryRunCreate(ctx, cluster.Client, examplePipeline(env.namespace))()
 		Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("cannot check the TenantPolicies for the namespace " + env.namespace)))
+		Expect(err).To(MatchError(ContainSubstring("cannot check the TenantPolicies for namespace " + env.namespace)))
 	})
 
 	It("reject all requests from the subjects of an invalid TenantPolicy", func(ctx SpecContext) {
@@ -477,7 +477,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 	})
 })
 
-// failRequests responds with 500 to the requests whose path contains part.
+// failRequests returns a transport wrapper that responds with status 500 if the request path contains part.
 func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 	return func(next http.RoundTripper) http.RoundTripper {
 		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
@@ -492,7 +492,7 @@ func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 }
 
 const (
-	// validationProcedure can validate a pipeline without storing it.
+	// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
 	validationProcedure = "UpsertPipeline"
 	// notValidated is the beginning of the warning returned when Fleet Management does not respond.
 	notValidated = "spec.contents: Fleet Management could not validate the configuration: "

@@ -15,34 +15,37 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// Policies define how to handle attributes that other clients set, and attributes that no resource defines anymore. Conflict defaults to
-// Overwrite, and Release defaults to Restore.
+// Policies control how Diff treats existing attributes. Conflict applies to attributes set by other clients and defaults to Overwrite.
+// Release applies to attributes that are no longer desired and defaults to Restore.
 type Policies struct {
 	Conflict fleetmanagementv1alpha1.ConflictPolicy
 	Release  fleetmanagementv1alpha1.ReleasePolicy
-	// Unknown reports whether a resource's attributes are still unknown. While they are, Diff keeps the recorded owners and does not
-	// correct changes made by other clients. Optional.
+	// Unknown reports whether the named resource's attributes have yet to be determined. If so, Diff does not correct drift in those
+	// attributes and keeps their recorded owners. Optional.
 	Unknown func(kind fleetmanagementv1alpha1.OwnerKind, name string) bool
 }
 
 // Plan describes the changes to a collector's remote attributes.
 type Plan struct {
-	// Ops are the operations, sorted by key, with removals first. An operation fails if the attribute has changed in the meantime.
+	// Ops are the operations to send. Removals come first; otherwise, the operations are sorted by key. An operation fails if its attribute
+	// has changed since the plan was made.
 	Ops []client.Op
-	// Owners are the attribute owners once Ops has been applied, sorted by key. Each owner also records the attribute's previous value so
-	// that Candor can restore it later.
+	// Owners lists the owner that each attribute will have after Ops is applied. The list is sorted by key. Each entry includes the
+	// attribute's previous value so that Candor can restore it later.
 	Owners []fleetmanagementv1alpha1.AttributeOwner
-	// Conflicts are the sorted keys of attributes that another client has set to a different value. Depending on the conflict policy, Ops
-	// overwrites or omits the conflicting attributes, or is empty.
+	// Conflicts are the sorted keys of attributes that another client has set to a different value. The conflict policy determines whether
+	// the plan overwrites these attributes, skips them, or makes no changes at all.
 	Conflicts []string
 
 	owned []fleetmanagementv1alpha1.AttributeOwner
 	live  map[string]string
 }
 
-// Diff returns the changes that turn a collector's live remote attributes into the desired ones. owned lists the owners from the previous
-// plan. Attributes that are neither desired nor owned are left alone. An owned attribute that is no longer desired is removed or restored
-// to its previous value, unless another client has changed it. To release all attributes, pass an empty Merged.
+// Diff plans the changes needed to bring a collector's live remote attributes in line with desired. owned is the previous plan's Owners. To
+// release all attributes, pass an empty Merged.
+//
+// Diff ignores attributes that are neither desired nor owned. If an owned attribute is no longer desired, Diff removes it or restores its
+// previous value, unless another client has changed it.
 func Diff(desired Merged, live map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner, policies Policies) Plan {
 	plan := Plan{owned: owned, live: live}
 	records := make(map[string]fleetmanagementv1alpha1.AttributeOwner, len(owned))
@@ -74,7 +77,7 @@ type liveValue struct {
 	present bool
 }
 
-// set plans the operation and the owner for a desired attribute.
+// set plans any operation that a desired attribute needs and records the attribute's owner.
 func (p *Plan) set(key string, claim Claim, live liveValue, record fleetmanagementv1alpha1.AttributeOwner, recorded bool,
 	policies Policies,
 ) {
@@ -120,8 +123,8 @@ func (p *Plan) release(record fleetmanagementv1alpha1.AttributeOwner, live map[s
 	}
 }
 
-// OwnersAhead returns the owners to record before the operations are sent, and whether they differ from those already recorded. They cover
-// the attributes that the operations add or overwrite, so that Candor can remove or restore those attributes even after a crash.
+// OwnersAhead returns the owners to record before Ops is sent, and reports whether they differ from the recorded owners. The result
+// includes every attribute that Ops adds or overwrites, so Candor can still release those attributes after a crash.
 func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, differ bool) {
 	owners = slices.Clone(p.owned)
 	for _, o := range p.Owners {
@@ -137,8 +140,8 @@ func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, di
 	return owners, differ
 }
 
-// Without returns the plan without the operations on the given keys. An attribute keeps its recorded owner if its live value still matches
-// the recorded value.
+// Without returns a copy of p that skips the operations on keys. If a skipped attribute still has its recorded value, it keeps its recorded
+// owner.
 func (p Plan) Without(keys ...string) Plan {
 	if len(keys) == 0 {
 		return p
@@ -173,7 +176,8 @@ func Apply(live map[string]string, ops []client.Op) map[string]string {
 	return after
 }
 
-// Fits reports whether the operations can succeed: new keys must not exist yet, and keys to replace or remove must have the expected value.
+// Fits reports whether ops can be applied to live. Keys being added must not exist yet, and keys being replaced or removed must have the
+// expected value.
 func Fits(live map[string]string, ops []client.Op) bool {
 	for _, op := range ops {
 		value, present := live[op.Key]

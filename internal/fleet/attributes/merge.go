@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package attributes merges the remote attributes that several resources define for a collector, and plans the operations that set them
-// in Fleet Management.
+// Package attributes merges a collector's remote attributes from multiple resources and plans the operations needed to apply the result in
+// Fleet Management.
 package attributes
 
 import (
@@ -42,21 +42,22 @@ type Limits struct {
 	// Total is the maximum number of attributes. Others is the number of attributes that count toward Total but are not defined by the
 	// layers.
 	Total, Others int
-	// Forbidden returns the reason TenantPolicies do not allow an attribute, or an empty string if they do. Optional.
+	// Forbidden checks an attribute against the TenantPolicies. It returns the reason for a denial, or an empty string if the attribute is
+	// allowed. Optional.
 	Forbidden func(key, value string) string
 }
 
-// DefaultLimits returns the limits that Grafana documents.
+// DefaultLimits returns the limits documented by Grafana.
 func DefaultLimits() Limits { return Limits{Key: 100, Value: 150, Total: 100} }
 
-// WithValue returns the limits with a different maximum value length, in characters. Zero keeps the current limit.
+// WithValue returns a copy of l with Value set to characters. If characters is zero, Value is unchanged.
 func (l Limits) WithValue(characters int) Limits {
 	l.Value = cmp.Or(characters, l.Value)
 	return l
 }
 
-// WithOthers sets Others to the number of live attributes that remain even though the layers do not define them: those set by other
-// clients, and those whose previous value will be restored.
+// WithOthers returns a copy of l in which Others counts the live attributes that will remain although no layer defines them. Such
+// attributes either belong to another client or will be restored to their previous value.
 func (l Limits) WithOthers(live map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner, layers []Layer,
 	release fleetmanagementv1alpha1.ReleasePolicy,
 ) Limits {
@@ -84,9 +85,9 @@ func (l Limits) Check(key, value string) string {
 	case !utf8.ValidString(key) || !utf8.ValidString(value):
 		return "keys and values must be valid UTF-8"
 	case utf8.RuneCountInString(key) > l.Key:
-		return fmt.Sprintf("a key must have at most %d characters, but this one has %d", l.Key, utf8.RuneCountInString(key))
+		return fmt.Sprintf("a key must have at most %d characters (got %d)", l.Key, utf8.RuneCountInString(key))
 	case utf8.RuneCountInString(value) > l.Value:
-		return fmt.Sprintf("a value must have at most %d characters, but this one has %d", l.Value, utf8.RuneCountInString(value))
+		return fmt.Sprintf("a value must have at most %d characters (got %d)", l.Value, utf8.RuneCountInString(value))
 	case l.Forbidden != nil:
 		return l.Forbidden(key, value)
 	default:
@@ -98,10 +99,10 @@ func (l Limits) Check(key, value string) string {
 type Merged struct {
 	// Attributes maps each key to its value and the resource that defines it.
 	Attributes map[string]Claim
-	// Invalid lists the attributes that cannot be set, sorted by precedence and key. If a layer with lower precedence defines the same key,
-	// the value from that layer is used instead.
+	// Invalid lists the attributes that cannot be set. The list is sorted by precedence, then by key. If a lower-precedence layer defines
+	// the same key, Merge falls back to that layer's value.
 	Invalid []InvalidAttribute
-	// Ties lists the keys for which resources of the same kind and priority define different values, sorted by key.
+	// Ties lists the ties between resources, sorted by key.
 	Ties []Tie
 }
 
@@ -129,7 +130,7 @@ type Tie struct {
 	Others []string
 }
 
-// Desired returns the value of each key.
+// Desired returns the merged attributes as plain key-value pairs.
 func (m Merged) Desired() map[string]string {
 	desired := make(map[string]string, len(m.Attributes))
 	for key, claim := range m.Attributes {
@@ -138,8 +139,8 @@ func (m Merged) Desired() map[string]string {
 	return desired
 }
 
-// Merge selects one value for each key. ExternalAttributeSyncs take precedence over the Collector, and the Collector over
-// RemoteAttributePolicies. Within a kind, layers are ranked by Priority and then by Name. The order of the layers does not matter.
+// Merge selects one value for each key. ExternalAttributeSyncs have the highest precedence, followed by the Collector and then
+// RemoteAttributePolicies. Layers of the same kind are ranked by Priority and then by Name, regardless of their order in the slice.
 func Merge(layers []Layer, limits Limits) Merged {
 	layers = slices.SortedStableFunc(slices.Values(layers), comparePrecedence)
 	merged := Merged{Attributes: map[string]Claim{}}

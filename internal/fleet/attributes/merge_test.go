@@ -84,12 +84,12 @@ func TestMergeOmitsOnlyInvalidAttributes(t *testing.T) {
 		"a value that is too long": {
 			[]Layer{{collector, "n/c", 0, attrs{"a": "1", "b": "2", "c": longValue + "x", "d": longValue, "e": ""}}},
 			attrs{"a": "1", "b": "2", "d": longValue, "e": ""},
-			[]InvalidAttribute{{"c", collector, "n/c", "a value must have at most 150 characters, but this one has 151"}},
+			[]InvalidAttribute{{"c", collector, "n/c", "a value must have at most 150 characters (got 151)"}},
 		},
 		"a key that is too long": {
 			[]Layer{{collector, "n/c", 0, attrs{longKey: "1", longKey + "k": "2"}}},
 			attrs{longKey: "1"},
-			[]InvalidAttribute{{longKey + "k", collector, "n/c", "a key must have at most 100 characters, but this one has 101"}},
+			[]InvalidAttribute{{longKey + "k", collector, "n/c", "a key must have at most 100 characters (got 101)"}},
 		},
 		"an empty and a reserved key": {
 			[]Layer{{external, "n/e", 0, attrs{"collector.os": "x", "collector": "y", "": "z"}}},
@@ -107,7 +107,7 @@ func TestMergeOmitsOnlyInvalidAttributes(t *testing.T) {
 		"a valid value with lower precedence": {
 			[]Layer{{collector, "n/c", 0, attrs{"a": longValue + "x"}}, {policy, "n/p", 0, attrs{"a": "p"}}},
 			attrs{"a": "p"},
-			[]InvalidAttribute{{"a", collector, "n/c", "a value must have at most 150 characters, but this one has 151"}},
+			[]InvalidAttribute{{"a", collector, "n/c", "a value must have at most 150 characters (got 151)"}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -38,14 +38,14 @@ func randomLayers(random *rand.Rand) []Layer {
 	return layers
 }
 
-// randomLive returns attributes without the empty key, which Fleet Management does not allow.
+// randomLive returns random live attributes. It omits the empty key because Fleet Management does not allow it.
 func randomLive(random *rand.Rand) attrs {
 	live := randomAttributes(random)
 	delete(live, "")
 	return live
 }
 
-// applyPlan returns the attributes that result from a plan. It fails the test if an operation cannot be applied.
+// applyPlan applies plan to live and returns the result. It fails the test if an operation cannot be applied.
 func applyPlan(g *WithT, live attrs, plan Plan) attrs {
 	before := maps.Clone(live)
 	g.Expect(Fits(live, plan.Ops)).To(BeTrue(), "%v on %v", plan.Ops, live)
@@ -95,7 +95,7 @@ func TestDiffKeepsAttributesOfOtherClients(t *testing.T) {
 	releases := []fleetmanagementv1alpha1.ReleasePolicy{"", fleetmanagementv1alpha1.ReleaseRemove}
 	for range 2000 {
 		want, live := Merge(randomLayers(random), DefaultLimits()), randomLive(random)
-		// The owners do not match the live attributes, as if other clients had changed and removed attributes.
+		// Simulate changes by other clients by deriving the owners from unrelated attributes.
 		owned := Diff(Merge(randomLayers(random), DefaultLimits()), randomLive(random), nil, Policies{}).Owners
 		values := map[string]string{}
 		for _, o := range owned {

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// NotStoredError is returned if Fleet Management accepts operations but does not apply them. All other operations in the request were
+// NotStoredError indicates that Fleet Management accepted a request but ignored some of its operations. The remaining operations were
 // applied.
 type NotStoredError struct {
 	// Keys are the keys of the operations that had no effect.
@@ -29,12 +29,14 @@ func (e *NotStoredError) Error() string {
 	return fmt.Sprintf("Fleet Management accepted the change to %q but did not apply it", e.Keys)
 }
 
-// BulkUpdateCollectors applies the operations in order to each collector. An error means that no collector has changed, unless it is a
-// *NotStoredError or the operations span several kinds of keys (see keyKind) whose paths have not been verified yet.
+// BulkUpdateCollectors applies ops, in order, to each collector in ids. An error normally means that no collector was changed. However, the
+// update may be partial in two cases:
+//   - The error wraps a *NotStoredError.
+//   - The operations use several kinds of keys (see keyKind) whose path formats have not been verified yet.
 //
-// The documented path of a remote attribute differs from the one that other clients send, and a response does not show whether an operation
-// had an effect. Until a path has been verified for a kind of key, BulkUpdateCollectors reads the first collector before and after the
-// change. If the documented path is rejected or has no effect, it tries the other one.
+// The API documents one path format for remote attributes, but other clients use another. Responses do not show whether an operation took
+// effect. BulkUpdateCollectors therefore verifies the format once for each kind of key by reading the first collector before and after the
+// update. If the documented format is rejected or has no effect, BulkUpdateCollectors falls back to the other one.
 func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []Op) error {
 	if len(ids) == 0 || !slices.ContainsFunc(ops, c.paths.isUnverified) {
 		return c.applyOps(ctx, ids, ops, documentedPath)
@@ -63,9 +65,8 @@ func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []O
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: notStored}
 }
 
-// tryPath applies the operations using one path format and returns those that had no effect. before is the first collector as it was before
-// the change. If the collector cannot be read afterward, tryPath assumes that all operations took effect, and the next request is verified
-// instead.
+// tryPath sends ops in the given path format and returns the operations that had no effect. before is a snapshot of the first collector,
+// taken before the update. If the collector cannot be read back, tryPath assumes success and leaves verification to the next request.
 func (c *Client) tryPath(ctx context.Context, ids []string, ops []Op, form pathForm, before Collector) (missing []Op, err error) {
 	if err := c.applyOps(ctx, ids, ops, form); err != nil {
 		return ops, err
@@ -92,7 +93,7 @@ func (o Op) isInEffect(c Collector) bool {
 	return exists && value == o.Value
 }
 
-// applyOps sends one request. form is the path format for keys whose format has not been verified yet.
+// applyOps sends ops in a single request. Keys with a verified path format use that format, and all other keys use form.
 func (c *Client) applyOps(ctx context.Context, ids []string, ops []Op, form pathForm) error {
 	request := &collectorv1.BulkUpdateCollectorsRequest{Ids: ids}
 	for _, op := range ops {

@@ -24,7 +24,7 @@ func startWithCollectors(t *testing.T, options fleetserver.Options) *fixture {
 	return f
 }
 
-// setAttributes changes an attribute of each kind and returns the number of bulk requests.
+// setAttributes sets three attributes with different kinds of keys and returns the number of bulk requests sent.
 func setAttributes(t *testing.T, f *fixture, value string) int {
 	t.Helper()
 	before := f.server.Count("BulkUpdateCollectors")

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package client calls the Grafana Fleet Management API. A process must have only one Client because the rate limit is enforced per Client.
-// Errors are faults, which determine how a controller reacts.
+// Package client calls the Grafana Fleet Management API. Each Client has its own rate limiter, so a process must create only one. Errors
+// are returned as *fault.Fault values, which controllers use to decide whether and when to retry.
 package client
 
 import (
@@ -23,7 +23,8 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// MaxResponse is the maximum size of a response, in bytes after decompression. Fleet Management returns all pipelines in one response.
+// MaxResponse is the maximum size of a decompressed response, in bytes. It is large because Fleet Management returns all pipelines in one
+// response.
 const MaxResponse = 256 << 20
 
 const (
@@ -34,9 +35,9 @@ const (
 	callTimeout = 30 * time.Second
 	listTimeout = 2 * time.Minute
 
-	// pauseAfterRejection is how long requests are paused after the credentials or the URL are rejected.
+	// pauseAfterRejection is how long to pause requests when the credentials are rejected or the URL is wrong.
 	pauseAfterRejection = time.Minute
-	// maxFailures is how many consecutive requests must go without a valid response to trigger a pause.
+	// maxFailures is the number of consecutive failures that triggers a pause. A failure is a request that gets no valid response.
 	maxFailures = 5
 	// pauseAfterFailures is how long requests are paused after maxFailures failures.
 	pauseAfterFailures = 30 * time.Second
@@ -58,8 +59,8 @@ type Options struct {
 	Metrics *Metrics
 	// Tracer creates a span for each request. Optional.
 	Tracer trace.TracerProvider
-	// Recovered is called when rejected credentials are accepted again, when the credentials change, and when missing credentials become
-	// available. It must not block or call the Client. Optional.
+	// Recovered is called whenever the credentials change, become available, or are accepted again after a rejection. It must not block or
+	// call the Client. Optional.
 	Recovered func()
 }
 
@@ -72,11 +73,11 @@ type Client struct {
 	paths   attributePaths
 
 	mu sync.Mutex
-	// fingerprint and stack identify the last valid credentials. unusable is the condition reason if the current credentials are missing or
-	// invalid, and empty otherwise.
+	// fingerprint and stack identify the last valid credentials. If the current credentials are missing or invalid, unusable holds the
+	// condition reason to report.
 	fingerprint, stack string
 	unusable           string
-	// pauses holds the current pauses by procedure. The empty key applies to all procedures.
+	// pauses holds the current pauses, keyed by procedure. A pause under the empty key applies to all procedures.
 	pauses map[string]pause
 	// failures counts consecutive requests without a valid response.
 	failures int
@@ -127,9 +128,10 @@ func (c *Client) Available() error {
 	return err
 }
 
-// Bind returns the current stack's identifier and a context bound to that stack. If the credentials switch to another stack, requests that
-// use the context fail with ErrOtherStack because IDs differ between stacks. If there are no credentials, Bind returns the last known
-// stack's identifier, or an empty string.
+// Bind returns a context that is bound to the current stack, along with the stack's identifier. IDs are only valid within a stack, so
+// requests that use the context fail with ErrOtherStack once the credentials point to another stack.
+//
+// If the credentials are unavailable, Bind uses the last known stack. If no stack is known, it returns ctx and an empty string.
 func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string) {
 	_, _ = c.readCredentials()
 	c.mu.Lock()
@@ -169,14 +171,15 @@ func (c *Client) send(ctx context.Context, procedure, contentType string, body [
 	return response, nil
 }
 
-// admit returns the credentials for a request, or an error if requests are paused.
+// admit checks whether a request may be sent and returns the credentials to use. It fails if the credentials are unusable, ctx is bound to
+// another stack, or requests are paused.
 func (c *Client) admit(ctx context.Context, procedure string) (Credentials, error) {
 	credentials, err := c.readCredentials()
 	if err != nil {
 		return Credentials{}, err
 	}
 	if stack, bound := ctx.Value(stackKey{}).(string); bound && stack != credentials.stack() {
-		return Credentials{}, aborted(procedure, "the request was canceled because the credentials changed to another stack", ErrOtherStack).fault()
+		return Credentials{}, aborted(procedure, "the request was canceled because the credentials now refer to a different stack", ErrOtherStack).fault()
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -267,13 +270,14 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	case failure.class == unsupported && failure.Code == "":
 		c.beginPause("", failure, now.Add(pauseAfterRejection))
 	case failure.class == forbidden && failure.Code == "" && !isList(procedure):
-		// A gateway that rejects the contents of one pipeline must not pause requests for other pipelines.
+		// A gateway may have rejected this pipeline's contents, which is no reason to pause requests for other pipelines.
 	case failure.class == forbidden || failure.class == unsupported:
 		c.beginPause(procedure, failure, now.Add(pauseAfterRejection))
 	}
 }
 
-// beginPause keeps the original cause across consecutive pauses so that conditions do not change with every attempt.
+// beginPause starts or extends the pause for key. If the error class is unchanged, it keeps the original cause so that condition messages
+// stay stable across attempts.
 func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 	if last, exists := c.pauses[key]; exists && last.cause.class == cause.class {
 		cause = last.cause
@@ -281,8 +285,8 @@ func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 	c.pauses[key] = pause{until, cause}
 }
 
-// endPause ends a pause that has expired. A request that succeeds during a pause was sent before the pause began, so it does not end it.
-// endPause calls Recovered unless the controllers already know when the pause ends.
+// endPause clears the pause for key if it has expired. An active pause is kept, because any response that arrives during it belongs to an
+// earlier request. Recovered is not called after rate limiting or an outage, since the controllers have already scheduled a retry.
 func (c *Client) endPause(key string) {
 	if last, exists := c.pauses[key]; exists && !c.options.Clock.Now().Before(last.until) {
 		delete(c.pauses, key)
@@ -292,7 +296,7 @@ func (c *Client) endPause(key string) {
 	}
 }
 
-// pauseReasons maps each reason label on fleet_api_paused to whether it currently applies.
+// pauseReasons returns the current state of the fleet_api_paused metric for each value of its reason label.
 func (c *Client) pauseReasons() map[string]bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -304,7 +308,7 @@ func (c *Client) pauseReasons() map[string]bool {
 		reasons[c.unusable] = true
 	}
 	for _, p := range c.pauses {
-		// Pauses after a rejection last until a request succeeds. All other pauses end automatically.
+		// Keep reporting a rejection until a request succeeds, but report rate limiting only until its pause expires.
 		if reason := classes[p.cause.class].reason; p.cause.class != failed && (p.cause.class != busy || c.options.Clock.Now().Before(p.until)) {
 			reasons[reason] = true
 		}
@@ -314,7 +318,7 @@ func (c *Client) pauseReasons() map[string]bool {
 
 func isList(procedure string) bool { return strings.HasPrefix(path.Base(procedure), "List") }
 
-// pausedError is returned for a request that was not sent because of a pause. Its text is the same for all procedures.
+// pausedError indicates that a request was skipped because requests are paused. Its message is the same for all procedures.
 type pausedError struct{ cause *Error }
 
 // Error implements error.

@@ -28,8 +28,8 @@ const (
 	maxConfigError = 512
 )
 
-// ListCollectors calls visit for each collector. The collectors include their state if the stack supports version 2 of the API. If
-// ListCollectors returns an error, visit may not have received all collectors.
+// ListCollectors calls visit for each collector. Collector.State is populated only if the stack supports version 2 of the API. If
+// ListCollectors returns an error, some collectors might not have been visited.
 func (c *Client) ListCollectors(ctx context.Context, visit func(Collector)) error {
 	c.mu.Lock()
 	lacksV2 := c.lacksV2
@@ -97,7 +97,7 @@ func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 	}
 }
 
-// stateTexts deduplicates the strings in collector states because thousands of collectors report the same ones.
+// stateTexts interns the strings in collector states. This saves memory because thousands of collectors report the same strings.
 type stateTexts map[string]string
 
 func (t stateTexts) share(text string) string {
@@ -139,7 +139,8 @@ func cutError(message string) string {
 	return message[:end]
 }
 
-// listAtOnce decodes one collector at a time because a decoded list of 30,000 collectors is several times larger than the response.
+// listAtOnce lists all collectors in a single request to version 1 of the API. It decodes them one at a time because a fully decoded list
+// takes several times as much memory as the response.
 func (c *Client) listAtOnce(ctx context.Context, visit func(Collector)) error {
 	request, err := proto.Marshal(&collectorv1.ListCollectorsRequest{})
 	if err != nil {
@@ -178,7 +179,7 @@ func (c *Client) listAtOnce(ctx context.Context, visit func(Collector)) error {
 	return nil
 }
 
-// GetCollector returns the collector with the given ID, without its state, or a NotFound fault.
+// GetCollector returns the collector with the given ID, or a NotFound fault if it does not exist. Collector.State is not populated.
 func (c *Client) GetCollector(ctx context.Context, id string) (Collector, error) {
 	collector, err := call[collectorv1.Collector](ctx, c, collectorService+"GetCollector", &collectorv1.GetCollectorRequest{Id: id})
 	if err != nil {
@@ -193,12 +194,12 @@ func (c *Client) UpdateCollector(ctx context.Context, collector Collector) error
 	return err
 }
 
-// getLimits is an undocumented procedure that some stacks do not support and some access policies do not allow.
+// getLimits is an undocumented procedure. It may be unavailable, depending on the stack and the access policy.
 const getLimits = "/tenant.v1.TenantService/GetLimits"
 
 // Limits returns the stack's limits. All limits are zero if the stack does not report them.
 func (c *Client) Limits(ctx context.Context) (Limits, error) {
-	// The JSON names differ between servers.
+	// Some servers use camelCase field names, and others use snake_case.
 	var limits struct {
 		Collectors, Pipelines              number
 		RequestsPerSecondAPI               number `json:"requestsPerSecondApi"`
@@ -218,7 +219,7 @@ func (c *Client) Limits(ctx context.Context) (Limits, error) {
 	}, nil
 }
 
-// number is a JSON number or a numeric string, since protobuf encodes 64-bit integers as strings.
+// number can be decoded from a JSON number or a numeric string. Protobuf's JSON encoding uses strings for 64-bit integers.
 type number float64
 
 // UnmarshalJSON implements json.Unmarshaler.

@@ -75,7 +75,7 @@ func pipelineOf(message *pipelinev1.Pipeline) Pipeline {
 	return pipeline
 }
 
-// message returns nil for types that do not exist in Fleet Management.
+// message converts s to its protobuf form. It returns nil if s is nil or Fleet Management does not support the source type.
 func (s *Source) message() *pipelinev1.PipelineSource {
 	if s == nil {
 		return nil

@@ -30,7 +30,7 @@ const (
 
 // Credentials contain the URL, username and password for Fleet Management. When printed or marshaled, they reveal only the host.
 type Credentials struct {
-	// BaseURL must start with https:// and can end with a service name, as in the URL that Grafana shows.
+	// BaseURL must start with https://. It may end with a service name, as the URLs shown in Grafana do.
 	BaseURL string
 	// Username is the stack ID, and Password is an access policy token.
 	Username, Password string
@@ -47,14 +47,14 @@ func (c Credentials) host() string {
 	return address.Hostname()
 }
 
-// Format implements fmt.Formatter for all verbs.
+// Format implements fmt.Formatter. Every verb prints the result of String.
 func (c Credentials) Format(state fmt.State, _ rune) { _, _ = io.WriteString(state, c.String()) }
 
-// MarshalJSON returns the same text as String.
+// MarshalJSON encodes the result of String as a JSON string.
 func (c Credentials) MarshalJSON() ([]byte, error) { return json.Marshal(c.String()) }
 
-// FolderCredentials returns a function that reads the base-url, username and password files from a folder on each call. If the folder
-// contains none of them, the function returns fallback.
+// FolderCredentials returns a function that loads credentials from the base-url, username and password files in folder. The files are read
+// on every call. If all three are missing or empty, the function returns fallback.
 func FolderCredentials(folder string, fallback Credentials) func() (Credentials, error) {
 	return func() (Credentials, error) {
 		read, err := readFolder(folder)
@@ -68,8 +68,8 @@ func FolderCredentials(folder string, fallback Credentials) func() (Credentials,
 	}
 }
 
-// readFolder starts over if the volume is updated while the files are being read. Otherwise, it could combine a new username with an old
-// password.
+// readFolder reads the credential files in folder. If the volume is updated during the read, readFolder starts over to avoid pairing a new
+// username with an old password.
 func readFolder(folder string) (Credentials, error) {
 	if folder == "" {
 		return Credentials{}, nil
@@ -96,7 +96,7 @@ func readFiles(folder string) (Credentials, error) {
 	return read, nil
 }
 
-// complete returns an error that names the missing values.
+// complete checks that all fields of c are set. The arguments are the names that the error uses for the source and for each field.
 func (c Credentials) complete(where, baseURL, username, password string) error {
 	var missing []string
 	for _, field := range []struct{ name, value string }{{baseURL, c.BaseURL}, {username, c.Username}, {password, c.Password}} {
@@ -116,7 +116,7 @@ func (c Credentials) complete(where, baseURL, username, password string) error {
 // stack identifies the stack that the credentials belong to. The URL is ignored because a stack can have several URLs.
 func (c Credentials) stack() string { return hash(c.Username) }
 
-// fingerprint returns a hash of all fields. A Client stores the hash instead of the password to detect changes.
+// fingerprint returns a hash of all fields. It lets a Client detect changes without storing the password.
 func (c Credentials) fingerprint() string { return hash(c.BaseURL, c.Username, c.Password) }
 
 func hash(parts ...string) string {
@@ -124,7 +124,7 @@ func hash(parts ...string) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// services are the suffixes of the URLs that Grafana shows.
+// services are the service names that can appear at the end of a URL copied from Grafana.
 var services = []string{"/pipeline.v1.PipelineService", "/collector.v1.CollectorService", "/tenant.v1.TenantService"}
 
 // normalize trims whitespace from all fields and strips any service name from BaseURL. It returns an error if BaseURL is invalid.
@@ -132,9 +132,9 @@ func (c Credentials) normalize() (Credentials, error) {
 	address, err := url.Parse(strings.TrimSpace(c.BaseURL))
 	switch {
 	case err != nil:
-		return Credentials{}, errors.New("base-url is not a valid URL: use one such as https://fleet-management-prod-001.grafana.net")
+		return Credentials{}, errors.New("base-url is not a valid URL: use a URL such as https://fleet-management-prod-001.grafana.net")
 	case address.Scheme != "https" || address.Hostname() == "":
-		return Credentials{}, errors.New("base-url must start with https:// and a host")
+		return Credentials{}, errors.New("base-url must start with https:// and include a host name")
 	case address.User != nil:
 		return Credentials{}, errors.New("base-url must not contain a username or password: use the username and password keys instead")
 	case address.RawQuery != "" || address.Fragment != "":

@@ -62,7 +62,7 @@ func TestFolderCredentials(t *testing.T) {
 	})
 }
 
-// mount writes files the way the kubelet does: as symbolic links into a folder that is replaced as a whole.
+// mount writes files to folder the way the kubelet does. Each file is a symlink into a directory that is swapped atomically.
 func mount(t *testing.T, folder, version string, files map[string]string) {
 	t.Helper()
 	g := NewWithT(t)

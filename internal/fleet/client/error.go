@@ -18,23 +18,23 @@ import (
 var (
 	// ErrExists means that the name of a new pipeline is already in use.
 	ErrExists = errors.New("already exists")
-	// ErrOtherStack means that the credentials no longer belong to the stack that the request is bound to.
+	// ErrOtherStack means that the credentials switched to another stack after the request's context was bound. See Client.Bind.
 	ErrOtherStack = errors.New("the credentials belong to another stack")
 	// ErrMismatch means that an attribute does not have the value that an operation expects.
-	ErrMismatch = errors.New("a different value was expected")
+	ErrMismatch = errors.New("the attribute does not have the expected value")
 )
 
 // Error describes a failed request.
 type Error struct {
-	// Procedure is the name of the procedure without its service, such as UpdatePipeline.
+	// Procedure is the unqualified procedure name, for example UpdatePipeline.
 	Procedure string
 	// Status is the HTTP status, or zero if there was no response.
 	Status int
-	// Code is the API error code, such as not_found, or empty if the response came from another server, such as a gateway.
+	// Code is the API error code, for example not_found. It is empty if the error did not come from the API itself.
 	Code string
-	// Message is the error message from the server, as one line of up to 200 bytes.
+	// Message is the server's error message, collapsed to one line and truncated to 200 bytes.
 	Message string
-	// RetryAfter is the time to wait before the next request if this one was rate limited.
+	// RetryAfter is how long to wait before the next request. It is set only if the request was rate limited.
 	RetryAfter time.Duration
 
 	class class
@@ -59,10 +59,10 @@ func (e *Error) describe() string {
 	return text
 }
 
-// Unwrap returns the cause, if any, such as a context error.
+// Unwrap returns the underlying error, if any.
 func (e *Error) Unwrap() error { return e.cause }
 
-// Is matches ErrExists and ErrMismatch.
+// Is reports whether e's error code corresponds to target. It recognizes ErrExists and ErrMismatch.
 func (e *Error) Is(target error) bool {
 	switch target {
 	case ErrExists:
@@ -113,15 +113,15 @@ var classes = map[class]struct {
 	unauthenticated: {fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed, "Fleet Management rejected the credentials: check the username and password"},
 	forbidden: {
 		fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed,
-		"the credentials lack a permission: the access policy needs the fleet-management:read and fleet-management:write scopes",
+		"the credentials have insufficient permissions: the access policy needs the fleet-management:read and fleet-management:write scopes",
 	},
 	notFound:    {fault.NotFound, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management did not find the pipeline or collector"},
-	unsupported: {fault.Wait, fleetmanagementv1alpha1.ReasonBaseURLWrong, "the URL is not the Fleet Management API: check base-url"},
+	unsupported: {fault.Wait, fleetmanagementv1alpha1.ReasonBaseURLWrong, "the URL does not point to the Fleet Management API: check base-url"},
 	conflict:    {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management reported a conflict"},
 	busy:        {fault.Wait, fleetmanagementv1alpha1.ReasonRateLimited, "Fleet Management is rate limiting requests"},
 }
 
-// fault returns the error as a fault, which determines how a controller reacts.
+// fault wraps e in a Fault whose kind, reason and retry delay depend on the error class.
 func (e *Error) fault() *fault.Fault {
 	c := classes[e.class]
 	f := &fault.Fault{Kind: c.kind, Reason: c.reason, Err: e, Unclear: e.class == busy}
@@ -134,8 +134,8 @@ func (e *Error) fault() *fault.Fault {
 	return f
 }
 
-// tooLarge is part of the error message for requests that are too large. Fleet Management uses the same error code for rate-limited
-// requests.
+// tooLarge appears in the error message for an oversized request. The error code alone is ambiguous because Fleet Management also uses it
+// for rate limiting.
 const tooLarge = "larger than configured max"
 
 func classOfCode(code, message string) class {
@@ -162,7 +162,7 @@ func classOfCode(code, message string) class {
 	}
 }
 
-// classOfStatus returns the class of a response that did not come from the API itself.
+// classOfStatus classifies an error response by its HTTP status. It is the fallback for responses without an API error code.
 func classOfStatus(status int) class {
 	switch status {
 	case http.StatusUnauthorized:

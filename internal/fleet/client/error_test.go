@@ -109,7 +109,7 @@ func TestErrorMessages(t *testing.T) {
 	}{
 		"one line":         {fleetserver.ConnectError(connect.CodeInvalidArgument, "config:\n\tline 1\r\n is wrong"), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): config: line 1 is wrong"},
 		"up to 200 bytes":  {fleetserver.ConnectError(connect.CodeInvalidArgument, strings.Repeat("ä", 5000)), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): " + strings.Repeat("ä", 98) + "…"},
-		"no HTML":          {htmlPage(404), "ListPipelines: the URL is not the Fleet Management API: check base-url (404 Not Found): an HTML page"},
+		"no HTML":          {htmlPage(404), "ListPipelines: the URL does not point to the Fleet Management API: check base-url (404 Not Found): an HTML page"},
 		"of a rate limit":  {fleetserver.PlainText(429, "", nil), "ListPipelines: Fleet Management is rate limiting requests (429 Too Many Requests)"},
 		"of a broken list": {fleetserver.Drop(), "ListPipelines: no valid response from Fleet Management: "},
 	} {

@@ -89,7 +89,7 @@ func (c *Client) exchange(ctx context.Context, credentials Credentials, procedur
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, credentials.BaseURL+procedure, bytes.NewReader(body))
 	if err != nil {
-		return nil, aborted(procedure, "the request cannot be created", err)
+		return nil, aborted(procedure, "cannot create the request", err)
 	}
 	request.Header.Set("Content-Type", contentType)
 	request.Header.Set("Connect-Protocol-Version", "1")
@@ -115,7 +115,7 @@ func (c *Client) exchange(ctx context.Context, credentials Credentials, procedur
 	return responseBody, nil
 }
 
-// errorResponse reads an error response from the API or from a server in front of it.
+// errorResponse converts an error response to an Error. The response may come from the API or from a gateway in front of it.
 func (c *Client) errorResponse(credentials Credentials, procedure, mediaType string, response *http.Response) *Error {
 	e := &Error{Procedure: path.Base(procedure), Status: response.StatusCode, class: classOfStatus(response.StatusCode)}
 	body, _ := io.ReadAll(io.LimitReader(response.Body, maxErrorBody))
@@ -141,8 +141,8 @@ func (c *Client) errorResponse(credentials Credentials, procedure, mediaType str
 	return e
 }
 
-// connectionDetails matches the parts of connection errors that differ between attempts, such as local ports. They are stripped so that
-// conditions do not change with each attempt.
+// connectionDetails matches the variable parts of a connection error, such as the local port. Stripping them keeps condition messages
+// stable across attempts.
 var connectionDetails = regexp.MustCompile(`\S+:\d+->|stream ID \d+; `)
 
 // noResponse returns the error for a request that did not get a complete response.
@@ -167,10 +167,10 @@ func (c Credentials) noResponse(ctx context.Context, procedure string, status in
 	return e
 }
 
-// minSecret is the length of the shortest password that clean removes. Shorter ones could be ordinary words.
+// minSecret is the minimum password length for redaction. A shorter password could match ordinary words in a message.
 const minSecret = 8
 
-// clean returns a message from the server as one line of up to 200 bytes, with the password redacted.
+// clean redacts the password from text, collapses the text to one line, and truncates it to maxMessage bytes.
 func (c Credentials) clean(text string) string {
 	if len(c.Password) >= minSecret {
 		basic := base64.StdEncoding.EncodeToString([]byte(c.Username + ":" + c.Password))

@@ -53,7 +53,7 @@ func (f *fixture) readCredentials() (client.Credentials, error) {
 	return f.credentials, f.credentialsErr
 }
 
-// setCredentials changes the credentials and the error that the Client gets from Options.Credentials.
+// setCredentials applies change to the fixture's credentials and makes Options.Credentials return err.
 func (f *fixture) setCredentials(change func(*client.Credentials), err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -61,7 +61,7 @@ func (f *fixture) setCredentials(change func(*client.Credentials), err error) {
 	f.credentialsErr = err
 }
 
-// newHTTPClient returns an HTTP client that is configured like the manager's and trusts ca.
+// newHTTPClient returns an HTTP client that trusts ca and is otherwise configured like the manager's client.
 func newHTTPClient(t *testing.T, ca []byte) *http.Client {
 	t.Helper()
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
@@ -114,12 +114,12 @@ func serve(t *testing.T, handler http.HandlerFunc) (baseURL string, ca []byte) {
 	return server.URL, pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 }
 
-// roundTripper responds without using the network.
+// roundTripper adapts a function to http.RoundTripper.
 type roundTripper func(*http.Request) (*http.Response, error)
 
 func (r roundTripper) RoundTrip(request *http.Request) (*http.Response, error) { return r(request) }
 
-// emptyResponse returns a response without a body, which is an empty message if the status is OK.
+// emptyResponse returns a response with no body. If status is 200, the response decodes as an empty protobuf message.
 func emptyResponse(status int, header http.Header) *http.Response {
 	if header == nil {
 		header = http.Header{}
@@ -130,7 +130,7 @@ func emptyResponse(status int, header http.Header) *http.Response {
 	return &http.Response{StatusCode: status, Header: header, Body: http.NoBody}
 }
 
-// faultOf returns err as a fault. A Client must return faults, not errors that wrap a fault.
+// faultOf asserts that err is a *fault.Fault and returns it. It does not unwrap err, because a Client must return faults directly.
 func faultOf(t *testing.T, err error) *fault.Fault {
 	t.Helper()
 	f, ok := err.(*fault.Fault) //nolint:errorlint // see above

@@ -16,7 +16,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// Metrics are the metrics of a Client. The operation label is the full name of a procedure.
+// Metrics holds a Client's Prometheus metrics. The operation label is the fully qualified procedure name.
 type Metrics struct {
 	requests, errors *prometheus.CounterVec
 	duration         *prometheus.HistogramVec
@@ -29,13 +29,13 @@ func NewMetrics() *Metrics {
 	buckets := []float64{0.005, 0.025, 0.1, 0.5, 1, 2, 5, 10, 20, 30}
 	return &Metrics{
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "fleet_api_requests_total", Help: "Requests to Fleet Management.",
+			Name: "fleet_api_requests_total", Help: "Number of requests to Fleet Management.",
 		}, []string{"operation"}),
 		errors: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "fleet_api_errors_total", Help: "Failed requests to Fleet Management, by Connect error code.",
+			Name: "fleet_api_errors_total", Help: "Number of failed requests to Fleet Management, by Connect error code.",
 		}, []string{"operation", "status"}),
 		duration: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "fleet_api_request_duration_seconds", Help: "Duration of requests to Fleet Management in seconds. The status is ok or a Connect error code.", Buckets: buckets,
+			Name: "fleet_api_request_duration_seconds", Help: "Duration of requests to Fleet Management in seconds. The status label is ok or a Connect error code.", Buckets: buckets,
 		}, []string{"operation", "status"}),
 		wait: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name: "fleet_api_rate_limiter_wait_duration_seconds", Help: "Time that requests spent waiting for the rate limiter, in seconds.", Buckets: buckets,
@@ -60,7 +60,7 @@ func (m *Metrics) observe(procedure string, failure *Error, duration time.Durati
 	m.duration.WithLabelValues(procedure, status).Observe(duration.Seconds())
 }
 
-// metricStatus returns the API error code, or the closest code if the error did not come from the API.
+// metricStatus returns the API error code. If the error did not come from the API, it returns the closest equivalent.
 func (e *Error) metricStatus() string {
 	switch {
 	case e.Code != "":
@@ -76,7 +76,7 @@ func (e *Error) metricStatus() string {
 	}[e.class]
 }
 
-// pausedCollector reads the pauses at scrape time because they expire on their own.
+// pausedCollector computes fleet_api_paused at scrape time. A plain gauge would go stale when a pause expires.
 type pausedCollector struct {
 	description *prometheus.Desc
 	client      atomic.Pointer[Client]

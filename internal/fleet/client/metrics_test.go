@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 
-// gatherMetrics returns the value of each series. The value of a histogram is the number of observations.
+// gatherMetrics returns the value of each series. For histograms, it returns the sample count.
 func gatherMetrics(t *testing.T, f *fixture) map[string]float64 {
 	t.Helper()
 	registry := prometheus.NewRegistry()

@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 
-// expectPaused asserts that a request was not sent because of a pause.
+// expectPaused asserts that err reports a pause with the given reason and remaining duration.
 func expectPaused(t *testing.T, err error, reason string, after time.Duration) {
 	t.Helper()
 	g := NewWithT(t)
@@ -149,7 +149,7 @@ func TestForbiddenProceduresArePausedAlone(t *testing.T) {
 	g.Expect(faultOf(t, f.DeletePipeline(t.Context(), "1")).Kind).To(Equal(fault.NotFound))
 }
 
-// A web application firewall rejects the contents of one pipeline. Requests for other pipelines must not be paused.
+// If a web application firewall rejects one pipeline's contents, requests for other pipelines must still be sent.
 func TestAGatewayThatForbidsOneRequestPausesNothing(t *testing.T) {
 	g := NewWithT(t)
 	f := start(t, fleetserver.Options{})

@@ -35,7 +35,7 @@ func (c *Client) PipelineID(ctx context.Context, name string) (string, error) {
 	return found.GetId(), err
 }
 
-// CreatePipeline creates a pipeline and returns it as stored. The error matches ErrExists if the name is in use.
+// CreatePipeline creates a pipeline and returns the stored version. If the name is already in use, the error matches ErrExists.
 func (c *Client) CreatePipeline(ctx context.Context, pipeline Pipeline) (Pipeline, error) {
 	message, err := pipeline.message()
 	if err != nil {
@@ -45,7 +45,7 @@ func (c *Client) CreatePipeline(ctx context.Context, pipeline Pipeline) (Pipelin
 	return pipelineOr(call[pipelinev1.Pipeline](ctx, c, pipelineService+"CreatePipeline", &pipelinev1.CreatePipelineRequest{Pipeline: message}))
 }
 
-// UpdatePipeline replaces the pipeline with the same ID and returns it as stored. If the name differs, the pipeline is renamed.
+// UpdatePipeline overwrites the pipeline identified by pipeline.ID and returns the stored version. Changing Name renames the pipeline.
 func (c *Client) UpdatePipeline(ctx context.Context, pipeline Pipeline) (Pipeline, error) {
 	message, err := pipeline.message()
 	if err != nil {
@@ -64,7 +64,7 @@ func (c *Client) ValidatePipeline(ctx context.Context, pipeline Pipeline) error 
 	return err
 }
 
-// DeletePipeline deletes the pipeline with the given ID, or returns a NotFound fault.
+// DeletePipeline deletes the pipeline with the given ID. It returns a NotFound fault if the pipeline does not exist.
 func (c *Client) DeletePipeline(ctx context.Context, id string) error {
 	_, err := call[pipelinev1.DeletePipelineResponse](ctx, c, pipelineService+"DeletePipeline", &pipelinev1.DeletePipelineRequest{Id: id})
 	return err

@@ -38,7 +38,7 @@ type Collector struct {
 	Type                                   string
 	LocalAttributes, RemoteAttributes      map[string]string
 	CreatedAt, UpdatedAt, MarkedInactiveAt time.Time
-	// State is the state that the collector reports, or zero if the stack does not support version 2 of the API.
+	// State is the state reported by the collector. It is populated only if the stack supports version 2 of the API.
 	State CollectorState
 }
 
@@ -48,9 +48,9 @@ type CollectorState struct {
 	Health string
 	// LastSeen is the time of the last heartbeat.
 	LastSeen time.Time
-	// Config is the state of the whole remote configuration: APPLIED, APPLYING or FAILED, or empty if the state is unknown.
+	// Config is the state of the remote configuration as a whole: APPLIED, APPLYING or FAILED. It is empty if the state is unknown.
 	Config string
-	// ConfigError is the error if Config is FAILED, truncated to 512 bytes.
+	// ConfigError is the collector's error message, truncated to 512 bytes. It is set if Config is FAILED.
 	ConfigError string
 }
 
@@ -75,9 +75,9 @@ const (
 type Op struct {
 	Kind OpKind
 	Key  string
-	// Value is the new value. For OpRemove, Value is the expected value, or empty to remove any value.
+	// Value is the new value. For OpRemove, it is the expected current value instead, and an empty string matches any value.
 	Value string
-	// Old is the value that OpReplace expects, or nil to replace any value.
+	// Old is the current value that OpReplace expects. If Old is nil, any value is replaced.
 	Old *string
 }
 

@@ -27,13 +27,13 @@ type Cache struct {
 	// List calls visit for each collector.
 	List  func(ctx context.Context, visit func(client.Collector)) error
 	Clock clock.PassiveClock
-	// Changed receives the IDs of the collectors that were added, removed or changed since the previous list. Changes to CreatedAt, UpdatedAt,
-	// State.LastSeen and State.Config are ignored. Changed must not block. Optional.
+	// Changed is called after each successful list request with the IDs of the added, removed and changed collectors. Changes to CreatedAt,
+	// UpdatedAt, State.LastSeen and State.Config are ignored. Changed must not block. Optional.
 	Changed func(ids map[string]bool)
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
-	// failure is the last list error. Refresh returns it without sending a request until retryDelay after failedAt. Both fields are guarded
-	// by listing.
+	// failure is the cached error from the last list request, and failedAt is when it occurred. Both fields are guarded by the listing
+	// mutex.
 	failure  error
 	failedAt time.Time
 
@@ -45,14 +45,14 @@ type Cache struct {
 	written map[string]bool
 }
 
-// Listed returns the time of the last successful list request, or zero.
+// Listed returns the time of the last successful list request, or the zero time if there has been none.
 func (c *Cache) Listed() time.Time {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	return c.listed
 }
 
-// Get returns a collector. Callers must not modify its maps.
+// Get returns the collector with the given ID and reports whether it was found. Callers must not modify the collector's maps.
 func (c *Cache) Get(id string) (client.Collector, bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
@@ -80,8 +80,8 @@ func (c *Cache) Len() int {
 	return len(c.byID)
 }
 
-// Refresh lists the collectors if the last list is older than maxAge. After a failure, it returns the same error until retryDelay has
-// passed.
+// Refresh reloads the cache if it is older than maxAge. After a transient failure, calls return the cached error until retryDelay has
+// elapsed.
 func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	c.listing.Lock()
 	defer c.listing.Unlock()
@@ -102,7 +102,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 		next[collector.ID] = &collector
 	})
 	c.failure = nil
-	// After a Wait fault, the client itself delays requests. A canceled request is not a server failure.
+	// Cache only transient server failures. The client already delays requests after a Wait fault.
 	if err != nil && fault.Of(err, "").Kind == fault.Retry && ctx.Err() == nil && !errors.Is(err, client.ErrOtherStack) {
 		c.failure, c.failedAt = err, c.Clock.Now()
 	}
@@ -129,7 +129,8 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	return nil
 }
 
-// compact reduces the memory that attributes use. It reuses the known map if nothing has changed, and interns the keys otherwise.
+// compact returns a memory-efficient equivalent of attributes. If attributes equals known, it returns known. Otherwise, it returns a copy
+// with interned keys.
 func compact(attributes, known map[string]string, keys map[string]string) map[string]string {
 	if len(attributes) == 0 {
 		return nil
@@ -179,12 +180,12 @@ func (c *Cache) Set(collector client.Collector) {
 	})
 }
 
-// Remove removes a collector that no longer exists.
+// Remove evicts a collector from the cache. Call it when the collector no longer exists in Fleet Management.
 func (c *Cache) Remove(id string) {
 	c.change(id, func(*client.Collector) *client.Collector { return nil })
 }
 
-// apply updates a collector's cached remote attributes after Fleet Management has applied the operations.
+// apply applies ops to a collector's cached remote attributes. Call it after Fleet Management has applied them.
 func (c *Cache) apply(id string, ops []client.Op) {
 	c.change(id, func(known *client.Collector) *client.Collector {
 		if known == nil {

@@ -25,12 +25,12 @@ import (
 const (
 	// maxGroup is the maximum number of collectors in one request.
 	maxGroup = 500
-	// A group is sent when it is full, when it has not grown for one flushInterval, or after maxTicks intervals.
+	// A group is sent as soon as it is full, has stopped growing for one flushInterval, or has waited for maxTicks intervals.
 	flushInterval = time.Second
 	maxTicks      = 5
 )
 
-// RejectionPeriod is the time after which a rejected operation can be retried.
+// RejectionPeriod is how long to wait before retrying a rejected operation.
 const RejectionPeriod = 30 * time.Minute
 
 // API is the part of the Fleet Management client that a Writer uses.
@@ -46,7 +46,7 @@ type Settings struct {
 	Enabled *bool
 }
 
-// MatchedBy reports whether a collector already has these settings.
+// MatchedBy reports whether c already has these settings.
 func (s Settings) MatchedBy(c client.Collector) bool {
 	return (s.Name == "" || s.Name == c.Name) && (s.Enabled == nil || c.Enabled != nil && *s.Enabled == *c.Enabled)
 }
@@ -59,7 +59,8 @@ type Rejection struct {
 	Until time.Time
 }
 
-// settingsOp returns the Op that represents settings in a Rejection. The empty key distinguishes settings from attributes.
+// settingsOp encodes s as an Op so that it can be stored in a Rejection. The Op's key is empty, which distinguishes it from attribute
+// operations.
 func settingsOp(s Settings) client.Op {
 	enabled := ""
 	if s.Enabled != nil {
@@ -73,30 +74,30 @@ func (r Rejection) Concerns(op client.Op) bool {
 	return r.Op.Key == op.Key && r.Op.Value == op.Value && (r.Op.Kind == client.OpRemove) == (op.Kind == client.OpRemove)
 }
 
-// Writer batches changes into as few requests as possible because a policy often sets the same attributes on many collectors. Controllers
-// submit changes without waiting for them to be sent. Writer calls Done when a change has succeeded or failed, and updates the Cache after
-// successful changes.
+// Writer batches collector changes into as few requests as possible. Batching is effective because a policy often sets the same attributes
+// on many collectors.
+//
+// Changes are sent asynchronously. The Writer updates the Cache if a change succeeds, and calls Done regardless of the outcome.
 type Writer struct {
 	API   API
 	Cache *Cache
 	Clock clock.WithTicker
-	// Done receives the ID of a collector whose change has succeeded or failed. Done must not block.
+	// Done is called with a collector's ID once its change has been processed, whether successfully or not. Done must not block.
 	Done func(id string)
 
 	mu sync.Mutex
-	// groups holds the sets of collectors that are waiting for the same operations, indexed by keyOf. groupOf maps each collector to its
-	// group.
+	// groups maps keyOf(ops) to the group of collectors waiting for those operations. groupOf maps each collector ID to its group.
 	groups  map[string]*group
 	groupOf map[string]*group
-	// settings holds the settings to write, by collector ID.
+	// settings holds the queued settings, keyed by collector ID.
 	settings map[string]Settings
-	// writing contains the collectors in the current request.
+	// writing is the set of collector IDs whose changes are in flight.
 	writing    map[string]bool
 	failures   map[string]error
 	rejections map[string]map[string]Rejection
-	// retries holds the last value passed to AllowRetry, by collector ID.
+	// retries maps each collector ID to the value last passed to AllowRetry.
 	retries map[string]string
-	// written holds the attribute values set since the last call to Recorded, by collector ID and key.
+	// written maps each collector ID to the attributes that have been set since the last call to Recorded.
 	written map[string]map[string]string
 }
 
@@ -104,8 +105,8 @@ type group struct {
 	key string
 	ops []client.Op
 	ids map[string]bool
-	// ticks is the number of flush intervals since the group was created, or maxTicks after an interval without growth. grew is true if the
-	// group has grown in the current interval.
+	// ticks is the group's age in flush intervals. It jumps to maxTicks if the group does not grow for a whole interval. grew is true if
+	// the group has grown in the current interval.
 	ticks int
 	grew  bool
 }
@@ -120,7 +121,7 @@ func NewWriter(api API, cache *Cache, clock clock.WithTicker) *Writer {
 	}
 }
 
-// Submit queues a change to a collector's remote attributes, replacing any that is still queued for that collector.
+// Submit queues ops for the collector with the given ID. They replace any operations still queued for that collector.
 func (w *Writer) Submit(id string, ops []client.Op) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -139,7 +140,7 @@ func (w *Writer) Submit(id string, ops []client.Op) {
 	g.ids[id], g.grew, w.groupOf[id] = true, true, g
 }
 
-// keyOf returns a unique string for a list of operations.
+// keyOf returns a map key that uniquely identifies ops.
 func keyOf(ops []client.Op) string {
 	var key strings.Builder
 	for _, op := range ops {
@@ -152,8 +153,8 @@ func keyOf(ops []client.Op) string {
 	return key.String()
 }
 
-// SubmitSettings queues a change to a collector's settings. Attribute changes are sent first because settings take two requests per
-// collector.
+// SubmitSettings queues a change to a collector's settings. Settings cost two requests per collector, so the Writer gives priority to
+// attribute changes.
 func (w *Writer) SubmitSettings(id string, settings Settings) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -177,7 +178,7 @@ func (w *Writer) TakeFailure(id string) error {
 	return err
 }
 
-// AllowRetry clears a collector's rejections if value, the retry annotation on its Collector, has changed since the last call.
+// AllowRetry clears a collector's rejections if value has changed since the last call. Pass the value of the Collector's retry annotation.
 func (w *Writer) AllowRetry(id, value string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -187,7 +188,7 @@ func (w *Writer) AllowRetry(id, value string) {
 	}
 }
 
-// Rejections returns a collector's rejected operations that cannot be retried yet, by key.
+// Rejections returns a collector's unexpired rejections, indexed by attribute key.
 func (w *Writer) Rejections(id string) map[string]Rejection {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -199,14 +200,14 @@ func (w *Writer) Rejections(id string) map[string]Rejection {
 	return maps.Clone(w.rejections[id])
 }
 
-// RejectedSettings returns the reason Fleet Management rejected a collector's settings. rejected is false if the settings can be submitted.
+// RejectedSettings reports whether Fleet Management recently rejected the same settings for this collector and, if so, why.
 func (w *Writer) RejectedSettings(id string, settings Settings) (reason string, rejected bool) {
 	r, exists := w.Rejections(id)[""]
 	return r.Reason, exists && r.Concerns(settingsOp(settings))
 }
 
-// Written returns the attribute values set since the last call to Recorded, by key. Candor owns these attributes even though the
-// Collector's status might not list them yet.
+// Written returns the attributes that have been set on a collector since the last call to Recorded. Candor owns these attributes even if
+// the Collector's status does not list them yet.
 func (w *Writer) Written(id string) map[string]string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -268,7 +269,7 @@ func (w *Writer) tick() {
 	}
 }
 
-// writeGroup writes one group that is ready to be sent, or returns false if no group is ready.
+// writeGroup sends the changes for one group. It returns false if no group is ready.
 func (w *Writer) writeGroup(ctx context.Context) bool {
 	ids, ops := w.takeGroup()
 	if len(ids) == 0 {
@@ -318,8 +319,8 @@ func (w *Writer) finish(ids ...string) {
 	}
 }
 
-// write applies operations to collectors. A request changes all of its collectors or none. If a request fails because of one operation or
-// collector, write splits the request until it has isolated the cause.
+// write applies ops to the collectors in ids. Requests are atomic, so a single bad operation or collector fails the whole request. In that
+// case, write keeps splitting the request until it has isolated the cause.
 func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 	if len(ids) == 0 {
 		return
@@ -346,8 +347,8 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 		w.reject(ids, ops[0], err)
 		return
 	case kind == fault.Terminal && len(ids) > 2:
-		// Most rejections are caused by the operation, not by a collector. If the operation is rejected for two collectors, it is not tried on
-		// the others.
+		// Most rejections are caused by the operation rather than by a collector. Try two collectors individually, and skip the rest if
+		// both attempts are rejected.
 		w.write(ctx, ids[:1], ops)
 		w.write(ctx, ids[1:2], ops)
 		rejected := w.isRejected(ids[0], ops[0]) && w.isRejected(ids[1], ops[0])
@@ -400,8 +401,8 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 	return nil
 }
 
-// reread updates the Cache after Fleet Management reports that a collector does not exist or does not have the values that the operations
-// expect. If the Cache was already up to date, reread records a failure.
+// reread refreshes a cached collector after a not-found or mismatch error. If the Cache turns out to have been up to date, reread records
+// cause as the collector's failure.
 func (w *Writer) reread(ctx context.Context, id string, cause error) {
 	cached, _ := w.Cache.Get(id)
 	switch live, err := w.API.GetCollector(ctx, id); {
@@ -437,8 +438,8 @@ func (w *Writer) reject(ids []string, op client.Op, reason error) {
 	}
 }
 
-// writeSettings writes one collector's settings, or returns false if none are queued. It reads the collector first because an update
-// replaces all attributes.
+// writeSettings sends the queued settings for one collector. It returns false if the queue is empty. UpdateCollector replaces all remote
+// attributes, so writeSettings reads the collector first to preserve them.
 func (w *Writer) writeSettings(ctx context.Context) bool {
 	id, settings := w.takeSettings()
 	if id == "" {

@@ -28,7 +28,7 @@ var (
 	errOutage   = &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("unavailable")}
 )
 
-// fleet is an in-memory API. A bulk update changes all of its collectors or none.
+// fleet is an in-memory implementation of API. Its bulk updates are atomic.
 type fleet struct {
 	mu         sync.Mutex
 	collectors map[string]client.Collector
@@ -238,7 +238,7 @@ func TestACollectorThatPreventsARequestIsFound(t *testing.T) {
 					}
 					wait(10 * time.Second)
 					g.Expect(done()).To(Equal(ids))
-					if len(f.has("team", "a")) == 0 { // the collectors were listed again, and all of them are reconciled
+					if len(f.has("team", "a")) == 0 { // the Writer refreshed the cache, so resubmit as the controller would
 						for _, id := range ids {
 							w.Submit(id, []client.Op{add("team", "a")})
 						}

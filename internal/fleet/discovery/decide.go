@@ -19,8 +19,8 @@ import (
 const (
 	// DefaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	DefaultMaxShrinkPercent = 20
-	// alwaysAllowed is the number of resources that can be removed at once without approval, unless MaxShrinkPercent is 0 or Fleet
-	// Management lists no remotes.
+	// alwaysAllowed is the number of resources that can be removed at once without approval. This allowance does not apply if
+	// MaxShrinkPercent is 0 or Fleet Management returns an empty list.
 	alwaysAllowed = 5
 	// tokenLength is the length of an approval token in characters.
 	tokenLength = 8
@@ -30,7 +30,7 @@ const (
 type Remote struct {
 	// ID is unique. Name is the pipeline name or the collector ID.
 	ID, Name string
-	// Selected means that the discovery creates a resource for the remote.
+	// Selected is true if the discovery should import the remote.
 	Selected bool
 }
 
@@ -43,11 +43,11 @@ type Resource struct {
 	ID string
 	// RemoteName is the pipeline name, or empty for a Collector. Candor uses it to find a pipeline that was deleted and recreated.
 	RemoteName string
-	// Stale means that the resource is marked as stale.
+	// Stale is true if the resource is already marked as stale.
 	Stale bool
-	// Edited means that a user has edited the resource. Edited resources are never deleted.
+	// Edited is true if a user has edited the resource. A discovery never deletes edited resources.
 	Edited bool
-	// Deleting means that the resource has a deletion timestamp.
+	// Deleting is true if the resource has a deletion timestamp.
 	Deleting bool
 }
 
@@ -58,15 +58,17 @@ type Input struct {
 	Remotes []Remote
 	// Resources are all Pipelines or Collectors in the target namespace.
 	Resources []Resource
-	// DeleteRemoved means that a resource whose remote has been deleted is also deleted instead of being marked as stale.
+	// DeleteRemoved controls what happens to a resource once its remote is gone. If true, the resource is deleted. Otherwise, it is marked
+	// as stale.
 	DeleteRemoved bool
-	// MaxShrinkPercent is the maximum percentage of the discovery's resources that can be deleted or marked as stale at once without approval.
+	// MaxShrinkPercent is the approval threshold, as a percentage of the discovery's resources. Removing a larger share at once requires
+	// approval. Marking a resource as stale counts as a removal.
 	MaxShrinkPercent int
-	// Prefix is used in the resource name when the remote's name has no valid characters.
+	// Prefix replaces the remote's name in the resource name if the remote's name has no valid characters.
 	Prefix string
-	// IsGone reports whether a separate request confirmed that an ID does not exist.
+	// IsGone reports whether a direct lookup has confirmed that the remote no longer exists.
 	IsGone func(id string) bool
-	// IsRejected reports whether the API server recently rejected the resource for an ID.
+	// IsRejected reports whether the API server recently rejected the remote's resource.
 	IsRejected func(id string) bool
 	// ApprovalToken is the token that a user has set. IsApproved reports whether an ID is in an earlier Plan's Approved list.
 	ApprovalToken string
@@ -79,7 +81,7 @@ type Action string
 // Values of Change.Action.
 const (
 	Create Action = "created"
-	// Rebind updates the ID in a Pipeline after its pipeline was deleted and recreated with the same name.
+	// Rebind points a Pipeline at a new ID. This is needed when the remote has been deleted and recreated under the same name.
 	Rebind      Action = "rebound"
 	MarkStale   Action = "stale"
 	UnmarkStale Action = "found_again"
@@ -112,30 +114,30 @@ type Suspension struct {
 // Plan contains the necessary changes and describes the current state. All lists have a stable order.
 type Plan struct {
 	Changes []Change
-	// Unconfirmed lists IDs that are missing from Remotes. Their resources are not changed until the caller has confirmed, with a separate
-	// request, that the IDs no longer exist.
+	// Unconfirmed lists IDs that are missing from Input.Remotes but are not yet known to be gone. Their resources are left unchanged until
+	// the caller has confirmed each deletion with a direct lookup.
 	Unconfirmed []string
-	// Rejected contains the IDs of the selected remotes whose resources the API server rejects.
+	// Rejected contains the IDs of selected remotes that are skipped because the API server recently rejected their resources.
 	Rejected  []string
 	Conflicts []Conflict
-	// Observed is the number of selected remotes. Managed is the number of those for which this discovery owns a resource.
+	// Observed is the number of selected remotes. Managed is the number of selected remotes that have a resource owned by this discovery.
 	Observed, Managed int32
 	// OutOfScope is the number of resources whose remote exists but is not selected.
 	OutOfScope int32
 	// Stale contains the IDs of removed remotes whose resource is marked as stale.
 	Stale []string
-	// Suspended is nil if no removal needs approval.
+	// Suspended describes the removal that is awaiting approval, if any.
 	Suspended *Suspension
 	// Approved contains the IDs whose removal a user has approved.
 	Approved []string
 }
 
-// Creates reports whether the plan creates a resource.
+// Creates reports whether the plan creates at least one resource.
 func (p Plan) Creates() bool {
 	return slices.ContainsFunc(p.Changes, func(c Change) bool { return c.Action == Create })
 }
 
-// Decide compares Fleet Management with the resources in the target namespace and returns the necessary changes.
+// Decide compares in.Remotes with in.Resources and returns a plan that brings the resources up to date.
 func Decide(in Input) Plan {
 	remotes := slices.DeleteFunc(slices.Clone(in.Remotes), func(r Remote) bool { return strings.TrimSpace(r.ID) == "" })
 	slices.SortFunc(remotes, func(a, b Remote) int { return strings.Compare(a.ID, b.ID) })
@@ -205,8 +207,8 @@ func Decide(in Input) Plan {
 	return plan
 }
 
-// precedence ranks resources with the same ID. Resources that are being deleted are ranked too, because a replacement must not be created
-// before the deletion is complete.
+// precedence ranks resources that have the same ID. A resource that is being deleted still counts, so that its replacement is created only
+// after the deletion completes.
 func (in Input) precedence(r *Resource) int {
 	switch {
 	case r.Deleting:
@@ -218,8 +220,8 @@ func (in Input) precedence(r *Resource) int {
 	}
 }
 
-// rebind plans updates to the resources whose pipeline was deleted and recreated with the same name, and returns the remaining removed
-// resources.
+// rebind handles pipelines that were deleted and recreated under the same name by pointing their resources at the new IDs. It returns the
+// resources in removed that have no such replacement.
 func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
 	unused := map[string][]string{} // IDs by name
 	for _, remote := range remotes {
@@ -243,7 +245,7 @@ func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID m
 	})
 }
 
-// remove plans to delete the resources whose remotes are gone, or to mark them as stale. Removing many resources at once requires approval.
+// remove plans a Delete or MarkStale change for the resources in removed. A large removal is suspended until a user approves it.
 func (in Input) remove(plan *Plan, removed []*Resource, total int, nothingListed bool) {
 	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.deletes(r) })
 	var ids []string
@@ -277,8 +279,8 @@ func (in Input) remove(plan *Plan, removed []*Resource, total int, nothingListed
 
 func (in Input) deletes(r *Resource) bool { return in.DeleteRemoved && !r.Edited }
 
-// needsApproval reports whether removing n resources requires approval. An empty list from Fleet Management is more likely to be an error
-// than a deliberate removal.
+// needsApproval reports whether removing n out of total resources requires approval. An empty list from Fleet Management is treated as
+// suspect because it is more likely to indicate an error than a deliberate removal.
 func (in Input) needsApproval(n, total int, nothingListed bool) bool {
 	switch {
 	case n == 0, in.MaxShrinkPercent >= 100:

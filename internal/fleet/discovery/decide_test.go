@@ -19,7 +19,7 @@ var (
 	other = types.NamespacedName{Namespace: "team-a", Name: "others"}
 )
 
-// remotes returns a selected remote for each ID, named after that ID.
+// remotes returns a selected remote for each ID. The ID doubles as the remote's name.
 func remotes(ids ...string) []Remote {
 	var all []Remote
 	for _, id := range ids {
@@ -48,7 +48,7 @@ func set(ids ...string) func(string) bool {
 	return func(id string) bool { return all[id] }
 }
 
-// ids returns n IDs in order.
+// ids returns n sequential IDs.
 func ids(n int) []string {
 	all := make([]string, 0, n)
 	for i := range n {
@@ -247,7 +247,7 @@ func TestDecideSuspendsMassRemovals(t *testing.T) {
 		token    string
 		approved []string
 		delete   bool
-		// percent defaults to 20. A negative value means 0.
+		// percent is the MaxShrinkPercent to use. It defaults to 20, so pass a negative value to get 0.
 		percent int
 	}
 	token := func(from, to int) string { return Token(ids(to)[from:]) }

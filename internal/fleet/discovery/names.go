@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	// maxBase is the maximum length of a name without the hash.
+	// maxBase is the maximum length of a name, excluding the hash suffix.
 	maxBase = 53
-	// hashLength is the initial length of the hash in a name. The hash grows by hashStep each time the name is already in use.
+	// hashLength is the initial length of the hash suffix. The suffix grows by hashStep characters after each name collision.
 	hashLength = 10
 	hashStep   = 6
 )
@@ -27,8 +27,9 @@ var (
 	lowercaseBase32   = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 )
 
-// Names returns candidate resource names for a remote, in order of preference. The remote's own name comes first if sanitize leaves it
-// unchanged. The others consist of the sanitized name (or prefix, if that is empty) followed by a hash.
+// Names yields candidate resource names for remote, in order of preference. If remote needs no sanitizing, it is the first candidate. The
+// remaining candidates are the sanitized name followed by increasingly long hashes. If the sanitized name is empty, prefix is used in its
+// place.
 func Names(remote, prefix string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		base := sanitize(remote)
@@ -45,7 +46,7 @@ func Names(remote, prefix string) iter.Seq[string] {
 	}
 }
 
-// LabelValue returns a discovery's name as a valid label value. Long names are truncated, and a hash is appended.
+// LabelValue converts a discovery's name to a valid label value. If name is too long, LabelValue truncates it and appends a hash.
 func LabelValue(name string) string {
 	if len(name) <= content.LabelValueMaxLength {
 		return name

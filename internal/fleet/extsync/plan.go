@@ -20,30 +20,30 @@ import (
 const (
 	// defaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	defaultMaxShrinkPercent = 25
-	// minApprovalCollectors is how many collectors a removal must affect before it requires approval, unless no attributes would remain or
-	// spec.maxShrinkPercent is 0.
+	// minApprovalCollectors is the number of affected collectors below which a removal is exempt from approval. The exemption does not
+	// apply if all attributes would be removed or spec.maxShrinkPercent is 0.
 	minApprovalCollectors = 5
 	// tokenLength is the length of an approval token, in characters.
 	tokenLength = 8
 )
 
-// Plan contains the attributes that the registered collectors get from a sync.
+// Plan describes the attributes that a sync assigns to the registered collectors.
 type Plan struct {
-	// Desired holds the attributes that the records and the selector call for. Assigned holds the attributes that collectors actually get.
-	// It does not change while the sync is paused, during a dry run, or while a removal is awaiting approval.
+	// Desired holds the attributes derived from the records and the selector. Assigned holds the attributes that collectors actually
+	// receive. Assigned stays unchanged while the sync is paused, in dry-run mode, or waiting for a removal to be approved.
 	Desired, Assigned Attributes
 	// Changed contains the sorted IDs of the collectors whose attributes change.
 	Changed []string
-	// HasNewRecords is true if Desired is based on records that have not been applied yet. AppliesRecords is true if Assigned is based on the
-	// same new records.
+	// HasNewRecords is true if Desired is based on records that have not been applied yet. AppliesRecords is true if this plan applies
+	// them.
 	HasNewRecords, AppliesRecords bool
-	// Removal describes the attributes that are missing from Desired.
+	// Removal describes the current attributes that applying Desired would remove.
 	Removal       Removal
 	NeedsApproval bool
 }
 
-// NewPlan compares the registered collectors' current attributes with the latest records. selected maps the ID of every registered
-// collector to whether the selector matches it.
+// NewPlan compares the collectors' current attributes with the latest records. selected must have an entry for every registered collector
+// ID. The entry is true if the selector matches that collector.
 func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, current Attributes, selected map[string]bool, now time.Time,
 ) Plan {
 	if sync.Spec.Paused {
@@ -94,17 +94,19 @@ type Removal struct {
 	Attributes, Lost int
 	// IDs are examples of collectors that would lose attributes.
 	IDs []string
-	// IsLarge is true if more than MaxPercent percent of the collectors would lose all attributes, or if more than MaxPercent percent of
-	// the attributes would be removed. It is false if fewer than minApprovalCollectors collectors are affected, unless no attributes would
-	// remain or MaxPercent is 0.
+	// IsLarge is true if the removal exceeds MaxPercent by either of two measures:
+	//   - the share of collectors that would lose all of their attributes
+	//   - the share of attributes that would be removed
+	//
+	// Small removals are exempt; see minApprovalCollectors.
 	IsLarge    bool
 	MaxPercent int
-	// Token approves exactly this removal, or is empty if nothing would be removed.
+	// Token is the approval token for this exact removal. It is empty if nothing would be removed.
 	Token string
 }
 
-// newRemoval returns the attributes that are missing from after. blocked is when the sync started waiting for approval. The token depends
-// on it so that an old token cannot approve a later removal.
+// newRemoval compares the old and new attributes and describes those that would be lost. blocked is the time when the sync started waiting
+// for approval. That time is hashed into the token so that an old token cannot approve a later removal.
 func newRemoval(before, after Attributes, maxPercent int, blocked time.Time) Removal {
 	type attribute struct{ id, key string }
 	var lost []attribute

@@ -11,7 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// attributesOf returns n collectors with the same attributes.
+// attributesOf assigns the same attributes to n collectors.
 func attributesOf(n int, attributes attrs) Attributes {
 	all := Attributes{}
 	for i := range n {

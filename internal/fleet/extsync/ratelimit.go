@@ -21,7 +21,8 @@ type RateLimiter struct {
 	targets map[string]*rate.Limiter
 }
 
-// Delay returns the time until a sync can fetch from a target. The fetch remains reserved for the sync until Delay returns zero.
+// Delay reserves a fetch from target and returns how long sync must wait for it. Later calls reuse the reservation until Delay returns
+// zero.
 func (l *RateLimiter) Delay(sync *State, target string, now time.Time) time.Duration {
 	if l.Rate <= 0 {
 		return 0
@@ -42,7 +43,7 @@ func (l *RateLimiter) reserve(target string, now time.Time) time.Time {
 	burst := max(l.Burst, 1)
 	for name, limiter := range l.targets {
 		if limiter.TokensAt(now) >= float64(burst) {
-			delete(l.targets, name) // equivalent to a new limiter
+			delete(l.targets, name) // a full limiter is equivalent to a new one
 		}
 	}
 	if l.targets == nil {

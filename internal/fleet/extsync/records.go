@@ -20,9 +20,9 @@ import (
 const (
 	// maxIDLength and maxValueLength are the maximum lengths of a collector ID and of an attribute value, in characters.
 	maxIDLength, maxValueLength = 512, 1024
-	// maxExamples is the maximum number of IDs or names in a message, and of records in status.sample.
+	// maxExamples caps the number of IDs or names listed in a message. It also caps the number of records in status.sample.
 	maxExamples = 5
-	// maxFieldLength is the maximum length of a field name in a message, in bytes.
+	// maxFieldLength is the maximum number of bytes that a message quotes from a field name.
 	maxFieldLength = 60
 )
 
@@ -37,8 +37,8 @@ func (a Attributes) Count() (collectors, attributes int) {
 	return len(a), attributes
 }
 
-// Records holds the attributes mapped from one fetch. Only the attributes of existing Collectors are stored, so that the source cannot
-// exhaust the manager's memory.
+// Records holds the attributes produced by one fetch. To keep a large source from exhausting the manager's memory, it stores attributes
+// only for existing Collectors.
 type Records struct {
 	mapping     fleetmanagementv1alpha1.AttributeMapping
 	onDuplicate fleetmanagementv1alpha1.DuplicatePolicy
@@ -50,19 +50,19 @@ type Records struct {
 	Attributes Attributes
 	// Size is the approximate memory usage of Attributes, in bytes.
 	Size int64
-	// Version identifies the records in conditional requests, or is empty if the source does not support them.
+	// Version identifies the records in conditional requests. It is empty if the source does not support such requests.
 	Version string
 	// Count is the number of records.
 	Count int
 	// Duplicates is the number of records with the same collector ID as an earlier record. DuplicateIDs lists some of those IDs.
 	Duplicates   int
 	DuplicateIDs []string
-	// MissingID, MissingRequired and MissingAttributes count the records that were skipped because they lack a valid collector ID, a
-	// required field, or all mapped fields, respectively.
+	// MissingID, MissingRequired and MissingAttributes count skipped records by cause: no valid collector ID, a missing required field, or
+	// no usable mapped field.
 	MissingID, MissingRequired, MissingAttributes int
-	// Skipped is the number of list items in the response that are not records.
+	// Skipped is the number of list items that were ignored because they are not records.
 	Skipped int
-	// LongValues is the number of values that were skipped because they are too long. InvalidValues is the number of skipped lists and
+	// LongValues counts the values that were skipped for being too long. InvalidValues counts those that were skipped for being lists or
 	// objects.
 	LongValues, InvalidValues int
 	// Fields contains up to five field names from the first record, for error messages.
@@ -79,7 +79,7 @@ func NewRecords(mapping fleetmanagementv1alpha1.AttributeMapping, onDuplicate fl
 
 var hashSeed = maphash.MakeSeed()
 
-// Add maps a record to attributes.
+// Add converts record to attributes and adds them to r.
 func (r *Records) Add(record source.Record) {
 	if r.Count++; r.Count == 1 {
 		names := slices.Sorted(maps.Keys(record))
@@ -111,10 +111,10 @@ func (r *Records) Add(record source.Record) {
 	}
 }
 
-// Finish completes the Records after a successful fetch. Do not call Add after Finish.
+// Finish stores the result of a successful fetch. Do not call Add after Finish.
 func (r *Records) Finish(result source.Result) {
 	r.Version, r.Skipped = result.Version, result.Skipped
-	r.exists = nil // exists can keep many Collectors in memory
+	r.exists = nil // release the Collectors that the closure references
 }
 
 // mapRecord returns a record's collector ID and attributes. If the record is skipped, attributes is empty.
@@ -165,7 +165,8 @@ func estimateSize(id string, attributes map[string]string) int64 {
 	return size
 }
 
-// MissesAny reports whether the fetch dropped attributes for any of the given Collectors because the Collector did not exist yet.
+// MissesAny reports whether the fetch discarded attributes for any of the given IDs. This happens when a Collector did not yet exist at the
+// time of the fetch.
 func (r *Records) MissesAny(ids iter.Seq[string]) bool {
 	if r == nil {
 		return false
@@ -178,8 +179,8 @@ func (r *Records) MissesAny(ids iter.Seq[string]) bool {
 	return false
 }
 
-// DescribeSkipped summarizes how many records and values were skipped, and why. The text contains no values from the source and is empty if
-// nothing was skipped or if r is nil.
+// DescribeSkipped summarizes how many records and values were skipped, and why. The summary never includes data from the source. It is
+// empty if r is nil or nothing was skipped.
 func (r *Records) DescribeSkipped() string {
 	if r == nil {
 		return ""
@@ -204,8 +205,8 @@ func (r *Records) DescribeSkipped() string {
 	return strings.Join(all, " ")
 }
 
-// ExplainNoMatch explains why no registered collector gets attributes, and names the spec field that is most likely at fault. The text
-// contains field names but no values. r is nil if the records are unknown.
+// ExplainNoMatch explains why the sync assigns no attributes to any registered collector, and names the spec field that is most likely at
+// fault. The message may include field names from the records, but never their values. r may be nil.
 func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 	if r == nil {
 		return "Check spec.selector, spec.mapping.collectorIDField and spec.mapping.attributeFields."
@@ -225,14 +226,14 @@ func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 	}
 	for id := range registered {
 		if len(r.Attributes[id]) > 0 {
-			return "spec.selector does not match the Collectors in the records."
+			return "spec.selector does not match any Collector that the records refer to."
 		}
 	}
-	return fmt.Sprintf("The %q field (spec.mapping.collectorIDField) does not contain the ID of a registered Collector in this namespace.",
+	return fmt.Sprintf("The %q field (spec.mapping.collectorIDField) does not contain the ID of any registered Collector in this namespace.",
 		r.mapping.CollectorIDField) + fields
 }
 
-// CopySample returns a copy of the sample for the status. If redact is true, the copy contains no values.
+// CopySample returns a copy of r.Sample for use in the status. If redact is true, attribute values are replaced with a placeholder.
 func (r *Records) CopySample(redact bool) []fleetmanagementv1alpha1.OwnedKeys {
 	sample := make([]fleetmanagementv1alpha1.OwnedKeys, 0, len(r.Sample))
 	for _, record := range r.Sample {

@@ -39,7 +39,7 @@ func records(t *testing.T, text string) []source.Record {
 	return all
 }
 
-// mapRecords maps records of existing Collectors.
+// mapRecords converts records to attributes, assuming that every Collector exists.
 func mapRecords(records []source.Record, mapping fleetmanagementv1alpha1.AttributeMapping, policy fleetmanagementv1alpha1.DuplicatePolicy) *Records {
 	r := NewRecords(mapping, policy, func(string) bool { return true })
 	for _, record := range records {

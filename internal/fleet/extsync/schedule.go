@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package extsync decides when to fetch an ExternalAttributeSync's records and which attributes collectors get from them.
+// Package extsync schedules the fetches for an ExternalAttributeSync and converts the fetched records to collector attributes.
 package extsync
 
 import (
@@ -17,14 +17,14 @@ import (
 )
 
 const (
-	// MinInterval is the minimum interval between fetches, before jitter. Fetches that a user requests can happen sooner.
+	// MinInterval is the minimum interval between fetches, before jitter is applied. It does not limit manually triggered fetches.
 	MinInterval = 30 * time.Second
 	// maxInterval is the maximum interval of a schedule.
 	maxInterval = 10 * year
 	year        = 365 * 24 * time.Hour
 	// jitterShare caps the jitter at a tenth of the interval.
 	jitterShare = 10
-	// maxCronJitter is the maximum delay added to the time that a cron expression specifies.
+	// maxCronJitter caps the jitter for cron schedules.
 	maxCronJitter = 30 * time.Second
 )
 
@@ -36,26 +36,27 @@ type Schedule struct {
 	interval time.Duration
 	cron     cron.Schedule
 	zone     *time.Location
-	// IsTooShort is true if the interval was less than MinInterval and has been raised to that minimum.
+	// IsTooShort is true if the requested interval had to be raised to MinInterval.
 	IsTooShort bool
 }
 
-// ParseSchedule parses an interval of at most ten years or a five-field cron expression. The cron expression can start with a time zone,
-// for example CRON_TZ=Europe/Berlin, unless timeZone is set. Errors start with the name of the invalid field: schedule or timeZone.
+// ParseSchedule parses schedule as either a five-field cron expression or an interval of up to ten years. If timeZone is empty, a cron
+// expression may start with its own time zone, for example CRON_TZ=Europe/Berlin. Errors start with the name of the invalid field: schedule
+// or timeZone.
 func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	text := strings.TrimSpace(schedule)
 	if first, rest, named := strings.Cut(text, " "); named {
 		inline, isZone := strings.CutPrefix(strings.TrimPrefix(first, "CRON_"), "TZ=")
 		switch {
 		case isZone && timeZone != "":
-			return Schedule{}, errors.New("schedule: contains a time zone, but timeZone is also set: remove one of them")
+			return Schedule{}, errors.New("schedule: contains a time zone, but timeZone is also set: specify the time zone in only one field")
 		case isZone:
 			text, timeZone = strings.TrimSpace(rest), inline
 		}
 	}
 	zone, err := time.LoadLocation(timeZone)
 	if err != nil || zone == time.Local {
-		return Schedule{}, fmt.Errorf("timeZone: %q is unknown: use a name such as Europe/Berlin, or leave it empty for UTC", timeZone)
+		return Schedule{}, fmt.Errorf("timeZone: %q is unknown: use a name such as Europe/Berlin, or omit timeZone to use UTC", timeZone)
 	}
 	if interval, err := time.ParseDuration(text); err == nil {
 		if interval <= 0 {
@@ -80,9 +81,8 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	return s, nil
 }
 
-// Next returns the time of the next fetch. last is the time of the previous fetch. To spread out fetches across syncs, Next varies an
-// interval by up to 10% and delays a cron schedule by up to 30 seconds. For the same last and uid, it always returns the same time, even
-// after a restart.
+// Next returns the time of the next fetch, given that the previous fetch happened at last. To spread the load, Next varies intervals by up
+// to 10% and delays cron schedules by up to 30 seconds. This jitter is derived from last and uid, so it is stable across restarts.
 func (s Schedule) Next(last time.Time, uid string) time.Time {
 	if s.cron == nil {
 		jitter := s.interval / jitterShare
@@ -101,8 +101,8 @@ func (s Schedule) Interval(now time.Time) time.Duration {
 	return interval
 }
 
-// nextCron returns the next time that matches the cron expression, and the interval until the match after that. If the cron library finds
-// no match within five years, nextCron assumes an interval of one year.
+// nextCron returns the next time that the cron expression fires and the interval from then until it fires again. The cron library searches
+// only five years ahead. If it finds no match, nextCron assumes an interval of one year.
 func (s Schedule) nextCron(after time.Time) (start time.Time, interval time.Duration) {
 	if start = s.nextStart(after); start.IsZero() {
 		return after.Add(year), year
@@ -115,7 +115,7 @@ func (s Schedule) nextCron(after time.Time) (start time.Time, interval time.Dura
 
 func (s Schedule) nextStart(after time.Time) time.Time { return s.cron.Next(after.In(s.zone)) }
 
-// pseudoRandom returns a duration below limit that depends only on the time and the UID.
+// pseudoRandom returns a duration in [0, limit). The same arguments always produce the same result.
 func pseudoRandom(limit time.Duration, at time.Time, uid string) time.Duration {
 	if limit <= 0 {
 		return 0
@@ -124,8 +124,8 @@ func pseudoRandom(limit time.Duration, at time.Time, uid string) time.Duration {
 	return time.Duration(binary.BigEndian.Uint64(hash[:]) % uint64(limit))               //nolint:gosec // less than limit
 }
 
-// Backoff returns the time to wait after a number of consecutive failures. The delay starts at MinInterval and doubles with each failure,
-// up to the schedule's interval.
+// Backoff returns how long to wait after the given number of consecutive failures. The delay starts at MinInterval, doubles with each
+// failure, and is capped at interval.
 func Backoff(failures int, interval time.Duration) time.Duration {
 	limit, wait := max(interval, MinInterval), MinInterval
 	for range failures - 1 {

@@ -33,7 +33,7 @@ func TestSchedulesAreParsed(t *testing.T) {
 		"five fields in a time zone":        {schedule: "0 3 * * *", zone: "Europe/Berlin"},
 		"a time zone in the expression":     {schedule: "CRON_TZ=Europe/Berlin 0 3 * * *"},
 		"a time zone with the older prefix": {schedule: "TZ=Asia/Kolkata 0 3 * * *"},
-		"two time zones":                    {schedule: "TZ=Asia/Kolkata 0 3 * * *", zone: "Europe/Berlin", wrong: "remove one of them"},
+		"two time zones":                    {schedule: "TZ=Asia/Kolkata 0 3 * * *", zone: "Europe/Berlin", wrong: "specify the time zone in only one field"},
 		"only a time zone":                  {schedule: "TZ=UTC", wrong: "five fields"},
 		"a time zone at the end":            {schedule: "0 3 * * TZ=UTC", wrong: "five fields"},
 		"two time zones in the expression":  {schedule: "TZ=UTC TZ=UTC 3 * * *", wrong: "five fields"},
@@ -114,7 +114,7 @@ func TestCronExpressionsFollowDaylightSavingTime(t *testing.T) {
 	for name, test := range map[string]struct {
 		schedule, zone string
 		from           time.Time
-		// want are the expected times, in UTC.
+		// want lists the expected fetch times in UTC.
 		want []time.Time
 	}{
 		"3:00, when the clocks go forward": {

@@ -23,29 +23,30 @@ import (
 )
 
 const (
-	// maxRetryAfter is the maximum delay that a source can request, unless the schedule's interval is longer.
+	// maxRetryAfter caps the retry delay that a source can request. If the schedule's interval is longer, the interval is the cap instead.
 	maxRetryAfter = time.Hour
 	// maxHandledLength is the maximum length of status.handledFetchNow, in characters.
 	maxHandledLength = 1024
-	// maxTokenLength is the maximum length of an invalid approval token in a message, in bytes.
+	// maxTokenLength is the maximum number of bytes that a message quotes from an invalid approval token.
 	maxTokenLength = 32
 )
 
-// State tracks an ExternalAttributeSync's fetches. After a restart, NewState restores everything except Records from the status.
+// State tracks an ExternalAttributeSync's fetches. After a restart, NewState rebuilds it from the status, but Records cannot be recovered.
 type State struct {
 	LastFetch, LastSuccess time.Time
 	// Failures is the number of consecutive failures. Failure is the last error, and retry is the time of the next attempt.
 	Failures int
 	Failure  *fault.Fault
 	retry    time.Time
-	// HandledFetchNow is the last value of the fetch-now annotation that triggered a fetch.
+	// HandledFetchNow is the value that the fetch-now annotation had at the last fetch.
 	HandledFetchNow string
-	// handledRetry is the last handled value of the retry annotation. After a restart, the current value counts as handled.
+	// handledRetry is the value that the retry annotation had at the last fetch. After a restart, the current value is assumed to have been
+	// handled.
 	handledRetry string
 	// sourceHash is the result of hashSource for the last fetch.
 	sourceHash string
-	// Records holds the result of the last successful fetch, or is nil if this process has not fetched anything yet. Applied is true if
-	// collectors get the attributes in Records.
+	// Records holds the result of the last successful fetch. It is nil until this process has completed one. Applied is true once the
+	// attributes in Records have been assigned to collectors.
 	Records *Records
 	Applied bool
 	// OwnedKeysTime is when status.ownedKeys was last updated.
@@ -74,7 +75,7 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 		}
 		s.Failure = &fault.Fault{Reason: reason, Err: errors.New(message)}
 	}
-	// If the condition has one of the following reasons, the spec might have changed since the last fetch.
+	// These reasons are set without a fetch, so the observed generation may be newer than the spec that was last fetched.
 	notFetched := []string{fleetmanagementv1alpha1.ReasonPaused, fleetmanagementv1alpha1.ReasonRateLimited}
 	if synced != nil && synced.ObservedGeneration == sync.Generation && !slices.Contains(notFetched, synced.Reason) {
 		s.sourceHash = hashSource(sync.Spec)
@@ -82,8 +83,8 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 	return s
 }
 
-// CorrectTimes resets times that are too far in the future and would delay the next fetch, for example because the clock was wrong or the
-// interval has been shortened.
+// CorrectTimes clamps timestamps that are too far in the future so that they do not delay the next fetch. Such timestamps can result from
+// clock skew or a shortened interval.
 func (s *State) CorrectTimes(now time.Time, interval time.Duration) {
 	if ahead := s.LastFetch.Sub(now); ahead > 0 {
 		s.LastFetch, s.retry = now.Truncate(time.Second), s.retry.Add(-ahead)
@@ -120,8 +121,8 @@ func (s *State) hasNewRecords(sync *fleetmanagementv1alpha1.ExternalAttributeSyn
 	return s.Records != nil && !s.Applied && s.Failures == 0 && s.HasFetched(sync)
 }
 
-// isUnblocked reports whether an earlier process fetched records that can now be applied. They must be fetched again because the status
-// does not contain them.
+// isUnblocked reports whether records that a previous process held back might now be ready to apply. The status does not store the records,
+// so they must be fetched again.
 func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if DryRunMode(sync) != "" {
 		return false
@@ -148,7 +149,7 @@ func (s *State) NextFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, s
 	}
 }
 
-// KnownVersion returns the version of the known records for a conditional request, or an empty string if all records are needed.
+// KnownVersion returns the version to send in a conditional request. It returns an empty string if a full fetch is required.
 func (s *State) KnownVersion(sync *fleetmanagementv1alpha1.ExternalAttributeSync, collectors iter.Seq[string]) string {
 	if s.Records == nil || !s.HasFetched(sync) || s.Records.MissesAny(collectors) {
 		return ""
@@ -160,7 +161,7 @@ func (s *State) KnownVersion(sync *fleetmanagementv1alpha1.ExternalAttributeSync
 func (s *State) RecordFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, schedule Schedule, now time.Time, records *Records, err error,
 ) {
 	if !s.HasFetched(sync) && s.Records != nil {
-		s.Records.Version = "" // the source would report no changes, although the new spec maps the records differently
+		s.Records.Version = "" // force a full fetch, since the new spec may map the same records differently
 	}
 	s.LastFetch, s.sourceHash, s.HandledFetchNow = now.Truncate(time.Second), hashSource(sync.Spec), fetchNow(sync)
 	s.handledRetry = sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry]
@@ -203,8 +204,8 @@ func hashSource(spec fleetmanagementv1alpha1.ExternalAttributeSyncSpec) string {
 // DryRuns are the valid values of the dry-run annotation.
 var DryRuns = []string{"true", "false", fleetmanagementv1alpha1.DryRunRedacted}
 
-// DryRunMode returns "true" or DryRunRedacted for a dry run, and an empty string otherwise. An invalid value is treated as DryRunRedacted,
-// so that a typo does not cause any changes.
+// DryRunMode returns "true" or DryRunRedacted if sync is in dry-run mode, and an empty string otherwise. An invalid annotation value is
+// treated as DryRunRedacted so that a typo cannot cause unintended changes.
 func DryRunMode(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	switch mode, exists := sync.Annotations[fleetmanagementv1alpha1.AnnotationDryRun]; {
 	case !exists, mode == "false":
@@ -225,7 +226,8 @@ func StalledCondition(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *meta
 	return stalled
 }
 
-// DescribeWrongToken returns a sentence about an approval token that does not match, or an empty string if there is no token.
+// DescribeWrongToken returns the message to report when sync's approval token does not match the pending removal. It does not check the
+// token itself. If no token is set, it returns an empty string.
 func DescribeWrongToken(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	token := sync.Annotations[fleetmanagementv1alpha1.AnnotationApproveRemoval]
 	if token == "" {

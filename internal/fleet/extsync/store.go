@@ -13,10 +13,10 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-// Store holds the attributes that the collector controller sets for ExternalAttributeSyncs. The zero value is ready to use. A Store is safe
-// for concurrent use. Callers must not modify the attributes in a Store.
+// Store passes attributes from ExternalAttributeSyncs to the collector controller. The zero value is ready to use. A Store is safe for
+// concurrent use. Callers must not modify the attributes in a Store.
 type Store struct {
-	// MaxBytes is the maximum memory for the attributes of all ExternalAttributeSyncs, in bytes. Zero means no limit.
+	// MaxBytes caps the total memory that all ExternalAttributeSyncs can reserve for attributes. Zero means no limit.
 	MaxBytes int64
 
 	mu sync.RWMutex
@@ -25,8 +25,8 @@ type Store struct {
 	sizes             map[types.UID]int64
 }
 
-// Reserve reserves memory for a sync's attributes, replacing its previous reservation. If there is not enough memory, it returns false and
-// keeps the previous reservation.
+// Reserve sets a sync's memory reservation to size bytes. If the total would exceed MaxBytes, Reserve keeps the previous reservation and
+// returns false.
 func (s *Store) Reserve(uid types.UID, size int64) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -56,7 +56,7 @@ func (s *Store) SetFetched(uid types.UID, attributes Attributes) {
 	s.fetched[uid] = attributes
 }
 
-// SetAssigned stores the attributes that collectors get from a sync.
+// SetAssigned stores the attributes that a sync assigns to collectors.
 func (s *Store) SetAssigned(uid types.UID, attributes Attributes) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -66,15 +66,16 @@ func (s *Store) SetAssigned(uid types.UID, attributes Attributes) {
 	s.assigned[uid] = attributes
 }
 
-// Assigned returns the attributes that collectors get from a sync, or nil if this process has not determined them yet.
+// Assigned returns the attributes that a sync assigns to collectors. It returns nil until SetAssigned has been called for that sync.
 func (s *Store) Assigned(uid types.UID) Attributes {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.assigned[uid]
 }
 
-// Get returns the attributes of a collector that matches a sync's selector. Until this process has fetched the records, Get reads the
-// attributes from the status. If known is false, the collector must keep its current attributes.
+// Get returns the attributes that sync defines for the collector with the given ID. The caller must check that the selector matches the
+// collector. Until this process has fetched the records, Get falls back to the status. If known is false, the collector must keep its
+// current attributes.
 func (s *Store) Get(sync *fleetmanagementv1alpha1.ExternalAttributeSync, id string) (attributes map[string]string, known bool) {
 	s.mu.RLock()
 	fetched := s.fetched[sync.UID]
@@ -90,8 +91,8 @@ func (s *Store) Get(sync *fleetmanagementv1alpha1.ExternalAttributeSync, id stri
 	return nil, false
 }
 
-// CanRemove reports whether a sync's attributes can be removed from a collector that its selector does not match. They are kept until this
-// process has determined the sync's attributes, and while the removal is awaiting approval.
+// CanRemove reports whether a sync's attributes can be removed from a collector that is no longer selected. It returns false if this
+// process has not determined the sync's attributes yet, or if the removal is awaiting approval.
 func (s *Store) CanRemove(uid types.UID, id string) bool {
 	assigned := s.Assigned(uid)
 	return assigned != nil && assigned[id] == nil
@@ -109,11 +110,12 @@ func (s *Store) Delete(uid types.UID) {
 const (
 	// maxOwnedKeys is the maximum number of collectors in status.ownedKeys. maxOwnedKeysSize is the field's maximum size in bytes.
 	maxOwnedKeys, maxOwnedKeysSize = 1000, 512 << 10
-	// idOverhead and keyOverhead are the bytes that JSON adds to an ID and to a key-value pair.
+	// idOverhead and keyOverhead estimate the JSON overhead per ID and per key-value pair, in bytes.
 	idOverhead, keyOverhead = 120, 40
 )
 
-// OwnedKeys returns attributes for status.ownedKeys, sorted by ID. If the attributes are too large, owned is nil and truncated is true.
+// OwnedKeys converts attributes to status.ownedKeys entries, sorted by collector ID. If the result would be too large, owned is nil and
+// truncated is true.
 func OwnedKeys(attributes Attributes) (owned []fleetmanagementv1alpha1.OwnedKeys, truncated bool) {
 	if len(attributes) > maxOwnedKeys {
 		return nil, true
@@ -133,7 +135,7 @@ func OwnedKeys(attributes Attributes) (owned []fleetmanagementv1alpha1.OwnedKeys
 	return owned, false
 }
 
-// maxJSONLength returns an upper bound on the length of text as a JSON string, in bytes and excluding the quotes.
+// maxJSONLength returns an upper bound on the number of bytes needed to encode text as a JSON string. The enclosing quotes are not counted.
 func maxJSONLength(text string) int {
 	size := len(text)
 	for i := range len(text) {

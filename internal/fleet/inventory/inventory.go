@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package inventory caches a list from Fleet Management, such as the list of pipelines, and updates the cache when this process changes an
-// item. All controllers share the cache, so that Candor sends only one list request per interval.
+// Package inventory caches items listed from Fleet Management, such as pipelines. The cache also reflects this process's own writes. All
+// controllers share it, so Candor sends only one list request per interval.
 package inventory
 
 import (
@@ -13,14 +13,14 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// Inventory is a cache of items by ID. An Inventory is safe for concurrent use.
+// Inventory is a cache of items, keyed by ID. An Inventory is safe for concurrent use.
 type Inventory[T any] struct {
 	// List returns all items.
 	List func(context.Context) ([]T, error)
 	// ID returns the ID of an item.
 	ID func(T) string
-	// Name and Owner return the keys for Named and OwnedBy. Several items can have the same key. Named and OwnedBy never return items with
-	// an empty key. Both functions are optional.
+	// Name and Owner are optional functions that return an item's index keys for Named and OwnedBy. Keys need not be unique. Empty keys are
+	// not indexed.
 	Name, Owner func(T) string
 	Clock       clock.PassiveClock
 	// MaxAge is the age at which Ensure refreshes the list.
@@ -33,19 +33,20 @@ type Inventory[T any] struct {
 	names  index
 	owners index
 	listed time.Time
-	// written contains the items that were written during a list request, because the response might not include them. Deleted items are nil.
+	// written tracks writes made while a list request is in flight, since the response might not reflect them. A nil value marks a
+	// deletion.
 	written map[string]*T
 	// forgotten is true if Forget was called during a list request.
 	forgotten bool
 }
 
-// Ensure sends a list request if the last list is older than MaxAge. Concurrent callers share one request.
+// Ensure refreshes the cache if it is older than MaxAge. Concurrent callers share one list request.
 func (i *Inventory[T]) Ensure(ctx context.Context) error {
 	_, err := i.EnsureWithin(ctx, i.MaxAge)
 	return err
 }
 
-// EnsureWithin is like Ensure, but with a different maximum age. listed is true if it refreshed the list.
+// EnsureWithin is like Ensure but uses age instead of MaxAge. listed is true if this call refreshed the cache.
 func (i *Inventory[T]) EnsureWithin(ctx context.Context, age time.Duration) (listed bool, err error) {
 	if i.isYoungerThan(age) {
 		return false, nil
@@ -59,7 +60,7 @@ func (i *Inventory[T]) EnsureWithin(ctx context.Context, age time.Duration) (lis
 	return err == nil, err
 }
 
-// Refresh updates the list regardless of its age.
+// Refresh reloads the cache regardless of its age.
 func (i *Inventory[T]) Refresh(ctx context.Context) error {
 	i.listing.Lock()
 	defer i.listing.Unlock()
@@ -95,7 +96,7 @@ func (i *Inventory[T]) list(ctx context.Context) error {
 	return nil
 }
 
-// store adds or replaces an item, or deletes it if item is nil.
+// store saves item under id. If item is nil, store deletes the entry instead.
 func (i *Inventory[T]) store(id string, item *T) {
 	if item == nil {
 		delete(i.byID, id)
@@ -104,7 +105,8 @@ func (i *Inventory[T]) store(id string, item *T) {
 	}
 }
 
-// Listed returns the time of the last successful list request, or zero if there has been none since the last call to Forget.
+// Listed returns the time of the last successful list request. It returns the zero time if the cache has never been populated or has been
+// invalidated by Forget.
 func (i *Inventory[T]) Listed() time.Time {
 	i.mu.RLock()
 	defer i.mu.RUnlock()
@@ -159,14 +161,14 @@ func (i *Inventory[T]) All(visit func(T) bool) {
 	}
 }
 
-// Put adds or replaces an item that this process has just written or read.
+// Put adds or replaces item in the cache. Call it after reading or writing the item in Fleet Management.
 func (i *Inventory[T]) Put(item T) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.write(i.ID(item), &item)
 }
 
-// Drop removes an item that no longer exists in Fleet Management.
+// Drop evicts an item from the cache. Call it when the item no longer exists in Fleet Management.
 func (i *Inventory[T]) Drop(id string) {
 	i.mu.Lock()
 	defer i.mu.Unlock()

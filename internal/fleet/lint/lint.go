@@ -16,7 +16,7 @@ type Problem struct {
 	// Line and Column start at 1. Column is in bytes. Both are 0 if the position is unknown or the problem affects the whole text.
 	Line, Column int
 	Message      string
-	// Excerpt is the affected line with possible secrets redacted, or empty if the line is not helpful.
+	// Excerpt is the offending line, with potential secrets redacted. It is empty if showing the line would not help.
 	Excerpt string
 }
 
@@ -45,7 +45,7 @@ const (
 )
 
 var (
-	// secretName matches names that indicate a secret value, and the = or : after them.
+	// secretName matches a name that suggests a secret, such as password, followed by = or :.
 	secretName = regexp.MustCompile(`(?i)[\w.\-"']*(passw|passphrase|secret|token|credential|bearer|auth|private|api_?-?key|access_?-?key|` +
 		`account_?-?key|cookie|dsn|data_source|connection_?string)[\w.\-"']*\s*[:=]`)
 	userinfo = regexp.MustCompile(`://[^/\s"']*@`)
@@ -54,8 +54,8 @@ var (
 	quoted = regexp.MustCompile("[A-Za-z_][\\w.]*\\s+\"[A-Za-z_]\\w*\"|\"(\\\\.|[^\"\\\\])*(\"|$)|'[^']*('|$)|`[^`]*(`|$)")
 )
 
-// Excerpt returns a line of text with quoted values and possible secrets redacted, shortened to 120 characters. Line numbers start at 1.
-// Excerpt returns an empty string if the line does not exist.
+// Excerpt returns the given line of text, or an empty string if there is no such line. Line numbers start at 1. Excerpt redacts quoted
+// values and potential secrets, and truncates the result to 120 characters.
 func Excerpt(text string, line int) string {
 	for i := 1; i < line; i++ {
 		_, rest, found := strings.Cut(text, "\n")
@@ -89,7 +89,7 @@ func printable(text string) string {
 	}, text)
 }
 
-// Shorten truncates text to limit characters, ending it with an ellipsis if anything was cut.
+// Shorten truncates text to at most limit characters. Truncated text ends with an ellipsis.
 func Shorten(text string, limit int) string {
 	if utf8.RuneCountInString(text) <= limit {
 		return text

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package matcher parses and evaluates matchers such as env="prod", which select collectors. The operators are =, !=, =~ and !~. A valid
-// matcher has the same meaning in Fleet Management and Alertmanager.
+// Package matcher parses and evaluates the matchers that select collectors, for example env="prod". The operators are =, !=, =~ and !~. Any
+// matcher that this package accepts has the same meaning in Fleet Management as in Alertmanager.
 package matcher
 
 import (
@@ -41,16 +41,16 @@ type Matcher struct {
 	text   string
 }
 
-// Name returns the attribute name, which is CollectorID for both collector.ID and collector.id.
+// Name returns the attribute name. The alias collector.id is normalized to CollectorID.
 func (m Matcher) Name() string { return m.name }
 
 // Operator returns the operator.
 func (m Matcher) Operator() Operator { return m.op }
 
-// Value returns the value or regular expression without quotes.
+// Value returns the unquoted value or regular expression.
 func (m Matcher) Value() string { return m.value }
 
-// Matches reports whether an attribute value matches. Pass an empty string for a missing attribute.
+// Matches reports whether value satisfies m. If the attribute is missing, pass an empty string.
 func (m Matcher) Matches(value string) bool {
 	switch m.op {
 	case OpNotEqual:
@@ -64,14 +64,14 @@ func (m Matcher) Matches(value string) bool {
 	}
 }
 
-// Canonical returns the same text for all equivalent spellings of a matcher. Use it in comparisons and messages. In requests to Fleet
-// Management, use Text, because the canonical text can exceed MaxLength.
+// Canonical returns a normalized form of m that is the same for all equivalent spellings. Use it in comparisons and messages. The canonical
+// form can exceed MaxLength, so use Text in requests to Fleet Management.
 func (m Matcher) Canonical() string { return quoteName(m.name) + string(m.op) + strconv.Quote(m.value) }
 
-// Text returns the original matcher without leading or trailing whitespace, and with collector.id replaced by CollectorID.
+// Text returns the matcher as it was written, except that surrounding whitespace is trimmed and collector.id is replaced with CollectorID.
 func (m Matcher) Text() string { return m.text }
 
-// CanonicalSet returns the canonical forms of matchers, sorted and without duplicates. Invalid matchers are kept as they are.
+// CanonicalSet converts texts to their canonical forms, then sorts and deduplicates them. Invalid matchers are included verbatim.
 func CanonicalSet(texts []string) []string {
 	set := make([]string, 0, len(texts))
 	for _, text := range texts {
@@ -84,7 +84,7 @@ func CanonicalSet(texts []string) []string {
 	return slices.Compact(set)
 }
 
-// reserved reports whether a character is allowed only in quotes.
+// reserved reports whether a name or value that contains r must be quoted.
 func reserved(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("{}!=~,\\\"'`", r) }
 
 func quoteName(name string) string {

@@ -26,7 +26,7 @@ var (
 
 func pick(random *rand.Rand, from []string) string { return from[random.IntN(len(from))] }
 
-// randomLiteral returns a quoted string, or sometimes an unquoted string if the text needs no quotes.
+// randomLiteral returns text as a matcher literal. If quotes are optional, it omits them half of the time.
 func randomLiteral(random *rand.Rand, text string) string {
 	if text != "" && !strings.ContainsFunc(text, reserved) && random.IntN(2) == 0 {
 		return text
@@ -51,8 +51,8 @@ func randomMatcher(random *rand.Rand) string {
 	return string(runes[:at]) + pick(random, []string{"", "=", "!", "~", `"`, `\`, " ", "'", "x"}) + string(runes[at+1:])
 }
 
-// parseBoth parses a matcher with both Parse and Alertmanager's parser, and fails the test if the results differ. ok is false if there is
-// no matcher to compare.
+// parseBoth passes text to both Parse and Alertmanager's parser, and fails the test if the results differ. ok is false if text is invalid
+// or the parsers are allowed to disagree on it.
 func parseBoth(g *WithT, text string) (ours Matcher, matches func(string) bool, ok bool) {
 	ours, err := Parse(text)
 	theirs, theirErr := parse.Matcher(text)
@@ -75,15 +75,16 @@ func parseBoth(g *WithT, text string) (ours Matcher, matches func(string) bool, 
 	return ours, theirs.Matches, true
 }
 
-// mayDiffer reports whether Alertmanager might accept a string that Parse rejects. Alertmanager has different limits and escape sequences,
-// and accepts braces and a trailing comma.
+// mayDiffer reports whether Alertmanager might accept text even though Parse rejects it. Alertmanager has different limits and escape
+// sequences. It also accepts braces and a trailing comma.
 func mayDiffer(text string) bool {
 	trimmed := strings.TrimSpace(text)
 	return !utf8.ValidString(text) || utf8.RuneCountInString(trimmed) > MaxLength ||
 		strings.HasPrefix(trimmed, "{") || strings.HasSuffix(trimmed, ",") || otherEscape.MatchString(text)
 }
 
-// dependsOnAnchors reports whether a regular expression is valid only between the anchors that Alertmanager adds, such as a)|(b.
+// dependsOnAnchors reports whether value is a regular expression that is invalid on its own. For example, a)|(b compiles only after
+// Alertmanager has wrapped it in an anchored group.
 func dependsOnAnchors(value, operator string) bool {
 	if !strings.Contains(operator, "~") {
 		return false

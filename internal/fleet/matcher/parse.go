@@ -14,11 +14,11 @@ import (
 	"unicode/utf8"
 )
 
-// maxInstructions limits the time it takes to evaluate a regular expression to a few milliseconds. Expressions such as (a?){1000} could
-// take a hundred times longer for each collector.
+// maxInstructions caps the size of a compiled regular expression so that a match takes at most a few milliseconds. Without the cap,
+// expressions such as (a?){1000} could take a hundred times longer per collector.
 const maxInstructions = 3000
 
-var errTooLarge = errors.New("the regular expression is too large: reduce repetitions such as {1000}")
+var errTooLarge = errors.New("the regular expression is too large: reduce large repetition counts such as {1000}")
 
 // otherEscape matches text with an escape sequence other than \\, \" and \n.
 var otherEscape = regexp.MustCompile(`^([^\\]|\\[\\"n])*\\[^\\"n]`)
@@ -32,7 +32,7 @@ func Parse(text string) (Matcher, error) {
 	case !utf8.ValidString(text):
 		return Matcher{}, errors.New("a matcher must be valid UTF-8")
 	case length > MaxLength:
-		return Matcher{}, fmt.Errorf("a matcher must have at most %d characters, but this one has %d", MaxLength, length)
+		return Matcher{}, fmt.Errorf("a matcher must have at most %d characters (got %d)", MaxLength, length)
 	}
 	name, rest, err := parseName(text)
 	if err != nil {
@@ -109,7 +109,7 @@ func parseOperator(name, text string) (op Operator, rest string, err error) {
 	if text == "" || text[0] == '!' || text[0] == '~' {
 		return "", "", fmt.Errorf("the name must be followed by an operator (=, !=, =~ or !~) and a value, for example %s", example(name, OpEqual, "value"))
 	}
-	return "", "", fmt.Errorf("%s must not follow the name: use an operator (=, !=, =~ or !~), or put the whole name in double quotes", firstOf(text))
+	return "", "", fmt.Errorf("unexpected %s after the name: use an operator (=, !=, =~ or !~), or put the whole name in double quotes", firstOf(text))
 }
 
 func parseValue(name string, op Operator, text string) (string, error) {
@@ -124,14 +124,14 @@ func parseValue(name string, op Operator, text string) (string, error) {
 		return value, nil
 	}
 	if text[0] == '"' {
-		return "", fmt.Errorf(`%s must not follow the quoted value: escape " in the value as \", or add each matcher as a separate item`, firstOf(rest))
+		return "", fmt.Errorf(`unexpected %s after the quoted value: escape " in the value as \", or add each matcher as a separate item`, firstOf(rest))
 	}
 	return "", fmt.Errorf("a value that contains %s must be in double quotes: use %s, or add each matcher as a separate item",
 		firstOf(rest), example(name, op, text))
 }
 
-// parseLiteral returns the word or quoted string at the start of the text, and the rest. The word is empty if the text starts with a
-// reserved character.
+// parseLiteral consumes a bare word or quoted string from the start of text. If text starts with a reserved character other than a double
+// quote, value is empty.
 func parseLiteral(text string) (value, rest string, err error) {
 	if text[0] != '"' {
 		if end := strings.IndexFunc(text, reserved); end >= 0 {
@@ -143,8 +143,8 @@ func parseLiteral(text string) (value, rest string, err error) {
 	if end < 0 {
 		return "", "", errors.New("has no closing double quote")
 	}
-	// Reject Go's other escape sequences because Fleet Management may interpret them differently. A TenantPolicy must compare the same
-	// value as Fleet Management.
+	// Reject Go's other escape sequences because Fleet Management may interpret them differently. TenantPolicy checks must see the same
+	// value that Fleet Management does.
 	value, err = strconv.Unquote(text[:end+1])
 	if err != nil || otherEscape.MatchString(text[:end+1]) {
 		return "", "", errors.New(`has an invalid escape sequence: in double quotes, use \\ for a backslash, \" for a double quote and \n for a line break`)
@@ -152,7 +152,7 @@ func parseLiteral(text string) (value, rest string, err error) {
 	return value, text[end+1:], nil
 }
 
-// closingQuote returns the index of the quote that closes the one at the start of the text, or -1.
+// closingQuote returns the index of the closing quote, or -1 if there is none. text must start with the opening quote.
 func closingQuote(text string) int {
 	for i := 1; i < len(text); i++ {
 		switch text[i] {
@@ -165,9 +165,9 @@ func closingQuote(text string) int {
 	return -1
 }
 
-// Anchored compiles a regular expression that must match the entire value. It returns an error if the expression is invalid or too large.
+// Anchored compiles expression so that it matches only entire values. It returns an error if expression is invalid or too large.
 func Anchored(expression string) (*regexp.Regexp, error) {
-	// Parse the expression without anchors because an invalid expression such as a)|(b would be valid between the anchors.
+	// Validate the expression before anchoring it. Otherwise, the enclosing group would make an expression such as a)|(b valid.
 	parsed, err := syntax.Parse(expression, syntax.Perl)
 	if err != nil {
 		return nil, fmt.Errorf("the value is not a valid RE2 regular expression: %w", err)

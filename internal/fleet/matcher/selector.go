@@ -10,14 +10,14 @@ import (
 	"strings"
 )
 
-// Selector selects a collector if its ID is listed or it satisfies all matchers. An empty Selector selects no collectors. A Selector is
-// safe for concurrent use.
+// Selector selects collectors that either have one of the listed IDs or satisfy all of the matchers. An empty Selector selects no
+// collectors. A Selector is safe for concurrent use.
 type Selector struct {
 	matchers []Matcher
 	ids      map[string]bool
 }
 
-// Compile returns a Selector. The error contains the index of each invalid matcher and ID.
+// Compile builds a Selector from matchers and ids. If any entries are invalid, the error lists their indexes.
 func Compile(matchers, ids []string) (Selector, error) {
 	parsed, err := ParseAll(matchers)
 	selector := Selector{matchers: parsed, ids: make(map[string]bool, len(ids))}
@@ -33,8 +33,8 @@ func Compile(matchers, ids []string) (Selector, error) {
 	return selector, nil
 }
 
-// Matches reports whether a collector is selected. attributes must return the value of an attribute, or an empty string if the collector
-// does not have it. Matches never calls attributes with CollectorID.
+// Matches reports whether s selects the collector with the given ID. The attributes function looks up the collector's attributes and must
+// return an empty string for a missing key. It is never called with CollectorID.
 func (s Selector) Matches(id string, attributes func(key string) string) bool {
 	if s.ids[id] {
 		return true
@@ -51,8 +51,8 @@ func (s Selector) Matches(id string, attributes func(key string) string) bool {
 	return len(s.matchers) > 0
 }
 
-// Keys returns the sorted names of the attributes that a collector must have to match all matchers. If wildcard is true, the selector can
-// also select collectors that have none of them, either by ID or because no matcher requires an attribute.
+// Keys returns the sorted attribute names that the matchers require a collector to have. wildcard is true if a collector can be selected
+// without having any particular attribute. This is the case if s lists IDs or if its matchers require no attributes.
 func (s Selector) Keys() (keys []string, wildcard bool) {
 	for _, m := range s.matchers {
 		if m.name != CollectorID && !m.Matches("") {

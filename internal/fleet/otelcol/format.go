@@ -5,8 +5,8 @@ package otelcol
 
 import "go.yaml.in/yaml/v3"
 
-// Format sorts a configuration's keys, removes comments, and resolves anchors and merge keys. It returns false if the configuration is
-// invalid. Configurations with the same formatted text are equivalent.
+// Format normalizes contents by sorting keys, removing comments, and resolving anchors and merge keys. It returns false if contents is
+// invalid. If two configurations produce the same output, they are equivalent.
 func Format(contents string) (string, bool) {
 	root, problem := parse(contents)
 	if problem != nil {

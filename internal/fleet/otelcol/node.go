@@ -9,13 +9,13 @@ import "go.yaml.in/yaml/v3"
 // limit.
 const maxNodes = 1 << 20
 
-// expandedSize returns the number of nodes in a tree after its aliases are expanded, or maxNodes+1 if the tree is larger or contains a
-// recursive alias.
+// expandedSize counts the nodes that n would have if its aliases were expanded. If the count exceeds maxNodes or an alias is recursive, it
+// returns maxNodes+1.
 func expandedSize(n *yaml.Node, known map[*yaml.Node]int) int {
 	if n.Kind == yaml.AliasNode {
 		anchor := n.Alias
 		if _, seen := known[anchor]; !seen {
-			known[anchor] = maxNodes + 1 // the size of a recursive alias
+			known[anchor] = maxNodes + 1 // a recursive alias hits this placeholder and exceeds the limit
 			known[anchor] = expandedSize(anchor, known)
 		}
 		return known[anchor]

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package otelcol checks the syntax of OpenTelemetry Collector configurations and formats them.
+// Package otelcol formats OpenTelemetry Collector configurations and checks their syntax.
 package otelcol
 
 import (
@@ -20,15 +20,15 @@ import (
 const (
 	// maxNesting is the maximum depth of a document. Real configurations are far below this limit.
 	maxNesting = 100
-	// maxSeparators limits the parser's memory usage, which is up to 350 bytes per value. Real configurations of 1 MiB have up to 90,000
+	// maxSeparators caps the parser's memory usage. Each value takes up to 350 bytes, and a realistic 1 MiB configuration has up to 90,000
 	// separators.
 	maxSeparators = 100_000
-	// maxKeys is the maximum number of keys in a mapping. The parser compares each key with every other key.
+	// maxKeys caps the number of keys in a mapping because the parser's check for duplicates takes quadratic time.
 	maxKeys = 2000
 )
 
-// Check returns the first syntax error in a configuration, or nil. Components and their settings are not checked, because they depend on
-// the collector version.
+// Check returns the first syntax error in contents, or nil if there is none. It does not validate components or their settings, which vary
+// between collector versions.
 func Check(contents string) *lint.Problem {
 	_, problem := parse(contents)
 	if problem == nil {
@@ -41,7 +41,7 @@ func Check(contents string) *lint.Problem {
 	return problem
 }
 
-// countSeparators returns the number of separators before keys, values and list items. Separators in strings and comments are also counted.
+// countSeparators estimates the number of values in contents by counting YAML separators, including those inside strings and comments.
 func countSeparators(contents string) int {
 	count := 0
 	for _, separator := range []string{":", ",", "[", "{", "- ", "-\t", "? "} {
@@ -57,7 +57,7 @@ func failure(line, column int, format string, args ...any) *lint.Problem {
 var (
 	// alloyBlock matches the start of an Alloy block. No line of a YAML mapping matches it.
 	alloyBlock = regexp.MustCompile(`(?m)^[A-Za-z_]\w*(\.[A-Za-z_]\w*)*([ \t]+"\w*")?[ \t]*\{`)
-	// yamlLine matches the start of a parser error, with the line number if there is one.
+	// yamlLine matches the prefix of a parser error and captures the line number, if any.
 	yamlLine = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
 )
 
@@ -139,7 +139,7 @@ func checkKeys(n *yaml.Node) *lint.Problem {
 	return nil
 }
 
-// findTooDeep returns a node that is nested more than levels deep, or nil.
+// findTooDeep returns the first node whose depth exceeds levels, or nil if there is none. n has depth 1.
 func findTooDeep(n *yaml.Node, levels int) *yaml.Node {
 	if levels == 0 {
 		return n

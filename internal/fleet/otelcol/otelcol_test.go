@@ -90,7 +90,7 @@ func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
 	}
 }
 
-// nestedAliases returns a document with nine levels of ten aliases each, which expand to more than ten billion values.
+// nestedAliases returns a document that expands to more than ten billion values. It has nine levels of ten aliases each.
 func nestedAliases() string {
 	text := "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
 	for i := 1; i < 10; i++ {

@@ -14,17 +14,16 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// ImportModes are the valid values of AnnotationImportMode. Switches are the valid values of annotations that enable or disable a feature,
-// such as AnnotationDryRun.
+// ImportModes are the valid values of AnnotationImportMode. Switches are the valid values of boolean annotations such as AnnotationDryRun.
 var (
 	ImportModes = []string{fleetmanagementv1alpha1.ImportModeReadOnly, fleetmanagementv1alpha1.ImportModeAdopt}
 	Switches    = []string{"true", "false"}
 )
 
-// maxValue is the maximum length of an annotation value in a message, in characters.
+// maxValue is the maximum number of characters that a message quotes from an annotation value.
 const maxValue = 100
 
-// CheckAnnotation returns an error if an annotation is set to a value that is not in values.
+// CheckAnnotation checks that the annotation named key is either absent from o or set to one of the given values.
 func CheckAnnotation(o metav1.Object, key string, values ...string) error {
 	value, set := o.GetAnnotations()[key]
 	if !set || slices.Contains(values, value) {
@@ -34,7 +33,7 @@ func CheckAnnotation(o metav1.Object, key string, values ...string) error {
 		key, lint.Shorten(value, maxValue), strings.Join(values, " or "))
 }
 
-// CheckHolds returns an error if an annotation that can prevent changes in Fleet Management has an invalid value.
+// CheckHolds validates the import-mode and dry-run annotations, both of which can stop Candor from writing to Fleet Management.
 func CheckHolds(p *fleetmanagementv1alpha1.Pipeline) error {
 	if err := CheckAnnotation(p, fleetmanagementv1alpha1.AnnotationImportMode, ImportModes...); err != nil {
 		return err
@@ -42,8 +41,8 @@ func CheckHolds(p *fleetmanagementv1alpha1.Pipeline) error {
 	return CheckAnnotation(p, fleetmanagementv1alpha1.AnnotationDryRun, Switches...)
 }
 
-// SkipsRemoteDelete reports whether to delete an object without cleaning up Fleet Management. An invalid value of the skip-remote-delete
-// annotation is treated as true, so that a typo does not delete anything in Fleet Management.
+// SkipsRemoteDelete reports whether Candor should leave Fleet Management untouched when o is deleted. An invalid skip-remote-delete
+// annotation is treated as true so that a typo cannot cause a remote deletion.
 func SkipsRemoteDelete(o metav1.Object) bool {
 	value, set := o.GetAnnotations()[fleetmanagementv1alpha1.AnnotationSkipRemoteDelete]
 	return set && value != "false"

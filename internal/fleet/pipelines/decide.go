@@ -31,10 +31,10 @@ const (
 )
 
 const (
-	// maxUndoneCorrections is the number of corrections that other clients can undo before Candor pauses drift correction.
+	// maxUndoneCorrections is how many times a correction can be undone before Candor pauses drift correction.
 	maxUndoneCorrections = 3
-	// A correction counts as undone if the pipeline drifts again within undoneChecks check intervals or minUndoneTime, whichever is longer.
-	// Each pause lasts a quarter of that time.
+	// A correction counts as undone if the pipeline drifts again within a time window. The window is the longer of minUndoneTime and
+	// undoneChecks*CheckInterval. Each pause lasts a quarter of the window.
 	undoneChecks  = 12
 	minUndoneTime = time.Hour
 )
@@ -43,7 +43,7 @@ const (
 type Live interface {
 	Get(id string) (fleetclient.Pipeline, bool)
 	Named(name string) []fleetclient.Pipeline
-	// OwnedBy returns the pipelines that belong to owner, which is in the format returned by Owner.String.
+	// OwnedBy returns the pipelines that belong to owner. Use Owner.String to format the argument.
 	OwnedBy(owner string) []fleetclient.Pipeline
 }
 
@@ -57,13 +57,15 @@ type Input struct {
 	RetiredClusters []string
 	// DriftPolicy is the default for spec.driftPolicy.
 	DriftPolicy fleetmanagementv1alpha1.DriftPolicy
-	// DeletedBy is the PipelineDiscovery, if any, that will delete the Pipeline once its pipeline is gone from Fleet Management.
+	// DeletedBy names the PipelineDiscovery that will delete the Pipeline if the live pipeline disappears. It is empty if there is no such
+	// discovery.
 	DeletedBy string
 	// CheckInterval is the interval at which all pipelines are listed.
 	CheckInterval time.Duration
 	Now           time.Time
 	Live          Live
-	// ManagerOf returns the namespace and name of another Pipeline in this cluster that manages a live pipeline, or an empty string.
+	// ManagerOf checks whether another Pipeline in this cluster manages the given live pipeline. It returns that Pipeline's namespace and
+	// name, or an empty string if there is none.
 	ManagerOf func(fleetclient.Pipeline) string
 }
 
@@ -74,11 +76,11 @@ type Decision struct {
 	Reason, Message string
 	// Write is the pipeline to create or update.
 	Write fleetclient.Pipeline
-	// Live is the pipeline that the Pipeline manages or adopts, or nil. Adopted is true if Live existed before the Pipeline.
+	// Live is the live pipeline being managed or adopted, if any. Adopted is true if Live predates the Pipeline.
 	Live    *fleetclient.Pipeline
 	Adopted bool
-	// Duplicates are the IDs of other pipelines that Candor created for the Pipeline, for example because a rename was interrupted. The
-	// caller must delete them.
+	// Duplicates are the IDs of surplus pipelines that Candor created for this Pipeline, such as those left over from an interrupted
+	// rename. The caller must delete them.
 	Duplicates []string
 	// Drifted lists the fields that another client changed. Drift is the next value of status.drift.
 	Drifted []string
@@ -87,8 +89,8 @@ type Decision struct {
 	RetryAfter time.Duration
 }
 
-// Decide compares a Pipeline with Fleet Management and returns the next step. If two Pipelines use the same name, the one that already
-// manages the live pipeline keeps it.
+// Decide compares a Pipeline with its live state in Fleet Management and returns the next step. If two Pipelines claim the same name, the
+// one that already manages the live pipeline wins.
 func Decide(in Input) Decision {
 	want, managed := Desired(in.Pipeline, in.Name), Managed(in)
 	d := Decision{Drift: in.Pipeline.Status.Drift}
@@ -109,7 +111,7 @@ func Decide(in Input) Decision {
 	case d.Live == nil && in.Pipeline.Status.ID != "" && in.isApplied(want):
 		return in.handleDrift(d, want, []string{fieldPipeline})
 	case d.Live == nil:
-		return in.write(d, want, fleetmanagementv1alpha1.EventCreated, "Created the pipeline %q.", want.Name)
+		return in.write(d, want, fleetmanagementv1alpha1.EventCreated, "Created pipeline %q.", want.Name)
 	}
 	fields := Diff(want, *d.Live)
 	switch {
@@ -124,9 +126,9 @@ func Decide(in Input) Decision {
 	}
 }
 
-// Managed returns the live pipelines that a Pipeline manages, starting with the one to keep. Managed pipelines carry the Pipeline's
-// ownership metadata. Pipelines created by rknightion/fleet-management-operator (see ADR 0025) have no ownership metadata and are
-// identified by the ID in the status.
+// Managed returns the live pipelines that in.Pipeline manages. If there are several, the first is the one to keep. Managed normally
+// identifies pipelines by their ownership metadata. Pipelines created by rknightion/fleet-management-operator (see ADR 0025) lack this
+// metadata, so they are identified by status.id instead.
 //
 // AnnotationPipelineID can select a pipeline that the Pipeline does not manage yet. If the Pipeline already manages another pipeline, the
 // selected pipeline's name must match spec.name.
@@ -154,7 +156,7 @@ func Managed(in Input) []fleetclient.Pipeline {
 	return managed
 }
 
-// Orphans reports whether to keep a live pipeline when its Pipeline is deleted.
+// Orphans reports whether live should remain in Fleet Management when in.Pipeline is deleted.
 func Orphans(in Input, live fleetclient.Pipeline) bool {
 	switch {
 	case IsMirror(in.Pipeline), CheckAnnotation(in.Pipeline, fleetmanagementv1alpha1.AnnotationImportMode, ImportModes...) != nil:
@@ -166,7 +168,7 @@ func Orphans(in Input, live fleetclient.Pipeline) bool {
 	}
 }
 
-// resolveName decides what to do when the desired name is taken by a pipeline that the Pipeline does not manage.
+// resolveName handles a name collision with a live pipeline that in.Pipeline does not manage.
 func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decision {
 	fields, policy := Diff(want, named), cmp.Or(in.Pipeline.Spec.AdoptionPolicy, fleetmanagementv1alpha1.AdoptIfIdentical)
 	owner, owned := OwnerOf(named)
@@ -178,24 +180,24 @@ func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decisi
 	switch {
 	case elsewhere && d.Live == nil && len(fields) == 0:
 		d.Reason = fleetmanagementv1alpha1.ReasonManagedElsewhere
-		d.Message = fmt.Sprintf("The pipeline %q is in sync and is managed by the Pipeline %s/%s in cluster %s.", want.Name, owner.Namespace, owner.Name, owner.Cluster)
+		d.Message = fmt.Sprintf("Remote pipeline %q is in sync and is managed by Pipeline %s/%s in cluster %s.", want.Name, owner.Namespace, owner.Name, owner.Cluster)
 		return d
 	case elsewhere:
-		return d.nameInUse("The Pipeline %s/%s in cluster %s manages the pipeline %q. Choose a different spec.name.",
+		return d.nameInUse("Pipeline %s/%s in cluster %s already manages a pipeline named %q. Choose a different spec.name.",
 			owner.Namespace, owner.Name, owner.Cluster, want.Name)
 	case manager != "":
-		return d.nameInUse("The Pipeline %s manages the pipeline %q. Choose a different spec.name, or set the %s annotation to %s.",
+		return d.nameInUse("Pipeline %s already manages a pipeline named %q. Choose a different spec.name, or set the %s annotation to %s.",
 			manager, want.Name, fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)
 	case d.Live != nil:
-		return d.nameInUse("Another pipeline is named %q. Choose a different spec.name, or delete the other pipeline in Grafana.", want.Name)
+		return d.nameInUse("Another pipeline named %q already exists. Choose a different spec.name, or delete the other pipeline in Grafana.", want.Name)
 	case policy == fleetmanagementv1alpha1.AdoptNever:
-		return d.nameInUse("An unmanaged pipeline is named %q, and spec.adoptionPolicy is Never. Choose a different spec.name, or set spec.adoptionPolicy to IfIdentical or IfUnmanaged.", want.Name)
+		return d.nameInUse("An unmanaged pipeline named %q already exists, and spec.adoptionPolicy is Never. Choose a different spec.name, or set spec.adoptionPolicy to IfIdentical or IfUnmanaged.", want.Name)
 	case policy == fleetmanagementv1alpha1.AdoptIfIdentical && len(fields) > 0:
-		return d.nameInUse("An unmanaged pipeline is named %q and differs in %s. Choose a different spec.name, or set spec.adoptionPolicy to IfUnmanaged to overwrite the pipeline.",
+		return d.nameInUse("An unmanaged pipeline named %q already exists and differs from the spec in %s. Choose a different spec.name, or set spec.adoptionPolicy to IfUnmanaged to overwrite the pipeline.",
 			want.Name, strings.Join(fields, ", "))
 	}
 	d.Live, d.Adopted = &named, in.existedBefore(named)
-	return in.write(d, want, fleetmanagementv1alpha1.EventAdopted, "Adopted the existing pipeline %q.", want.Name)
+	return in.write(d, want, fleetmanagementv1alpha1.EventAdopted, "Adopted existing pipeline %q.", want.Name)
 }
 
 func (d Decision) nameInUse(format string, args ...any) Decision {
@@ -210,12 +212,12 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	switch {
 	case d.Live == nil && in.DeletedBy != "":
 		d.Action, d.Reason, d.RetryAfter = Wait, fleetmanagementv1alpha1.ReasonRemoteDeleted, in.CheckInterval
-		d.Message = fmt.Sprintf("Another client deleted the pipeline %q. The PipelineDiscovery %s will delete this Pipeline.", want.Name, in.DeletedBy)
+		d.Message = fmt.Sprintf("Another client deleted pipeline %q. PipelineDiscovery %s will delete this Pipeline.", want.Name, in.DeletedBy)
 	case policy == fleetmanagementv1alpha1.DriftCorrect:
 		return in.correctDrift(d, want)
 	case d.Live == nil:
 		d.Action, d.Reason = Wait, fleetmanagementv1alpha1.ReasonRemoteDeleted
-		d.Message = fmt.Sprintf("Another client deleted the pipeline %q. Delete the Pipeline, or set spec.driftPolicy to Correct to recreate the pipeline.", want.Name)
+		d.Message = fmt.Sprintf("Another client deleted pipeline %q. Delete the Pipeline, or set spec.driftPolicy to Correct to recreate the pipeline.", want.Name)
 	case policy == fleetmanagementv1alpha1.DriftWarn:
 		d.Reason = fleetmanagementv1alpha1.ReasonRemoteModified
 		d.Message = fmt.Sprintf("Another client changed %s. Set spec.driftPolicy to Correct to restore the pipeline.", strings.Join(fields, ", "))
@@ -225,7 +227,7 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	return d
 }
 
-// correctDrift restores a pipeline, or pauses if another client keeps undoing the corrections.
+// correctDrift plans a write that restores the desired pipeline. If another client keeps undoing the corrections, it pauses them instead.
 func (in Input) correctDrift(d Decision, want fleetclient.Pipeline) Decision {
 	undoneTime := max(minUndoneTime, undoneChecks*in.CheckInterval)
 	now, undone := metav1.NewTime(in.Now.Truncate(time.Second)), int32(0)
@@ -246,19 +248,19 @@ func (in Input) correctDrift(d Decision, want fleetclient.Pipeline) Decision {
 		return in.pauseCorrections(d)
 	}
 	if d.Live == nil {
-		return in.write(d, want, fleetmanagementv1alpha1.EventRecreated, "Recreated the pipeline %q, which another client had deleted.", want.Name)
+		return in.write(d, want, fleetmanagementv1alpha1.EventRecreated, "Recreated pipeline %q, which another client had deleted.", want.Name)
 	}
 	return in.write(d, want, fleetmanagementv1alpha1.EventDriftCorrected, "Restored %s, which another client had changed.", strings.Join(d.Drifted, ", "))
 }
 
 func (in Input) pauseCorrections(d Decision) Decision {
 	d.Action, d.Reason, d.RetryAfter = Wait, fleetmanagementv1alpha1.ReasonContended, d.Drift.RetryTime.Sub(in.Now)
-	d.Message = fmt.Sprintf("Another client keeps reverting Candor's changes to %s. Check which other tools manage the pipeline. The next correction is at %s.",
+	d.Message = fmt.Sprintf("Another client keeps reverting Candor's changes to %s. Check which other tools manage the pipeline. Candor will retry at %s.",
 		strings.Join(d.Drift.Fields, ", "), d.Drift.RetryTime.UTC().Format(time.RFC3339))
 	return d
 }
 
-// write completes a decision that creates or updates a pipeline. Metadata set by other clients is kept.
+// write turns d into a Create or Update decision. It preserves metadata set by other clients.
 func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format string, args ...any) Decision {
 	d.Action, d.Reason, d.Message = Create, reason, fmt.Sprintf(format, args...)
 	if d.Live != nil {
@@ -268,7 +270,7 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 	return d
 }
 
-// Owns reports whether a live pipeline carries the Pipeline's ownership metadata.
+// Owns reports whether live's ownership metadata names in.Pipeline as the owner.
 func (in Input) Owns(live fleetclient.Pipeline) bool {
 	owner, _ := OwnerOf(live)
 	return owner == in.owner()
@@ -278,14 +280,14 @@ func (in Input) owner() Owner {
 	return Owner{Cluster: in.Cluster, Namespace: in.Pipeline.Namespace, Name: in.Pipeline.Name}
 }
 
-// isOwned reports whether a live pipeline carries ownership metadata from a cluster that still exists.
+// isOwned reports whether live has an owner. Owners in retired clusters do not count.
 func (in Input) isOwned(live fleetclient.Pipeline) bool {
 	owner, owned := OwnerOf(live)
 	return owned && !slices.Contains(in.RetiredClusters, owner.Cluster)
 }
 
-// isApplied reports whether the desired pipeline has already been applied, in which case any difference was caused by another client. A
-// status written by fleet-management-operator has no hash.
+// isApplied reports whether want has already been applied. If so, any difference in the live pipeline is drift. A status written by
+// fleet-management-operator has no hash, so isApplied falls back to the observed generation.
 func (in Input) isApplied(want fleetclient.Pipeline) bool {
 	status := in.Pipeline.Status
 	if status.SyncedHash == "" {
@@ -294,7 +296,7 @@ func (in Input) isApplied(want fleetclient.Pipeline) bool {
 	return status.SyncedHash == Hash(want)
 }
 
-// existedBefore reports whether a live pipeline existed before the Pipeline.
+// existedBefore reports whether live predates in.Pipeline.
 func (in Input) existedBefore(live fleetclient.Pipeline) bool {
 	_, owned := OwnerOf(live)
 	status := in.Pipeline.Status

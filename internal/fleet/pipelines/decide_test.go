@@ -52,7 +52,7 @@ func (f fleet) OwnedBy(owner string) []fleetclient.Pipeline {
 	})
 }
 
-// remote returns a pipeline that matches the spec built by newInput, except for its name.
+// remote returns a live pipeline with the given ID and name. Its other fields match the spec built by newInput.
 func remote(id, name string, change ...func(*fleetclient.Pipeline)) fleetclient.Pipeline {
 	p := fleetclient.Pipeline{
 		ID: id, Name: name, Contents: "logging { }", Matchers: []string{`env="prod"`}, Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy,
@@ -85,21 +85,21 @@ func newInput(live fleet, change ...func(*Input)) Input {
 	return in
 }
 
-// applied means that the spec was applied to the pipeline with the given ID.
+// applied sets the status as if the current spec had been applied to the pipeline with the given ID.
 func applied(id string) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, SyncedHash: Hash(Desired(in.Pipeline, in.Name)), ObservedGeneration: 2}
 	}
 }
 
-// outdated means that a different spec was applied to the pipeline with the given ID.
+// outdated sets the status as if an earlier spec had been applied to the pipeline with the given ID.
 func outdated(id string) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, SyncedHash: "another", ObservedGeneration: 1}
 	}
 }
 
-// byExistingOperator means that fleet-management-operator applied the given generation of the spec. That operator stores no hash.
+// byExistingOperator sets the status as if fleet-management-operator had applied the given generation. That operator does not store a hash.
 func byExistingOperator(id string, generation int64) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, ObservedGeneration: generation}
@@ -120,7 +120,7 @@ func imported(id string) func(*Input) {
 	}
 }
 
-// managed means that another Pipeline manages all pipelines that are not owned by the Pipeline itself.
+// managed makes ManagerOf report the given Pipeline as the manager of every live pipeline.
 func managed(by string) func(*Input) {
 	return func(in *Input) { in.ManagerOf = func(fleetclient.Pipeline) string { return by } }
 }

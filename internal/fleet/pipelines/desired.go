@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/otelcol"
 )
 
-// Fields in which pipelines can differ, as named in status.drift, events and metrics.
+// Field names used to report differences in status.drift, events and metrics.
 const (
 	fieldName       = "name"
 	fieldContents   = "contents"
@@ -29,7 +29,7 @@ const (
 	fieldPipeline = "pipeline"
 )
 
-// Desired returns the pipeline that a Pipeline defines, without an ID or metadata. name is the Pipeline's EffectiveName.
+// Desired builds the Fleet Management pipeline that p defines. The result has no ID or metadata. name must be p's EffectiveName.
 func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipeline {
 	want := fleetclient.Pipeline{
 		Name: name, Contents: p.Spec.Contents, Enabled: p.Spec.Enabled == nil || *p.Spec.Enabled, ConfigType: p.Spec.ConfigType,
@@ -63,8 +63,7 @@ func Hash(p fleetclient.Pipeline) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Diff returns the fields in which a live pipeline differs from the desired one. Metadata is ignored, and so is the source if want has
-// none.
+// Diff returns the names of the fields that differ between want and live. It ignores metadata and compares the source only if want has one.
 func Diff(want, live fleetclient.Pipeline) []string {
 	var fields []string
 	compare := func(field string, differs bool) {
@@ -81,8 +80,8 @@ func Diff(want, live fleetclient.Pipeline) []string {
 	return fields
 }
 
-// formatted returns a pipeline's contents in a canonical format because Fleet Management may reformat them. Contents that cannot be parsed
-// are only trimmed.
+// formatted normalizes p.Contents so that reformatting by Fleet Management does not count as a change. If the contents cannot be parsed, it
+// only trims the surrounding whitespace.
 func formatted(p fleetclient.Pipeline) string {
 	format := alloy.Format
 	if p.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {

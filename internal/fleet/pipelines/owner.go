@@ -31,7 +31,7 @@ type Owner struct {
 // String returns the Owner as cluster/namespace/name.
 func (o Owner) String() string { return o.Cluster + "/" + o.Namespace + "/" + o.Name }
 
-// OwnerOf returns the Pipeline that manages a live pipeline according to its metadata, or false if the metadata contains no owner.
+// OwnerOf returns the owner recorded in live's metadata and reports whether there is one.
 func OwnerOf(live fleetclient.Pipeline) (Owner, bool) {
 	text := func(key string) string {
 		value, _ := live.Metadata[key].(string)
@@ -41,7 +41,7 @@ func OwnerOf(live fleetclient.Pipeline) (Owner, bool) {
 	return owner, owner.Cluster != ""
 }
 
-// IsAdopted reports whether a live pipeline's metadata shows that it existed before the Pipeline that manages it.
+// IsAdopted reports whether live's metadata marks it as adopted, meaning that it predates the Pipeline that manages it.
 func IsAdopted(live fleetclient.Pipeline) bool { return live.Metadata[keyAdopted] == adopted }
 
 // withOwner returns a copy of p with ownership metadata added. Other metadata is kept.

@@ -21,10 +21,11 @@ import (
 )
 
 const (
-	// failureDelay is how long failures are ignored after a pipeline changes, since they may still refer to the previous configuration. A
-	// collector reports the result of a change with its next request, which Alloy sends after one minute by default.
+	// failureDelay is how long to ignore failures after a pipeline changes. Early failures may still refer to the previous configuration
+	// because a collector reports a result only when it next polls. By default, Alloy polls once a minute.
 	failureDelay = 2 * time.Minute
-	// toleratedShare lets Condition and Differ ignore one in every 100 collectors. In large fleets, some collectors are always restarting.
+	// toleratedShare gives Condition and Differ a tolerance of one collector in 100. In a large fleet, a few collectors are restarting at
+	// any given time.
 	toleratedShare = 100
 	maxErrors      = 3
 )
@@ -79,7 +80,8 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 	return counts
 }
 
-// receives reports whether Fleet Management sends a pipeline to a collector. Inactive collectors no longer request their configuration.
+// receives reports whether Fleet Management sends c a pipeline with the given language and matchers. Inactive collectors are excluded
+// because they no longer poll for configuration.
 func receives(c *fleetclient.Collector, language fleetmanagementv1alpha1.ConfigType, matchers []matcher.Matcher) bool {
 	isOTel := c.Type == fleetclient.CollectorOTel
 	if !c.MarkedInactiveAt.IsZero() || c.Enabled != nil && !*c.Enabled || isOTel != (language == fleetmanagementv1alpha1.ConfigTypeOTel) {
@@ -93,8 +95,8 @@ func receives(c *fleetclient.Collector, language fleetmanagementv1alpha1.ConfigT
 	return true
 }
 
-// attribute returns the value that a matcher compares. Remote attributes take precedence over local ones, except for those that Fleet
-// Management sets.
+// attribute looks up key in c's attributes. Remote attributes take precedence over local ones unless key has the reserved "collector."
+// prefix.
 func attribute(c *fleetclient.Collector, key string) string {
 	if key == matcher.CollectorID {
 		return c.ID
@@ -107,15 +109,16 @@ func attribute(c *fleetclient.Collector, key string) string {
 
 var notInIdentifiers = regexp.MustCompile(`\W`)
 
-// errorsThatName returns a regular expression for errors that name a pipeline. Alloy declares a module NAME for each pipeline and runs it
-// as NAME.default, where NAME is the pipeline name converted to an identifier. The name alone could match unrelated text.
+// errorsThatName returns a regular expression that matches errors about the named pipeline. The bare name could match unrelated text, so
+// the expression requires context such as "declare NAME" or "NAME.default". NAME is the pipeline's Alloy module name, which is the pipeline
+// name converted to an identifier.
 func errorsThatName(name string) *regexp.Regexp {
 	module := notInIdentifiers.ReplaceAllString(name, "_")
 	return regexp.MustCompile(fmt.Sprintf(`(^|[^\w.])%[1]s\.default\b|\b(pipeline|declare|componentName)[ .:=]+["']?(%[1]s|%[2]s)($|[^\w.-])`,
 		regexp.QuoteMeta(module), regexp.QuoteMeta(name)))
 }
 
-// Condition returns the Applied condition for a pipeline's collector counts.
+// Condition derives the Applied condition from a pipeline's collector counts.
 func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	condition := metav1.Condition{Type: fleetmanagementv1alpha1.ConditionApplied, Status: metav1.ConditionFalse}
 	switch {
@@ -123,16 +126,16 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 		condition.Reason, condition.Message = fleetmanagementv1alpha1.ReasonNoMatch, "No active collector matches the pipeline. Check spec.matchers and spec.configType."
 	case c.Applied == nil:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonStateNotReported
-		condition.Message = "No collector reports whether it runs the pipeline. Collector states require version 2 of the Fleet Management API and Alloy 1.12 or later."
+		condition.Message = "No collector has reported whether it is running the pipeline. State reporting requires version 2 of the Fleet Management API and Alloy 1.12 or later."
 	case *c.Failed > 0:
 		condition.Reason = fleetmanagementv1alpha1.ReasonCollectorsFailed
-		condition.Message = fmt.Sprintf("%d of %d collectors reject the pipeline. The most frequent error is: %s", *c.Failed, c.Matched, c.Errors[0].Message)
+		condition.Message = fmt.Sprintf("%d of %d collectors rejected the pipeline. The most frequent error is: %s", *c.Failed, c.Matched, c.Errors[0].Message)
 	case isTolerated(*c.Applying+*c.Unattributed, c.Matched):
 		condition.Status, condition.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonApplied
-		condition.Message = fmt.Sprintf("%d of %d collectors run the pipeline.", *c.Applied, c.Matched)
+		condition.Message = fmt.Sprintf("%d of %d collectors are running the pipeline.", *c.Applied, c.Matched)
 	case *c.Unattributed > *c.Applying:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonErrorsUnattributed
-		condition.Message = fmt.Sprintf("%d of %d collectors reject their configuration with an error that does not name this pipeline. See the errors in Grafana.",
+		condition.Message = fmt.Sprintf("%d of %d collectors rejected their configuration with an error that does not name this pipeline. Check the collectors in Grafana for details.",
 			*c.Unattributed, c.Matched)
 	default:
 		condition.Reason = fleetmanagementv1alpha1.ReasonApplying
@@ -141,8 +144,8 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	return condition
 }
 
-// Differ reports whether the status needs an update: either a count has changed by more than 1% of the collectors, or there is a new error
-// message.
+// Differ reports whether before and after differ enough to justify a status update. They do if a count has changed by more than 1% of the
+// matched collectors, or if there is a new error message.
 func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	if before == nil || after == nil {
 		return before != after

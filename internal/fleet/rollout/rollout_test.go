@@ -24,7 +24,8 @@ func newPipeline(matchers ...string) fleetclient.Pipeline {
 	}
 }
 
-// newCollector returns a collector that reported its state a given time after the last change to the pipeline.
+// newCollector returns a collector in the given state. after is the time between the pipeline's last change and the collector's last
+// heartbeat.
 func newCollector(id, config, message string, after time.Duration) fleetclient.Collector {
 	return fleetclient.Collector{ID: id, State: fleetclient.CollectorState{Config: config, ConfigError: message, LastSeen: changed.Add(after)}}
 }
@@ -48,7 +49,7 @@ func TestCollectorsAreCountedByState(t *testing.T) {
 		newCollector("e", "FAILED", `web_logs.default: no component "x"`, time.Hour),
 		newCollector("d", "FAILED", `web_logs.default: no component "x"`, time.Hour),
 		newCollector("f", "FAILED", "out of memory", time.Hour),
-		newCollector("g", "", "", time.Hour), // is too old to report a state
+		newCollector("g", "", "", time.Hour), // runs a version that does not report its state
 	)
 	want := numbers(1, 2, 2, 1)
 	want.Matched++
@@ -146,7 +147,7 @@ func TestTheConditionAppliedSummarizesTheCounts(t *testing.T) {
 		NewWithT(t).Expect(condition.Type).To(Equal(fleetmanagementv1alpha1.ConditionApplied))
 	}
 	NewWithT(t).Expect(Condition(&failed).Status).To(Equal(metav1.ConditionFalse))
-	NewWithT(t).Expect(Condition(&failed).Message).To(Equal("2 of 10 collectors reject the pipeline. The most frequent error is: no such component"))
+	NewWithT(t).Expect(Condition(&failed).Message).To(Equal("2 of 10 collectors rejected the pipeline. The most frequent error is: no such component"))
 }
 
 func TestDifferIgnoresSmallChanges(t *testing.T) {

@@ -21,24 +21,24 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// Failed returns a fault for a source that does not respond or sends an invalid response.
+// Failed returns a retryable fault. Use it when a source is unreachable or sends an invalid response.
 func Failed(format string, args ...any) *fault.Fault {
 	return &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSourceFailed, Err: fmt.Errorf(format, args...)}
 }
 
-// Invalid returns a fault for an invalid spec.
+// Invalid returns a terminal fault. Use it when the spec is invalid.
 func Invalid(format string, args ...any) *fault.Fault {
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonSourceFailed, Err: fmt.Errorf(format, args...)}
 }
 
-// SecretUnreadable returns a fault for a Secret without valid credentials. Candor retries with backoff because a change to the Secret does
-// not trigger a reconciliation.
+// SecretUnreadable returns a fault indicating that the Secret lacks valid credentials. The fault is retryable because fixing the Secret
+// does not trigger a reconciliation.
 func SecretUnreadable(format string, args ...any) *fault.Fault {
 	return &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSecretUnreadable, Err: fmt.Errorf(format, args...)}
 }
 
-// DescribeConnectionError returns an error that can be shown to users. The text of most library errors is omitted because it can contain
-// addresses, usernames, and numbers that change with each attempt.
+// DescribeConnectionError converts err to an error that is safe to show to users. It discards most library messages because they can reveal
+// addresses or usernames and often vary between attempts.
 func DescribeConnectionError(err error) error {
 	for _, known := range []error{netguard.ErrDisallowed, egress.ErrRedirect, egress.ErrBodyTooLarge} {
 		if found := findError(err, known); found != nil {
@@ -77,7 +77,8 @@ func DescribeConnectionError(err error) error {
 	}
 }
 
-// findError unwraps err until its text starts with the text of known, or returns nil if err does not wrap known.
+// findError returns the outermost error in err's chain whose message starts with known's message. It returns nil if err does not wrap
+// known.
 func findError(err, known error) error {
 	if err == nil || !errors.Is(err, known) {
 		return nil

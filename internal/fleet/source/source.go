@@ -11,35 +11,36 @@ import (
 	"strconv"
 )
 
-// MaxRecords is the maximum number of records that a source can return. If it returns more, the fetch fails, because truncating the list
-// would remove attributes from collectors.
+// MaxRecords is the maximum number of records in one fetch. Exceeding it is an error, because silently truncating the list would remove
+// attributes from collectors.
 const MaxRecords = 50_000
 
-// Record maps field names to values of type string, bool, json.Number, int64, uint64, float64 or nil. Values of other types represent lists
-// and objects, which cannot be attributes.
+// Record maps field names to values. A scalar value is a string, bool, json.Number, int64, uint64, float64 or nil. Any other type
+// represents a list or an object and cannot be used as an attribute.
 type Record map[string]any
 
 // Result describes a source's response.
 type Result struct {
-	// Skipped is the number of elements in the response that are not records, such as numbers in a list of objects.
+	// Skipped counts the list elements that were ignored because they are not records, for example a number in a list of objects.
 	Skipped int
 	// Version identifies the records so that the next fetch can skip them if they are unchanged. It is empty if the source does not support
 	// versions.
 	Version string
-	// Unchanged is true if the records have not changed since the known version, in which case Fetch does not call take.
+	// Unchanged is true if the version passed to Fetch is still current. In that case, Fetch does not call take.
 	Unchanged bool
 }
 
-// Source returns records. All errors are of type *fault.Fault and contain no credentials, query parameters or record values.
+// Source fetches records from an external system. All errors are of type *fault.Fault and contain no credentials, query parameters or
+// record values.
 type Source interface {
-	// Fetch calls take for each record. take may retain the record. known is the Version of a previous Result, or empty. If Fetch returns
-	// an error, the caller must discard all records that take has received.
+	// Fetch passes each record to take, which may retain it. known is the Version of a previous Result, or an empty string to fetch
+	// unconditionally. If Fetch returns an error, the caller must discard all records that take has received.
 	Fetch(ctx context.Context, known string, take func(Record)) (Result, error)
 	// Close closes the source's connections.
 	Close() error
 }
 
-// Text returns a value as text, or false if the value is nil, a list or an object. A json.Number keeps its original notation.
+// Text formats value as a string. It returns false if value is nil, a list or an object. A json.Number keeps its original notation.
 func Text(value any) (string, bool) {
 	switch v := value.(type) {
 	case string:
@@ -59,10 +60,9 @@ func Text(value any) (string, bool) {
 	}
 }
 
-// selectStatement matches the start of a SELECT statement, optionally preceded by comments. Comments that MySQL executes, such as /*! */,
-// do not match.
+// selectStatement matches the start of a SELECT statement. It allows leading comments, except for MySQL's executable comments (/*! */).
 var selectStatement = regexp.MustCompile(`(?i)^(?:\s|\(|--[ \t][^\r\n]*\r?\n|/\*\s(?:[^*]|\*+[^*/])*\*+/)*(?:select|with)\b`)
 
-// IsSelect reports whether a query starts with SELECT or WITH. A read-only transaction alone does not prevent changes, because MariaDB
-// still executes statements such as DROP TABLE.
+// IsSelect reports whether query starts with SELECT or WITH. This check is needed because MariaDB executes statements such as DROP TABLE
+// even in a read-only transaction.
 func IsSelect(query string) bool { return selectStatement.MatchString(query) }

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package tenant evaluates TenantPolicies for user requests and for existing resources.
+// Package tenant checks admission requests and existing resources against TenantPolicies.
 package tenant
 
 import (
@@ -33,11 +33,11 @@ type Policy struct {
 	selector labels.Selector
 	// required contains the canonical forms of the required matchers.
 	required map[string]bool
-	// attributes maps each key to its allowed values, or is nil if all attributes are allowed.
+	// attributes maps each allowed key to its value patterns. If the map is nil, all attributes are allowed.
 	attributes map[string][]pattern
-	// collectors contains the matchers for the allowed collectors, or is empty if all collectors are allowed.
+	// collectors holds the matchers that a collector must satisfy. If there are none, all collectors are allowed.
 	collectors []matcher.Matcher
-	// invalid is the reason the policy is invalid, or an empty string.
+	// invalid explains why the policy is invalid. It is empty for a valid policy.
 	invalid string
 }
 
@@ -51,8 +51,8 @@ func (p pattern) allows(value string) bool {
 	return p.expression == nil || p.expression.MatchString(value)
 }
 
-// Compile returns the Policy for a TenantPolicy, and an error that lists all invalid fields. An invalid Policy allows nothing. If the
-// namespaceSelector is invalid, the Policy applies in all namespaces.
+// Compile converts p to a Policy. If p is invalid, the error lists every invalid field, and the returned Policy denies everything. An
+// invalid namespaceSelector makes the Policy apply in all namespaces.
 func Compile(p *fleetmanagementv1alpha1.TenantPolicy) (Policy, error) {
 	r := reader{}
 	compiled := Policy{

@@ -47,10 +47,10 @@ func randomPolicies(random *rand.Rand) []*fleetmanagementv1alpha1.TenantPolicy {
 	return all
 }
 
-// results are the reasons that the checks return. A reason is empty if the value is allowed.
+// results holds the denial reason from each check. An empty reason means that the value is allowed.
 type results struct{ matchers, attributes, collectors []string }
 
-// check returns the results for random matchers, attributes and collectors, which depend only on seed.
+// check evaluates r against random matchers, attributes and collectors. The same seed always generates the same inputs.
 func check(r Rules, seed uint64) results {
 	random := rand.New(rand.NewPCG(seed, 1))
 	text := func(err error) string {
@@ -78,7 +78,7 @@ var (
 	users      = []User{{Name: "jane"}, {Name: "joe"}}
 )
 
-// allRules returns the rules for existing resources and for each user's requests in each namespace.
+// allRules returns the result of ForNamespace for every namespace and of ForUser for every combination of user and namespace.
 func allRules(policies []Policy) []Rules {
 	var all []Rules
 	for _, namespace := range namespaces {

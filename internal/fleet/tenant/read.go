@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
 
-// Validate returns the errors that would make Compile return an invalid Policy.
+// Validate returns the errors that Compile would report for spec.
 func Validate(spec *fleetmanagementv1alpha1.TenantPolicySpec) field.ErrorList {
 	r := reader{}
 	r.subjects(spec.Subjects)
@@ -29,7 +29,7 @@ func Validate(spec *fleetmanagementv1alpha1.TenantPolicySpec) field.ErrorList {
 	return r.errs
 }
 
-// reader reads the fields of a spec and collects the errors.
+// reader parses the fields of a TenantPolicy spec and accumulates validation errors.
 type reader struct {
 	errs field.ErrorList
 }
@@ -52,7 +52,7 @@ func (r *reader) require(path *field.Path, remedy string) {
 	r.errs = append(r.errs, field.Required(path, remedy))
 }
 
-// subjects returns the names that identify the users and groups in admission requests.
+// subjects returns the subjects' usernames and group names as they appear in admission requests.
 func (r *reader) subjects(subjects []rbacv1.Subject) (users, groups map[string]bool) {
 	users, groups = map[string]bool{}, map[string]bool{}
 	if len(subjects) == 0 {
@@ -88,7 +88,7 @@ func (r *reader) subjects(subjects []rbacv1.Subject) (users, groups map[string]b
 	return users, groups
 }
 
-// selector converts a LabelSelector. An invalid LabelSelector becomes a selector that matches all namespaces.
+// selector parses the namespaceSelector. If it is invalid, selector records an error and falls back to matching all namespaces.
 func (r *reader) selector(selector *metav1.LabelSelector) labels.Selector {
 	if selector == nil {
 		return nil

@@ -17,12 +17,12 @@ import (
 const (
 	// maxListed is the maximum number of policies, matchers, keys or patterns in a message.
 	maxListed = 10
-	// maxLength is the maximum length of a matcher, key or pattern in a message, in characters.
+	// maxLength is the maximum number of characters that a message quotes from a matcher, key or pattern.
 	maxLength = 100
 )
 
-// Rules are the TenantPolicies that apply to a user or a namespace. A value is allowed if at least one policy allows it, or if no policy
-// restricts it. The zero Rules allow everything. Rules are safe for concurrent use.
+// Rules are the TenantPolicies that apply to a user or a namespace. If any policies restrict a field, at least one of those policies must
+// allow its value. The zero value allows everything. Rules are safe for concurrent use.
 type Rules struct {
 	// policies are sorted by name.
 	policies []Policy
@@ -53,7 +53,8 @@ func rulesOf(policies []Policy, applies func(Policy) bool) Rules {
 // HasPolicies reports whether at least one TenantPolicy applies.
 func (r Rules) HasPolicies() bool { return len(r.policies) > 0 }
 
-// InvalidPolicies returns an error that lists the invalid policies, or nil. If any policy is invalid, the Rules allow nothing.
+// InvalidPolicies returns an error that lists the invalid policies, or nil if all are valid. A single invalid policy causes r to deny
+// everything.
 func (r Rules) InvalidPolicies() error {
 	var invalid []string
 	for _, p := range r.policies {
@@ -67,8 +68,8 @@ func (r Rules) InvalidPolicies() error {
 	return errors.New(joinFirst(invalid, "; "))
 }
 
-// CheckMatchers returns an error if policies apply and none of the matchers is a required one. Differences in formatting are ignored. A
-// matcher that merely implies a required one is not sufficient.
+// CheckMatchers checks that texts includes at least one required matcher. Formatting differences are ignored, but a matcher that merely
+// implies a required one does not count. If no policies apply, the check always passes.
 func (r Rules) CheckMatchers(texts []string) error {
 	if !r.HasPolicies() {
 		return nil
@@ -95,8 +96,7 @@ func (r Rules) requires(canonical string) bool {
 	return slices.ContainsFunc(r.policies, func(p Policy) bool { return p.required[canonical] })
 }
 
-// CheckIDs returns an error if policies apply and a selector contains collector IDs. Required matchers cannot restrict collectors that are
-// selected by ID.
+// CheckIDs rejects selection by collector ID whenever a policy applies, because IDs would bypass the required matchers.
 func (r Rules) CheckIDs(ids []string) error {
 	if !r.HasPolicies() || len(ids) == 0 {
 		return nil
@@ -107,7 +107,7 @@ func (r Rules) CheckIDs(ids []string) error {
 	return fmt.Errorf("%s: collectorIDs are not allowed: use matchers", r.describePolicies(nil))
 }
 
-// CheckSelector returns an error if a selector with the given matchers and IDs is not allowed.
+// CheckSelector calls CheckMatchers and CheckIDs and returns the first error.
 func (r Rules) CheckSelector(matchers, ids []string) error {
 	if err := r.CheckMatchers(matchers); err != nil {
 		return err
@@ -115,14 +115,14 @@ func (r Rules) CheckSelector(matchers, ids []string) error {
 	return r.CheckIDs(ids)
 }
 
-// CheckKey returns the reason an attribute is forbidden regardless of its value, or an empty string.
+// CheckKey checks whether key is an allowed attribute key. It returns the reason for a denial, or an empty string if the key is allowed.
 func (r Rules) CheckKey(key string) string {
 	reason, _ := r.patterns(key)
 	return reason
 }
 
-// CheckAttribute returns the reason an attribute must not be set to the given value, or an empty string. The reason does not contain the
-// value.
+// CheckAttribute checks whether key may be set to value. It returns the reason for a denial, or an empty string if the attribute is
+// allowed. The reason never includes value.
 func (r Rules) CheckAttribute(key, value string) string {
 	reason, patterns := r.patterns(key)
 	if reason != "" || patterns == nil || slices.ContainsFunc(patterns, func(p pattern) bool { return p.allows(value) }) {
@@ -135,8 +135,8 @@ func (r Rules) CheckAttribute(key, value string) string {
 	return fmt.Sprintf("%s: the value must match %s", r.describePolicies(restrictsAttributes), joinShortened(texts, " or "))
 }
 
-// patterns returns the patterns for an attribute's value, or the reason the attribute is not allowed. If both are empty, all values are
-// allowed.
+// patterns returns the allowed value patterns for key. If key is forbidden, it returns the reason instead. If both results are empty, any
+// value is allowed.
 func (r Rules) patterns(key string) (reason string, patterns []pattern) {
 	if err := r.InvalidPolicies(); err != nil {
 		return err.Error(), nil
@@ -156,8 +156,11 @@ func (r Rules) patterns(key string) (reason string, patterns []pattern) {
 	return fmt.Sprintf("%s: only these attributes are allowed: %s", r.describePolicies(restrictsAttributes), joinShortened(keys, ", ")), nil
 }
 
-// CheckCollector returns the reason attributes must not be set on a collector, or an empty string. The attributes function must return the
-// value of an attribute, or an empty string if the collector does not have it. The function is never called with matcher.CollectorID.
+// CheckCollector checks whether attributes may be set on the collector with the given ID. It returns the reason for a denial, or an empty
+// string if the collector is allowed.
+//
+// The attributes function looks up the collector's attributes and must return an empty string for a missing key. It is never called with
+// matcher.CollectorID.
 func (r Rules) CheckCollector(id string, attributes func(key string) string) string {
 	return r.checkCollector(func(m matcher.Matcher) bool {
 		if m.Name() == matcher.CollectorID {
@@ -167,8 +170,8 @@ func (r Rules) CheckCollector(id string, attributes func(key string) string) str
 	})
 }
 
-// CheckCollectorID is like CheckCollector, but for a collector whose attributes are unknown. The reason is empty unless the rules forbid
-// the collector regardless of its attributes.
+// CheckCollectorID is like CheckCollector, but for a collector whose attributes are unknown. It assumes that the attributes match and
+// checks only the ID.
 func (r Rules) CheckCollectorID(id string) string {
 	return r.checkCollector(func(m matcher.Matcher) bool { return m.Name() != matcher.CollectorID || m.Matches(id) })
 }
@@ -201,7 +204,7 @@ func restrictsAttributes(p Policy) bool { return p.attributes != nil }
 
 func restrictsCollectors(p Policy) bool { return len(p.collectors) > 0 }
 
-// describePolicies returns text such as "TenantPolicies a, b" for the policies that match the filter. If filter is nil, all policies match.
+// describePolicies names the policies that match filter, for example "TenantPolicies a, b". A nil filter matches all policies.
 func (r Rules) describePolicies(filter func(Policy) bool) string {
 	var names []string
 	for _, p := range r.policies {
@@ -224,7 +227,7 @@ func joinShortened(texts []string, separator string) string {
 	return joinFirst(shortened, separator)
 }
 
-// joinFirst joins the first maxListed strings in sorted order, without duplicates, and appends the number of omitted strings.
+// joinFirst sorts and deduplicates texts, then joins the first maxListed entries. If any are left over, it appends their count.
 func joinFirst(texts []string, separator string) string {
 	texts = slices.Compact(slices.Sorted(slices.Values(texts)))
 	more := ""

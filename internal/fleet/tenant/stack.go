@@ -5,8 +5,8 @@ package tenant
 
 import "fmt"
 
-// CheckWholeStack returns an error if any TenantPolicy applies. Use it for resources without matchers, such as a PipelineDiscovery, which
-// can import any pipeline in the stack.
+// CheckWholeStack returns an error if any TenantPolicy applies. Use it for resources that matchers cannot restrict. For example, a
+// PipelineDiscovery can import any pipeline in the stack.
 func (r Rules) CheckWholeStack() error {
 	if !r.HasPolicies() {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
 
-// CheckUnknownPipeline returns an error if a Pipeline must not mirror or adopt a pipeline whose matchers are not known at admission. It
-// returns nil if Candor will check the matchers later.
+// CheckUnknownPipeline checks whether a Pipeline may mirror or adopt an existing pipeline. That pipeline's matchers are unknown at
+// admission time, so the check passes only if no policies apply or Candor will check the matchers later.
 func (r Rules) CheckUnknownPipeline() error {
 	if !r.HasPolicies() {
 		return nil
@@ -22,8 +22,8 @@ func (r Rules) CheckUnknownPipeline() error {
 	return r.checkLater("the existing pipeline's matchers", nil)
 }
 
-// CheckUnknownCollectors returns an error if attributes must not be set through a selector, whose matching collectors are not known at
-// admission. It returns nil if all collectors are allowed, or if Candor will check them later.
+// CheckUnknownCollectors checks whether a resource may set attributes through a selector. The selected collectors are unknown at admission
+// time, so the check passes only if all collectors are allowed or Candor will check them later.
 func (r Rules) CheckUnknownCollectors() error {
 	if err := r.InvalidPolicies(); err != nil {
 		return err
@@ -34,8 +34,8 @@ func (r Rules) CheckUnknownCollectors() error {
 	return r.checkLater("the attributes of the selected collectors", restrictsCollectors)
 }
 
-// CheckUnknownCollector returns the reason attributes must not be set on a collector when only its ID is known at admission. The reason is
-// empty if the collector is allowed regardless of its attributes, or if Candor will check it later.
+// CheckUnknownCollector is like CheckCollector, but for use at admission time, when only the ID is known. If the outcome depends on the
+// collector's attributes, the check passes only if Candor will check them later.
 func (r Rules) CheckUnknownCollector(id string) string {
 	if reason := r.CheckCollectorID(id); reason != "" {
 		return reason
@@ -47,8 +47,8 @@ func (r Rules) CheckUnknownCollector(id string) string {
 	return textOf(r.checkLater("the collector's attributes", restrictsCollectors))
 }
 
-// CheckUnknownValue returns the reason an attribute must not be set to values that are not known at admission. The reason is empty if all
-// values are allowed, or if Candor will check them later.
+// CheckUnknownValue is like CheckAttribute, but for a value that is unknown at admission time. If the outcome depends on the value, the
+// check passes only if Candor will check the value later.
 func (r Rules) CheckUnknownValue(key string) string {
 	if reason := r.CheckKey(key); reason != "" {
 		return reason
@@ -60,14 +60,14 @@ func (r Rules) CheckUnknownValue(key string) string {
 	return textOf(r.checkLater("the values from the source", restrictsAttributes))
 }
 
-// checkLater returns nil if a policy that the filter selects also applies to existing resources, because Candor then checks the resource
-// again. Otherwise, it returns an error. If filter is nil, all policies match.
+// checkLater returns an error unless the check can be deferred to reconciliation. Deferring requires a policy that both matches filter and
+// applies to existing resources. A nil filter matches all policies.
 func (r Rules) checkLater(what string, filter func(Policy) bool) error {
 	if slices.ContainsFunc(r.policies, func(p Policy) bool { return p.selector != nil && (filter == nil || filter(p)) }) {
 		return nil
 	}
-	return fmt.Errorf("%s: Candor cannot check %s yet, and checks existing resources only if the policy has a namespaceSelector: "+
-		"ask an administrator to add a namespaceSelector that selects this namespace", r.describePolicies(filter), what)
+	return fmt.Errorf("%s: cannot check %s at admission time, and checking later requires a namespaceSelector in the policy; "+
+		"ask an administrator to add a selector that matches this namespace", r.describePolicies(filter), what)
 }
 
 func textOf(err error) string {

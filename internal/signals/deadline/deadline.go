@@ -31,7 +31,7 @@ func StartTime(s *candorv1alpha1.FindingStatus) time.Time {
 	return s.FirstSeenTime.Time
 }
 
-// OpenFor returns the time since StartTime, excluding the time during which the Finding was suppressed.
+// OpenFor returns how long a Finding has been open since StartTime. Time spent suppressed does not count.
 func OpenFor(s *candorv1alpha1.FindingStatus, now time.Time) time.Duration {
 	if isSuppressed(s) {
 		now = meta.FindStatusCondition(s.Conditions, candorv1alpha1.ConditionSuppressed).LastTransitionTime.Time
@@ -39,8 +39,8 @@ func OpenFor(s *candorv1alpha1.FindingStatus, now time.Time) time.Duration {
 	return max(now.Sub(StartTime(s)), 0)
 }
 
-// NextStartTime returns the new StartTime of a Finding after a status change. The period restarts if the problem recurred.
-// When a suppression ends, the start time is postponed by as long as the suppression lasted.
+// NextStartTime returns a Finding's StartTime after its status changes from previous to current. If the problem has recurred, the period
+// restarts. If a suppression has ended, the start time is postponed by the duration of the suppression.
 func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Time) time.Time {
 	start, wasSuppressed := StartTime(previous), isSuppressed(previous)
 	switch {
@@ -59,8 +59,8 @@ func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Tim
 	}
 }
 
-// PeriodFor returns the period with the earliest deadline among the policies that select a Finding. The result is zero for Findings that
-// are suppressed or not open.
+// PeriodFor returns the period for resolving f. If the policies that select f set several deadlines, the earliest one applies. If f is
+// suppressed or is no longer open, PeriodFor returns the zero Period.
 func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, start time.Time) Period {
 	var earliest Period
 	if isSuppressed(&f.Status) || !verify.IsOpen(f.Status.VerificationOutcome) {
@@ -72,8 +72,7 @@ func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding
 			earliest = Period{start, due}
 		}
 	}
-	// The deadline for a known exploit is not postponed by the duration of a suppression. Instead, the period restarts when the suppression
-	// ends.
+	// For known exploits, the end of a suppression restarts the period instead of extending it.
 	exploitStart := start
 	suppressed := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 	if suppressed != nil && suppressed.Reason == candorv1alpha1.ReasonSuppressionEnded && suppressed.LastTransitionTime.After(start) {
@@ -90,7 +89,7 @@ func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding
 			continue
 		}
 		for _, exploited := range f.Spec.Evidence.Exploited {
-			// The period starts on the date when the vulnerability was added to the KEV catalog, but not before exploitStart.
+			// The period starts when the vulnerability was added to the KEV catalog or at exploitStart, whichever is later.
 			added, err := time.Parse(time.DateOnly, exploited.DateAdded)
 			if err != nil || added.Before(exploitStart) {
 				added = exploitStart

@@ -88,7 +88,7 @@ func TestDeadlinesStartAgain(t *testing.T) {
 		"later by the time of a suppression":                            {suppressedOn(12, open(candorv1alpha1.SeverityHigh)), open(candorv1alpha1.SeverityHigh), onDay(8)},
 		"later by the time of each suppression":                         {suppressedOn(12, postponed), postponed, onDay(13)},
 		"at the end of a suppression during which the problem recurred": {recurredWhileSuppressed, postponed, onDay(20)},
-		// The severity of a suppressed Finding includes entries that were suppressed before.
+		// Once the whole Finding is suppressed, previously suppressed entries count towards its severity again.
 		"not when the less severe entries are suppressed too": {open(candorv1alpha1.SeverityHigh), suppressedOn(20, open(candorv1alpha1.SeverityCritical)), start},
 	} {
 		t.Run(name, func(t *testing.T) {

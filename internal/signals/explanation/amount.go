@@ -15,7 +15,7 @@ import (
 // maxMillionths is the largest amount of money that an Amount can represent, in millionths.
 const maxMillionths = 999_999_999_999_999
 
-// parseAmount returns an amount of money in millionths, or zero for an empty or invalid Amount.
+// parseAmount converts an Amount to millionths of a currency unit. It returns zero if the Amount is empty or invalid.
 func parseAmount(a candorv1alpha1.Amount) int64 {
 	whole, fraction, _ := strings.Cut(string(a), ".")
 	millionths, err := strconv.ParseInt(whole+(fraction + "000000")[:6], 10, 64)
@@ -35,7 +35,7 @@ func formatAmount(millionths int64) candorv1alpha1.Amount {
 	return candorv1alpha1.Amount(strings.TrimSuffix(strings.TrimRight(text, "0"), "."))
 }
 
-// price returns the price of tokens in millionths, rounded up, or zero if prices is nil.
+// price returns the cost of the given tokens in millionths of a currency unit, rounded up. It returns zero if prices is nil.
 func price(inputTokens, outputTokens int64, prices *candorv1alpha1.Prices) int64 {
 	if prices == nil {
 		return 0

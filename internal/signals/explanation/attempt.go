@@ -28,8 +28,8 @@ const (
 	unusedRetention = 10 * time.Minute
 )
 
-// outageDelays are the delays between attempts while the LLM provider is unavailable. The Explanation fails after the last attempt, because
-// the request itself may be causing the errors.
+// outageDelays are the delays between attempts while the LLM provider is unavailable. The number of retries is limited because the request
+// itself may be causing the errors.
 var outageDelays = []time.Duration{5 * time.Minute, time.Hour, 4 * time.Hour, 12 * time.Hour}
 
 // Result is the result of a request to an LLM.
@@ -43,7 +43,7 @@ type Result struct {
 	Err *llm.Error
 }
 
-// Send sends a request to an LLM and parses the response. The timeout is the OperatingPolicy's spec.model.timeoutSeconds.
+// Send sends request to backend and parses the response. The call times out after model.TimeoutSeconds.
 func Send(ctx context.Context, backend llm.Backend, model *candorv1alpha1.Model, request []byte) Result {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(model.TimeoutSeconds)*time.Second)
 	defer cancel()
@@ -58,7 +58,7 @@ func Send(ctx context.Context, backend llm.Backend, model *candorv1alpha1.Model,
 	return result
 }
 
-// Outcome returns Succeeded, or the error class.
+// Outcome returns the error class if the request failed, and "Succeeded" otherwise.
 func (r Result) Outcome() string {
 	if r.Err != nil {
 		return string(r.Err.Class)
@@ -66,7 +66,7 @@ func (r Result) Outcome() string {
 	return "Succeeded"
 }
 
-// Price returns the cost of the tokens used, in the currency of prices, or zero if prices is nil.
+// Price returns the cost of the request at the given prices. It returns zero if prices is nil.
 func (r Result) Price(prices *candorv1alpha1.Prices) float64 {
 	return float64(price(r.Usage.InputTokens, r.Usage.OutputTokens, prices)) / 1_000_000
 }
@@ -82,7 +82,8 @@ func StartAttempt(e *candorv1alpha1.Explanation, namespace string, maxCost Cost,
 	updateTotals(e)
 }
 
-// FinishAttempt records the result of the attempt that started at startTime. An attempt that is known not to have been billed is removed.
+// FinishAttempt records the result of the attempt that started at startTime. If the request failed and cannot have been billed, the attempt
+// is removed.
 func FinishAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, result Result, prices *candorv1alpha1.Prices, now time.Time) {
 	i := findAttempt(e, startTime)
 	if i < 0 {
@@ -145,8 +146,8 @@ func removeOldAttempts(e *candorv1alpha1.Explanation, now time.Time) {
 	})
 }
 
-// Refresh updates the Ready condition if a user has changed the retry annotation, or if Candor was stopped during the last allowed attempt.
-// It returns the deadline of the attempt in progress, or zero if there is none.
+// Refresh returns the deadline of the attempt in progress. If there is none, it brings the Ready condition up to date and returns the zero
+// time. The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the final attempt.
 func Refresh(e *candorv1alpha1.Explanation, now time.Time) time.Time {
 	removeOldAttempts(e, now)
 	deadline := deadlineOf(e)
@@ -155,8 +156,8 @@ func Refresh(e *candorv1alpha1.Explanation, now time.Time) time.Time {
 	}
 	if retry := retryOf(e); retry != "" && retry != e.Status.LastRetry {
 		e.Status.LastRetry = retry
-		lifecycle.RemoveCondition(e, candorv1alpha1.ConditionReady) // earlier attempts no longer count, see nextAttempt
-		setPending(e, candorv1alpha1.ReasonPending, "Another response was requested.", now)
+		lifecycle.RemoveCondition(e, candorv1alpha1.ConditionReady) // earlier attempts no longer count; see nextAttempt
+		setPending(e, candorv1alpha1.ReasonPending, "A retry was requested.", now)
 	}
 	if _, hasNext := nextAttempt(e); !hasNext && IsPending(e) {
 		setFailed(e, "Candor was stopped before the response was stored", now)
@@ -178,8 +179,8 @@ func deadlineOf(e *candorv1alpha1.Explanation) time.Time {
 	return time.Time{}
 }
 
-// nextAttempt returns the earliest time of the next attempt (zero if there is no delay) and whether another attempt is allowed. Only
-// attempts since the Ready condition's last transition count, because requesting a retry resets that condition.
+// nextAttempt returns the earliest time for the next attempt and reports whether another attempt is allowed. The time is zero if no delay
+// is needed. Attempts made before the Ready condition's last transition are ignored, so the count restarts when a user requests a retry.
 func nextAttempt(e *candorv1alpha1.Explanation) (time.Time, bool) {
 	var since time.Time
 	if ready := meta.FindStatusCondition(e.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
@@ -225,8 +226,8 @@ func updateTotals(e *candorv1alpha1.Explanation) {
 	e.Status.Tokens, e.Status.Cost = total.Tokens, formatAmount(total.Money)
 }
 
-// ExpirationTime returns the time when an unused Explanation can be deleted, or zero while Findings are using it. An Explanation is kept
-// for as long as its attempts can count towards a budget.
+// ExpirationTime returns the time when e can be deleted. If any Finding still uses e, it returns the zero time. An Explanation is kept for
+// as long as its attempts can count towards a budget.
 func ExpirationTime(e *candorv1alpha1.Explanation) time.Time {
 	lastUsed := e.Status.LastUsedTime.Time
 	switch {

@@ -20,17 +20,17 @@ import (
 // unlimited is the limit for Cost.Money in budgets without maxCost.
 const unlimited = math.MaxInt64
 
-// MaxWindow is the longest possible budget window, and therefore how long attempts are kept.
+// MaxWindow is the longest possible budget window. Attempts are retained for this long.
 const MaxWindow = 31 * 24 * time.Hour
 
 // Cost is either the cost of requests or the limit of a budget.
 type Cost struct {
 	Calls, Tokens int64
-	// Money is in millionths of the currency that the model is priced in, or zero if no prices are set.
+	// Money is measured in millionths of a currency unit. If the model has no prices, every request costs zero.
 	Money int64
 }
 
-// MaxCost returns the maximum cost of a request. Each byte of the request counts as a token, because the number of tokens is unknown.
+// MaxCost returns an upper bound on the cost of a request. The token count is not known in advance, so each byte counts as one token.
 func MaxCost(requestBytes int, maxOutputTokens int32, prices *candorv1alpha1.Prices) Cost {
 	return costOf(llm.Usage{InputTokens: int64(requestBytes), OutputTokens: int64(maxOutputTokens)}, prices)
 }
@@ -47,9 +47,9 @@ func (c Cost) fits(limit Cost) bool {
 	return c.Calls <= limit.Calls && c.Tokens <= limit.Tokens && c.Money <= limit.Money
 }
 
-// Budget is a limit over a sliding time window, and the usage within that window.
+// Budget tracks usage against a limit over a sliding time window.
 type Budget struct {
-	// Owner is "the cluster" or the namespace, such as "namespace team-a".
+	// Owner is the scope of the budget, for example "the cluster" or "namespace team-a".
 	Owner       string
 	Limit, Used Cost
 	Window      time.Duration
@@ -57,10 +57,10 @@ type Budget struct {
 	ResetTime time.Time
 }
 
-// Allows reports whether an additional cost is within the budget.
+// Allows reports whether the remaining budget covers cost.
 func (b Budget) Allows(cost Cost) bool { return b.Used.plus(cost).fits(b.Limit) }
 
-// String describes the budget, such as "the cluster: 200 requests and 1000000 tokens in 24h".
+// String returns a description of the budget, for example "the cluster: 200 requests and 1000000 tokens in 24h".
 func (b Budget) String() string {
 	text := fmt.Sprintf("%s: %d requests and %d tokens", b.Owner, b.Limit.Calls, b.Limit.Tokens)
 	if b.Limit.Money != unlimited {
@@ -83,7 +83,7 @@ func (b Budget) Status() *candorv1alpha1.BudgetStatus {
 	return status
 }
 
-// Budgets computes the usage of all budgets from the attempts in Explanations.
+// Budgets computes budget usage from the attempts recorded in Explanations.
 type Budgets struct {
 	attempts []candorv1alpha1.ExplanationAttempt
 	now      time.Time
@@ -95,7 +95,7 @@ type Budgets struct {
 	namespaces map[string][]Budget
 }
 
-// NewBudgets returns the budgets at the given time. The OperatingPolicy can be nil.
+// NewBudgets returns the budgets as of the given time. operatingPolicy may be nil.
 func NewBudgets(operatingPolicy *candorv1alpha1.OperatingPolicy, policies []candorv1alpha1.SignalPolicy, explanations []candorv1alpha1.Explanation, now time.Time) *Budgets {
 	b := &Budgets{
 		now:              now,
@@ -120,8 +120,8 @@ func NewBudgets(operatingPolicy *candorv1alpha1.OperatingPolicy, policies []cand
 // Cluster returns the cluster-wide budget.
 func (b *Budgets) Cluster() Budget { return b.cluster }
 
-// Namespace returns a namespace's budgets, starting with the one closest to its limit. If no SignalPolicy in the namespace has a budget, it
-// returns the default budget.
+// Namespace returns a namespace's budgets, starting with the one closest to its limit. If none of the namespace's SignalPolicies sets a
+// budget, the result contains only the default budget.
 func (b *Budgets) Namespace(namespace string) []Budget {
 	if budgets, ok := b.namespaces[namespace]; ok {
 		return budgets
@@ -145,7 +145,8 @@ func (b *Budgets) Namespace(namespace string) []Budget {
 	return budgets
 }
 
-// FindExhausted returns the first cluster or namespace budget that the additional cost would exceed, or nil if there is none.
+// FindExhausted returns the first budget that cannot cover cost, or nil if they all can. It checks the cluster budget before the
+// namespace's budgets.
 func (b *Budgets) FindExhausted(namespace string, cost Cost) *Budget {
 	for _, budget := range append([]Budget{b.cluster}, b.Namespace(namespace)...) {
 		if !budget.Allows(cost) {
@@ -155,7 +156,7 @@ func (b *Budgets) FindExhausted(namespace string, cost Cost) *Budget {
 	return nil
 }
 
-// override returns a copy of the budget with the limits that a policy sets.
+// override returns a copy of b with limits applied. Fields that are unset in limits keep their current values.
 func (b Budget) override(limits *candorv1alpha1.Budget) Budget {
 	if limits == nil {
 		return b
@@ -175,8 +176,8 @@ func (b Budget) override(limits *candorv1alpha1.Budget) Budget {
 	return b
 }
 
-// addUsage returns a copy of the budget with the usage from all attempts in its window added. An empty namespace selects all namespaces.
-// Attempts with a start time in the future also count. Otherwise, a clock that had been running fast would allow extra spending.
+// addUsage charges budget for the namespace's attempts within the window and returns the result. If namespace is empty, all namespaces are
+// included. Attempts dated in the future also count, so correcting a fast clock does not allow extra spending.
 func (b *Budgets) addUsage(budget Budget, namespace string) Budget {
 	start := b.now.Add(-budget.Window)
 	for _, attempt := range b.attempts {
@@ -191,7 +192,7 @@ func (b *Budgets) addUsage(budget Budget, namespace string) Budget {
 	return budget
 }
 
-// shareUsed returns the fraction of the call, token or cost limit that has been used, whichever is highest.
+// shareUsed returns the highest ratio of usage to limit across calls, tokens and cost.
 func (b Budget) shareUsed() float64 {
 	share := func(used, limit int64) float64 {
 		if limit <= 0 {

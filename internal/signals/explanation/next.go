@@ -15,15 +15,17 @@ import (
 // Request is a request to send to an LLM.
 type Request struct {
 	Explanation *candorv1alpha1.Explanation
-	// Finding is the most severe Finding that is waiting for the response and whose namespace has enough budget. The request counts towards
-	// that namespace's budget.
+	// Finding determines which namespace is charged for the request. Of the Findings waiting for the response, it is the most severe one
+	// whose namespace has enough budget.
 	Finding *candorv1alpha1.Finding
 	MaxCost Cost
 }
 
-// Next returns the next request to send: the one for the most severe Finding whose namespace has enough budget. Requests that failed during
-// an outage come last so that other requests are sent in the meantime. If no request can be sent, Next returns the time of the next check,
-// or zero if only a change to a resource can unblock one.
+// Next returns the next request to send. It picks the most severe Finding whose namespace has enough budget. Requests that failed during an
+// outage come last so that they do not block the others.
+//
+// If no request can be sent, Next returns nil and the time at which to check again. A zero time means that the caller should wait for a
+// resource to change.
 func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (*Request, time.Time) {
 	var recheck time.Time
 	recheckAt := func(t time.Time) {
@@ -66,7 +68,7 @@ func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.F
 	return nil, recheck
 }
 
-// PendingCost returns the maximum cost of the largest pending request, and whether a Finding is waiting for a response.
+// PendingCost returns the maximum cost of the largest pending request and reports whether any Finding is waiting for a response.
 func PendingCost(explanations []candorv1alpha1.Explanation, model *candorv1alpha1.Model) (Cost, bool) {
 	size, isWaiting := 0, false
 	for i := range explanations {

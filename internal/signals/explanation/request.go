@@ -21,9 +21,9 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// New returns the Explanation for an LLM request about a Finding. Its name is a hash of the request, so the API server stores identical
-// requests only once. The hash also covers the retry annotation, the namespace if the Explanation is private to that namespace, and the
-// Finding's UID if it is private to that Finding.
+// New returns the Explanation for an LLM request about f. The Explanation's name is derived from a hash of the request and f's retry
+// annotation, so identical requests are stored only once. If the Explanation is private to a namespace or a Finding, the hash also covers
+// that namespace or that Finding's UID.
 func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model, request []byte) *candorv1alpha1.Explanation {
 	e := &candorv1alpha1.Explanation{Spec: candorv1alpha1.ExplanationSpec{
 		Subject: llm.Subject(f.Spec), Provider: string(model.Provider), Model: model.Name, PromptVersion: llm.PromptVersion, Request: string(request),
@@ -40,8 +40,8 @@ func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *cando
 	return e
 }
 
-// InputsHash returns a hash of all inputs that determine a Finding's Explanation. Unlike the Explanation's name, it can be computed from a
-// cached Finding, whose entries are omitted.
+// InputsHash returns a hash of all inputs that determine a Finding's Explanation. Unlike the Explanation's name, this hash can be computed
+// from a cached Finding, even though the cache omits the entries.
 func InputsHash(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) string {
 	return hash(signals.Fingerprint(signals.Of(f)), string(sharing), llm.PromptVersion, string(model.Provider), model.Name, fmt.Sprint(model.MaxOutputTokens),
 		string(model.StructuredOutput), string(model.TokenLimitParameter), retryOf(f))[:16]
@@ -58,21 +58,21 @@ func hash(fields ...string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// IsOpenAndUnsuppressed reports whether a Finding should be explained, that is, whether it is open and not suppressed.
+// IsOpenAndUnsuppressed reports whether f is open and not suppressed. Only such Findings are explained.
 func IsOpenAndUnsuppressed(f *candorv1alpha1.Finding) bool {
 	isObserved := f.Spec.Observed == "" || f.Spec.Observed == candorv1alpha1.OutcomeStillPresent
 	return isObserved && verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 }
 
-// IsRequested reports whether a Finding still needs the Explanation in its status, and whether the SignalPolicies in its namespace allow
-// the request. After a change to the content or the model, the Finding needs a new Explanation.
+// IsRequested reports whether f still needs the Explanation named in its status and the policies allow the request. If f's content or the
+// model has changed, it returns false because f needs a new Explanation.
 func IsRequested(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, model *candorv1alpha1.Model) bool {
 	mode, sharing := policy.ExplanationSettings(policies, f.Spec.Source.Provider)
 	return mode == candorv1alpha1.ExplanationModeActive && IsOpenAndUnsuppressed(f) &&
 		f.Status.Explanation != nil && f.Status.Explanation.InputsHash == InputsHash(f, sharing, model)
 }
 
-// omittedPrefix is the prefix of the placeholder that replaces the request in cached Explanations.
+// omittedPrefix marks the placeholder that OmitRequest stores instead of the request.
 const omittedPrefix = "omitted/"
 
 // OmitRequest replaces an Explanation's request with its size, to save memory.
@@ -80,7 +80,7 @@ func OmitRequest(e *candorv1alpha1.Explanation) {
 	e.Spec.Request = omittedPrefix + strconv.Itoa(requestBytes(e))
 }
 
-// requestBytes returns the size of the request in bytes, even after OmitRequest.
+// requestBytes returns the original size of e's request, even if OmitRequest has removed the request.
 func requestBytes(e *candorv1alpha1.Explanation) int {
 	if size, isOmitted := strings.CutPrefix(e.Spec.Request, omittedPrefix); isOmitted {
 		n, _ := strconv.Atoi(size)

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fleet reads collector errors from the status of Pipelines. Pipelines are read like reports from other projects so that the
-// Findings packages do not depend on the Fleet Management packages.
+// Package fleet reads collector errors from the status of Pipelines. It treats Pipelines like third-party reports, which keeps the Findings
+// packages independent of the Fleet Management packages.
 package fleet
 
 import (
@@ -32,8 +32,8 @@ func Pipelines() signals.Class {
 	}
 }
 
-// keepErrors returns a header and an entry for each error. If the errors cannot be used, the header gives the reason. The number of
-// collectors is omitted, because every change to it would update the Finding.
+// keepErrors compacts pipeline into a header followed by one entry per error. If the status is unusable, the header holds the reason. The
+// collector count is omitted so that the Finding is not updated whenever the count changes.
 func keepErrors(pipeline *unstructured.Unstructured) string {
 	errors, _, err := unstructured.NestedSlice(pipeline.Object, "status", "collectors", "errors")
 	if err != nil {
@@ -53,7 +53,7 @@ func keepErrors(pipeline *unstructured.Unstructured) string {
 	return packed.Header("") + packed.Lines(entries)
 }
 
-// pending is the reason why a Pipeline without errors does not resolve a Finding yet.
+// pending is the reason given when a Pipeline has no errors but it is too early to resolve its Finding.
 const pending = "the collectors have not yet reported whether they are running the pipeline"
 
 // isPending reports whether collectors could still reject a Pipeline. Errors are not resolved until the collectors are running the changed
@@ -66,7 +66,7 @@ func isPending(pipeline *unstructured.Unstructured) bool {
 	})
 }
 
-// read returns a Pipeline's entries, whether or not it has been compacted.
+// read returns the entries in pipeline. It accepts both full and compacted Pipelines.
 func read(pipeline *unstructured.Unstructured) ([]signals.Entry, *signals.Drop) {
 	text, compacted := packed.Text(pipeline)
 	if !compacted && pipeline.GroupVersionKind() == kind {

@@ -38,7 +38,7 @@ func withApplied(status, reason string) map[string]any {
 	return map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": status, "reason": reason}}}
 }
 
-// readCached decodes and compacts a Pipeline in the same way as the cache, and returns its reports.
+// readCached returns the reports for a Pipeline with the given status. It first decodes and compacts the Pipeline, as the cache does.
 func readCached(t *testing.T, status map[string]any) ([]signals.Report, error) {
 	t.Helper()
 	g, class := NewWithT(t), Pipelines()

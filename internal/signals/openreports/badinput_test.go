@@ -65,9 +65,9 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 		result any
 		want   signals.Drop
 	}{
-		"no resource and no scope":           {kyverno("odd", "fail", "high"), signals.Drop{Reason: signals.DropNoResourceName, Detail: "results[0] names no resource, and the report has no scope"}},
-		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.Drop{Reason: signals.DropNoResourceName, Detail: "a resource has no kind or no name"}},
-		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.Drop{Reason: signals.DropNoResourceName, Detail: "a resource has no kind or no name"}},
+		"no resource and no scope":           {kyverno("odd", "fail", "high"), signals.Drop{Reason: signals.DropNoResourceName, Detail: "results[0] does not refer to a resource, and the report has no scope"}},
+		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.Drop{Reason: signals.DropNoResourceName, Detail: "a resource is missing its kind or name"}},
+		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.Drop{Reason: signals.DropNoResourceName, Detail: "a resource is missing its kind or name"}},
 		"a resource is a string":             {odd("web"), signals.Drop{Reason: signals.DropMalformed, Detail: "a resource is not an object"}},
 		"the kind of a resource is a number": {odd(map[string]any{"kind": int64(1), "name": "web"}), signals.Drop{Reason: signals.DropMalformed, Detail: "in a resource, kind is not a string"}},
 		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.Drop{Reason: signals.DropMalformed, Detail: `"../../secrets" is not a valid name for kind "Pod"`}},

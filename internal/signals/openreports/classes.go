@@ -18,7 +18,7 @@ func Reports() signals.Class {
 		"install a tool that writes Reports, such as Kyverno with --openreportsEnabled (https://openreports.io)")
 }
 
-// PolicyReports returns the class for the "policyreport" provider, which reads the predecessor of Reports.
+// PolicyReports returns the class for the "policyreport" provider. PolicyReport is the predecessor of Report.
 func PolicyReports() signals.Class {
 	return class("policyreport", schema.GroupVersionKind{Group: "wgpolicyk8s.io", Version: "v1alpha2", Kind: "PolicyReport"}, "policyreports",
 		"install a tool that writes PolicyReports, such as Kyverno (https://kyverno.io)")

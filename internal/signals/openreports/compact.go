@@ -17,21 +17,21 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// maxObjects is the maximum number of resources in a report, each of which can result in a Finding.
+// maxObjects is the maximum number of resources that a report may refer to. Each resource can produce a Finding.
 const maxObjects = 1000
 
-// object is a resource that a result refers to, in the report's namespace.
+// object identifies a resource that a result refers to. The resource is always in the report's namespace.
 type object struct{ kind, name string }
 
-// compactor collects the content of a report: a line for each entry and, for each object, the offsets of its entries. Each entry is stored
-// only once, because a result can refer to a thousand objects.
+// compactor builds the compact form of a report. A single result can apply to a thousand objects, so each entry is stored once and objects
+// refer to it by offset.
 type compactor struct {
 	namespace, source string
 	scope             any
 	entries           strings.Builder
 	offsets           map[signals.Entry]string
 	objects           map[object][]string
-	// drop is the first reason why part of the report cannot be used.
+	// drop records the first problem that made part of the report unusable.
 	drop *signals.Drop
 }
 
@@ -68,7 +68,7 @@ func compareObjects(a, b object) int {
 	return cmp.Or(cmp.Compare(a.kind, b.kind), cmp.Compare(a.name, b.name))
 }
 
-// read adds a report's results, or returns an error if a field is invalid.
+// read adds the results in report to c. It returns an error if a field is invalid.
 func (c *compactor) read(report map[string]any) error {
 	f := packed.NewItem(report)
 	c.source = f.Text("source")
@@ -82,7 +82,7 @@ func (c *compactor) read(report map[string]any) error {
 			return fmt.Errorf("results[%d]%w", i, err)
 		}
 		if isOwn(r.source) {
-			c.recordDrop(signals.DropOwnReport, "the source of a result is Candor")
+			c.recordDrop(signals.DropOwnReport, "a result was published by Candor itself")
 			continue
 		}
 		offset := ""
@@ -90,7 +90,7 @@ func (c *compactor) read(report map[string]any) error {
 			offset = c.offset(r.entry)
 		}
 		if !c.add(r.objects, offset) {
-			c.recordDrop(signals.DropNoResourceName, fmt.Sprintf("results[%d] names no resource, and the report has no scope", i))
+			c.recordDrop(signals.DropNoResourceName, fmt.Sprintf("results[%d] does not refer to a resource, and the report has no scope", i))
 		}
 	}
 	if len(results) == 0 && !isOwn(c.source) && !c.add(nil, "") {
@@ -110,8 +110,8 @@ func (c *compactor) offset(e signals.Entry) string {
 	return offset
 }
 
-// add records an entry's offset, which may be empty, for each object that a result refers to. If the result names no objects, add uses the
-// report's scope, and returns false if there is none.
+// add records offset for each object in references. An empty offset registers the objects without an entry. If references is empty, add
+// falls back to the report's scope. It returns false if the scope is also missing.
 func (c *compactor) add(references []any, offset string) bool {
 	if len(references) == 0 {
 		if c.scope == nil {
@@ -131,7 +131,7 @@ func (c *compactor) add(references []any, offset string) bool {
 		case f.Problem() != "":
 			c.recordDrop(signals.DropMalformed, "in a resource, "+f.Problem())
 		case kind == "" || name == "":
-			c.recordDrop(signals.DropNoResourceName, "a resource has no kind or no name")
+			c.recordDrop(signals.DropNoResourceName, "a resource is missing its kind or name")
 		case !signals.ValidObject(kind, name):
 			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid name for kind %q", name, kind))
 		case namespace != "" && namespace != c.namespace:

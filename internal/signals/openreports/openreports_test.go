@@ -22,7 +22,7 @@ import (
 
 var classes = signals.Classes{Reports(), PolicyReports()}
 
-// read decodes and compacts a report in the same way as the cache, and returns its results.
+// read returns the results in report. It first decodes and compacts the report, as the cache does.
 func read(t *testing.T, report *unstructured.Unstructured) ([]signals.Report, error) {
 	t.Helper()
 	g := NewWithT(t)
@@ -158,7 +158,7 @@ func TestReportsWithoutFailuresHaveNoEntries(t *testing.T) {
 }
 
 func TestResultsOfCandorAreIgnored(t *testing.T) {
-	own := &signals.Drop{Reason: signals.DropOwnReport, Detail: "the source of a result is Candor"}
+	own := &signals.Drop{Reason: signals.DropOwnReport, Detail: "a result was published by Candor itself"}
 	for _, source := range []string{"candor", "Candor", "CANDOR"} {
 		t.Run("source "+source, func(t *testing.T) {
 			g := NewWithT(t)

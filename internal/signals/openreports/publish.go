@@ -27,7 +27,7 @@ const (
 	publishedMessageBytes = 512
 )
 
-// NewReport returns an empty Report named candor.
+// NewReport returns an empty Report named "candor" in the given namespace.
 func NewReport(namespace string) *unstructured.Unstructured {
 	report := &unstructured.Unstructured{}
 	report.SetGroupVersionKind(Reports().Kind)
@@ -42,8 +42,8 @@ func IsManaged(report *unstructured.Unstructured) bool {
 	return report.GetLabels()["app.kubernetes.io/managed-by"] == ownSource
 }
 
-// BuildReport returns a Report that lists a namespace's open Findings, or nil if there are none. If there are more than maxResults, the results
-// include only the most urgent ones, but the summary counts them all.
+// BuildReport returns a Report that lists a namespace's open Findings, or nil if there are none. The results are sorted by urgency and
+// capped at maxResults, but the summary still counts the omitted results.
 func BuildReport(namespace string, findings []candorv1alpha1.Finding) *unstructured.Unstructured {
 	sorted := make([]*candorv1alpha1.Finding, len(findings))
 	for i := range findings {
@@ -73,7 +73,7 @@ func BuildReport(namespace string, findings []candorv1alpha1.Finding) *unstructu
 	return report
 }
 
-// urgency sorts exploited Findings first and suppressed Findings last.
+// urgency returns a sort key that is highest for Findings with known exploits and lowest for suppressed Findings.
 func urgency(f *candorv1alpha1.Finding) int {
 	switch {
 	case meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed):
@@ -85,8 +85,8 @@ func urgency(f *candorv1alpha1.Finding) int {
 	}
 }
 
-// ResultOf returns the result for a Finding, or nil if the Finding is not open or comes from a report that other tools can read themselves.
-// Suppressed Findings are reported as "skip".
+// ResultOf converts f to a Report result. Suppressed Findings are reported as "skip". It returns nil if f is not open. It also returns nil
+// if f comes from a Report or PolicyReport, because other tools can read those directly.
 func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 	source := f.Spec.Source
 	if !verify.IsOpen(f.Status.VerificationOutcome) || source.Provider == Reports().Provider || source.Provider == PolicyReports().Provider {

@@ -58,8 +58,8 @@ var ranks = map[string]signals.Rank{
 	"critical": signals.Critical, "high": signals.High, "medium": signals.Medium, "low": signals.Low, "info": signals.Low,
 }
 
-// ruleID returns the ID of a rule. Kyverno generates workload rules from pod rules and prefixes their names. ruleID removes this prefix,
-// because Candor would otherwise count the same problem twice: once for a Deployment and once for its pods.
+// ruleID returns the ID of a rule. It strips the prefix that Kyverno adds when generating workload rules from pod rules. Otherwise, Candor
+// would count the same problem twice: once for a Deployment and once for its pods.
 func ruleID(source, policy, rule string) string {
 	if strings.HasPrefix(strings.ToLower(source), "kyverno") {
 		for _, mark := range []string{"autogen-cronjob-", "autogen-"} {
@@ -72,5 +72,5 @@ func ruleID(source, policy, rule string) string {
 	return packed.Clean(policy + "/" + rule)
 }
 
-// isOwn reports whether Candor wrote the result. Reading Candor's own results would cause a loop.
+// isOwn reports whether source refers to Candor. Candor ignores its own results to avoid a feedback loop.
 func isOwn(source string) bool { return strings.EqualFold(source, ownSource) }

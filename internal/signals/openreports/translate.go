@@ -29,7 +29,7 @@ type compacted struct {
 	dropped    error
 }
 
-// read returns a report's content, whether or not it has been compacted.
+// read returns the content of report. It accepts both full and compacted reports.
 func (r reader) read(report *unstructured.Unstructured) compacted {
 	text, ok := packed.Text(report)
 	if !ok && report.GroupVersionKind() == r.kind {

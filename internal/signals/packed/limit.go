@@ -20,8 +20,8 @@ const (
 	objectBytes = 4 << 10
 )
 
-// Limit caps the memory used by each namespace's reports so that a tenant cannot exhaust the manager's memory. A report that exceeds the
-// limit is dropped until it changes or the manager restarts.
+// Limit caps the memory used by each namespace's reports so that a tenant cannot exhaust the manager's memory. If a report would push its
+// namespace over the limit, the report is ignored until it changes or the manager restarts.
 type Limit struct {
 	bytes int
 
@@ -35,10 +35,10 @@ func NewLimit(bytes int) *Limit {
 	return &Limit{bytes: bytes, reports: map[types.UID]int{}, namespaces: map[string]int{}}
 }
 
-// Apply returns a copy of class that enforces the limit. The limit applies to the total memory of all classes that use the same Limit.
+// Apply wraps class so that it enforces the limit. All classes wrapped by l share the same allowance.
 func (l *Limit) Apply(class signals.Class) signals.Class {
 	limited, drop := class, &signals.Drop{
-		Reason: signals.DropNamespaceLimit, Detail: fmt.Sprintf("the namespace's reports use more than %d MiB of memory; if they are legitimate, increase GOMEMLIMIT and the manager's memory limit", l.bytes>>20),
+		Reason: signals.DropNamespaceLimit, Detail: fmt.Sprintf("the namespace's reports use more than %d MiB of memory; if this is expected, increase GOMEMLIMIT and the manager's memory limit", l.bytes>>20),
 	}
 	limited.Compact = func(object any) (any, error) {
 		if report, ok := object.(*unstructured.Unstructured); ok && isDropped(report) {
@@ -72,14 +72,14 @@ func (l *Limit) Apply(class signals.Class) signals.Class {
 	return limited
 }
 
-// Release subtracts a deleted report from its namespace's memory usage.
+// Release frees the memory allowance held by a deleted report.
 func (l *Limit) Release(report *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.set(report, 0)
 }
 
-// reserve updates the memory usage for a new or changed report. It returns false if the report exceeds the limit.
+// reserve records the memory usage of a new or changed report. It returns false if the report would push its namespace over the limit.
 func (l *Limit) reserve(report *unstructured.Unstructured, bytes int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

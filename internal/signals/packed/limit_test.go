@@ -45,7 +45,7 @@ func TestReportsBeyondTheLimitOfTheirNamespaceAreDropped(t *testing.T) {
 		return compacted.(*unstructured.Unstructured), err
 	}
 	tooMuch := BeComparableTo(&signals.Drop{
-		Reason: signals.DropNamespaceLimit, Detail: "the namespace's reports use more than 1 MiB of memory; if they are legitimate, increase GOMEMLIMIT and the manager's memory limit",
+		Reason: signals.DropNamespaceLimit, Detail: "the namespace's reports use more than 1 MiB of memory; if this is expected, increase GOMEMLIMIT and the manager's memory limit",
 	})
 
 	first, err := load(reportOf("team-a", "first", 600))

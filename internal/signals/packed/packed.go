@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package packed stores a report as one string, because nested maps make cached reports several times larger. The string starts with a
-// header line, followed by a line for each entry.
+// Package packed stores a report as a single string, which takes a fraction of the memory that nested maps do. The string consists of a
+// header line followed by one line per entry.
 package packed
 
 import (
@@ -25,8 +25,8 @@ const (
 	FieldBytes = 512
 )
 
-// Transform returns a function that replaces the content of a report with the string that compact returns. Compacted reports and other
-// objects are returned unchanged, because informers can call the function several times for an object, and also for tombstones.
+// Transform returns an informer transform that replaces a report's content with the output of compact. Informers can pass it tombstones or
+// the same object twice, so it modifies only uncompacted reports of the given kind.
 func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstructured) string) func(any) (any, error) {
 	return func(object any) (any, error) {
 		full, ok := object.(*unstructured.Unstructured)
@@ -46,15 +46,15 @@ func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstruct
 	}
 }
 
-// Text returns the content of a compacted report. Users cannot forge a compacted report, because objects from the API server always have a
-// creation time and compacted reports never do.
+// Text returns the content of a compacted report. The boolean is false if report has not been compacted. Users cannot forge a compacted
+// report: objects from the API server always have a creation timestamp, and compacted reports never do.
 func Text(report *unstructured.Unstructured) (string, bool) {
 	text, ok := report.Object[Key].(string)
 	created := report.GetCreationTimestamp()
 	return text, ok && created.IsZero() && strings.HasPrefix(text, Mark+"\t")
 }
 
-// Header returns the first line of a compacted report, with the given fields.
+// Header encodes fields as the first line of a compacted report.
 func Header(fields ...string) string {
 	var b strings.Builder
 	b.WriteString(Mark)
@@ -66,7 +66,7 @@ func Header(fields ...string) string {
 	return b.String()
 }
 
-// ReadHeader returns the header's n fields and the lines that follow it. If the header does not have n fields, ok is false.
+// ReadHeader splits text into the header fields and the remaining lines. If the header does not have exactly n fields, ok is false.
 func ReadHeader(text string, n int) (fields []string, lines string, ok bool) {
 	first, lines, _ := strings.Cut(text, "\n")
 	fields = strings.Split(first, "\t")
@@ -76,8 +76,7 @@ func ReadHeader(text string, n int) (fields []string, lines string, ok bool) {
 	return fields[1:], lines, true
 }
 
-// Lines returns a line for each entry, without duplicates. The lines are sorted so that the order of the entries in the report has no
-// effect.
+// Lines encodes entries, one per line. It sorts and deduplicates them so that the result does not depend on their order in the report.
 func Lines(entries []signals.Entry) string {
 	var b strings.Builder
 	for _, e := range signals.SortEntries(entries) {
@@ -91,7 +90,7 @@ func Line(e signals.Entry) string {
 	return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s\t%s\n", e.Rank, e.ID, e.Package, e.Installed, e.Fixed, e.Source, e.Message)
 }
 
-// Entries parses the result of Lines, or returns false for other text. The entries share memory with lines.
+// Entries parses the output of Lines and reports whether it is valid. The returned entries share memory with lines.
 func Entries(lines string) ([]signals.Entry, bool) {
 	entries := make([]signals.Entry, 0, strings.Count(lines, "\n"))
 	for line := range strings.Lines(lines) {
@@ -104,7 +103,7 @@ func Entries(lines string) ([]signals.Entry, bool) {
 	return entries, true
 }
 
-// Entry parses the result of Line without the newline, or returns false for other text.
+// Entry parses the output of Line and reports whether it is valid. The caller must strip the trailing newline.
 func Entry(line string) (signals.Entry, bool) {
 	f := strings.SplitN(line, "\t", 7)
 	rank, err := strconv.Atoi(f[0])
@@ -116,5 +115,5 @@ func Entry(line string) (signals.Entry, bool) {
 	}, true
 }
 
-// Clean returns text from a report as one line without control characters, truncated to FieldBytes.
+// Clean collapses text to one line, removes control characters and truncates the result to FieldBytes.
 func Clean(text string) string { return signals.Clean(text, FieldBytes) }

@@ -13,23 +13,24 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Filter selects the entries of a provider's reports that become part of a Finding.
+// Filter determines which report entries become part of a Finding.
 type Filter struct {
 	// MinRank is the minimum severity.
 	MinRank signals.Rank
-	// MinExploitedRank is the minimum severity of vulnerabilities with known exploits, or Unknown to use MinRank.
+	// MinExploitedRank is the minimum severity for vulnerabilities with known exploits. If it is Unknown, MinRank applies.
 	MinExploitedRank signals.Rank
 	// IgnoreUnfixed excludes vulnerabilities without a fixed version.
 	IgnoreUnfixed bool
-	// UnknownRank is the severity assigned to entries that the scanner did not rate, or Unknown to exclude them.
+	// UnknownRank is the severity assigned to entries that the scanner did not rate. If it is Unknown, those entries are excluded.
 	UnknownRank signals.Rank
-	// IgnoreTrivy excludes entries that other tools copied from Trivy, because a SignalPolicy also selects Trivy's own reports.
+	// IgnoreTrivy excludes entries that other tools copied from Trivy. It is set when a SignalPolicy also selects Trivy's own reports.
 	IgnoreTrivy bool
 }
 
 const trivy = "trivy"
 
-// FilterFor returns the most inclusive combination of all policies that select the provider, or false if none does.
+// FilterFor merges the policies that select provider into one Filter, using the most inclusive value of each setting. The boolean is false
+// if no policy selects provider.
 func FilterFor(policies []candorv1alpha1.SignalPolicy, provider string) (Filter, bool) {
 	filter, selected := Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false
 	for i := range policies {
@@ -64,7 +65,7 @@ func MinRank(p *candorv1alpha1.SignalPolicy) signals.Rank {
 	return signals.High
 }
 
-// MinRankFor returns the minimum severity at which a policy selects a Finding. It can be lower for Findings with known exploits.
+// MinRankFor returns the minimum severity at which p selects f. If f has known exploits, the result can be lower than MinRank(p).
 func MinRankFor(p *candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding) signals.Rank {
 	if rank := signals.RankOf(string(p.Spec.ExploitedMinSeverity)); rank != signals.Unknown && f.Spec.Evidence != nil && len(f.Spec.Evidence.Exploited) > 0 {
 		return min(rank, MinRank(p))
@@ -72,8 +73,8 @@ func MinRankFor(p *candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding) signa
 	return MinRank(p)
 }
 
-// ExplanationSettings returns the most restrictive combination of all policies that select the provider, because explanations cost money
-// and send data to a third party. If no policy selects the provider, explanations are disabled.
+// ExplanationSettings merges the explanation settings of the policies that select provider. Explanations cost money and send data to a
+// third party, so the most restrictive settings win. If no policy selects provider, explanations are disabled.
 func ExplanationSettings(policies []candorv1alpha1.SignalPolicy, provider string) (candorv1alpha1.ExplanationMode, candorv1alpha1.Sharing) {
 	modes := []candorv1alpha1.ExplanationMode{candorv1alpha1.ExplanationModeActive, candorv1alpha1.ExplanationModeAudit, candorv1alpha1.ExplanationModeDisabled}
 	sharings := []candorv1alpha1.Sharing{candorv1alpha1.SharingCluster, candorv1alpha1.SharingNamespace, candorv1alpha1.SharingNone}
@@ -127,8 +128,8 @@ func (f Filter) rank(entry signals.Entry) signals.Rank {
 	return entry.Rank
 }
 
-// IsInconclusive reports whether the filter excludes all entries because they have no severity. An inconclusive report does not prove that
-// a problem is resolved.
+// IsInconclusive reports whether all entries lack a severity and are therefore excluded by the filter. An inconclusive report cannot
+// resolve a Finding.
 func (f Filter) IsInconclusive(entries []signals.Entry) bool {
 	return f.UnknownRank == signals.Unknown && len(entries) > 0 &&
 		!slices.ContainsFunc(entries, func(e signals.Entry) bool { return e.Rank != signals.Unknown })

@@ -18,7 +18,7 @@ const (
 	maxFindings     = 1000
 )
 
-// Receives reports whether a policy accepts signals over HTTP. The policy must select the webhook provider and configure the receiver.
+// Receives reports whether p accepts signals over HTTP. To do so, p must select the webhook provider and configure the receiver.
 func Receives(p *candorv1alpha1.SignalPolicy) bool {
 	return p.DeletionTimestamp.IsZero() && p.Spec.WebhookReceiver != nil && slices.Contains(p.Spec.Providers, signals.ProviderWebhook)
 }
@@ -31,7 +31,7 @@ func StaleAfter(p *candorv1alpha1.SignalPolicy) time.Duration {
 	return staleAfterHours * time.Hour
 }
 
-// MaxFindings returns the maximum number of open Findings that signals sent to a policy can create.
+// MaxFindings returns p's limit on the number of open Findings created from signals.
 func MaxFindings(p *candorv1alpha1.SignalPolicy) int {
 	if r := p.Spec.WebhookReceiver; r != nil {
 		return int(cmp.Or(r.MaxFindings, maxFindings))

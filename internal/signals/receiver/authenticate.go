@@ -27,8 +27,8 @@ type Credentials struct {
 	Token []byte
 }
 
-// authenticate checks a request's signature or, if it is unsigned, its token. It returns the signature's timestamp, if any, and the reason
-// for rejecting the request, which is empty if the credentials are valid.
+// authenticate verifies a request's signature. If the request is unsigned, it verifies the bearer token instead. On success, it returns the
+// signature's timestamp, if any, and an empty Reason. On failure, it returns the reason for rejecting the request.
 func authenticate(h http.Header, body []byte, credentials Credentials, now time.Time) (time.Time, Reason) {
 	signature, timestamp := strings.ToLower(h.Get(notify.HeaderSignature)), h.Get(notify.HeaderTimestamp)
 	if signature == "" {

@@ -18,8 +18,8 @@ var falcoSeverities = map[string]candorv1alpha1.Severity{
 	"informational": candorv1alpha1.SeverityLow, "info": candorv1alpha1.SeverityLow, "debug": candorv1alpha1.SeverityLow,
 }
 
-// parseFalcoEvent parses an event from Falco or falcosidekick. The rule's output is ignored because it can contain secrets, and because its
-// timestamps and process IDs would change the Finding with each event.
+// parseFalcoEvent parses an event from Falco or falcosidekick. It ignores the rule's output, which can contain secrets. The output also
+// includes timestamps and process IDs that would change the Finding with every event.
 func parseFalcoEvent(body []byte) (Signal, error) {
 	var event struct {
 		Rule     string   `json:"rule"`
@@ -62,7 +62,7 @@ func parseFalcoEvent(body []byte) (Signal, error) {
 	return s, nil
 }
 
-// withoutNA returns the value of an output field, or an empty string for <NA>, which Falco writes if there is no value.
+// withoutNA converts "<NA>", Falco's placeholder for a missing value, to an empty string.
 func withoutNA(value string) string {
 	if value == "<NA>" {
 		return ""

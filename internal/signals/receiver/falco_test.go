@@ -75,7 +75,7 @@ func TestInvalidFalcoEvents(t *testing.T) {
 			`{"rule":"R","priority":"Urgent","hostname":"n"}`,
 			"priority: must be Emergency, Alert, Critical, Error, Warning, Notice, Informational or Debug",
 		},
-		"empty rule":               {`{"rule":"","priority":"Info","hostname":"n"}`, "id: must identify the problem in 1 to 128 bytes"},
+		"empty rule":               {`{"rule":"","priority":"Info","hostname":"n"}`, "id: must have a length of 1 to 128 bytes"},
 		"neither Pod nor node":     {`{"rule":"R","priority":"Info"}`, "hostname: required if output_fields.k8s.pod.name is not set"},
 		"Pod without a namespace":  {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":"p"}}`, "output_fields.k8s.ns.name: required if k8s.pod.name is set"},
 		"number instead of string": {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":5}}`, "output_fields.k8s.pod.name: must not be of type number"},

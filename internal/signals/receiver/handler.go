@@ -22,22 +22,24 @@ import (
 )
 
 const (
-	// maxBodyBytes is the maximum size of a request. At the connection limit, requests use up to 32 MiB of memory.
+	// maxBodyBytes is the maximum size of a request body. Together with the connection limit, it caps the total size of all bodies at 32
+	// MiB.
 	maxBodyBytes = 64 << 10
-	// rejectionTime is the minimum time taken to reject invalid credentials. Without it, response times would reveal which SignalPolicies
-	// exist, because reading a Secret takes time.
+	// rejectionTime is the minimum time taken to reject invalid credentials. It masks the time spent reading a Secret, which would
+	// otherwise reveal which SignalPolicies exist.
 	rejectionTime = 250 * time.Millisecond
 	// backendTimeout is the timeout for reading the credentials and writing the Finding.
 	backendTimeout = 10 * time.Second
-	// signalsPerSecond and signalBurst limit the signals that a replica accepts for each SignalPolicy.
+	// signalsPerSecond and signalBurst set the rate limit for each SignalPolicy. Each replica enforces the limit separately.
 	signalsPerSecond, signalBurst = 10, 50
 	// maxLimiters is the maximum number of rate limiters in memory. The least recently used one is evicted first.
 	maxLimiters = 10_000
 )
 
-// Backend reads credentials and writes Findings through the Kubernetes API. After an error, the signal's sender should retry.
+// Backend reads credentials and writes Findings through the Kubernetes API. If a method returns an error, the sender should retry the
+// signal.
 type Backend interface {
-	// GetCredentials returns a SignalPolicy's credentials, which are empty if it does not accept signals.
+	// GetCredentials returns the credentials for policy. If policy does not accept signals, the credentials are empty.
 	GetCredentials(ctx context.Context, policy types.NamespacedName) (Credentials, error)
 	// WriteSignal writes an authenticated signal to its Finding.
 	WriteSignal(ctx context.Context, policy types.NamespacedName, signal Signal) (Result, error)
@@ -57,10 +59,10 @@ type handler struct {
 	limiters *lru.Cache
 }
 
-// response is the response to a request. The exported fields are the JSON body.
+// response is an HTTP response. Its exported fields form the JSON body.
 type response struct {
 	status int
-	// retryAfter is the delay in seconds after which the sender should retry, or zero if retrying cannot help.
+	// retryAfter is the number of seconds that the sender should wait before retrying. It is zero if the sender should not retry.
 	retryAfter int
 	Result     Result `json:"result,omitempty"`
 	Error      string `json:"error,omitempty"`
@@ -85,7 +87,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBodyBytes))
 	if err != nil {
 		h.Metrics.countRefused(ReasonSize)
-		return response{status: http.StatusRequestEntityTooLarge, Error: fmt.Sprintf("the body is incomplete or larger than %d KiB", maxBodyBytes>>10)}
+		return response{status: http.StatusRequestEntityTooLarge, Error: fmt.Sprintf("the request body is incomplete or larger than %d KiB", maxBodyBytes>>10)}
 	}
 
 	startTime := h.Clock.Now()
@@ -125,7 +127,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	if result == Full {
 		return response{
 			status: http.StatusTooManyRequests, retryAfter: 60, Result: Full,
-			Error: "the SignalPolicy has too many Findings: resolve some of them, or raise spec.webhookReceiver.maxFindings",
+			Error: "the SignalPolicy has too many Findings: resolve some of them, or increase spec.webhookReceiver.maxFindings",
 		}
 	}
 	return response{status: http.StatusAccepted, Result: result}
@@ -156,7 +158,7 @@ func (r response) write(w http.ResponseWriter) {
 		header.Set("WWW-Authenticate", "Bearer")
 		fallthrough
 	case http.StatusNotFound:
-		header.Set("Connection", "close") // clients without credentials cannot keep idle connections
+		header.Set("Connection", "close") // prevent unauthenticated clients from holding idle connections
 	}
 	if r.retryAfter > 0 {
 		header.Set("Retry-After", strconv.Itoa(r.retryAfter))

@@ -124,7 +124,7 @@ func TestTheSenderIsAskedToRetryWhenThereAreTooManyFindings(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	f.backend.result = Full
 	response := f.send(http.MethodPost, path, diskFull, withToken(token)...)
-	g.Expect(describe(response)).To(Equal(`429 {"result":"full","error":"the SignalPolicy has too many Findings: resolve some of them, or raise spec.webhookReceiver.maxFindings"}`))
+	g.Expect(describe(response)).To(Equal(`429 {"result":"full","error":"the SignalPolicy has too many Findings: resolve some of them, or increase spec.webhookReceiver.maxFindings"}`))
 	g.Expect(response.Header().Get("Retry-After")).To(Equal("60"))
 }
 
@@ -151,7 +151,7 @@ func TestARequestThatIsTooLargeIsRejected(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	largest := diskFull + strings.Repeat(" ", maxBodyBytes-len(diskFull))
 	g.Expect(f.send(http.MethodPost, path, largest, withToken(token)...)).To(HaveHTTPStatus(http.StatusAccepted))
-	g.Expect(describe(f.send(http.MethodPost, path, largest+" ", withToken(token)...))).To(Equal(`413 {"error":"the body is incomplete or larger than 64 KiB"}`))
+	g.Expect(describe(f.send(http.MethodPost, path, largest+" ", withToken(token)...))).To(Equal(`413 {"error":"the request body is incomplete or larger than 64 KiB"}`))
 }
 
 func TestAnotherPathOrMethodIsNotFound(t *testing.T) {

@@ -5,7 +5,7 @@ package receiver
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// Format is the format of a signal, for metrics.
+// Format is the format of a signal. It is used as a metric label value.
 type Format string
 
 // Signal formats.
@@ -32,7 +32,7 @@ func NewMetrics(isUp func() bool) *Metrics {
 			Name: "candor_signals_refused_total", Help: "Number of requests that the signal receiver refused, by reason.",
 		}, []string{"reason"}),
 		up: prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "candor_webhook_receiver_up", Help: "1 if the signal receiver is listening and has a valid certificate, otherwise 0.",
+			Name: "candor_webhook_receiver_up", Help: "1 if the signal receiver is listening and has a valid certificate, 0 otherwise.",
 		}, func() float64 {
 			if isUp() {
 				return 1

@@ -9,19 +9,19 @@ type Reason string
 const (
 	// ReasonClock means that the signature's timestamp differs from the current time by more than five minutes.
 	ReasonClock Reason = "clock"
-	// ReasonInvalid means that the signal has an invalid field, which the response names.
+	// ReasonInvalid means that the signal has an invalid field. The response identifies the field.
 	ReasonInvalid Reason = "invalid"
 	// ReasonRate means that the SignalPolicy received more than 10 signals per second.
 	ReasonRate Reason = "rate"
-	// ReasonSignature means that the signature does not match the body and the key.
+	// ReasonSignature means that the signature does not match the value computed from the body and the signing key.
 	ReasonSignature Reason = "signature"
-	// ReasonSize means that the body was larger than 64 KiB or incomplete.
+	// ReasonSize means that the body was incomplete or larger than 64 KiB.
 	ReasonSize Reason = "size"
 	// ReasonToken means that the token is wrong.
 	ReasonToken Reason = "token"
 	// ReasonUnavailable means that the Kubernetes API was not available.
 	ReasonUnavailable Reason = "unavailable"
-	// ReasonUnknown means that no SignalPolicy with this name accepts signals, or that the SignalPolicy's Secret lacks the key or token.
+	// ReasonUnknown means that no SignalPolicy accepts signals at the requested path, or the SignalPolicy's Secret lacks the key or token.
 	ReasonUnknown Reason = "unknown"
 	// ReasonUnsigned means that the request had neither a signature nor a token.
 	ReasonUnsigned Reason = "unsigned"

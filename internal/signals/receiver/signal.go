@@ -28,19 +28,19 @@ type Signal struct {
 	Namespace string
 	// Kind and Name identify the affected object, which does not have to exist. A signal about a Pod applies to its workload.
 	Kind, Name string
-	// Container can be empty.
+	// Container is optional.
 	Container string
-	// ID distinguishes the problem from the object's other problems.
+	// ID distinguishes between problems reported for the same object.
 	ID       string
 	Severity candorv1alpha1.Severity
-	// Summary can be empty.
+	// Summary is optional.
 	Summary  string
 	Resolved bool
 	// Time is the signature's timestamp in whole seconds, or zero if the signal has no timestamped signature.
 	Time time.Time
 }
 
-// parseSignal parses a request body. Errors name the invalid field and its valid values.
+// parseSignal parses and validates a request body. If a field is invalid, the error names the field and describes the allowed values.
 func parseSignal(h http.Header, body []byte) (Signal, error) {
 	parse := parseData
 	if isCloudEvent(h) {
@@ -60,7 +60,7 @@ func parseSignal(h http.Header, body []byte) (Signal, error) {
 	case !signals.ValidObject(s.Kind, s.Name):
 		return Signal{}, fmt.Errorf("name: must be the name of an object, with at most %d characters", signals.MaxName)
 	case s.ID == "" || len(s.ID) > maxIDBytes:
-		return Signal{}, fmt.Errorf("id: must identify the problem in 1 to %d bytes", maxIDBytes)
+		return Signal{}, fmt.Errorf("id: must have a length of 1 to %d bytes", maxIDBytes)
 	case len(s.Container) > maxContainerBytes:
 		return Signal{}, fmt.Errorf("container: must be at most %d bytes", maxContainerBytes)
 	}

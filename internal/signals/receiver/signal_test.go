@@ -59,7 +59,7 @@ func TestErrorsNameTheInvalidFieldAndItsValidValues(t *testing.T) {
 	const severity = "severity: must be LOW, MEDIUM, HIGH or CRITICAL"
 	const kind = "kind: must be the kind of an object, such as Deployment, with at most 63 letters and digits"
 	const objectName = "name: must be the name of an object, with at most 253 characters"
-	const id = "id: must identify the problem in 1 to 128 bytes"
+	const id = "id: must have a length of 1 to 128 bytes"
 	for name, test := range map[string]struct{ body, want string }{
 		"empty body":         {"", object},
 		"no JSON":            {"severity=HIGH", object},

@@ -24,8 +24,8 @@ func matchesImage(patterns []string, image candorv1alpha1.Artifact) bool {
 	})
 }
 
-// imageNames returns the names that users can write for an image: with and without the registry and, for images on Docker Hub, also without
-// the library/ prefix.
+// imageNames returns the names by which users can refer to image. The registry is optional. For Docker Hub images, so is the library/
+// prefix.
 func imageNames(image candorv1alpha1.Artifact) []string {
 	if image.Repository == "" {
 		return nil

@@ -16,7 +16,7 @@ import (
 // maxNames is the maximum number of names in evidence.suppressedBy.
 const maxNames = 5
 
-// MaxAge returns the maximum age of Suppressions according to the OperatingPolicy, which can be nil. Zero means no limit.
+// MaxAge returns the maximum age of a Suppression. It returns zero if operating is nil or sets no limit.
 func MaxAge(operating *candorv1alpha1.OperatingPolicy) time.Duration {
 	if operating == nil || operating.Spec.Suppression == nil {
 		return 0
@@ -24,14 +24,14 @@ func MaxAge(operating *candorv1alpha1.OperatingPolicy) time.Duration {
 	return time.Duration(operating.Spec.Suppression.MaxDays) * 24 * time.Hour
 }
 
-// ExpirationTime returns the time when a Suppression expires: spec.expiresAt or the end of its maximum age, whichever is earlier. Zero
-// means never.
+// ExpirationTime returns the time when s reaches spec.expiresAt or maxAge, whichever comes first. If s never expires, it returns the zero
+// time.
 func ExpirationTime(s *candorv1alpha1.Suppression, maxAge time.Duration) time.Time {
 	var expiration time.Time
 	if s.Spec.ExpiresAt != nil {
 		expiration = s.Spec.ExpiresAt.Time
 		if expiration.IsZero() {
-			expiration = expiration.Add(time.Second) // expiresAt is 0001-01-01, but a zero time would mean never
+			expiration = expiration.Add(time.Second) // an expiresAt of 0001-01-01 must not be mistaken for "never"
 		}
 	}
 	if maxAge != 0 {
@@ -45,7 +45,7 @@ func SelectsWholeFindings(s *candorv1alpha1.Suppression) bool {
 	return len(s.Spec.VulnerabilityIDs) == 0 && len(s.Spec.Packages) == 0 && len(s.Spec.ImageRepositories) == 0
 }
 
-// Selects reports whether a Suppression selects a Finding, or can select some of its entries.
+// Selects reports whether f matches the fingerprint, workload and image selectors of s. It does not check individual entries.
 func Selects(s *candorv1alpha1.Suppression, f *candorv1alpha1.Finding) bool {
 	if s.Spec.Fingerprint != "" && s.Spec.Fingerprint != signals.Fingerprint(signals.Of(f)) {
 		return false
@@ -56,7 +56,8 @@ func Selects(s *candorv1alpha1.Suppression, f *candorv1alpha1.Finding) bool {
 	return len(s.Spec.ImageRepositories) == 0 || f.Spec.Evidence != nil && matchesImage(s.Spec.ImageRepositories, f.Spec.Evidence.Artifact)
 }
 
-// ForFinding returns the Suppression that applies to the whole Finding, or nil. If several apply, it returns the one that expires last.
+// ForFinding returns the Suppression that applies to f as a whole, or nil if there is none. If several apply, it returns the one that
+// expires last.
 func ForFinding(suppressions []candorv1alpha1.Suppression, f *candorv1alpha1.Finding, maxAge time.Duration, now time.Time) *candorv1alpha1.Suppression {
 	var last *candorv1alpha1.Suppression
 	for i := range suppressions {
@@ -84,9 +85,9 @@ type EntryResult struct {
 	// Suppressed is the number of suppressed entries. Remaining contains the entries that are not suppressed.
 	Suppressed int
 	Remaining  []signals.Entry
-	// Names lists up to five Suppressions that match entries.
+	// Names holds the names of up to five matching Suppressions.
 	Names []string
-	// NextExpiration is the time when the first of the matching Suppressions expires. Zero means never.
+	// NextExpiration is the earliest expiration time among the matching Suppressions. It is zero if none of them expires.
 	NextExpiration time.Time
 }
 

@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// put sets a value of any type, including types that no real report contains.
+// put sets the field at path to value. It accepts any type, including types that never appear in a real report.
 func put(value any, path ...string) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		parent := report.Object
@@ -51,7 +51,7 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	audit := func(checks []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 		return builder.CheckReport("ConfigAuditReport", "team-a", "Service", "web", checks, change...)
 	}
-	const nameless = "the report has no trivy-operator.resource.name label or annotation, and no controller"
+	const nameless = "the report has no trivy-operator.resource.name label or annotation, and no controller owner reference"
 	for name, test := range map[string]struct {
 		report *unstructured.Unstructured
 		want   *signals.Drop

@@ -37,7 +37,7 @@ func (c compacter) fields() []string {
 	return paths
 }
 
-// compact returns the data that subjects and translate need, or the reason why the report cannot be used.
+// compact encodes the data that subjects and translate need. If the report is unusable, the result is just a header that holds the reason.
 func (c compacter) compact(full *unstructured.Unstructured) string {
 	head := header{created: full.GetCreationTimestamp().UTC().Format(time.RFC3339), ttl: full.GetAnnotations()[annotationTTL]}
 	subject, drop := subjectOf(full)
@@ -80,7 +80,7 @@ func (h *header) line() string {
 	return packed.Header(values...)
 }
 
-// readHeader parses a compacted report's header and returns the lines that follow it. For other text, ok is false.
+// readHeader splits a compacted report into its header and the remaining lines. If the header is invalid, ok is false.
 func readHeader(text string) (head header, lines string, ok bool) {
 	fields := head.fields()
 	values, lines, ok := packed.ReadHeader(text, len(fields))

@@ -22,8 +22,7 @@ import (
 
 var classes = signals.Classes{Vulnerabilities(), ConfigAudits(), RBACAssessments(), ExposedSecrets()}
 
-// read returns the results of a report that has a single subject. For an unusable report, the result contains only the subject, if it is
-// known.
+// read translates a report that has a single subject. If the report is unusable, the result holds at most the subject.
 func read(class signals.Class, report *unstructured.Unstructured) (signals.Report, error) {
 	subjects, err := class.Subjects(report)
 	if err != nil || len(subjects) != 1 {
@@ -47,7 +46,7 @@ func compact(t *testing.T, class signals.Class, object any) any {
 	return slim
 }
 
-// expectFieldsSuffice asserts that compacting a report gives the same result when only its class's Fields are decoded.
+// expectFieldsSuffice asserts that full still compacts to slim when only class.Fields and the metadata are decoded.
 func expectFieldsSuffice(t *testing.T, class signals.Class, full *unstructured.Unstructured, slim any) {
 	t.Helper()
 	g := NewWithT(t)

@@ -10,7 +10,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// entryReader reads the entries of a report from a list. The read function returns false for items that are not problems.
+// entryReader converts the items of a list in a report to entries. Its read function returns false to skip an item, such as a check that
+// passed.
 type entryReader struct {
 	list   string
 	fields []string
@@ -58,7 +59,7 @@ func kindOf(category, title string) string {
 	return packed.Clean(category + ": " + title)
 }
 
-// readAll returns all entries or an error, because an incomplete list would hide problems.
+// readAll returns all entries in report. If any item is invalid, it fails instead of returning a partial list, which would hide problems.
 func (r entryReader) readAll(report map[string]any) ([]signals.Entry, error) {
 	list, ok := report[r.list].([]any)
 	if !ok {

@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// finding returns the Finding for a report about the web Deployment, using a minimum severity of LOW.
+// finding builds the web Deployment's Finding from report. The minimum severity is LOW.
 func finding(t *testing.T, report *unstructured.Unstructured) *candorv1alpha1.Finding {
 	t.Helper()
 	class := classOf(report)

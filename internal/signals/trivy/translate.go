@@ -20,7 +20,7 @@ import (
 // scanJob matches the Jobs that Trivy Operator itself runs.
 var scanJob = regexp.MustCompile(`^(scan-[a-z]+report|node-collector)-[a-z0-9]+$`)
 
-// read returns a report's header and entries, whether or not it has been compacted.
+// read returns a report's header and entry lines. It accepts both full and compacted reports.
 func (c compacter) read(object *unstructured.Unstructured) (head header, lines string, ok bool) {
 	text, ok := packed.Text(object)
 	if !ok && object.GroupVersionKind() == c.kind {
@@ -29,7 +29,7 @@ func (c compacter) read(object *unstructured.Unstructured) (head header, lines s
 	return readHeader(text)
 }
 
-// subjects returns a report's subject. If the report is unusable, it returns an error along with the subject, if known.
+// subjects returns a report's subject. If the report is unusable, subjects returns an error but still includes the subject if it is known.
 func (c compacter) subjects(object *unstructured.Unstructured) ([]signals.Subject, error) {
 	head, _, ok := c.read(object)
 	subject := signals.Subject{Namespace: object.GetNamespace(), Kind: head.kind, Name: head.name, Container: head.container}
@@ -81,8 +81,8 @@ func parseTime(text string) time.Time {
 	return at
 }
 
-// subjectOf determines a report's subject from its labels, annotation or owner reference. Trivy Operator omits the label if the name is too
-// long, and removes the annotation when it marks a report as superseded.
+// subjectOf reads a report's subject from its labels, falling back to the name annotation and then the owner reference. Both fallbacks are
+// needed. Trivy Operator omits the name label if the name is too long, and it removes the annotation from superseded reports.
 func subjectOf(report *unstructured.Unstructured) (signals.Subject, *signals.Drop) {
 	labels, owner := report.GetLabels(), metav1.GetControllerOfNoCopy(report)
 	subject := signals.Subject{
@@ -100,7 +100,7 @@ func subjectOf(report *unstructured.Unstructured) (signals.Subject, *signals.Dro
 	switch {
 	case subject.Kind == "" || subject.Name == "":
 		return subject, &signals.Drop{Reason: signals.DropNoResourceName, Detail: fmt.Sprintf(
-			"the report has no %s label or annotation, and no controller", labelName)}
+			"the report has no %s label or annotation, and no controller owner reference", labelName)}
 	case len(subject.Kind) > signals.MaxKind || len(subject.Name) > signals.MaxName:
 		return subject, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
 			"the kind has %d characters and the name has %d; the limits are %d and %d", len(subject.Kind), len(subject.Name), signals.MaxKind, signals.MaxName)}

@@ -32,28 +32,29 @@ var commonKinds = []string{
 	"Pod", "ReplicaSet", "ReplicationController", "ResourceQuota", "Role", "RoleBinding", "Rollout", "Secret", "Service", "ServiceAccount", "StatefulSet",
 }
 
-// Suppression returns warnings for a Suppression. An expired Suppression is not an error, because its manifest in Git must remain valid.
+// Suppression returns admission warnings for s. An expired Suppression causes only a warning so that manifests stored in Git can still be
+// applied.
 func Suppression(s *candorv1alpha1.Suppression, maxAge time.Duration, now time.Time) []string {
 	var warnings []string
 	warn := func(field, format string, args ...any) {
 		warnings = append(warnings, "spec."+field+": "+fmt.Sprintf(format, args...))
 	}
 	if f := s.Spec.Fingerprint; f != "" && !fingerprintFormat.MatchString(f) {
-		warn("fingerprint", "%q matches nothing: a fingerprint has 64 hexadecimal digits; copy it from: kubectl get finding NAME -o jsonpath='{.status.fingerprint}'", f)
+		warn("fingerprint", "%q will never match: a fingerprint has 64 hexadecimal digits; to get a Finding's fingerprint, run: kubectl get finding NAME -o jsonpath='{.status.fingerprint}'", f)
 	}
 	for i, id := range s.Spec.VulnerabilityIDs {
 		if hint := checkID(id); hint != "" {
-			warn(fmt.Sprintf("vulnerabilityIDs[%d]", i), "%q looks wrong: %s", id, hint)
+			warn(fmt.Sprintf("vulnerabilityIDs[%d]", i), "%q appears to be invalid: %s", id, hint)
 		}
 	}
 	for i, name := range s.Spec.Packages {
 		if strings.Count(strings.TrimPrefix(name, "@"), "@") > 1 || strings.HasSuffix(name, "@") {
-			warn(fmt.Sprintf("packages[%d]", i), "%q looks wrong: use NAME or NAME@VERSION", name)
+			warn(fmt.Sprintf("packages[%d]", i), "%q appears to be invalid: use NAME or NAME@VERSION", name)
 		}
 	}
 	for i, image := range s.Spec.ImageRepositories {
 		if hint := checkImage(image); hint != "" {
-			warn(fmt.Sprintf("imageRepositories[%d]", i), "%q matches nothing: %s", image, hint)
+			warn(fmt.Sprintf("imageRepositories[%d]", i), "%q will never match: %s", image, hint)
 		}
 	}
 	if w := s.Spec.Workload; w != nil && !slices.Contains(commonKinds, w.Kind) {
@@ -73,7 +74,7 @@ func Suppression(s *candorv1alpha1.Suppression, maxAge time.Duration, now time.T
 
 func checkExpiration(s *candorv1alpha1.Suppression, maxAge time.Duration, now time.Time) string {
 	if t := s.Spec.ExpiresAt; t != nil && !t.After(now) {
-		return fmt.Sprintf("%s is in the past, so the Suppression has no effect", t.UTC().Format(time.RFC3339))
+		return fmt.Sprintf("%s is in the past, so the Suppression will have no effect", t.UTC().Format(time.RFC3339))
 	}
 	if s.CreationTimestamp.IsZero() {
 		s = s.DeepCopy()
@@ -83,7 +84,7 @@ func checkExpiration(s *candorv1alpha1.Suppression, maxAge time.Duration, now ti
 	if expiration.Equal(suppression.ExpirationTime(s, 0)) {
 		return ""
 	}
-	return fmt.Sprintf("the Suppression expires at %s because the OperatingPolicy's spec.suppression.maxDays is %d", expiration.UTC().Format(time.RFC3339), int(maxAge.Hours()/24))
+	return fmt.Sprintf("the Suppression will expire at %s because the OperatingPolicy's spec.suppression.maxDays is %d", expiration.UTC().Format(time.RFC3339), int(maxAge.Hours()/24))
 }
 
 func checkID(id string) string {

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/policy"
 )
 
-// SignalPolicy returns warnings for a SignalPolicy. For a new SignalPolicy, old is nil.
+// SignalPolicy returns admission warnings for p. If p is being created, old is nil.
 func SignalPolicy(old, p *candorv1alpha1.SignalPolicy, knownProviders []string) []string {
 	var warnings []string
 	for i, name := range p.Spec.Providers {
@@ -27,7 +27,7 @@ func SignalPolicy(old, p *candorv1alpha1.SignalPolicy, knownProviders []string) 
 	}
 	switch selectsProvider, hasReceiver := slices.Contains(p.Spec.Providers, signals.ProviderWebhook), p.Spec.WebhookReceiver != nil; {
 	case selectsProvider && !hasReceiver:
-		warnings = append(warnings, "spec.webhookReceiver: required for the webhook provider; without it, signals are rejected")
+		warnings = append(warnings, "spec.webhookReceiver: required for the webhook provider; without it, signals will be rejected")
 	case hasReceiver && !selectsProvider:
 		warnings = append(warnings, "spec.providers: add webhook; without it, spec.webhookReceiver has no effect")
 	}
@@ -35,7 +35,7 @@ func SignalPolicy(old, p *candorv1alpha1.SignalPolicy, knownProviders []string) 
 		warnings = append(warnings, strings.Join(fields, ", ")+": ignored by this version of Candor")
 	}
 	if old != nil && selectsOtherEntries(old, p) {
-		warnings = append(warnings, "spec: changing minSeverity, exploitedMinSeverity, ignoreUnfixed or unknownSeverity changes the fingerprints of Findings; "+
+		warnings = append(warnings, "spec: changing minSeverity, exploitedMinSeverity, ignoreUnfixed or unknownSeverity will change the fingerprints of Findings; "+
 			"Suppressions that select by fingerprint will no longer match, and explanations will be requested again")
 	}
 	return warnings
@@ -61,8 +61,8 @@ func FieldsWithoutEffect(p *candorv1alpha1.SignalPolicy) []string {
 	return fields
 }
 
-// FieldsWithoutExploitData returns the fields of a SignalPolicy that have no effect because the OperatingPolicy does not configure a KEV
-// catalog. operating may be nil.
+// FieldsWithoutExploitData returns the fields set in p that require a KEV catalog. If the OperatingPolicy configures a catalog, the result
+// is empty. operating may be nil.
 func FieldsWithoutExploitData(p *candorv1alpha1.SignalPolicy, operating *candorv1alpha1.OperatingPolicy) []string {
 	if operating != nil && operating.Spec.ExploitData != nil && operating.Spec.ExploitData.KEV != nil {
 		return nil

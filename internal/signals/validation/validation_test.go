@@ -98,7 +98,7 @@ func TestSuppression(t *testing.T) {
 	}
 }
 
-// fieldsOf returns the fields that warnings start with.
+// fieldsOf returns the field path at the start of each warning.
 func fieldsOf(warnings []string) []string {
 	var fields []string
 	for _, warning := range warnings {

@@ -26,12 +26,12 @@ type Snapshot struct {
 	TopEntries []candorv1alpha1.Entry
 	// WorkloadGone is true if the workload was deleted.
 	WorkloadGone bool
-	// MissingFor is the time since the last usable report. Grace is the time after which a missing report makes a Finding stale.
+	// MissingFor is the time since the last usable report. The Finding becomes stale when MissingFor reaches Grace.
 	MissingFor, Grace time.Duration
 }
 
-// Observe returns the new value of spec.observed, and the evidence if the problem is still present. The last result is false if the caller
-// must not create or update a Finding.
+// Observe returns the new value of spec.observed. If the problem is still present, it also returns the evidence. The boolean reports
+// whether the caller should create or update the Finding.
 func Observe(s Snapshot) (candorv1alpha1.Outcome, signals.Evidence, bool) {
 	switch {
 	case !s.Selected:
@@ -52,7 +52,7 @@ func Observe(s Snapshot) (candorv1alpha1.Outcome, signals.Evidence, bool) {
 	}
 }
 
-// IsMissingReport reports whether the grace period applies: the Finding's problem has not ended and no usable report exists.
+// IsMissingReport reports whether an unresolved Finding lacks a usable report. In that case, the grace period applies.
 func (s Snapshot) IsMissingReport() bool {
 	return s.Selected && s.HasFinding && !s.hasConclusiveReport() && !s.hasEnded()
 }
@@ -70,8 +70,8 @@ func (s Snapshot) hasEnded() bool {
 	return s.Observed == candorv1alpha1.OutcomeResolved || s.Observed == candorv1alpha1.OutcomeWorkloadGone
 }
 
-// resolvedOrExcluded returns OutOfPolicy if the report still contains an entry from the existing Finding, and Resolved otherwise. For
-// example, raising minSeverity does not resolve a problem.
+// resolvedOrExcluded returns OutOfPolicy if the report still contains an entry from the existing Finding, and Resolved otherwise. This
+// prevents a policy change, such as raising minSeverity, from resolving a Finding.
 func (s Snapshot) resolvedOrExcluded() candorv1alpha1.Outcome {
 	if s.Observed == candorv1alpha1.OutcomeResolved {
 		return candorv1alpha1.OutcomeResolved

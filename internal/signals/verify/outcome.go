@@ -16,7 +16,7 @@ type State struct {
 	TimesRecurred int32
 }
 
-// Next returns the state after an observation. A problem that is selected again after being out of policy does not count as a recurrence.
+// Next returns the state that follows an observation. A transition from OutOfPolicy never counts as a recurrence.
 func Next(state State, observed candorv1alpha1.Outcome) State {
 	if observed == candorv1alpha1.OutcomeOutOfPolicy {
 		if state.Outcome != candorv1alpha1.OutcomeOutOfPolicy {
@@ -51,7 +51,7 @@ func IsOpen(outcome candorv1alpha1.Outcome) bool {
 	return outcome == candorv1alpha1.OutcomeStillPresent || outcome == candorv1alpha1.OutcomeRecurred
 }
 
-// StateLabel returns the value of the candor.dev/state label for a value of spec.observed.
+// StateLabel maps spec.observed to the value of the candor.dev/state label.
 func StateLabel(observed candorv1alpha1.Outcome) string {
 	switch observed {
 	case candorv1alpha1.OutcomeStale:

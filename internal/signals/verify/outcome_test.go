@@ -57,8 +57,8 @@ var table = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.State{
 	},
 }
 
-// back gives the next outcome when a policy selects a Finding again. The keys are the outcome before OutOfPolicy and the observation.
-// Selecting a Finding again never counts as a recurrence.
+// back gives the next outcome when a policy selects a Finding again, which never counts as a recurrence. The outer key is the outcome
+// before OutOfPolicy, and the inner key is the observation.
 var back = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]candorv1alpha1.Outcome{
 	unseen:       {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},
 	stillPresent: {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},

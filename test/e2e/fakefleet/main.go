@@ -1,9 +1,10 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command fakefleet runs test/fakes/fleetserver in a pod. Port 8443 serves the API over HTTPS, with the certificate in /etc/fakefleet and
-// the credentials in FLEET_USERNAME and FLEET_PASSWORD. Port 8080 serves the following endpoints over HTTP, without authentication, for the
-// tests:
+// Command fakefleet runs test/fakes/fleetserver in a pod. It serves the API over HTTPS on port 8443. It reads the certificate from
+// /etc/fakefleet and the credentials from FLEET_USERNAME and FLEET_PASSWORD.
+//
+// Tests control the server through the following unauthenticated HTTP endpoints on port 8080:
 //
 //	GET  /pipelines, /collectors  returns all pipelines or collectors in the API's format
 //	POST /pipelines, /collectors  creates or replaces a pipeline or collector
@@ -84,7 +85,7 @@ func testEndpoints(fake *fleetserver.Server) http.Handler {
 	return mux
 }
 
-// messages holds the received notifications, and is safe for concurrent use.
+// messages holds the received notifications. It is safe for concurrent use.
 type messages struct {
 	mu     sync.Mutex
 	bodies []json.RawMessage

@@ -1,7 +1,7 @@
 # docs_test.go runs the commands in the documentation, and applies its manifests. This file supplies whatever a reader would.
 
 # Pages that docs_test.go does not run.
-otherPages:
+excludedPages:
 - docs/operations/olm.md       # olm_test.go
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
 - docs/packaging.md            # requires a registry; olm_test.go and test/packaging run the same make targets
@@ -49,13 +49,16 @@ prelude: |
     "$HELM" "$@"
   }
   eventually() { for _ in $(seq 120); do "$@" && return; sleep 1; done; return 1; }
-  prints() { "${@:2}" 2>&1 | grep -- "$1"; }
+  output_contains() { "${@:2}" 2>&1 | grep -- "$1"; }
   has_one_pod() { [ "$(kubectl get pods -n candor-system -o name | wc -l)" = 1 ]; }
   wait_for_rollout() { kubectl rollout status $MANAGER --timeout=3m; eventually has_one_pod; }
+  # The manager needs its permissions to release the lease, so it is stopped first.
+  uninstall_chart() { kubectl delete $MANAGER --cascade=foreground; helm uninstall candor -n candor-system; }
   # The kubelet updates mounted Secrets and ConfigMaps immediately when the pod changes.
   refresh_volumes() { kubectl annotate pods -n candor-system --all --overwrite refreshed="$RANDOM"; }
   # scan does the work of Trivy Operator for the Deployment from the tutorial. The argument is the name of a sample report.
   scan() {
+    eventually output_contains web- kubectl get replicasets -n team-a
     kubectl create --dry-run=client -o json -f "$ROOT/internal/signals/trivy/testdata/reports/vulnerabilityreport-replicaset-$1.yaml" |
       jq --arg name "$(kubectl get replicasets -n team-a -l app=web -o jsonpath='{.items[0].metadata.name}')" '.metadata = {
         name: "web", namespace: "team-a",
@@ -133,11 +136,11 @@ pages:
     kubectl get validatingwebhookconfiguration: wait_for_rollout
     kubectl create secret tls: openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=signals -keyout tls.key -out tls.crt
   replace:
-    curl: prints created curl --retry 5 --retry-connrefused
+    curl: output_contains created curl --retry 5 --retry-connrefused
 
 - files: docs/guides/findings/explain.md
   before:
-    kubectl get explanations: eventually prints Pending kubectl get explanations
+    kubectl get explanations: eventually output_contains Pending kubectl get explanations
   replace:
     "provider: Anthropic": "provider: Anthropic\n    baseURL: https://llm.invalid"
     finding NAME: finding $FINDING
@@ -150,15 +153,15 @@ pages:
   replace:
     https://hooks.slack.com/services/…: http://$FAKE_HOST:8080/notifications
     finding NAME: finding $FINDING
-  after: prints team-a kubectl get --raw "${FAKE_PATH}notifications"; wait_for_rollout
+  after: output_contains team-a kubectl get --raw "${FAKE_PATH}notifications"; wait_for_rollout
 
 - files: docs/guides/findings/kubectl-plugin.md
   replace:
     "sudo ": ""
     /usr/local/bin: path
-    2027-03-31: 30d
-    kubectl candor cve CVE-2024-3094: prints Deployment/web kubectl candor cve CVE-2023-23914
-  after: prints suppress kubectl __complete candor ""; kubectl delete suppressions -n team-a --all
+    "2027-03-31": 30d
+    kubectl candor cve CVE-2024-3094: output_contains Deployment/web kubectl candor cve CVE-2023-23914
+  after: output_contains suppress kubectl __complete candor ""; kubectl delete suppressions -n team-a --all
 
 - files: docs/guides/findings/prioritize.md
   before:
@@ -170,7 +173,7 @@ pages:
       kubectl patch signalpolicy default -n team-a --type=merge -p '{"spec": {"deadlines": {"criticalDays": 7}}}'
       kubectl wait finding/$FINDING -n team-a --for=condition=Overdue
       kubectl patch operatingpolicy default --type=merge -p '{"spec": {"exploitData": {"kev": {"file": "kev.json"}}}}'
-    kubectl get findings: eventually prints CVE-2023-23914 kubectl candor top -A; kubectl delete configmap candor-exploit-data -n candor-system
+    kubectl get findings: eventually output_contains CVE-2023-23914 kubectl candor top -A; kubectl delete configmap candor-exploit-data -n candor-system
   replace:
     https://www.cisa.gov/sites/default/files/feeds/known_exploited_vulnerabilities.json: file://$WORK/kev.json
 
@@ -230,7 +233,7 @@ pages:
 
 - files: docs/guides/fleet/tenancy.md
   replace:
-    kubectl create -n payments --as=jane: prints "TenantPolicy payments" kubectl create -n payments --as=jane
+    kubectl create -n payments --as=jane: output_contains "TenantPolicy payments" kubectl create -n payments --as=jane
 
 - files: docs/operations/monitoring.md
   replace:
@@ -254,10 +257,11 @@ pages:
     fmp NAME -n NAMESPACE: fmp logs -n fleet
     fmeas NAME -n NAMESPACE: fmeas cmdb -n imported
     curl: curl --fail --retry 5 --retry-connrefused
+  after: wait_for_rollout
 
 - files: docs/operations/hardening.md
   before:
-    kubectl create rolebinding: kubectl delete fmpd,fmcd,fmp,fmcol --all -A # the page blocks access to the fake
+    kubectl create rolebinding: kubectl delete fmpd,fmcd,fmp,fmcol --all -A --timeout=2m # the page blocks access to the fake
     kubectl apply -k config/network-policy: wait_for_rollout
   replace:
     # OLM creates the roles that the page looks for.
@@ -267,12 +271,12 @@ pages:
 
 - files: docs/operations/upgrade.md
   before:
-    make deploy: helm uninstall candor -n candor-system
+    make deploy: uninstall_chart
 
 - files: docs/operations/install.md
   before:
-    helm install candor oci: kubectl delete $MANAGER
-    make deploy: helm uninstall candor -n candor-system
+    helm install candor oci: kubectl delete $MANAGER --cascade=foreground
+    make deploy: uninstall_chart
     kubectl wait finding: scan without-vulnerabilities
   replace:
     helm install: helm upgrade --install --take-ownership --force-conflicts # Candor is already installed

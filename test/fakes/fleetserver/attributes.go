@@ -39,8 +39,8 @@ func attributesOf(collector *collectorv1.Collector) attributes {
 	return attributes{local: collector.GetLocalAttributes(), remote: collector.GetRemoteAttributes(), id: collector.GetId()}
 }
 
-// value returns the value of an attribute, or an empty string if it does not exist. Remote attributes take precedence, except for reserved
-// names.
+// value returns the value of the named attribute, or an empty string if there is none. Remote attributes take precedence over local ones
+// unless the name is reserved.
 func (a attributes) value(name string) string {
 	if value, found := a.remote[name]; found && !strings.HasPrefix(name, reserved) {
 		return value
@@ -53,7 +53,8 @@ func (a attributes) value(name string) string {
 
 type matchers []*labels.Matcher
 
-// parseMatcher parses the documented syntax with Alertmanager's parser. Values must be quoted if they contain special characters.
+// parseMatcher is Alertmanager's parser, which accepts the syntax that Fleet Management documents. Values that contain special characters
+// must be quoted.
 var parseMatcher = compat.UTF8MatcherParser(slog.New(slog.DiscardHandler))
 
 func parseMatchers(given []string) (matchers, error) {

@@ -13,7 +13,7 @@ import (
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
 )
 
-// AttributePaths is the path format for remote attributes that BulkUpdateCollectors accepts.
+// AttributePaths controls which path format BulkUpdateCollectors accepts for remote attributes.
 type AttributePaths int
 
 const (
@@ -24,7 +24,7 @@ const (
 	// PointerPathsForSpecialKeys accepts a JSON pointer for keys that contain a dot or a slash, and the documented format for all other
 	// keys.
 	PointerPathsForSpecialKeys
-	// NoPaths does not accept any path.
+	// NoPaths accepts neither format.
 	NoPaths
 )
 
@@ -74,7 +74,7 @@ func apply(steps []step, id string, remote map[string]string) error {
 	return checkNumber(remote)
 }
 
-// withRemote returns a shallow copy of a collector that has the given remote attributes.
+// withRemote returns a shallow copy of existing with its remote attributes replaced by remote.
 func withRemote(existing *collectorv1.Collector, remote map[string]string) *collectorv1.Collector {
 	return &collectorv1.Collector{
 		Id: existing.Id, Name: existing.Name, RemoteAttributes: remote, LocalAttributes: existing.LocalAttributes, Enabled: existing.Enabled,
@@ -182,8 +182,8 @@ func transfer(from, to string, move bool) step {
 	}
 }
 
-// expect returns an error if an attribute does not exist or does not have the expected value. If value is nil, any value is accepted.
-// Otherwise, the error has the code failed_precondition.
+// expect checks that remote contains the named attribute. If value is not nil, the attribute must also equal *value, and any failure is
+// reported as failed_precondition.
 func expect(id string, remote map[string]string, name string, value *string) error {
 	switch current, found := remote[name]; {
 	case found && (value == nil || *value == current):
@@ -195,7 +195,7 @@ func expect(id string, remote map[string]string, name string, value *string) err
 	}
 }
 
-// attributeName returns the key in the path of a remote attribute, and whether the server accepts the path's format.
+// attributeName extracts the attribute name from path and reports whether the server accepts the path's format.
 func (s *Server) attributeName(path string) (name string, accepted bool) {
 	name, documented := strings.CutPrefix(path, documentedPrefix)
 	if !documented {

@@ -74,8 +74,7 @@ func (c collectorService) CreateCollector(_ context.Context, request *connect.Re
 	return connect.NewResponse(next), nil
 }
 
-// UpdateCollector implements CollectorService. If the request omits the name or the remote attributes, UpdateCollector removes the existing
-// values.
+// UpdateCollector implements CollectorService. The name and the remote attributes are cleared if the request omits them.
 func (c collectorService) UpdateCollector(_ context.Context, request *connect.Request[collectorv1.UpdateCollectorRequest]) (*connect.Response[collectorv1.Collector], error) {
 	given := request.Msg.GetCollector()
 	if err := checkCollector(given); err != nil {

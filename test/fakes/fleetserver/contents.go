@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// sourceTypeGrafana is missing from the generated code.
+// sourceTypeGrafana is defined here because the generated code lacks it.
 const sourceTypeGrafana pipelinev1.PipelineSource_SourceType = 3
 
 func checkPipeline(pipeline *pipelinev1.Pipeline) error {
@@ -29,8 +29,8 @@ func checkPipeline(pipeline *pipelinev1.Pipeline) error {
 	return checkSource(pipeline.GetSource())
 }
 
-// reprint formats contents as Fleet Management does and returns an error if they are invalid. In Alloy configurations, reprint keeps
-// comments and the order of blocks. reprint is not idempotent.
+// reprint formats contents the way Fleet Management does, or returns an error if they are invalid. For Alloy configurations, it preserves
+// comments and block order. It is not idempotent.
 func reprint(configType pipelinev1.ConfigType, contents string) (string, error) {
 	if !utf8.ValidString(contents) {
 		return "", invalid("pipeline contents are not UTF-8")
@@ -58,7 +58,7 @@ func reprint(configType pipelinev1.ConfigType, contents string) (string, error) 
 	}
 }
 
-// checkSource requires a namespace for each source because SyncPipelines deletes pipelines by namespace.
+// checkSource validates source. A source with a type must also have a namespace, because SyncPipelines deletes pipelines by namespace.
 func checkSource(source *pipelinev1.PipelineSource) error {
 	switch kind := source.GetType(); {
 	case kind < 0 || kind > sourceTypeGrafana:

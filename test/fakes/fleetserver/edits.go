@@ -10,11 +10,11 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 )
 
-// The following methods simulate changes by other clients and collector registration. They do not validate their arguments, are not subject
-// to limits or rules, and do not appear in Calls. All arguments and results are copied.
+// The following methods simulate collector registration and changes made by other clients. They bypass validation, limits and rules, and do
+// not appear in Calls. All arguments and results are copied.
 
-// PutPipeline creates a pipeline, or replaces the pipeline with the same ID or name, and returns the stored pipeline. It fills in the ID
-// and timestamps if they are missing. By default, the pipeline is enabled and has the type Alloy.
+// PutPipeline stores pipeline, replacing any pipeline with the same ID or name, and returns the result. It fills in the ID and timestamps
+// if they are missing. Enabled defaults to true, and ConfigType defaults to Alloy.
 func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -41,7 +41,8 @@ func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline
 	return proto.CloneOf(next)
 }
 
-// EditPipeline changes a pipeline, except for its ID. It panics if the pipeline does not exist, or if the new name is in use.
+// EditPipeline applies edit to a pipeline. Changes to the ID are ignored. EditPipeline panics if the pipeline does not exist or if the new
+// name is already in use.
 func (s *Server) EditPipeline(idOrName string, edit func(*pipelinev1.Pipeline)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -67,7 +68,7 @@ func (s *Server) DeletePipeline(idOrName string) bool {
 	return existing != nil
 }
 
-// Pipeline returns a pipeline, or nil if it does not exist.
+// Pipeline returns the pipeline with the given ID or name, or nil if there is none.
 func (s *Server) Pipeline(idOrName string) *pipelinev1.Pipeline {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -90,8 +91,8 @@ func (s *Server) Revisions() []*pipelinev1.PipelineRevision {
 	return clones(listed)
 }
 
-// PutCollector creates a collector, or replaces the collector with the same ID, and fills in missing timestamps. By default, the collector
-// is enabled. PutCollector panics if the collector has no ID.
+// PutCollector stores collector, replacing any collector with the same ID. Missing timestamps are filled in, and Enabled defaults to true.
+// PutCollector panics if collector has no ID.
 func (s *Server) PutCollector(collector *collectorv1.Collector) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -123,7 +124,7 @@ func (s *Server) putCollector(next *collectorv1.Collector) {
 	s.collectors.put(next.GetId(), next)
 }
 
-// EditCollector changes a collector, except for its ID. It panics if the collector does not exist.
+// EditCollector applies edit to a collector. Changes to the ID are ignored. EditCollector panics if the collector does not exist.
 func (s *Server) EditCollector(id string, edit func(*collectorv1.Collector)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -147,7 +148,7 @@ func (s *Server) DeleteCollector(id string) bool {
 	return found
 }
 
-// Collector returns a collector, or nil if it does not exist.
+// Collector returns the collector with the given ID, or nil if there is none.
 func (s *Server) Collector(id string) *collectorv1.Collector {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -13,26 +13,27 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// Rule injects a failure. If several rules match a request, the server uses the first one. After a Delay or Hold, it also uses the next
-// matching rule.
+// Rule describes a failure to inject. If several rules match a request, the server uses the first one. If that rule's response is Delay or
+// Hold, the server then continues with the next matching rule.
 type Rule struct {
 	// Procedure is the procedure name without the service, such as "UpsertPipeline". An empty name matches all procedures.
 	Procedure string
-	// Times is the number of requests to which the rule applies. Zero means all requests until ClearFaults.
+	// Times is the number of requests to which the rule applies. If it is zero, the rule applies until ClearFaults is called.
 	Times int
 	// Respond is the response that the server sends.
 	Respond Response
-	// AfterApplying makes the server process the request before Respond, to simulate a lost response.
+	// AfterApplying makes the server process the request before it sends Respond. Use it to simulate a lost response.
 	AfterApplying bool
-	// Match selects requests. If it is nil, the rule applies to all requests. The function must not change the request or call the server.
-	// GetLimits and v2 API requests are of type structpb.Struct.
+	// Match selects the requests to which the rule applies. A nil Match selects all requests. Match must not modify the request or call the
+	// server. For GetLimits and version 2 of the API, its argument is a *structpb.Struct.
 	Match func(proto.Message) bool
 }
 
-// Response is a simulated response to a request. After a Delay or Hold, the next matching rule or the server responds.
+// Response is a simulated response to a request. Delay and Hold only postpone the request, which then passes to the next matching rule or
+// the normal handler.
 type Response struct {
 	do func(context.Context, *exchange) error
-	// passes means that the next matching rule or the server responds after do.
+	// passes is true if the server continues to handle the request after do returns.
 	passes bool
 }
 
@@ -41,7 +42,8 @@ func ConnectError(code connect.Code, message string) Response {
 	return Response{do: func(context.Context, *exchange) error { return connect.NewError(code, errors.New(message)) }}
 }
 
-// PlainText responds like a proxy in front of the API, with a status, a body and headers. The content type defaults to text/plain.
+// PlainText responds with the given status, body and headers, as a proxy in front of the API would. The content type defaults to
+// text/plain.
 func PlainText(status int, body string, headers map[string]string) Response {
 	return Response{do: func(_ context.Context, e *exchange) error {
 		e.instead = page(status, body, headers)
@@ -54,7 +56,7 @@ func Drop() Response {
 	return Response{do: func(context.Context, *exchange) error { panic(http.ErrAbortHandler) }}
 }
 
-// Hang sends no response until the client disconnects or the server is closed.
+// Hang never responds. It blocks until the client disconnects or the server is closed.
 func Hang() Response {
 	return Response{do: func(_ context.Context, e *exchange) error {
 		wait[struct{}](e, nil)
@@ -72,7 +74,7 @@ func Hold(release <-chan struct{}) Response {
 	}}
 }
 
-// Delay delays the request by latency, which is measured with the real clock.
+// Delay delays the request by latency. It uses the real clock, not Options.Clock.
 func Delay(latency time.Duration) Response {
 	return Response{passes: true, do: func(_ context.Context, e *exchange) error {
 		timer := time.NewTimer(latency)
@@ -160,7 +162,8 @@ func respond(ctx context.Context, e *exchange, responses []Response) error {
 	return nil
 }
 
-// wait returns true when release is ready, and false if the client disconnects or the server is closed.
+// wait blocks until it can receive from release, and then returns true. If the client disconnects or the server is closed first, it returns
+// false.
 func wait[T any](e *exchange, release <-chan T) bool {
 	e.server.addActive(-1)
 	defer e.server.addActive(1)
@@ -173,7 +176,7 @@ func wait[T any](e *exchange, release <-chan T) bool {
 	return false
 }
 
-// errInstead ends the processing of a request whose response is written by exchange.instead. Clients never receive this error.
+// errInstead aborts normal processing so that exchange.instead can write the response. Clients never receive this error.
 var errInstead = errors.New("the response was replaced")
 
 func page(status int, body string, headers map[string]string) func(http.ResponseWriter) {

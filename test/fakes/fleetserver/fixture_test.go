@@ -34,7 +34,7 @@ const (
 
 var noon = time.Date(2026, 7, 1, 12, 0, 0, 0, time.UTC)
 
-// fixture contains a server, and clients that all use the same codec.
+// fixture holds a server and its clients. All of the clients use the same codec.
 type fixture struct {
 	*fleetserver.Server
 	clock      *clocktesting.FakePassiveClock
@@ -69,7 +69,7 @@ func basicAuth(next connect.UnaryFunc) connect.UnaryFunc {
 	}
 }
 
-// inBothCodecs runs a test with protobuf and with JSON.
+// inBothCodecs runs test twice: once with protobuf and once with JSON.
 func inBothCodecs(t *testing.T, options fleetserver.Options, test func(t *testing.T, f *fixture)) {
 	t.Run("protobuf", func(t *testing.T) { test(t, start(t, options)) })
 	t.Run("JSON", func(t *testing.T) { test(t, start(t, options, connect.WithProtoJSON())) })

@@ -26,8 +26,8 @@ type Call struct {
 	Status int
 	// Header holds the request headers without the credentials.
 	Header http.Header
-	// Request is the message, which must not be changed. It is nil if the server rejected the request without reading it. For GetLimits and
-	// version 2 of the API, the type is structpb.Struct.
+	// Request is the decoded message and must not be modified. It is nil if the server rejected the request before decoding it. For
+	// GetLimits and version 2 of the API, it is a *structpb.Struct.
 	Request proto.Message
 }
 
@@ -46,7 +46,7 @@ func (s *Server) Calls(procedures ...string) []Call {
 	return calls
 }
 
-// Count returns the number of requests that Calls returns.
+// Count returns the number of requests that Calls would return for the same arguments.
 func (s *Server) Count(procedures ...string) int { return len(s.Calls(procedures...)) }
 
 // Active returns the number of requests awaiting a response. Requests delayed by a rule are not counted.
@@ -100,7 +100,7 @@ var procedures = func() []string {
 	return names
 }()
 
-// mustKnow panics if a procedure does not exist so that a typo cannot make a test pass.
+// mustKnow panics if any of the names is not a known procedure. This prevents a typo from making a test pass.
 func mustKnow(names ...string) {
 	for _, name := range names {
 		if !slices.Contains(procedures, name) && !strings.HasPrefix(name, "/") {

@@ -15,7 +15,8 @@ import (
 
 const firstID = 1001
 
-// pipelines holds the pipelines by ID, and their revisions. Names are unique. Callers must hold the server's mutex.
+// pipelines stores the pipelines and their revisions. Pipelines are keyed by ID and have unique names. Callers must hold the server's
+// mutex.
 type pipelines struct {
 	table[*pipelinev1.Pipeline]
 	ids       map[string]string
@@ -39,8 +40,8 @@ func (p *pipelines) find(idOrName string) *pipelinev1.Pipeline {
 	return p.byName(idOrName)
 }
 
-// target returns the pipeline that an update changes. It searches by ID, or by name if the update has no ID. The new name must not be in
-// use by another pipeline.
+// target returns the stored pipeline that next would replace. It searches by ID, or by name if next has no ID. It returns an error if there
+// is no match or if another pipeline already has next's name.
 func (p *pipelines) target(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 	existing := p.byName(next.GetName())
 	if id := next.GetId(); id != "" {
@@ -55,7 +56,7 @@ func (p *pipelines) target(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, err
 	return existing, nil
 }
 
-// setIDAndTimestamps fills in next's ID and timestamps, keeping the ID and creation time of existing if it is not nil.
+// setIDAndTimestamps fills in next's ID and timestamps. If existing is not nil, next inherits its ID and creation time.
 func (p *pipelines) setIDAndTimestamps(next, existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
 	next.CreatedAt, next.UpdatedAt = now, now
 	switch {
@@ -70,7 +71,7 @@ func (p *pipelines) setIDAndTimestamps(next, existing *pipelinev1.Pipeline, now 
 	}
 }
 
-// store replaces existing, which is nil for a new pipeline, with next. next must have an ID and a valid name.
+// store replaces existing with next, which must have an ID and a unique name. To create a pipeline, pass nil for existing.
 func (p *pipelines) store(next, existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
 	if other := p.byName(next.GetName()); other != nil && other != existing {
 		panic("fleetserver: another pipeline is named " + next.GetName())
@@ -101,7 +102,7 @@ func invalid(format string, args ...any) error {
 	return connect.NewError(connect.CodeInvalidArgument, fmt.Errorf(format, args...))
 }
 
-// notFound returns the error for an unknown ID or name, or for a request that contains neither.
+// notFound returns a not_found error for id. If id is empty, it returns an invalid_argument error instead.
 func notFound(kind, id string) error {
 	if id == "" {
 		return invalid("%s: an id or name is required", kind)

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// pipelineService implements PipelineService without CreateAlloyPipelines, which is internal.
+// pipelineService implements PipelineService, except for the internal CreateAlloyPipelines procedure.
 type pipelineService struct {
 	pipelinev1connect.UnimplementedPipelineServiceHandler
 	server *Server
@@ -88,8 +88,8 @@ func (p pipelineService) UpsertPipeline(_ context.Context, request *connect.Requ
 	})
 }
 
-// write validates a pipeline and stores it unless preview is true. choose returns the stored pipeline to replace, or nil to create a new
-// one.
+// write validates and stores the given pipeline. If preview is true, nothing is stored. choose returns the pipeline to replace, or nil to
+// create a new one.
 func (p pipelineService) write(given *pipelinev1.Pipeline, preview bool, choose func(next *pipelinev1.Pipeline) (existing *pipelinev1.Pipeline, err error)) (*connect.Response[pipelinev1.Pipeline], error) {
 	next, err := p.server.accept(given)
 	if err != nil {

@@ -11,8 +11,8 @@
 //	… requests …
 //	server.Count("BulkUpdateCollectors") // 2
 //
-// Where the API is not documented, the fake is strict: a pipeline without "enabled" is disabled, a REMOVE of a missing attribute fails the
-// whole bulk update, and a REPLACE requires an existing value.
+// Where the real API's behavior is undocumented, the fake is strict. A pipeline that omits "enabled" is disabled. A bulk update fails
+// entirely if it tries to remove or replace a missing attribute.
 package fleetserver
 
 import (
@@ -50,13 +50,13 @@ type Options struct {
 	Limited Response
 	// DropMetadata makes the server ignore pipeline metadata.
 	DropMetadata bool
-	// OmitEnabled makes the server omit "enabled" from enabled pipelines in responses.
+	// OmitEnabled makes the server omit the "enabled" field when it returns an enabled pipeline.
 	OmitEnabled bool
 	// OmittedEnabledDisables makes the server disable a collector if an update omits "enabled". By default, the previous value is kept.
 	OmittedEnabledDisables bool
-	// AttributePaths is the path format for remote attributes that BulkUpdateCollectors accepts.
+	// AttributePaths controls which path format BulkUpdateCollectors accepts for remote attributes.
 	AttributePaths AttributePaths
-	// IgnoreOtherPaths makes the server ignore operations with paths in other formats. By default, they are rejected.
+	// IgnoreOtherPaths makes the server skip operations whose path format does not match AttributePaths. By default, it rejects them.
 	IgnoreOtherPaths bool
 	// WithoutV2 disables version 2 of the API.
 	WithoutV2 bool
@@ -167,7 +167,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	e.finish()
 }
 
-// authorize checks the credentials and the rate limit of a request.
+// authorize checks r's credentials and enforces the rate limit.
 func (s *Server) authorize(r *http.Request, e *exchange) error {
 	s.mutex.Lock()
 	username, password := s.username, s.password
@@ -184,7 +184,7 @@ func (s *Server) authorize(r *http.Request, e *exchange) error {
 	return nil
 }
 
-// reject responds with a Connect error. The complete request is read first so that the client receives the response.
+// reject responds with a Connect error. It drains the request body first to ensure that the client receives the response.
 func (s *Server) reject(e *exchange, r *http.Request, err error) {
 	_, _ = io.Copy(io.Discard, r.Body)
 	if e.instead != nil {
@@ -198,7 +198,7 @@ func (s *Server) reject(e *exchange, r *http.Request, err error) {
 
 type exchangeKey struct{}
 
-// exchange is a request and its response. If instead is set, it writes the response, and the service's response is discarded.
+// exchange tracks a request and its response. If the instead function is set, its output replaces the service's response.
 type exchange struct {
 	http.ResponseWriter
 	server *Server

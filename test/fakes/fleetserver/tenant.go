@@ -32,8 +32,8 @@ func (s *Server) tenantService(options ...connect.HandlerOption) http.Handler {
 	return onlyJSON(procedure)
 }
 
-// onlyJSON rejects protobuf requests. The server uses structpb.Struct for the messages, which is compatible with the original messages only
-// in JSON.
+// onlyJSON wraps procedure so that it accepts only JSON requests. The server substitutes structpb.Struct for the real message types, and
+// only their JSON encodings are compatible.
 func onlyJSON(procedure http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if media, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || media != "application/json" {

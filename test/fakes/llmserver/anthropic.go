@@ -16,7 +16,7 @@ var (
 	anthropicVersions = []string{"2023-06-01", "2026-10-21"}
 	anthropicFields   = []string{"model", "max_tokens", "messages", "system", "output_config", "metadata", "service_tier", "stop_sequences", "stream"}
 	sampling          = []string{"temperature", "top_p", "top_k"}
-	// samplingModels matches the models for which the previous version of the API accepts sampling parameters.
+	// samplingModels matches the models that accept sampling parameters under the older API version.
 	samplingModels = regexp.MustCompile(`^claude-(3|(opus|sonnet|haiku)-4-[0-6]($|-))`)
 )
 

@@ -14,7 +14,7 @@ import (
 // Behavior writes the response to a valid request.
 type Behavior func(w http.ResponseWriter, r *http.Request, call *Call)
 
-// Good responds with one to three hypotheses that depend only on the request body.
+// Good responds with one to three hypotheses. The same request body always produces the same hypotheses.
 func Good() Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) { Answer(Hypotheses(call))(w, r, call) }
 }
@@ -30,14 +30,14 @@ func Answer(text string) Behavior {
 	}
 }
 
-// Fenced responds with hypotheses in a Markdown code block surrounded by text.
+// Fenced responds with hypotheses in a Markdown code block, with prose before and after the block.
 func Fenced() Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		Answer("Here you are:\n```json\n"+Hypotheses(call)+"\n```\nI hope that helps.")(w, r, call)
 	}
 }
 
-// Truncated responds with the first half of the hypotheses, as if the response had reached the maximum length.
+// Truncated cuts Good's response off halfway, as if the model had reached the token limit.
 func Truncated() Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, call *Call) {
 		text := Hypotheses(call)
@@ -67,7 +67,7 @@ func RateLimited(retryAfter string) Behavior {
 	return WithHeader("Retry-After", retryAfter, failure)
 }
 
-// QuotaExhausted responds with the error for an account without credit.
+// QuotaExhausted responds as if the account had run out of credit.
 func QuotaExhausted() Behavior {
 	return perProtocol(Failure(http.StatusPaymentRequired, "billing_error", "", "There is an issue with your billing or payment information"),
 		Failure(http.StatusTooManyRequests, "insufficient_quota", "insufficient_quota", "You exceeded your current quota, please check your plan and billing details."))
@@ -79,13 +79,13 @@ func Broken() Behavior {
 		Failure(http.StatusInternalServerError, "server_error", "", "The server had an error while processing your request."))
 }
 
-// Overloaded responds with the error for an overloaded server.
+// Overloaded responds as if the provider were overloaded.
 func Overloaded() Behavior {
 	return perProtocol(Failure(529, "overloaded_error", "", "Overloaded"),
 		Failure(http.StatusServiceUnavailable, "server_error", "", "That model is currently overloaded with other requests."))
 }
 
-// Loading responds like llama.cpp while it is loading the model.
+// Loading responds as llama.cpp does while it is loading a model.
 func Loading() Behavior {
 	return Raw(http.StatusServiceUnavailable, "application/json", []byte(`{"error":{"message":"Loading model","type":"unavailable_error","code":503}}`))
 }
@@ -96,7 +96,7 @@ func ContextExceeded() Behavior {
 		`context size (1024 tokens), try increasing it","type":"exceed_context_size_error","n_prompt_tokens":1400,"n_ctx":1024}}`))
 }
 
-// Forward forwards the request to another server with the same API and returns the response.
+// Forward proxies the request to the Chat Completions API at baseURL.
 func Forward(baseURL string) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		request, err := http.NewRequestWithContext(r.Context(), r.Method, baseURL+"/chat/completions", bytes.NewReader(call.Body))
@@ -122,7 +122,7 @@ func Redirect(address string) Behavior {
 	}
 }
 
-// Raw responds with a status, a content type and a body.
+// Raw responds with the given status, content type and body.
 func Raw(status int, contentType string, body []byte) Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, _ *Call) {
 		w.Header().Set("Content-Type", contentType)
@@ -131,7 +131,7 @@ func Raw(status int, contentType string, body []byte) Behavior {
 	}
 }
 
-// Huge responds with at least the given number of bytes of whitespace.
+// Huge responds with a body that contains only whitespace. bytes is the minimum size of the body.
 func Huge(bytes int) Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, _ *Call) {
 		w.Header().Set("Content-Type", "application/json")
@@ -147,7 +147,7 @@ func Huge(bytes int) Behavior {
 	}
 }
 
-// Hang sends no response until the client disconnects or the server is closed.
+// Hang never responds. It blocks until the client disconnects or the server is closed.
 func Hang() Behavior {
 	return func(_ http.ResponseWriter, r *http.Request, call *Call) { call.wait(r.Context(), nil) }
 }
@@ -169,7 +169,7 @@ func Drop() Behavior {
 	return func(http.ResponseWriter, *http.Request, *Call) { panic(http.ErrAbortHandler) }
 }
 
-// WithHeader adds a header to the response of another behavior.
+// WithHeader wraps a behavior so that its response includes the given header.
 func WithHeader(name, value string, then Behavior) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		w.Header().Set(name, value)
@@ -183,7 +183,7 @@ type Gate struct {
 	open    chan struct{}
 }
 
-// NewGate returns a closed gate. The channel that Arrived returns has a buffer for 1,024 requests.
+// NewGate returns a closed gate. Its Arrived channel buffers up to 1,024 requests.
 func NewGate() *Gate {
 	return &Gate{arrived: make(chan *Call, 1024), open: make(chan struct{})}
 }
@@ -194,7 +194,7 @@ func (g *Gate) Arrived() <-chan *Call { return g.arrived }
 // Open releases all current and future requests. Call it only once.
 func (g *Gate) Open() { close(g.open) }
 
-// Then returns a behavior that waits for Open before it responds.
+// Then wraps behavior so that it runs only after the gate has been opened.
 func (g *Gate) Then(behavior Behavior) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		g.arrived <- call
@@ -204,7 +204,7 @@ func (g *Gate) Then(behavior Behavior) Behavior {
 	}
 }
 
-// wait returns true when release is closed, and false if the client disconnects or the server is closed.
+// wait blocks until release is closed, and then returns true. If the client disconnects or the server is closed first, it returns false.
 func (c *Call) wait(ctx context.Context, release <-chan struct{}) bool {
 	select {
 	case <-release:
@@ -235,7 +235,7 @@ func perProtocol(anthropic, openAI Behavior) Behavior {
 	}
 }
 
-// bodyOnly ignores the status because the response has already started.
+// bodyOnly is a ResponseWriter that ignores WriteHeader. It is used after the headers have been sent.
 type bodyOnly struct{ http.ResponseWriter }
 
 func (bodyOnly) WriteHeader(int) {}

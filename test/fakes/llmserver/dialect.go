@@ -65,7 +65,8 @@ func dialectOf(path string) dialect {
 
 func contains(list []string, word string) bool { return slices.Contains(list, word) }
 
-// unknownField returns the alphabetically first key that is not in known, or an empty string.
+// unknownField returns the first key, in alphabetical order, that is in fields but not in known. If there is none, it returns an empty
+// string.
 func unknownField(fields object, known ...string) string {
 	unknown := ""
 	for name := range fields {
@@ -86,8 +87,8 @@ func writeJSON(w http.ResponseWriter, status int, value any) {
 	_, _ = w.Write(unpark(body))
 }
 
-// parking is the first character of a Unicode private use area. Characters from this area temporarily represent invalid UTF-8 bytes, which
-// encoding/json would replace.
+// parking is the first code point of a Unicode private use area. Invalid UTF-8 bytes are temporarily mapped into this area so that
+// encoding/json does not replace them.
 const parking = 0xE000
 
 func park(text string) string {
@@ -122,8 +123,7 @@ func bearer(r *http.Request) string {
 	return key
 }
 
-// texts joins the text in a message's content, which is a string or a list of text blocks. ok is false if the content is empty or has
-// another type.
+// texts returns the text in content, which must be a string or a list of text blocks. ok is false if content is empty or of any other type.
 func texts(content any) (joined string, ok bool) {
 	switch content := content.(type) {
 	case string:

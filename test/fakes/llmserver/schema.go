@@ -91,7 +91,7 @@ func names(list any) []string {
 	return found
 }
 
-// firstMistake returns the first error in the schemas of properties and items.
+// firstMistake runs check on each subschema under "properties" and "items", and returns the first error message.
 func firstMistake(schema object, check func(object) string) string {
 	properties, _ := schema["properties"].(object)
 	for _, name := range slices.Sorted(maps.Keys(properties)) {

@@ -11,7 +11,8 @@
 //	… two calls …
 //	server.Stats().Calls // 2
 //
-// By default, the server responds with one to three hypotheses that depend only on the request body. To delay a response, use a Gate.
+// By default, the server responds with one to three hypotheses. The same request body always produces the same hypotheses. To delay a
+// response, use a Gate.
 package llmserver
 
 import (
@@ -31,9 +32,9 @@ const maxBody = 4 << 20
 
 // Options configures a Server.
 type Options struct {
-	// Key is the required API key. If it is empty, all keys are valid, and requests to the OpenAI API need no key.
+	// Key is the required API key. If it is empty, the server accepts any key, and the OpenAI API also accepts requests without one.
 	Key string
-	// Models lists the available models. If it is empty, all names are valid.
+	// Models lists the available models. If it is empty, the server accepts any model name.
 	Models []string
 }
 
@@ -49,17 +50,17 @@ const (
 
 // Call is a request that the server received.
 type Call struct {
-	// Number is the position of the request, starting at 1.
+	// Number is the request's sequence number, starting at 1.
 	Number   int
 	Protocol Protocol
-	// Key is the hexadecimal SHA-256 of the body.
+	// Key is the hex-encoded SHA-256 hash of the body.
 	Key  string
 	Body []byte
 	// Header holds the request headers, including the credentials.
 	Header http.Header
 	// Rejected is the reason the server rejected the request, or empty for a valid request.
 	Rejected string
-	// Model, System and User are the model and the prompts of a valid request.
+	// Model, System and User are the model name, system prompt and user prompt. They may be empty if the request was rejected.
 	Model, System, User string
 	// MaxTokens is the maximum length of the response in tokens, or zero if the request sets none.
 	MaxTokens int64
@@ -122,7 +123,7 @@ func (s *Server) AnthropicURL() string { return s.http.URL }
 // OpenAIURL returns the base URL of the Chat Completions API.
 func (s *Server) OpenAIURL() string { return s.http.URL + "/v1" }
 
-// Queue adds behaviors for the next valid requests, one for each request. Queued behaviors take precedence over Script.
+// Queue appends behaviors to the queue. Each valid request consumes one behavior. Queued behaviors take precedence over Script.
 func (s *Server) Queue(behaviors ...Behavior) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -46,7 +46,7 @@ func completion() object {
 			"required":["list"],"additionalProperties":false}}}}`)
 }
 
-// at returns the object at a path of keys.
+// at follows the keys in path and returns the nested object.
 func at(value object, path ...string) object {
 	for _, name := range path {
 		value = value[name].(object)

@@ -17,7 +17,7 @@ const (
 	o = llmserver.OpenAI
 )
 
-// strictness is a test case: a change that makes a valid request invalid, and the expected error.
+// strictness is a test case for request validation. It describes how to break a valid request and which error to expect.
 type strictness struct {
 	protocol llmserver.Protocol
 	change   func(header map[string]string, request object) any // returns another body, or nil to send the changed request

@@ -20,7 +20,7 @@ import (
 	"github.com/prometheus/alertmanager/api/v2/models"
 )
 
-// Format is the format of a notification. The URL path starts with the format.
+// Format is a notification format. The server reads it from the first segment of the URL path.
 type Format string
 
 // Notification formats.
@@ -37,7 +37,7 @@ const alertmanagerPath = "/api/v2/alerts"
 
 var keyPattern = regexp.MustCompile(`^[0-9a-f]{32}$`)
 
-// parse parses a request and records the reasons why the real service would reject it.
+// parse converts r to a Request. If the real service would reject r, the reasons are recorded in Problems.
 func parse(r *http.Request, body []byte, options Options) *Request {
 	format, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 	request := &Request{Format: Format(format), Path: strings.TrimSuffix(r.URL.Path, alertmanagerPath), Header: r.Header.Clone(), Body: body}

@@ -47,7 +47,7 @@ func Status(code int, headers ...string) Response {
 // Drop closes the connection without a response.
 func Drop() Response { return func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) } }
 
-// Wait responds with status 200 when the channel is closed.
+// Wait blocks until the given channel is closed, and then responds with status 200.
 func Wait(until <-chan struct{}) Response {
 	return func(_ http.ResponseWriter, r *http.Request) {
 		select {
@@ -64,9 +64,9 @@ type Request struct {
 	Path   string
 	Header http.Header
 	Body   []byte
-	// Kind is the message kind, such as Events. It is the title for Slack and empty for Alertmanager.
+	// Kind is the message kind, such as Events. For Slack, it holds the message title. For Alertmanager, it is empty.
 	Kind string
-	// Events holds the changes to Findings in the message. It is empty for Slack.
+	// Events holds the Finding changes that the message reports. It is empty for Slack.
 	Events []Event
 	// Problems are the reasons why the real service would reject the request.
 	Problems []string
@@ -109,7 +109,7 @@ func (s *Server) Close() {
 	s.http.Close()
 }
 
-// URL returns the URL for a format. To distinguish sinks in Requests, use different paths.
+// URL returns the URL that accepts notifications in the given format. To distinguish between sinks, give each one a different path.
 func (s *Server) URL(format Format, path ...string) string {
 	url := s.http.URL + "/" + strings.Join(append([]string{string(format)}, path...), "/")
 	if s.options.Token != "" {
@@ -126,12 +126,13 @@ func (s *Server) CA() []byte {
 // Client returns an HTTP client that trusts the server.
 func (s *Server) Client() *http.Client { return s.http.Client() }
 
-// Respond sets the response to all later requests. If response is nil, the server accepts valid requests.
+// Respond sets the response for all subsequent requests. Pass nil to restore the default, which accepts valid requests.
 func (s *Server) Respond(response Response) {
 	s.RespondTo(func(*Request) Response { return response })
 }
 
-// RespondTo sets a function that selects the response to each request. If respond returns nil, the server accepts valid requests.
+// RespondTo sets a function that selects the response to each request. If respond returns nil, the server accepts the request as long as it
+// is valid.
 func (s *Server) RespondTo(respond func(*Request) Response) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

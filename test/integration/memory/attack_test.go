@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package memory tests that a tenant or a pod cannot make the manager exceed the memory limit of its container.
+// Package memory tests that the manager stays within its container's memory limit when a tenant or a pod attacks it.
 package memory
 
 import (
@@ -130,7 +130,7 @@ func TestManagerKeepsWorkingWhileATenantAndAPodExhaustItsMemory(t *testing.T) {
 	g.Expect(manager.peakMiB(t)).To(BeNumerically("<", manager.limitMiB), "the kernel would kill the manager")
 }
 
-// inParallel calls create n times, with up to four calls in parallel, because the API server takes almost a second per object.
+// inParallel calls create n times, using four workers. Sequential calls would be slow because each object takes almost a second to create.
 func inParallel(g *WithT, n int, create func(i int) error) {
 	var all sync.WaitGroup
 	errs := make([]error, n)
@@ -145,7 +145,7 @@ func inParallel(g *WithT, n int, create func(i int) error) {
 	g.Expect(errs).To(HaveEach(BeNil()))
 }
 
-// createLargeReports creates PolicyReports with results that each refer to a thousand resources.
+// createLargeReports creates PolicyReports in which every result refers to 1,000 resources.
 func createLargeReports(ctx context.Context, g *WithT, c client.Client) {
 	var resources, results []any
 	for i := range 1000 {
@@ -216,8 +216,8 @@ func createLargeSources(t *testing.T, c client.Client) []*fleetmanagementv1alpha
 	return syncs
 }
 
-// floodWebhook waits for the webhook server, and then sends admission requests without credentials. Each request contains a YAML document
-// with 260,000 nodes. The responses are ignored.
+// floodWebhook waits for the webhook server to start and then floods it with unauthenticated admission requests. Each request contains a
+// YAML document with 260,000 nodes. The responses are ignored.
 func floodWebhook(ctx context.Context, address string) {
 	pipeline, _ := json.Marshal(&fleetmanagementv1alpha1.Pipeline{
 		TypeMeta:   metav1.TypeMeta{APIVersion: fleetmanagementv1alpha1.GroupVersion.String(), Kind: "Pipeline"},

@@ -26,7 +26,8 @@ import (
 // runManager is the environment variable that makes the test binary run the manager.
 const runManager = "RUN_MANAGER"
 
-// TestMain runs the manager instead of the tests if startManager started the process, so the manager needs no separate binary.
+// TestMain lets the test binary double as the manager. If startManager launched the process, TestMain runs the manager instead of the
+// tests.
 func TestMain(m *testing.M) {
 	if os.Getenv(runManager) == "" {
 		os.Exit(m.Run())
@@ -50,8 +51,8 @@ type process struct {
 	ended    chan struct{}
 }
 
-// startManager starts the manager with the arguments and the Go runtime settings in config/manager, plus any additional arguments. The
-// manager is stopped after the test.
+// startManager runs the manager in a child process until the test ends. It uses the flags and Go runtime settings from config/manager and
+// appends arguments to the flags.
 func startManager(t *testing.T, arguments ...string) *process {
 	t.Helper()
 	g := NewWithT(t)

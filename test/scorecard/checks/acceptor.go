@@ -20,7 +20,7 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 )
 
-// acceptor validates custom resources of a kind using the API server's own code.
+// acceptor runs the API server's validation code on custom resources of one kind.
 type acceptor struct {
 	structural *structuralschema.Structural
 	schema     validation.SchemaValidator
@@ -58,7 +58,7 @@ func newAcceptor(of *apiextensionsv1.CustomResourceValidation) (acceptor, error)
 	return acceptor{structural, validator, cel.NewValidator(structural, true, celconfig.PerCallLimit)}, nil
 }
 
-// problems returns a description of each error in an object, and of each field that the API server would drop.
+// problems lists object's validation errors and any fields that the API server would prune.
 func (a acceptor) problems(object unstructured.Unstructured) []string {
 	var found []string
 	unknown := structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}

@@ -276,7 +276,7 @@ func (b *Bundle) find(name string) *unstructured.Unstructured {
 
 func (b *Bundle) drop(name string) { b.find(name).SetKind("Nothing") }
 
-// editExample sets a field in the example for a kind, or removes it if value is nil.
+// editExample sets the field at path in every example of the given kind. If value is nil, it removes the field instead.
 func (b *Bundle) editExample(kind string, value any, path ...string) {
 	examples, _ := b.Examples()
 	for _, object := range examples {

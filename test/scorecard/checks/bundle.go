@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Bundle is an OLM bundle: a directory with manifests and metadata subdirectories.
+// Bundle is an OLM bundle, loaded from a directory that contains manifests/ and metadata/.
 type Bundle struct {
 	*manifests.Bundle
 	// Annotations are the annotations in metadata/annotations.yaml.
@@ -30,7 +30,7 @@ type property struct {
 	Value json.RawMessage `json:"value"`
 }
 
-// Read reads the bundle in a directory.
+// Read loads the bundle from folder.
 func Read(folder string) (*Bundle, error) {
 	read, err := manifests.GetBundleFromDir(folder)
 	if err != nil {

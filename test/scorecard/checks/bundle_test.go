@@ -23,7 +23,7 @@ const (
 	committed = root + "/bundle"
 )
 
-// folder holds the bundle that must pass the checks. make bundle-validate can set BUNDLE_DIR to override it.
+// folder is the directory of the bundle under test. "make bundle-validate" can override it by setting BUNDLE_DIR.
 var folder = cmp.Or(os.Getenv("BUNDLE_DIR"), committed)
 
 func bundle(t *testing.T) *Bundle {

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package checks contains Candor's own tests for its OLM bundle, in addition to Operator SDK's. The tests need neither a cluster nor a
-// network.
+// Package checks contains custom scorecard tests for Candor's OLM bundle. They supplement Operator SDK's built-in tests and need neither a
+// cluster nor network access.
 package checks
 
 import (
@@ -42,7 +42,7 @@ func Names() []string {
 	return names
 }
 
-// Run runs the named tests on the bundle in a directory. If names is empty, Run runs all tests.
+// Run runs the named tests against the bundle in folder. If names is empty, it runs all tests.
 func Run(folder string, names ...string) v1alpha3.TestStatus {
 	if len(names) == 0 {
 		names = Names()

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/config"
 )
 
-// configured returns the objects in a directory of config/.
+// configured returns the objects defined in config/<folder>.
 func configured(folder string) ([]unstructured.Unstructured, error) {
 	files, err := fs.Glob(config.Files, folder+"/*.yaml")
 	if err != nil {

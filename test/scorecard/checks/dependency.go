@@ -60,7 +60,7 @@ func optionalDependency(b *Bundle, n *notes) {
 	}
 }
 
-// objects returns the kinds of the manifests in the form KIND.GROUP.
+// objects returns the KIND.GROUP of each object in the bundle.
 func (b *Bundle) objects() []string {
 	var kinds []string
 	for _, o := range b.Objects {

@@ -13,7 +13,8 @@ import (
 
 const examplesAnnotation = "alm-examples"
 
-// examples checks that each kind in the bundle has an example with a status, and that the API server accepts all examples unchanged.
+// examples checks that each kind in the bundle has an example with both a spec and a status. It also checks that the API server would
+// accept every example without pruning fields.
 func examples(b *Bundle, n *notes) {
 	acceptors, err := acceptorsOf(b)
 	if err != nil {
@@ -50,7 +51,7 @@ func (n *notes) accept(acceptors map[schema.GroupVersionKind]acceptor, object un
 	}
 }
 
-// Examples returns the objects in alm-examples.
+// Examples returns the objects in the alm-examples annotation.
 func (b *Bundle) Examples() ([]unstructured.Unstructured, error) {
 	var objects []unstructured.Unstructured
 	var raw []map[string]any

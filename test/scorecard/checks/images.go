@@ -16,8 +16,8 @@ const (
 	relatedVariable        = "RELATED_IMAGE_"
 )
 
-// images checks that spec.relatedImages lists exactly the images that run, by digest, because mirrors are created from this list. A bundle
-// for an unreleased image can use a tag, but must not claim to support disconnected clusters.
+// images checks that spec.relatedImages lists exactly the images that the bundle uses. Mirroring tools rely on this list and require
+// digests. An unreleased image may use a tag instead, but the bundle must then not claim to support disconnected clusters.
 func images(b *Bundle, n *notes) {
 	used := map[string]bool{}
 	for _, d := range b.strategy().DeploymentSpecs {

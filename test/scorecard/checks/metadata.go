@@ -14,7 +14,7 @@ const (
 	openshiftAnnotation = "com.redhat.openshift.versions"
 	featurePrefix       = "features.operators.openshift.io/"
 	supported           = "supported"
-	// internalAnnotation lists the CRDs whose custom resources only Candor creates. The console does not offer a form for these CRDs.
+	// internalAnnotation lists the CRDs that the console hides from its creation forms. Only Candor creates resources of these kinds.
 	internalAnnotation = "operators.operatorframework.io/internal-objects"
 	internalObjects    = `["findings.candor.dev","explanations.candor.dev"]`
 	// behindOpenshift is the difference between the minor versions of Kubernetes and OpenShift 4. For example, OpenShift 4.17 ships
@@ -22,7 +22,7 @@ const (
 	behindOpenshift = 13
 )
 
-// metadata checks fields that catalogs and the console need, and that no other validator checks.
+// metadata checks the fields that catalogs and the console need but other validators ignore.
 func metadata(b *Bundle, n *notes) {
 	csv := b.CSV
 	for _, key := range []string{

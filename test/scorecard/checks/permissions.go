@@ -20,7 +20,7 @@ const (
 	account = "controller-manager"
 )
 
-// rbac checks that OLM grants the same permissions to the manager and to users as config/rbac.
+// rbac checks that the permissions OLM grants to the manager and to users match those in config/rbac.
 func rbac(b *Bundle, n *notes) {
 	objects, err := configured("rbac")
 	if err != nil {
@@ -53,7 +53,8 @@ func rbac(b *Bundle, n *notes) {
 	b.compareUserRoles(n, objects)
 }
 
-// compareUserRoles compares the ClusterRoles for users, which are not bound to the manager.
+// compareUserRoles checks that the bundle's user-facing ClusterRoles match those in config/rbac. A role is user-facing if it has no
+// binding.
 func (b *Bundle) compareUserRoles(n *notes, objects []unstructured.Unstructured) {
 	bound := map[string]bool{}
 	for _, o := range objects {
@@ -89,7 +90,7 @@ func (b *Bundle) compareUserRoles(n *notes, objects []unstructured.Unstructured)
 	}
 }
 
-// clusterRoles returns the ClusterRoles in the manifests. Roles and bindings are reported as errors.
+// clusterRoles returns the bundle's ClusterRoles. It reports any Roles or bindings in the bundle as errors.
 func (b *Bundle) clusterRoles(n *notes) []rbacv1.ClusterRole {
 	var roles []rbacv1.ClusterRole
 	for _, o := range b.Objects {
@@ -107,7 +108,7 @@ func (b *Bundle) clusterRoles(n *notes) []rbacv1.ClusterRole {
 	return roles
 }
 
-// leastPrivilege checks that the bundle grants no wildcards, Secret access or privilege escalation.
+// leastPrivilege checks that the bundle's RBAC rules do not use wildcards, grant access to Secrets or allow privilege escalation.
 func leastPrivilege(b *Bundle, n *notes) {
 	install := b.strategy()
 	for _, each := range install.ClusterPermissions {
@@ -130,8 +131,8 @@ func leastPrivilege(b *Bundle, n *notes) {
 // fleet is the API group for Fleet Management. The resources in this group affect the whole Fleet Management stack.
 const fleet = "fleetmanagement.grafana.com"
 
-// checkUserRole checks that a role does not add Fleet Management permissions to standard roles, and that it does not combine TenantPolicies
-// with the resources that they restrict.
+// checkUserRole reports an error if role aggregates Fleet Management permissions into a built-in role. It also reports an error if role
+// covers both TenantPolicies and the resources that they restrict.
 func (n *notes) checkUserRole(role rbacv1.ClusterRole) {
 	kinds := map[string]bool{}
 	for _, rule := range role.Rules {
@@ -206,7 +207,7 @@ func permissions(rules []rbacv1.PolicyRule) map[string]bool {
 	return found
 }
 
-// boundRules returns the rules that bindings of a kind grant to the manager's ServiceAccount.
+// boundRules returns the rules granted to the manager's ServiceAccount through bindings of the given kind.
 func boundRules(objects []unstructured.Unstructured, kind string) ([]rbacv1.PolicyRule, error) {
 	var rules []rbacv1.PolicyRule
 	for _, o := range objects {

@@ -9,8 +9,8 @@ import (
 	"k8s.io/pod-security-admission/policy"
 )
 
-// restricted checks that the pods comply with the "restricted" Pod Security Standard and with OpenShift's restricted-v2 SCC, which assigns
-// the user and groups. It also checks that the containers have resource requests and limits.
+// restricted checks that the pods comply with the "restricted" Pod Security Standard. They must also leave user and group IDs unset because
+// OpenShift's restricted-v2 SCC assigns them. Each container needs a read-only root file system, resource requests and resource limits.
 func restricted(b *Bundle, n *notes) {
 	level := api.LevelVersion{Level: api.LevelRestricted, Version: api.LatestVersion()}
 	evaluator, err := policy.NewEvaluator(policy.DefaultChecks(), nil)

@@ -14,7 +14,8 @@ const (
 	namePrefix          = "candor.v"
 )
 
-// upgrade checks that users can upgrade to this bundle from every older version, and only from those.
+// upgrade checks that every older version can upgrade to this bundle. It also rejects a bundle that skips itself or replaces a newer
+// version.
 func upgrade(b *Bundle, n *notes) {
 	version := b.CSV.Spec.Version.Version
 	if want := namePrefix + version.String(); b.CSV.Name != want {

@@ -50,7 +50,7 @@ func webhooks(b *Bundle, n *notes) {
 	}
 }
 
-// configuredWebhooks returns the webhooks in config/webhook by name.
+// configuredWebhooks returns the webhooks in config/webhook, keyed by name.
 func configuredWebhooks() (map[string]admissionregistrationv1.ValidatingWebhook, error) {
 	objects, err := configured("webhook")
 	if err != nil {
@@ -75,8 +75,8 @@ func withoutAddress(w admissionregistrationv1.ValidatingWebhook) admissionregist
 	return w
 }
 
-// withoutMatchConditions removes the match conditions because bundles do not support them. Without them, the failure policy must be Ignore,
-// so that updates are not blocked while no replica is serving the webhook.
+// withoutMatchConditions removes w's match conditions, which bundles do not support. If w had any, it also sets the failure policy to
+// Ignore so that an unavailable webhook cannot block updates.
 func withoutMatchConditions(w admissionregistrationv1.ValidatingWebhook) admissionregistrationv1.ValidatingWebhook {
 	if len(w.MatchConditions) > 0 {
 		w.MatchConditions, w.FailurePolicy = nil, new(admissionregistrationv1.Ignore)
@@ -107,14 +107,14 @@ func listens(deployment appsv1.DeploymentSpec, port int32) bool {
 	})
 }
 
-// optIn holds the environment variables that must be false in the bundle so that Fleet Management is disabled by default. OLM gives users
-// with the edit role permission to create Pipelines, Collectors and other Fleet Management resources.
+// optIn lists the environment variables that the bundle must set to false. Fleet Management is opt-in because OLM lets any user with the
+// edit role create Pipelines, Collectors and related resources.
 var optIn = []string{
 	"CANDOR_ENABLE_COLLECTOR_CONTROLLER", "CANDOR_ENABLE_COLLECTOR_DISCOVERY_CONTROLLER", "CANDOR_ENABLE_EXTERNAL_SYNC_CONTROLLER",
 	"CANDOR_ENABLE_PIPELINE_CONTROLLER", "CANDOR_ENABLE_PIPELINE_DISCOVERY_CONTROLLER", "CANDOR_ENABLE_POLICY_CONTROLLER",
 }
 
-// checkEnabled checks that the Fleet Management controllers are disabled, and all others are enabled.
+// checkEnabled checks that c disables the controllers in optIn and leaves all others at their defaults.
 func (n *notes) checkEnabled(c corev1.Container) {
 	for _, argument := range c.Args {
 		if strings.HasPrefix(argument, "--enable-") {

@@ -51,9 +51,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Explanation is a request to an LLM and its response. By default, all Findings with the same content share one Explanation, so
-          Candor sends only one request for them. If spec.mode of the OperatingPolicy is Audit, Candor creates Explanations but sends
-          no requests.
+          Explanation records an LLM request and its response. By default, all Findings with the same content share one Explanation, so Candor
+          sends only one request for them. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no requests.
 
           To see exactly what is sent, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
         properties:
@@ -84,7 +83,7 @@ spec:
                 type: string
               namespace:
                 description: namespace is the namespace whose Findings can use this
-                  explanation. If unset, Findings in all namespaces can use this explanation.
+                  explanation. If unset, Findings in any namespace can use it.
                 maxLength: 63
                 type: string
               promptVersion:
@@ -94,15 +93,15 @@ spec:
                 minLength: 1
                 type: string
               provider:
-                description: provider is the LLM provider whose API the request is
-                  written for, such as Anthropic or OpenAI.
+                description: provider is the LLM API that the request uses, such as
+                  Anthropic or OpenAI.
                 maxLength: 63
                 minLength: 1
                 type: string
               request:
-                description: |-
-                  request is the exact body of the HTTP request, in JSON. The body contains everything that Candor sends to the LLM provider,
-                  except the API key.
+                description: request is the exact JSON body of the HTTP request. It
+                  contains everything that Candor sends to the LLM provider, except
+                  the API key.
                 maxLength: 65536
                 minLength: 1
                 type: string
@@ -130,31 +129,31 @@ spec:
                 reason: Pending
                 status: Unknown
                 type: Ready
-            description: status contains the response from the LLM and its cost.
+            description: status contains the LLM's response and the cost of the requests.
             properties:
               attempts:
                 description: |-
-                  attempts are the requests that count towards the budgets, oldest first. Requests that are known not to have been billed are
-                  not listed.
+                  attempts are the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was not
+                  billed.
                 items:
                   description: ExplanationAttempt is a request that was sent, or is
                     about to be sent, to the LLM provider.
                   properties:
                     cost:
                       description: |-
-                        cost is the price of the tokens, in the currency of the model prices in the OperatingPolicy. This field is unset if no
+                        cost is the amount charged for the attempt's tokens, in the currency of the OperatingPolicy's model prices. This field is unset if no
                         prices are configured.
                       maxLength: 16
                       pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                       type: string
                     deadlineTime:
                       description: |-
-                        deadlineTime is the time after which the attempt no longer counts as in progress, even if Candor was stopped before the
-                        response arrived.
+                        deadlineTime is the time after which the attempt is no longer considered to be in progress. The deadline applies even if Candor stops
+                        before the response arrives.
                       format: date-time
                       type: string
                     message:
-                      description: message describes the failure.
+                      description: message describes the error if the attempt failed.
                       maxLength: 512
                       type: string
                     namespace:
@@ -176,8 +175,8 @@ spec:
                       type: string
                     tokens:
                       description: |-
-                        tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM provider
-                        reported no usage, tokens is the maximum number of tokens that the request can use.
+                        tokens is the number of billed input and output tokens. While the attempt is in progress, or if the LLM provider reported no usage,
+                        this field holds the maximum number of tokens that the request could use.
                       format: int64
                       minimum: 0
                       type: integer
@@ -254,7 +253,7 @@ spec:
                 x-kubernetes-list-type: map
               cost:
                 description: cost is the total cost of the requests in status.attempts,
-                  in the currency of the model prices in the OperatingPolicy.
+                  in the currency of the OperatingPolicy's model prices.
                 maxLength: 16
                 pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                 type: string
@@ -268,8 +267,8 @@ spec:
                 description: hypotheses are the likely causes according to the LLM,
                   most likely first.
                 items:
-                  description: Hypothesis is a likely but unverified cause according
-                    to an LLM.
+                  description: Hypothesis is a likely but unverified cause suggested
+                    by an LLM.
                   properties:
                     cause:
                       description: cause describes the likely cause and how to fix
@@ -278,7 +277,8 @@ spec:
                       minLength: 1
                       type: string
                     confidence:
-                      description: confidence is the certainty of the LLM as a percentage.
+                      description: confidence is the LLM's confidence in the hypothesis,
+                        as a percentage.
                       format: int32
                       maximum: 100
                       minimum: 0
@@ -308,8 +308,8 @@ spec:
                 type: string
               lastUsedTime:
                 description: |-
-                  lastUsedTime is the time when the last Finding stopped using this explanation. This field is unset while Findings use the explanation.
-                  Candor deletes the Explanation within 31 days after this time.
+                  lastUsedTime is the time when the last Finding stopped using this explanation. This field is unset while the explanation is in use.
+                  Candor deletes the Explanation within 31 days of this time.
                 format: date-time
                 type: string
               model:

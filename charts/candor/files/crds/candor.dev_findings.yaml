@@ -73,9 +73,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Finding is a problem in one container of a workload, or in another resource, that a scanner or another tool reported.
-          The name of a Finding stays the same when the workload is scanned again or rolled out. Candor creates and updates Findings,
-          and reverts changes to their spec.
+          Finding is a problem reported by a scanner or another tool. The problem can be in a workload's container or in another resource. A
+          Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make
+          to the spec.
         properties:
           apiVersion:
             description: |-
@@ -105,8 +105,8 @@ spec:
                     description: artifact is the scanned container image.
                     properties:
                       digest:
-                        description: digest is the digest of the image, if the scanner
-                          reported it.
+                        description: digest is the image digest, if the scanner reported
+                          it.
                         maxLength: 160
                         type: string
                       registry:
@@ -119,14 +119,13 @@ spec:
                         maxLength: 256
                         type: string
                       tag:
-                        description: tag is the tag of the image. This field is unset
-                          for images that are referenced by digest.
+                        description: tag is the image tag. This field is unset for
+                          images that are referenced by digest.
                         maxLength: 128
                         type: string
                     type: object
                   bySeverity:
-                    description: bySeverity contains the number of entries for each
-                      severity.
+                    description: bySeverity counts the entries by severity.
                     properties:
                       critical:
                         description: critical is the number of entries with severity
@@ -157,30 +156,31 @@ spec:
                         type: integer
                     type: object
                   digest:
-                    description: digest is the SHA-256 digest of all entries, excluding
-                      their messages, in hexadecimal.
+                    description: digest is the hex-encoded SHA-256 digest of all entries,
+                      excluding their messages.
                     maxLength: 64
                     type: string
                   epssPercentile:
                     description: |-
-                      epssPercentile is the highest EPSS percentile of the unsuppressed vulnerabilities, rounded down to 90, 95 or 99. For
-                      example, 95 means that at least 95% of all vulnerabilities are less likely to be exploited within 30 days. This field is
-                      unset if the percentile is below 90 or unknown.
+                      epssPercentile is the highest EPSS percentile of the unsuppressed vulnerabilities, rounded down to 90, 95 or 99. For example, 95
+                      means that a vulnerability is among the 5% most likely to be exploited in the next 30 days. This field is unset if the percentile is
+                      below 90 or unknown.
                     format: int32
                     maximum: 100
                     minimum: 0
                     type: integer
                   exploited:
                     description: |-
-                      exploited contains up to 10 unsuppressed vulnerabilities with known exploits, sorted by dateAdded, newest first. If this list is empty,
-                      exploits may still exist: the ExploitDataAvailable condition of the OperatingPolicy shows whether Candor has current data.
+                      exploited lists up to 10 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
+                      first. An empty list does not guarantee that no exploits exist. To check whether Candor has current data, see the OperatingPolicy's
+                      ExploitDataAvailable condition.
                     items:
                       description: ExploitedVulnerability is a vulnerability in CISA's
                         Known Exploited Vulnerabilities (KEV) catalog.
                       properties:
                         dateAdded:
                           description: dateAdded is the date when the vulnerability
-                            was added to the catalog, such as 2021-12-10.
+                            was added to the KEV catalog, such as 2021-12-10.
                           maxLength: 10
                           type: string
                         dueDate:
@@ -213,14 +213,14 @@ spec:
                     minimum: 0
                     type: integer
                   suppressed:
-                    description: suppressed is the number of entries that Suppressions
-                      match. Suppressed entries are included in total and digest.
+                    description: suppressed is the number of entries matched by Suppressions.
+                      The total and digest fields include suppressed entries.
                     format: int32
                     minimum: 0
                     type: integer
                   suppressedBy:
-                    description: suppressedBy contains the names of up to 5 Suppressions
-                      that match entries.
+                    description: suppressedBy lists the names of up to 5 Suppressions
+                      that match at least one entry.
                     items:
                       maxLength: 253
                       type: string
@@ -228,8 +228,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   top:
-                    description: top contains the 25 most severe entries, or fewer
-                      if the entries are large.
+                    description: top lists up to 25 of the most severe entries. If
+                      the entries are large, Candor lists fewer of them to limit the
+                      size of the Finding.
                     items:
                       description: Entry is a vulnerability in a package, a secret
                         in a file, a failed check, or a signal from another tool.
@@ -252,7 +253,7 @@ spec:
                           type: string
                         message:
                           description: message describes the failed check, the type
-                            of the secret, or the received signal. This field is unset
+                            of secret, or the received signal. This field is unset
                             for vulnerabilities.
                           maxLength: 256
                           type: string
@@ -280,8 +281,8 @@ spec:
                     type: integer
                   unsuppressedSeverity:
                     description: |-
-                      unsuppressedSeverity is the highest severity of the entries that are not suppressed. This field is unset if no entry or
-                      every entry is suppressed.
+                      unsuppressedSeverity is the highest severity of the unsuppressed entries. This field is set only if some, but not all, entries are
+                      suppressed.
                     enum:
                     - LOW
                     - MEDIUM
@@ -294,9 +295,9 @@ spec:
                 type: object
               observed:
                 description: |-
-                  observed is the result of the latest check of the reports: StillPresent, Resolved, WorkloadGone, Stale or OutOfPolicy.
-                  If unset, the problem is still present. If the problem is no longer present, the other fields describe it as it was last
-                  reported.
+                  observed is the state of the problem when Candor last checked the reports: StillPresent, Resolved, WorkloadGone, Stale or
+                  OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields describe it as it
+                  was last reported.
                 maxLength: 64
                 type: string
               severity:
@@ -316,13 +317,13 @@ spec:
                     maxLength: 253
                     type: string
                   kind:
-                    description: kind is the kind of the workload, or of another audited
+                    description: kind is the kind of the workload or other audited
                       resource.
                     maxLength: 63
                     minLength: 1
                     type: string
                   name:
-                    description: name is the name of the workload, or of another audited
+                    description: name is the name of the workload or other audited
                       resource.
                     maxLength: 253
                     minLength: 1
@@ -334,15 +335,14 @@ spec:
                     minLength: 1
                     type: string
                   refKind:
-                    description: |-
-                      refKind is the kind of the report. For the webhook provider, refKind is WebhookEvent/ followed by the name of the
-                      SignalPolicy.
+                    description: refKind is the kind of the report. For the webhook
+                      provider, it is WebhookEvent/ followed by the name of the SignalPolicy.
                     maxLength: 266
                     type: string
                   refName:
                     description: |-
-                      refName is the name of the report, or the name of the workload if the name of the report changes with each rollout.
-                      For the webhook provider, refName is the ID of the signal.
+                      refName is the name of the report. If the report's name changes with each rollout, the workload's name is used instead. For the
+                      webhook provider, refName is the signal ID.
                     maxLength: 253
                     type: string
                 required:
@@ -371,8 +371,8 @@ spec:
             description: status is the current state of the problem.
             properties:
               conditions:
-                description: conditions contains Verified, Suppressed, Explained and,
-                  if the Finding has a deadline, Overdue.
+                description: conditions contains the Verified, Suppressed and Explained
+                  conditions. A Finding with a deadline also has the Overdue condition.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -434,30 +434,30 @@ spec:
                 x-kubernetes-list-type: map
               deadlineStartTime:
                 description: |-
-                  deadlineStartTime is the time from which the deadline is calculated, if this time differs from firstSeenTime. The start time is reset
-                  when the problem recurs or becomes more severe, and is postponed by the time during which the Finding is suppressed.
+                  deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. It is reset when the problem
+                  recurs, and is pushed back by any time the Finding spends suppressed.
                 format: date-time
                 type: string
               dueTime:
                 description: |-
-                  dueTime is the time by which the problem should be resolved, according to spec.deadlines of the SignalPolicies. This field
-                  is unset if there is no deadline, or if the Finding is suppressed or no longer open.
+                  dueTime is the time by which the problem should be resolved, according to spec.deadlines in the SignalPolicies. This field is unset
+                  if there is no deadline, or if the Finding is suppressed or no longer open.
                 format: date-time
                 type: string
               enrichedFingerprint:
                 description: |-
-                  enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If enrichedFingerprint differs from
-                  fingerprint, the hypotheses are outdated.
+                  enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If it differs from fingerprint, the hypotheses are
+                  outdated.
                 maxLength: 64
                 type: string
               explanation:
-                description: explanation identifies the Explanation for the current
-                  content of the Finding.
+                description: explanation identifies the Explanation for the Finding's
+                  current content.
                 properties:
                   inputsHash:
                     description: |-
-                      inputsHash is a hash of the fingerprint, the sharing mode, the prompt version and the model settings. When this hash
-                      changes, Candor determines the name of the Explanation again.
+                      inputsHash is a hash of the fingerprint, the sharing mode, the prompt version and the model settings. When this hash changes, Candor
+                      recomputes the Explanation's name.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -471,14 +471,13 @@ spec:
                 - name
                 type: object
               exploitedDate:
-                description: exploitedDate is the latest date in spec.evidence.exploited.
-                  When a newer exploit changes this date, Candor sends a notification.
+                description: exploitedDate is the most recent dateAdded in spec.evidence.exploited.
+                  Candor sends a notification when this date advances.
                 maxLength: 10
                 type: string
               fingerprint:
-                description: |-
-                  fingerprint identifies the current content of the Finding. To suppress this content, copy the fingerprint to a
-                  Suppression.
+                description: fingerprint identifies the Finding's current content.
+                  To suppress this content, copy the fingerprint to a Suppression.
                 maxLength: 64
                 type: string
               firstSeenTime:
@@ -490,8 +489,8 @@ spec:
                 description: hypotheses are the likely causes according to an LLM,
                   most likely first.
                 items:
-                  description: Hypothesis is a likely but unverified cause according
-                    to an LLM.
+                  description: Hypothesis is a likely but unverified cause suggested
+                    by an LLM.
                   properties:
                     cause:
                       description: cause describes the likely cause and how to fix
@@ -500,7 +499,8 @@ spec:
                       minLength: 1
                       type: string
                     confidence:
-                      description: confidence is the certainty of the LLM as a percentage.
+                      description: confidence is the LLM's confidence in the hypothesis,
+                        as a percentage.
                       format: int32
                       maximum: 100
                       minimum: 0
@@ -524,9 +524,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               lastChangeTime:
-                description: |-
-                  lastChangeTime is the time when the outcome, the severity, the suppression, the known exploits or the state of the deadline
-                  last changed.
+                description: lastChangeTime is the time when the Finding's outcome,
+                  severity, suppression, known exploits or deadline state last changed.
                 format: date-time
                 type: string
               notifiedStates:
@@ -536,25 +535,25 @@ spec:
                     known exploits and deadline. The format is internal to Candor.
                   maxLength: 64
                   type: string
-                description: notifiedStates contains the last state that each sink
+                description: notifiedStates records the last state that each sink
                   was notified about. The keys have the form POLICY/SINK.
                 maxProperties: 256
                 type: object
               previousOutcome:
                 description: |-
-                  previousOutcome is the outcome that Candor restores when a SignalPolicy selects the problem again. This field is only set
-                  while verificationOutcome is OutOfPolicy.
+                  previousOutcome is the outcome that Candor restores when a SignalPolicy selects the problem again. This field is set only while
+                  verificationOutcome is OutOfPolicy.
                 maxLength: 64
                 type: string
               previousState:
                 description: |-
-                  previousState is the state before lastChangeTime. Candor uses the previous state for sinks that are missing from
-                  notifiedStates.
+                  previousState is the state that the Finding had before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that
+                  the sink was last notified about this state.
                 maxLength: 64
                 type: string
               severity:
-                description: severity is the highest severity of the entries that
-                  are not suppressed, or of all entries if all of them are suppressed.
+                description: severity is the highest severity of the unsuppressed
+                  entries, or of all entries if all of them are suppressed.
                 enum:
                 - LOW
                 - MEDIUM
@@ -562,8 +561,8 @@ spec:
                 - CRITICAL
                 type: string
               timesRecurred:
-                description: timesRecurred is the number of times that the problem
-                  returned after it was resolved or its workload was deleted.
+                description: timesRecurred is the number of times the problem has
+                  reappeared after it was resolved or its workload was deleted.
                 format: int32
                 minimum: 0
                 type: integer

@@ -48,8 +48,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          OperatingPolicy contains the settings for the whole cluster: the LLM, its budgets, exploit data, and limits for Suppressions.
-          A cluster can have only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
+          OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
+          only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
         properties:
           apiVersion:
             description: |-
@@ -69,12 +69,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec contains the settings for the whole cluster.
+            description: spec contains the cluster-wide settings.
             properties:
               budget:
-                description: |-
-                  budget limits the LLM usage of the whole cluster. Omitted limits default to 200 requests and 1,000,000 tokens in 24
-                  hours.
+                description: budget limits LLM usage across the cluster. Omitted limits
+                  default to 200 requests and 1,000,000 tokens per 24 hours.
                 properties:
                   maxCalls:
                     description: maxCalls is the maximum number of requests to the
@@ -83,8 +82,9 @@ spec:
                     minimum: 0
                     type: integer
                   maxCost:
-                    description: maxCost is the maximum cost, in the currency of spec.model.prices
-                      of the OperatingPolicy. This limit has no effect without prices.
+                    description: |-
+                      maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit applies only if prices are
+                      configured.
                     maxLength: 16
                     pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                     type: string
@@ -96,16 +96,16 @@ spec:
                     type: integer
                   windowSeconds:
                     description: |-
-                      windowSeconds is the length of the time window in seconds. Defaults to 86400, which is 24 hours. The maximum is 2678400, which is 31
-                      days. Larger values in a SignalPolicy have the same effect as the maximum.
+                      windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+                      values in a SignalPolicy are capped at the maximum.
                     format: int32
                     minimum: 60
                     type: integer
                 type: object
               defaultNamespaceBudget:
                 description: |-
-                  defaultNamespaceBudget is the budget of namespaces whose SignalPolicies set no budget. Omitted limits default to 50 requests and 250,000
-                  tokens in 24 hours. SignalPolicies can set higher limits. To enforce a limit, use spec.budget.
+                  defaultNamespaceBudget is the budget for namespaces whose SignalPolicies do not set one. Omitted limits default to 50 requests and
+                  250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a hard limit, use spec.budget.
                 properties:
                   maxCalls:
                     description: maxCalls is the maximum number of requests to the
@@ -114,8 +114,9 @@ spec:
                     minimum: 0
                     type: integer
                   maxCost:
-                    description: maxCost is the maximum cost, in the currency of spec.model.prices
-                      of the OperatingPolicy. This limit has no effect without prices.
+                    description: |-
+                      maxCost is the maximum cost, in the currency of the OperatingPolicy's spec.model.prices. This limit applies only if prices are
+                      configured.
                     maxLength: 16
                     pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                     type: string
@@ -127,8 +128,8 @@ spec:
                     type: integer
                   windowSeconds:
                     description: |-
-                      windowSeconds is the length of the time window in seconds. Defaults to 86400, which is 24 hours. The maximum is 2678400, which is 31
-                      days. Larger values in a SignalPolicy have the same effect as the maximum.
+                      windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+                      values in a SignalPolicy are capped at the maximum.
                     format: int32
                     minimum: 60
                     type: integer
@@ -150,8 +151,8 @@ spec:
                         pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
                         type: string
                       url:
-                        description: url is the URL of the file. Link-local addresses
-                          are rejected.
+                        description: url is the URL from which Candor downloads the
+                          data. Link-local addresses are rejected.
                         maxLength: 2048
                         minLength: 1
                         pattern: ^https?://[^\s/?#@]+(/[^\s#]*)?$
@@ -162,8 +163,8 @@ spec:
                       rule: has(self.url) != has(self.file)
                   kev:
                     description: |-
-                      kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must contain dateReleased,
-                      and the fields cveID and dateAdded for each item in vulnerabilities.
+                      kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include
+                      dateReleased, and each item in vulnerabilities must have cveID and dateAdded.
                     properties:
                       file:
                         description: file is the name of a file in the directory set
@@ -173,8 +174,8 @@ spec:
                         pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
                         type: string
                       url:
-                        description: url is the URL of the file. Link-local addresses
-                          are rejected.
+                        description: url is the URL from which Candor downloads the
+                          data. Link-local addresses are rejected.
                         maxLength: 2048
                         minLength: 1
                         pattern: ^https?://[^\s/?#@]+(/[^\s#]*)?$
@@ -187,21 +188,21 @@ spec:
               mode:
                 default: Active
                 description: |-
-                  mode controls whether requests are sent to the LLM. Audit immediately stops all requests and shows them in Explanations
-                  instead. Defaults to Active.
+                  mode controls whether requests are sent to the LLM. In Audit mode, Candor records requests in Explanations but does not send them.
+                  Switching to Audit takes effect immediately. Defaults to Active.
                 enum:
                 - Active
                 - Audit
                 type: string
               model:
                 description: |-
-                  model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. Without a
-                  model, Findings are not explained.
+                  model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
+                  is configured, Candor does not explain Findings.
                 properties:
                   baseURL:
                     description: |-
-                      baseURL is the URL of the API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the public API of
-                      the provider. Link-local addresses and redirects are rejected.
+                      baseURL is the base URL of the LLM provider's API. For OpenAI-compatible servers, the URL usually ends with /v1. Defaults to the
+                      provider's public API. Candor rejects link-local addresses and does not follow redirects.
                     maxLength: 1024
                     pattern: ^https?://[^\s/?#@]+(/[^\s?#]*)?$
                     type: string
@@ -222,12 +223,12 @@ spec:
                     minimum: 128
                     type: integer
                   name:
-                    description: name is the name of the model in the API of the provider.
+                    description: name is the model's name in the provider's API.
                     maxLength: 128
                     minLength: 1
                     type: string
                   prices:
-                    description: prices are the prices of the model. If unset, Candor
+                    description: prices are the model's token prices. If unset, Candor
                       does not calculate costs.
                     properties:
                       inputPerMillionTokens:
@@ -248,8 +249,8 @@ spec:
                     type: object
                   provider:
                     description: |-
-                      provider is the API of the LLM provider: Anthropic or OpenAI. For Ollama, vLLM and other OpenAI-compatible servers, use
-                      OpenAI and set baseURL.
+                      provider is the LLM API to use: Anthropic or OpenAI. For Ollama, vLLM and other OpenAI-compatible servers, use OpenAI and set
+                      baseURL.
                     enum:
                     - Anthropic
                     - OpenAI
@@ -266,7 +267,7 @@ spec:
                     type: string
                   timeoutSeconds:
                     default: 60
-                    description: timeoutSeconds is the timeout of a request in seconds.
+                    description: timeoutSeconds is the request timeout in seconds.
                       Defaults to 60.
                     format: int32
                     maximum: 240
@@ -275,9 +276,9 @@ spec:
                   tokenLimitParameter:
                     default: MaxCompletionTokens
                     description: |-
-                      tokenLimitParameter is the request parameter that contains maxOutputTokens: MaxCompletionTokens for
-                      max_completion_tokens, or MaxTokens for max_tokens, which Ollama and older servers require. Defaults to
-                      MaxCompletionTokens. This field has no effect for Anthropic.
+                      tokenLimitParameter selects the request parameter that carries maxOutputTokens: MaxCompletionTokens (max_completion_tokens) or
+                      MaxTokens (max_tokens). Ollama and older servers require MaxTokens. Defaults to MaxCompletionTokens. This field has no effect for
+                      Anthropic.
                     enum:
                     - MaxCompletionTokens
                     - MaxTokens
@@ -297,8 +298,8 @@ spec:
                     type: integer
                   windowSeconds:
                     default: 86400
-                    description: windowSeconds is the length of the time window in
-                      seconds. Defaults to 86400.
+                    description: windowSeconds is the length of the budget window
+                      in seconds. Defaults to 86400.
                     format: int32
                     minimum: 60
                     type: integer
@@ -310,7 +311,8 @@ spec:
                 properties:
                   maxDays:
                     description: maxDays is the maximum age of a Suppression in days.
-                      Older Suppressions have no effect. If unset, there is no limit.
+                      Suppressions that exceed this age have no effect. If unset,
+                      there is no limit.
                     format: int32
                     maximum: 3650
                     minimum: 1
@@ -333,8 +335,8 @@ spec:
             description: status is the current state of the OperatingPolicy.
             properties:
               budget:
-                description: budget contains the LLM usage of the whole cluster, and
-                  the time when the budget resets.
+                description: budget shows the cluster's LLM usage and when the budget
+                  resets.
                 properties:
                   calls:
                     description: calls is the number of requests in the window.
@@ -355,12 +357,12 @@ spec:
                     type: string
                   resetTime:
                     description: resetTime is the time when the oldest request leaves
-                      the window, and its share of the budget becomes available again.
+                      the window and its share of the budget becomes available again.
                     format: date-time
                     type: string
                   tokens:
-                    description: tokens is the number of input and output tokens in
-                      the window.
+                    description: tokens is the number of input and output tokens used
+                      in the budget window.
                     format: int64
                     minimum: 0
                     type: integer
@@ -372,8 +374,9 @@ spec:
                     type: integer
                 type: object
               conditions:
-                description: conditions contains Ready, and can contain BudgetExhausted,
-                  LLMPaused, ExploitDataAvailable and FieldsWithoutEffect.
+                description: |-
+                  conditions contains the Ready condition and may also contain BudgetExhausted, LLMPaused, ExploitDataAvailable and
+                  FieldsWithoutEffect.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -435,11 +438,11 @@ spec:
                 x-kubernetes-list-type: map
               exploitedVulnerabilities:
                 description: |-
-                  exploitedVulnerabilities contains up to 100 vulnerabilities with known exploits in open, unsuppressed Findings. The most recently
-                  exploited vulnerabilities come first.
+                  exploitedVulnerabilities lists up to 100 vulnerabilities that have known exploits and appear in open, unsuppressed Findings. The most
+                  recent additions to the KEV catalog come first.
                 items:
                   description: AffectedWorkloads counts the workloads in the cluster
-                    that contain a vulnerability.
+                    that are affected by a vulnerability.
                   properties:
                     id:
                       description: id is the ID of the vulnerability.

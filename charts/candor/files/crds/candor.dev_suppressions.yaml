@@ -47,8 +47,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Suppression suppresses Findings in its namespace, or individual entries of Findings, such as a vulnerability. Suppressed Findings cause
-          no notifications, and have no deadline.
+          Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
+          only to Findings in the same namespace. Suppressed Findings trigger no notifications and have no deadline.
         properties:
           apiVersion:
             description: |-
@@ -68,7 +68,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec selects Findings, or entries of Findings.
+            description: spec selects Findings or individual entries in them.
             properties:
               category:
                 description: 'category is the result of triage: FalsePositive, AcceptedRisk
@@ -86,15 +86,15 @@ spec:
                 type: string
               fingerprint:
                 description: |-
-                  fingerprint selects the Finding with this value in status.fingerprint. The Finding is no longer suppressed when its
-                  content changes.
+                  fingerprint selects the Finding with this value in status.fingerprint. If the Finding's content changes, the Suppression no longer
+                  matches.
                 maxLength: 64
                 minLength: 1
                 type: string
               imageRepositories:
                 description: |-
-                  imageRepositories selects entries by image, with or without the registry, such as library/nginx. For example,
-                  quay.io/prometheus/* selects all repositories below quay.io/prometheus.
+                  imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry from the repository name. A
+                  pattern such as quay.io/prometheus/* selects all repositories under that path.
                 items:
                   maxLength: 512
                   minLength: 1
@@ -115,8 +115,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               reason:
-                description: reason explains the decision. The Suppressed condition
-                  of a suppressed Finding contains the reason.
+                description: reason explains why the problem is suppressed. It appears
+                  in the Suppressed condition of each suppressed Finding.
                 maxLength: 1024
                 minLength: 1
                 type: string
@@ -132,7 +132,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               workload:
-                description: workload selects the Findings of a workload.
+                description: workload selects a workload's Findings.
                 properties:
                   kind:
                     description: kind is the kind of the workload, such as Deployment.
@@ -162,7 +162,7 @@ spec:
             description: status is the current state of the Suppression.
             properties:
               conditions:
-                description: conditions contains Ready and Expired.
+                description: conditions contains the Ready and Expired conditions.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -227,13 +227,14 @@ spec:
                 maxLength: 253
                 type: string
               expirationTime:
-                description: expirationTime is the time when the Suppression expires,
-                  according to expiresAt and the maximum age in the OperatingPolicy.
+                description: |-
+                  expirationTime is the time when the Suppression expires. It is determined by spec.expiresAt and by the maximum age in the
+                  OperatingPolicy.
                 format: date-time
                 type: string
               findings:
-                description: findings is the number of Findings that are suppressed
-                  completely or partially.
+                description: findings is the number of Findings that are fully or
+                  partially suppressed.
                 format: int32
                 minimum: 0
                 type: integer

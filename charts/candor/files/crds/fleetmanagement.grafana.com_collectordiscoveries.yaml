@@ -47,8 +47,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          CollectorDiscovery creates Collectors for existing collectors in Fleet Management. If you delete the CollectorDiscovery, the created
-          Collectors are kept.
+          CollectorDiscovery imports existing collectors from Fleet Management by creating a Collector resource for each one. If you delete the
+          CollectorDiscovery, the Collectors it created are kept.
         properties:
           apiVersion:
             description: |-
@@ -68,33 +68,33 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines the collectors for which Candor creates Collectors.
+            description: spec defines which collectors Candor imports from Fleet Management.
             properties:
               includeInactive:
-                description: includeInactive also creates Collectors for collectors
+                description: includeInactive controls whether Candor imports collectors
                   that Fleet Management has marked as inactive.
                 type: boolean
               maxShrinkPercent:
                 default: 20
                 description: |-
-                  maxShrinkPercent is the maximum percentage of this discovery's Collectors that can be deleted or marked as stale at once without
-                  approval. Removals of up to five Collectors need no approval, unless the value is 0 or Fleet Management returns no collectors. With 100,
-                  no removal needs approval. Defaults to 20.
+                  maxShrinkPercent is the maximum percentage of this CollectorDiscovery's Collectors that can be deleted or marked as stale at once
+                  without approval. The limit applies to removals of five or fewer Collectors only if this field is 0 or Fleet Management returns no
+                  collectors. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
                 minimum: 0
                 type: integer
               policy:
                 default: {}
-                description: policy defines how Candor handles removed collectors
-                  and conflicts.
+                description: policy defines how Candor handles conflicts and removed
+                  collectors.
                 properties:
                   onCollectorRemoved:
                     default: Keep
                     description: |-
-                      onCollectorRemoved defines what happens to a Collector if its collector was removed from Fleet Management. Keep marks the
-                      Collector as stale. Delete deletes the Collector, unless a user has edited its spec. Collectors are also kept if their collector is
-                      inactive or no longer matches the selector. Defaults to Keep.
+                      onCollectorRemoved defines what happens to a Collector resource when its collector is removed from Fleet Management. With Keep,
+                      Candor marks the resource as stale. With Delete, Candor deletes the resource unless a user has edited its spec. A collector that
+                      becomes inactive or stops matching the selector does not count as removed. Defaults to Keep.
                     enum:
                     - Keep
                     - Delete
@@ -102,8 +102,8 @@ spec:
                   onConflict:
                     default: Skip
                     description: |-
-                      onConflict defines what happens if another Collector already has the required name. Skip keeps the other Collector and adds the
-                      conflict to the status.
+                      onConflict defines what happens if the name for a new Collector is already taken. Skip leaves the existing Collector unchanged and
+                      reports the conflict in the status.
                     enum:
                     - Skip
                     type: string
@@ -121,12 +121,12 @@ spec:
                   rule: self == '' || self.matches('^\\+?(([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+$')
                     && duration(self) >= duration('1m')
               selector:
-                description: selector selects collectors in Fleet Management. If unset,
-                  all collectors are selected.
+                description: selector specifies which collectors to import from Fleet
+                  Management. If unset, all collectors are selected.
                 properties:
                   collectorIDs:
-                    description: collectorIDs select collectors by ID, in addition
-                      to the collectors that match the matchers.
+                    description: collectorIDs lists the IDs of collectors to select
+                      in addition to those selected by matchers.
                     items:
                       maxLength: 512
                       minLength: 1
@@ -140,7 +140,7 @@ spec:
                   matchers:
                     description: |-
                       matchers select collectors by their local and remote attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value.
-                      Regular expressions must match the complete value. Missing attributes are treated as empty. A collector must match all matchers.
+                      Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
                     items:
                       maxLength: 200
                       minLength: 1
@@ -151,8 +151,8 @@ spec:
                 type: object
               targetNamespace:
                 description: |-
-                  targetNamespace is the namespace in which Candor creates Collectors. This field is immutable. Defaults to the namespace of the
-                  CollectorDiscovery.
+                  targetNamespace is the namespace in which Candor creates Collectors. This field is immutable. Defaults to the CollectorDiscovery's
+                  namespace.
                 maxLength: 63
                 pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$
                 type: string
@@ -167,7 +167,7 @@ spec:
             properties:
               collectorsManaged:
                 description: collectorsManaged is the number of selected collectors
-                  for which this discovery manages a Collector.
+                  that have a Collector resource managed by this CollectorDiscovery.
                 format: int32
                 minimum: 0
                 type: integer
@@ -177,8 +177,8 @@ spec:
                 minimum: 0
                 type: integer
               conditions:
-                description: conditions contains Ready, Synced and TruncatedConflicts,
-                  and RemovalSuspended while a removal needs approval.
+                description: conditions contains the Ready, Synced and TruncatedConflicts
+                  conditions, plus RemovalSuspended while a removal is awaiting approval.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -239,11 +239,11 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               conflicts:
-                description: conflicts lists collectors for which Candor cannot create
-                  a Collector, up to 100 in alphabetical order.
+                description: conflicts lists up to 100 collectors that Candor cannot
+                  import. The list is sorted alphabetically.
                 items:
-                  description: CollectorConflict describes a collector for which Candor
-                    cannot create a Collector.
+                  description: CollectorConflict describes a collector that Candor
+                    cannot import.
                   properties:
                     collectorID:
                       description: collectorID is the ID of the collector in Fleet
@@ -272,8 +272,8 @@ spec:
                 - collectorID
                 x-kubernetes-list-type: map
               conflictsTotal:
-                description: conflictsTotal is the number of collectors for which
-                  Candor cannot create a Collector.
+                description: conflictsTotal is the number of collectors that Candor
+                  cannot import.
                 format: int32
                 minimum: 0
                 type: integer
@@ -294,14 +294,15 @@ spec:
                 minimum: 0
                 type: integer
               outOfScope:
-                description: outOfScope is the number of Collectors of this discovery
-                  whose collector is inactive or no longer matches the selector.
+                description: outOfScope is the number of imported collectors that
+                  are now inactive or no longer match the selector.
                 format: int32
                 minimum: 0
                 type: integer
               staleCollectors:
-                description: staleCollectors contains the IDs of removed collectors
-                  whose Collector is marked as stale, up to 100 in alphabetical order.
+                description: |-
+                  staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale. The list is sorted
+                  alphabetically.
                 items:
                   maxLength: 512
                   type: string
@@ -310,7 +311,7 @@ spec:
                 x-kubernetes-list-type: atomic
               staleTotal:
                 description: staleTotal is the number of removed collectors whose
-                  Collector is marked as stale.
+                  Collector resource is marked as stale.
                 format: int32
                 minimum: 0
                 type: integer

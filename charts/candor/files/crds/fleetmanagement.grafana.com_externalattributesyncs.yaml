@@ -44,8 +44,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          ExternalAttributeSync sets remote attributes from an HTTP server or a database. If you delete the ExternalAttributeSync, Candor removes
-          its attributes or restores their previous values.
+          ExternalAttributeSync fetches remote attributes from an HTTP server or a database and sets them on collectors. If you delete the
+          ExternalAttributeSync, Candor removes those attributes or restores their previous values.
         properties:
           apiVersion:
             description: |-
@@ -65,23 +65,24 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines a source of attributes and the collectors that
-              get them.
+            description: spec defines a source of attributes and the collectors to
+              set them on.
             properties:
               allowEmptyResults:
-                description: allowEmptyResults allows Candor to remove all attributes
-                  if the source returns no records.
+                description: |-
+                  allowEmptyResults controls what happens when the source returns no records. If true, an empty result removes all attributes set by
+                  this resource, and no approval is required.
                 type: boolean
               mapping:
                 description: |-
-                  mapping defines how records become attributes. Mapped attributes take precedence over attributes of a Collector or
+                  mapping defines how records become attributes. Mapped attributes take precedence over those from a Collector or
                   RemoteAttributePolicy.
                 properties:
                   attributeFields:
                     additionalProperties:
                       type: string
-                    description: attributeFields maps attribute keys to the fields
-                      that contain their values.
+                    description: attributeFields maps each attribute key to the record
+                      field that contains the attribute's value.
                     maxProperties: 100
                     minProperties: 1
                     type: object
@@ -94,8 +95,8 @@ spec:
                     - message: the name of a field must have 1 to 1024 characters
                       rule: self.all(k, size(self[k]) > 0 && size(self[k]) <= 1024)
                   collectorIDField:
-                    description: collectorIDField is the field that contains the collector
-                      ID.
+                    description: collectorIDField is the record field that contains
+                      the collector ID.
                     maxLength: 1024
                     minLength: 1
                     type: string
@@ -122,9 +123,9 @@ spec:
               maxShrinkPercent:
                 default: 25
                 description: |-
-                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to the
-                  percentage of collectors that would lose all their attributes. Removals from fewer than five collectors need no approval, unless the
-                  value is 0 or no attributes would remain. With 100, no removal needs approval. Defaults to 25.
+                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
+                  the percentage of collectors that would lose all their attributes. When a removal affects fewer than five collectors, the limit
+                  applies only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -145,8 +146,8 @@ spec:
                 type: boolean
               schedule:
                 description: |-
-                  schedule defines when Candor fetches the records: an interval, for example 10m, or a cron expression with five fields. Intervals of
-                  less than 30s count as 30s.
+                  schedule defines when Candor fetches the records. The value is either an interval, such as 10m, or a five-field cron expression.
+                  Intervals shorter than 30s are rounded up to 30s.
                 maxLength: 128
                 minLength: 1
                 type: string
@@ -157,12 +158,12 @@ spec:
                   rule: '!self.matches(''^\\+?(([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+$'')
                     || duration(self) > duration(''0s'')'
               selector:
-                description: selector selects the Collectors in the namespace that
-                  can get attributes.
+                description: selector specifies which Collectors in the namespace
+                  can receive attributes.
                 properties:
                   collectorIDs:
-                    description: collectorIDs select collectors by ID, in addition
-                      to the collectors that match the matchers.
+                    description: collectorIDs lists the IDs of collectors to select
+                      in addition to those selected by matchers.
                     items:
                       maxLength: 512
                       minLength: 1
@@ -175,13 +176,13 @@ spec:
                     x-kubernetes-list-type: atomic
                   includeRemoteAttributes:
                     description: |-
-                      includeRemoteAttributes also compares matchers with remote attributes, except for attributes that Candor sets. By default, matchers are
-                      compared only with the attributes that a collector reports.
+                      includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. Matchers always ignore attributes
+                      that Candor has set. By default, matchers are evaluated only against the attributes that a collector reports.
                     type: boolean
                   matchers:
                     description: |-
-                      matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular
-                      expressions must match the complete value. Missing attributes are treated as empty. A collector must match all matchers.
+                      matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular expressions
+                      must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
                     items:
                       maxLength: 200
                       minLength: 1
@@ -198,31 +199,33 @@ spec:
                 description: source is the server or database that contains the records.
                 properties:
                   http:
-                    description: http is an HTTP server that returns JSON.
+                    description: http configures an HTTP source that returns records
+                      as JSON.
                     properties:
                       caCertificates:
-                        description: caCertificates contains PEM certificates of additional
-                          certificate authorities that Candor trusts for this server.
+                        description: caCertificates contains additional PEM-encoded
+                          CA certificates that Candor trusts for this server.
                         maxLength: 65536
                         type: string
                       method:
                         default: GET
-                        description: method is the HTTP method. Requests have no body.
-                          Defaults to GET.
+                        description: method is the HTTP method used to fetch the records.
+                          Requests have no body. Defaults to GET.
                         enum:
                         - GET
                         - POST
                         type: string
                       recordsPath:
                         description: |-
-                          recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself is the
+                          recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself must be the
                           list.
                         maxLength: 512
                         pattern: ^([^.]+(\.[^.]+)*)?$
                         type: string
                       url:
-                        description: url is the URL of the records. Credentials require
-                          https. Do not put credentials in the URL; use secretRef.
+                        description: |-
+                          url is the URL to fetch the records from. Provide credentials through secretRef, not in the URL. If secretRef is set, the URL must
+                          use HTTPS.
                         maxLength: 2048
                         minLength: 1
                         pattern: ^[hH][tT][tT][pP][sS]?://[^/?#]
@@ -231,16 +234,16 @@ spec:
                     - url
                     type: object
                   kind:
-                    description: 'kind is the type of the source: HTTP or SQL. The
-                      field http is required for HTTP, and the field sql for SQL.'
+                    description: 'kind is the source type: HTTP or SQL. The corresponding
+                      field, http or sql, must be set.'
                     enum:
                     - HTTP
                     - SQL
                     type: string
                   secretRef:
                     description: |-
-                      secretRef refers to the Secret with the credentials. For HTTP, the Secret contains the key "bearer-token", or the keys "username" and
-                      "password". For SQL, the Secret contains the key "dsn". A Role in the namespace must allow Candor to get the Secret.
+                      secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or both
+                      "username" and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
                     properties:
                       name:
                         description: name is the name of the Secret.
@@ -248,8 +251,8 @@ spec:
                         pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$
                         type: string
                       namespace:
-                        description: namespace must be empty or match the namespace
-                          of the resource. Candor does not read Secrets in other namespaces.
+                        description: namespace must be empty or match the ExternalAttributeSync's
+                          namespace. Candor does not read Secrets in other namespaces.
                         maxLength: 63
                         type: string
                     type: object
@@ -257,11 +260,12 @@ spec:
                     - message: secretRef.name must be set
                       rule: has(self.name) && size(self.name) > 0
                   sql:
-                    description: sql is a database query.
+                    description: sql configures the database query that returns the
+                      records.
                     properties:
                       driver:
-                        description: 'driver is the type of the database: postgres
-                          or mysql. Use mysql for MariaDB.'
+                        description: 'driver is the database type: postgres or mysql.
+                          Use mysql for MariaDB.'
                         maxLength: 32
                         type: string
                       query:
@@ -302,8 +306,8 @@ spec:
             type: object
           status:
             description: |-
-              status is the result of the last fetch. Users who can write the status can set the attributes of collectors, because Candor restores the
-              attributes from the status after a restart.
+              status is the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user who
+              can write the status can set attributes on collectors.
             properties:
               attributesApplied:
                 description: attributesApplied is the total number of attributes that
@@ -312,8 +316,8 @@ spec:
                 minimum: 0
                 type: integer
               conditions:
-                description: conditions contains Ready, Synced and Truncated, and
-                  Stalled while a removal needs approval.
+                description: conditions contains the Ready, Synced and Truncated conditions,
+                  plus Stalled while a removal is awaiting approval.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -375,7 +379,7 @@ spec:
                 x-kubernetes-list-type: map
               duplicates:
                 description: duplicates is the number of records in the last successful
-                  fetch whose collector ID was already in another record.
+                  fetch that repeat an earlier record's collector ID.
                 format: int32
                 minimum: 0
                 type: integer
@@ -386,7 +390,7 @@ spec:
                 type: integer
               handledFetchNow:
                 description: handledFetchNow is the last value of the fetch-now annotation
-                  that caused a fetch.
+                  that triggered a fetch.
                 maxLength: 1024
                 type: string
               lastSuccessTime:
@@ -409,11 +413,11 @@ spec:
                 type: integer
               ownedKeys:
                 description: |-
-                  ownedKeys lists the attributes of each collector. If the list would exceed 1,000 collectors or 512 KiB, it is empty and the Truncated
-                  condition is True.
+                  ownedKeys lists the attributes that this resource sets on each collector. If the list would exceed 1,000 collectors or 512 KiB,
+                  Candor leaves it empty and sets the Truncated condition to True.
                 items:
-                  description: OwnedKeys contains the attributes from the source for
-                    one collector.
+                  description: OwnedKeys contains the attributes that the source provides
+                    for one collector.
                   properties:
                     attributes:
                       additionalProperties:
@@ -437,7 +441,8 @@ spec:
                 - collectorID
                 x-kubernetes-list-type: map
               recordsApplied:
-                description: recordsApplied is the number of collectors that get attributes.
+                description: recordsApplied is the number of collectors that receive
+                  attributes.
                 format: int32
                 minimum: 0
                 type: integer
@@ -448,11 +453,11 @@ spec:
                 minimum: 0
                 type: integer
               sample:
-                description: sample contains the attributes from the first five records
-                  after a dry run.
+                description: sample contains the attributes from the first five records.
+                  This field is set only during a dry run.
                 items:
-                  description: OwnedKeys contains the attributes from the source for
-                    one collector.
+                  description: OwnedKeys contains the attributes that the source provides
+                    for one collector.
                   properties:
                     attributes:
                       additionalProperties:

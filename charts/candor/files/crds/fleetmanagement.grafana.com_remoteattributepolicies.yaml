@@ -37,7 +37,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: RemoteAttributePolicy sets remote attributes on many collectors.
+        description: RemoteAttributePolicy sets remote attributes on all collectors
+          that match a selector.
         properties:
           apiVersion:
             description: |-
@@ -57,15 +58,15 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines attributes and the collectors that get them.
+            description: spec defines attributes and the collectors to set them on.
             properties:
               attributes:
                 additionalProperties:
                   type: string
                 description: |-
-                  attributes are the remote attributes that Candor sets on the selected collectors. Attributes of a Collector or ExternalAttributeSync
-                  take precedence. A key can have up to 100 characters. The maximum length of a value is set by --attribute-value-max, which defaults to
-                  150 characters.
+                  attributes are the remote attributes that Candor sets on the selected collectors. Attributes from a Collector or
+                  ExternalAttributeSync take precedence. Keys can be up to 100 characters long. The maximum value length is set by
+                  --attribute-value-max, which defaults to 150 characters.
                 maxProperties: 100
                 minProperties: 1
                 type: object
@@ -82,16 +83,16 @@ spec:
               priority:
                 default: 0
                 description: |-
-                  priority decides which policy applies if several policies set the same attribute. The highest priority wins. With equal
-                  priorities, the first policy in alphabetical order wins. Defaults to 0.
+                  priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
+                  equal, the policy whose name comes first alphabetically wins. Defaults to 0.
                 format: int32
                 type: integer
               selector:
-                description: selector selects Collectors in the namespace of the policy.
+                description: selector selects Collectors in the policy's namespace.
                 properties:
                   collectorIDs:
-                    description: collectorIDs select collectors by ID, in addition
-                      to the collectors that match the matchers.
+                    description: collectorIDs lists the IDs of collectors to select
+                      in addition to those selected by matchers.
                     items:
                       maxLength: 512
                       minLength: 1
@@ -104,13 +105,13 @@ spec:
                     x-kubernetes-list-type: atomic
                   includeRemoteAttributes:
                     description: |-
-                      includeRemoteAttributes also compares matchers with remote attributes, except for attributes that Candor sets. By default, matchers are
-                      compared only with the attributes that a collector reports.
+                      includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. Matchers always ignore attributes
+                      that Candor has set. By default, matchers are evaluated only against the attributes that a collector reports.
                     type: boolean
                   matchers:
                     description: |-
-                      matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular
-                      expressions must match the complete value. Missing attributes are treated as empty. A collector must match all matchers.
+                      matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular expressions
+                      must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
                     items:
                       maxLength: 200
                       minLength: 1

@@ -80,7 +80,7 @@ spec:
                         rule: '!self.startsWith(''collector.'')'
                     valuePattern:
                       description: valuePattern is a regular expression (RE2) that
-                        must match the complete value. If unset, all values are allowed.
+                        must match the entire value. If unset, all values are allowed.
                       maxLength: 1024
                       type: string
                   required:
@@ -91,7 +91,7 @@ spec:
                 x-kubernetes-list-type: atomic
               collectorMatchers:
                 description: |-
-                  collectorMatchers select the collectors on which the tenant can set attributes. A collector must match all matchers. If unset, all
+                  collectorMatchers select the collectors on which the tenant can set attributes. A collector must satisfy every matcher. If unset, all
                   collectors are allowed. If several policies apply, at least one policy must allow the collector.
                 items:
                   maxLength: 200
@@ -103,8 +103,7 @@ spec:
               namespaceSelector:
                 description: |-
                   namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-                  selected namespaces, regardless of the user who created them. If unset, the policy applies to requests from the subjects in all
-                  namespaces.
+                  selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in every namespace.
                 properties:
                   matchExpressions:
                     description: matchExpressions is a list of label selector requirements.
@@ -151,8 +150,9 @@ spec:
                 x-kubernetes-map-type: atomic
               requiredMatchers:
                 description: |-
-                  requiredMatchers is a list of matchers. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync and CollectorDiscovery of the tenant
-                  must contain at least one of the required matchers. If several policies apply, their lists are combined.
+                  requiredMatchers restricts the collectors that the tenant can target. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync
+                  and CollectorDiscovery that
+                  belongs to the tenant must include at least one of these matchers. If several policies apply, their lists are combined.
                 items:
                   maxLength: 200
                   minLength: 1
@@ -163,7 +163,7 @@ spec:
                 x-kubernetes-list-type: atomic
               subjects:
                 description: subjects are the users, groups and service accounts that
-                  the policy applies to, in the format of a RoleBinding.
+                  the policy applies to. The format is the same as in a RoleBinding.
                 items:
                   description: |-
                     Subject contains a reference to the object or user identities a role binding applies to.  This can either hold a direct API object reference,

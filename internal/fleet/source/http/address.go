@@ -12,8 +12,8 @@ import (
 	"strings"
 )
 
-// ParseURL parses a source URL. If credentials is true, the URL must use https. Errors do not contain the URL, because it can contain
-// secrets. ParseURL does not check whether the host is allowed; use a netguard.Guard for that.
+// ParseURL parses a source URL. If credentials is true, the URL must use HTTPS. A URL can contain secrets, so errors never include it.
+// ParseURL does not check whether the host is allowed; use a netguard.Guard for that.
 func ParseURL(address string, credentials bool) (*url.URL, error) {
 	u, err := url.Parse(address)
 	switch {
@@ -24,14 +24,15 @@ func ParseURL(address string, credentials bool) (*url.URL, error) {
 	case u.Hostname() == "":
 		return nil, errors.New("must contain a host, for example https://cmdb.example.com/api/hosts")
 	case u.User != nil:
-		return nil, errors.New("must not contain a username or password: store them in the Secret that secretRef refers to, under the username and password keys")
+		return nil, errors.New("must not contain a username or password: use the username and password keys of the Secret that secretRef refers to")
 	case credentials && u.Scheme != "https":
 		return nil, errors.New("must start with https:// because secretRef is set")
 	}
 	return u, nil
 }
 
-// ParseRecordsPath returns the names of the fields that lead to the list of records. If path is empty, the response itself is the list.
+// ParseRecordsPath splits path into the field names that lead to the list of records. An empty path means that the response itself is the
+// list.
 func ParseRecordsPath(path string) ([]string, error) {
 	if path == "" {
 		return nil, nil
@@ -45,14 +46,14 @@ func ParseRecordsPath(path string) ([]string, error) {
 	return steps, nil
 }
 
-// JSONPath elements that recordsPath does not support: the root, a name in brackets, and a selection of list items.
+// These patterns match JSONPath syntax that recordsPath does not support: the root ($), bracketed names, and array selectors.
 var (
 	jsonPathRoot   = regexp.MustCompile(`^\$(\.|\[|$)`)
 	jsonPathMember = regexp.MustCompile(`\[['"]([^'"\]]*)['"]\]`)
 	jsonPathItems  = regexp.MustCompile(`\[[^\]]*\]|\.\*$`)
 )
 
-// CheckRecordsPath returns an error if a path is invalid or looks like JSONPath.
+// CheckRecordsPath returns an error if path is invalid or looks like JSONPath.
 func CheckRecordsPath(path string) error {
 	plain := jsonPathItems.ReplaceAllString(jsonPathMember.ReplaceAllString(jsonPathRoot.ReplaceAllString(path, "$1"), ".$1"), "")
 	if plain == path {
@@ -61,7 +62,7 @@ func CheckRecordsPath(path string) error {
 	}
 	plain = strings.Trim(plain, ".")
 	if plain == "" {
-		return errors.New("is JSONPath, which is not supported: remove it if the response itself is the list")
+		return errors.New("is JSONPath, which is not supported: omit recordsPath if the response itself is the list of records")
 	}
 	return fmt.Errorf("is JSONPath, which is not supported: use %s", plain)
 }

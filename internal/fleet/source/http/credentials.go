@@ -24,12 +24,12 @@ type credentials struct {
 	secrets []string
 }
 
-// readCredentials returns the credentials in a Secret, or empty credentials if secret is nil.
+// readCredentials extracts the credentials from a Secret's data. If secret is nil, the credentials are empty.
 func readCredentials(secret map[string][]byte) (credentials, error) {
 	if secret == nil {
 		return credentials{}, nil
 	}
-	// Values that are read from files often end with a line break.
+	// Secret values created from files often have a trailing newline.
 	token := strings.TrimSpace(string(secret[tokenKey]))
 	username := strings.TrimRight(string(secret[usernameKey]), "\r\n")
 	password := strings.TrimRight(string(secret[passwordKey]), "\r\n")

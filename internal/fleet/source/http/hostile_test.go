@@ -41,7 +41,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 		"an invalid compressed response": {func(w http.ResponseWriter) {
 			w.Header().Set("Content-Encoding", "gzip")
 			_, _ = io.WriteString(w, `[]`)
-		}, "the response cannot be read"},
+		}, "cannot read the response"},
 		"an unsupported compression": {func(w http.ResponseWriter) {
 			w.Header().Set("Content-Encoding", "br")
 			_, _ = io.WriteString(w, "\x1b\x00\x00")

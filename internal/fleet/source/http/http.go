@@ -30,8 +30,8 @@ const (
 	maxResponse = 10 << 20
 	// maxRedirects is the maximum number of redirects in a fetch.
 	maxRedirects = 3
-	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum length of the response
-	// text quoted in an error, in bytes.
+	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum number of bytes to
+	// quote from it.
 	maxErrorMessage, maxErrorResponse = 200, 64 << 10
 )
 
@@ -60,8 +60,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New returns the source that a spec defines, without sending any requests. secret is the data from the credentials Secret, or nil. Errors
-// are of type *fault.Fault.
+// New creates a Source from spec. It does not send any requests. secret is the data from the credentials Secret, or nil if there is no such
+// Secret. Errors are of type *fault.Fault.
 func New(options Options, spec *fleetmanagementv1alpha1.HTTPSource, secret map[string][]byte) (*Source, error) {
 	credentials, err := readCredentials(secret)
 	if err != nil {
@@ -92,7 +92,7 @@ func New(options Options, spec *fleetmanagementv1alpha1.HTTPSource, secret map[s
 	return &Source{client: client, clock: options.Clock, timeout: timeout, method: method, address: address, path: path, credentials: credentials}, nil
 }
 
-// Target returns the server's scheme, host and port, for rate limiting.
+// Target returns the source's rate-limiting key, which consists of the server's scheme, host and port.
 func (s *Source) Target() string { return targetOf(s.address) }
 
 // Close closes idle connections.
@@ -133,7 +133,7 @@ func (s *Source) Fetch(ctx context.Context, known string, take func(source.Recor
 	return source.Result{Skipped: skipped, Version: s.versionOf(response)}, nil
 }
 
-// describeErrorResponse returns a fault with the status and the redacted body of an error response.
+// describeErrorResponse converts an error response to a fault. The message includes the HTTP status and a redacted excerpt of the body.
 func (s *Source) describeErrorResponse(response *http.Response) error {
 	body, _ := io.ReadAll(io.LimitReader(response.Body, maxErrorResponse))
 	message := strings.TrimSpace(fmt.Sprintf("the server responded with %d %s", response.StatusCode, http.StatusText(response.StatusCode)))
@@ -149,7 +149,8 @@ func (s *Source) describeErrorResponse(response *http.Response) error {
 	return f
 }
 
-// redact removes the request's secrets from the response text because some servers echo the request in their error messages.
+// redact masks the source's credentials and query parameters in text. This is necessary because some servers echo the request in their
+// error messages.
 func (s *Source) redact(text string) string {
 	var pairs []string
 	hide := func(secret string) {

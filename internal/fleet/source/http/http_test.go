@@ -139,7 +139,7 @@ func TestTheSizeOfAResponseIsLimited(t *testing.T) {
 				_, _ = w.Write(zipped.Bytes())
 			})
 			_, err := fetch(t.Context(), sourceOf(t, spec(server, ""), nil), "")
-			NewWithT(t).Expect(err).To(MatchError("the response cannot be read: the response is too large: more than 10485760 bytes"))
+			NewWithT(t).Expect(err).To(MatchError("cannot read the response: the response is too large: more than 10485760 bytes"))
 		})
 	}
 }

@@ -14,11 +14,11 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// maxElement is the maximum size of a record, or of a string outside the records, in bytes.
+// maxElement is the maximum size of a single record, in bytes. It also applies to each string elsewhere in the response.
 const maxElement = 1 << 20
 
-// decode calls take for each record as it reads the response, so a large response uses little memory. Numbers keep their original notation.
-// decode returns the number of list elements that are not records. If it returns an error, take might not have received all records.
+// decode streams the records in body to take without buffering the whole response. Numbers keep their original notation. skipped is the
+// number of list elements that are not records. If decode returns an error, take might have received only some of the records.
 func decode(body io.Reader, path []string, take func(source.Record)) (skipped int, err error) {
 	limited := &elementReader{Reader: body}
 	buffered := bufio.NewReader(limited)
@@ -71,7 +71,7 @@ func (d *decoder) decode(path []string, take func(source.Record)) (skipped int, 
 	return skipped, d.finish(len(path))
 }
 
-// findList moves to the first element of the list at path.
+// findList advances the decoder to the first element of the list at path.
 func (d *decoder) findList(path []string) error {
 	where := "the response"
 	token, err := d.next()
@@ -98,7 +98,7 @@ func (d *decoder) findList(path []string) error {
 			if _, err := d.next(); err != nil { // the end of the object
 				return err
 			}
-			return problemf("recordsPath expects %s to contain the field %q, which does not exist", where, step)
+			return problemf("recordsPath expects %s to contain the field %q, but the field is missing", where, step)
 		}
 		where = fmt.Sprintf("field %d of recordsPath, %q,", i+1, step)
 		token, err = d.next()
@@ -109,8 +109,8 @@ func (d *decoder) findList(path []string) error {
 	return err
 }
 
-// finish reads the rest of the response after the list of records, which is nested in the given number of objects. It returns an error if
-// the response is truncated or followed by other data.
+// finish consumes the part of the response that follows the records. objects is the number of enclosing objects that are still open. finish
+// returns an error if the response is truncated or has trailing data.
 func (d *decoder) finish(objects int) error {
 	if _, err := d.next(); err != nil { // the end of the list
 		return err
@@ -162,7 +162,7 @@ func (d *decoder) next() (json.Token, error) {
 	return d.Token()
 }
 
-// explain returns an error that can be shown to users. It contains no data from the response.
+// explain converts err to an error that is safe to show to users. The result contains no data from the response.
 func (d *decoder) explain(err error) error {
 	var ours problem
 	switch {
@@ -171,11 +171,11 @@ func (d *decoder) explain(err error) error {
 	case errors.Is(d.body.failed, errLargeElement):
 		return d.body.failed
 	case d.body.failed != nil:
-		return fmt.Errorf("the response cannot be read: %w", source.DescribeConnectionError(d.body.failed))
+		return fmt.Errorf("cannot read the response: %w", source.DescribeConnectionError(d.body.failed))
 	case d.body.empty():
-		return errors.New("the response is empty, but must be JSON")
+		return errors.New("the response is empty, but JSON was expected")
 	case d.body.first == '<':
-		return errors.New("the response is HTML or XML, but must be JSON: check source.http.url")
+		return errors.New("the response is HTML or XML, but JSON was expected: check source.http.url")
 	default:
 		return fmt.Errorf("the response is not valid JSON: it is truncated or malformed after %d bytes", d.InputOffset())
 	}
@@ -201,7 +201,8 @@ func describe(token json.Token) string {
 
 var errLargeElement = fmt.Errorf("the response contains a record or value larger than %d bytes: configure the server to return only the mapped fields", maxElement)
 
-// elementReader reads a body and fails if a single element exceeds maxElement bytes. The decoder resets read to zero after each element.
+// elementReader wraps a response body and fails if a single element exceeds maxElement bytes. The decoder resets the read counter after
+// each element.
 type elementReader struct {
 	io.Reader
 	read int

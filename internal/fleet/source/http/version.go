@@ -24,7 +24,8 @@ func (s *Source) versionOf(response *http.Response) string {
 	return version
 }
 
-// setKnownVersion makes a request conditional: the server responds with 304 if the version has not changed.
+// setKnownVersion makes request conditional so that the server can respond with 304 Not Modified. It does nothing unless known is a valid
+// version for this source.
 func (s *Source) setKnownVersion(request *http.Request, known string) {
 	parts := strings.Split(known, "\n")
 	if len(parts) != 3 || parts[0] != s.hash() || s.method != http.MethodGet {

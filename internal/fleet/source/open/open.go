@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package open creates the source that a spec defines.
+// Package open creates an HTTP or SQL source from a spec.
 package open
 
 import (
@@ -28,8 +28,10 @@ type Opener struct {
 	Clock      clock.PassiveClock
 }
 
-// Open returns a source and a name that identifies its server for rate limiting. It does not connect to the source. secret is the data from
-// the Secret that spec.SecretRef refers to. Errors are of type *fault.Fault and do not contain secrets. The caller must close the source.
+// Open creates a source from spec but does not connect to it. It also returns the rate-limiting key for the source's server. The caller
+// must close the source.
+//
+// secret is the data from the Secret that spec.SecretRef refers to. Errors are of type *fault.Fault and do not contain secrets.
 func (o *Opener) Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (source.Source, string, error) {
 	switch {
 	case spec.SecretRef == nil:

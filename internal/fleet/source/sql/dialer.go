@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// limitedDialer caps the total amount of data received during a fetch because the drivers have no such limit.
+// limitedDialer caps the total amount of data received during a fetch. The drivers have no such limit of their own.
 type limitedDialer struct {
 	dialer   *net.Dialer
 	maxBytes int64
@@ -45,7 +45,7 @@ func (c limitedConn) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// checkAddress returns an error if the guard denies the host in an address.
+// checkAddress checks that address has the form host:port and that guard allows the host.
 func checkAddress(guard *netguard.Guard, address string) error {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {

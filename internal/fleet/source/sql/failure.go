@@ -17,11 +17,11 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// maxMessage is the maximum length in bytes of a database message in an error.
+// maxMessage is the maximum number of bytes that an error quotes from a database message.
 const maxMessage = 200
 
-// describeError returns a fault that can be shown to users. The text of driver errors is omitted because it can contain usernames, database
-// names and addresses. Messages from the database are included only for errors in the query because other messages can contain data.
+// describeError converts err to a fault that is safe to show to users. It omits driver messages, which can reveal usernames, database names
+// and addresses. It quotes the database's message only if the query itself was rejected, since other messages can contain row data.
 func describeError(err error, limits limits) *fault.Fault {
 	var (
 		known         problem
@@ -53,7 +53,7 @@ func describeTimeout(limits limits) string {
 
 const (
 	invalidUser     = "the database rejected the username or password in the dsn"
-	missingDatabase = "the database in the dsn does not exist"
+	missingDatabase = "the database named in the dsn does not exist"
 	deniedWrite     = "the query writes data, which is not allowed: "
 	invalidQuery    = "the database rejected the query: "
 )

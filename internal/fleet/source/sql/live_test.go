@@ -81,7 +81,7 @@ func each(t *testing.T, test func(*testing.T, testDatabase)) {
 	}
 }
 
-// query returns a source for a query. Tests can change its limits.
+// query returns a Source that runs the given query against db. Tests may change the Source's limits.
 func (db testDatabase) query(t *testing.T, query string) *Source {
 	t.Helper()
 	s, err := New(Options{Guard: loopback(t)}, spec(db.driver, query), map[string][]byte{"dsn": []byte(db.dsn)})
@@ -173,9 +173,9 @@ func TestTheNumberAndSizeOfRowsAreLimited(t *testing.T) {
 			want  string
 		}{
 			"the maximum number of rows":     {rows("5"), func(l *limits) { l.records = 5 }, ""},
-			"too many rows":                  {rows("6"), func(l *limits) { l.records = 5 }, "the query returns more than 5 rows: add a filter, or use several ExternalAttributeSyncs"},
-			"far too many rows":              {rows("1000000000"), func(l *limits) { l.records = 5 }, "the query returns more than 5 rows"},
-			"too many bytes in the values":   {rows("9"), func(l *limits) { l.bytes = 50 }, "the query returns more than 50 bytes: select only the mapped columns"},
+			"too many rows":                  {rows("6"), func(l *limits) { l.records = 5 }, "the query returned more than 5 rows: add a filter, or use several ExternalAttributeSyncs"},
+			"far too many rows":              {rows("1000000000"), func(l *limits) { l.records = 5 }, "the query returned more than 5 rows"},
+			"too many bytes in the values":   {rows("9"), func(l *limits) { l.bytes = 50 }, "the query returned more than 50 bytes: select only the mapped columns"},
 			"too many bytes in the response": {rows("100000"), func(l *limits) { l.received = 10_000 }, "bytes: select only the mapped columns"},
 		} {
 			t.Run(name, func(t *testing.T) {
@@ -248,7 +248,7 @@ func TestErrorsForBinaryValuesNameTheColumn(t *testing.T) {
 func TestDuplicateColumnNamesAreRejected(t *testing.T) {
 	each(t, func(t *testing.T, db testDatabase) {
 		_, err := db.fetch(t, "SELECT 1 AS id, 2 AS id")
-		NewWithT(t).Expect(err).To(MatchError(`the query returns two columns named "id": rename one of them with AS`))
+		NewWithT(t).Expect(err).To(MatchError(`the query returned two columns named "id": rename one of them with AS`))
 	})
 }
 
@@ -270,7 +270,7 @@ func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
 		}{
 			"a wrong password": {func(_, password, _ *string) { *password = "hunter2" }, "SELECT 1", "the database rejected the username or password in the dsn ("},
 			"a wrong user":     {func(user, _, _ *string) { *user = "hunter2" }, "SELECT 1", "the database rejected the username or password in the dsn ("},
-			"a wrong database": {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", "the database in the dsn does not exist"},
+			"a wrong database": {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", "the database named in the dsn does not exist"},
 			"no table":         {nil, "SELECT * FROM missing", "the database rejected the query: "},
 			"no column":        {nil, "SELECT missing", "the database rejected the query: "},
 			"invalid SQL":      {nil, "SELECT FROM WHERE", "the database rejected the query: "},
@@ -301,7 +301,7 @@ func valueInError(db testDatabase) string {
 	return "SELECT count(*), concat(a, floor(rand(0) * 2)) AS x FROM (SELECT 'hunter2' AS a UNION ALL SELECT 'hunter2' UNION ALL SELECT 'hunter2') t GROUP BY x"
 }
 
-// rewrite changes the user, password or database in a DSN.
+// rewrite returns db's DSN after applying change to the user, password and database name.
 func rewrite(t *testing.T, db testDatabase, change func(user, password, database *string)) string {
 	t.Helper()
 	if db.driver == mysqlDriver {

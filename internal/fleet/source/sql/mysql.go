@@ -20,7 +20,7 @@ import (
 )
 
 var (
-	// mysqlOptions are the options allowed in a DSN, in addition to session variables.
+	// mysqlOptions are the driver options allowed in a DSN. Session variables are also allowed.
 	mysqlOptions = []string{
 		"allowCleartextPasswords", "allowFallbackToPlaintext", "allowNativePasswords", "charset", "checkConnLiveness", "clientFoundRows", "collation",
 		"columnsWithAlias", "connectionAttributes", "interpolateParams", "loc", "maxAllowedPacket", "parseTime", "readTimeout", "rejectReadOnly",
@@ -43,7 +43,7 @@ func openMySQL(dsn string, roots *x509.CertPool) (database, error) {
 		return nil, errors.New("is invalid: use user:password@tcp(host:3306)/database?tls=true, where tls is true, false, skip-verify or preferred")
 	}
 	if config.Net != "tcp" {
-		return nil, errors.New("must contain the server in the form tcp(host:3306): other networks and sockets are not supported")
+		return nil, errors.New("must contain the server address in the form tcp(host:3306): other networks and sockets are not supported")
 	}
 	if err := config.Apply(mysql.Charset("utf8mb4", "")); err != nil {
 		return nil, errors.New("cannot be read")
@@ -62,7 +62,7 @@ func checkMySQLOptions(dsn string) error {
 		switch key, _, _ := strings.Cut(option, "="); {
 		case key == "" || slices.Contains(mysqlOptions, key) || mysqlVariable.MatchString(key):
 		case slices.Contains(mysqlUnsupported, key):
-			return fmt.Errorf("contains the option %s, which is not supported: remove it", key)
+			return fmt.Errorf("contains the %s option, which is not supported: remove it", key)
 		default:
 			return errors.New("contains an unknown option: check the part after the database name")
 		}
@@ -72,7 +72,7 @@ func checkMySQLOptions(dsn string) error {
 
 func (m *mysqlDatabase) addresses() []string { return []string{m.config.Addr} }
 
-// errorUnknownVariable is the error number for a system variable that does not exist.
+// errorUnknownVariable is MySQL's error number for an unknown system variable.
 const errorUnknownVariable = 1193
 
 func (m *mysqlDatabase) query(ctx context.Context, dialer *limitedDialer, query string, limits limits, rows *rowReader) error {
@@ -112,7 +112,7 @@ func (m *mysqlDatabase) query(ctx context.Context, dialer *limitedDialer, query 
 	return readMySQLRows(result, rows)
 }
 
-// configureSession sets a statement timeout and sets the time zone to UTC. MariaDB and MySQL use different variables for the timeout.
+// configureSession applies the statement timeout and sets the time zone to UTC. MariaDB and MySQL use different variables for the timeout.
 func configureSession(ctx context.Context, connection *sql.Conn, limits limits) error {
 	_, err := connection.ExecContext(ctx, "SET SESSION max_statement_time = "+strconv.FormatFloat(limits.statement.Seconds(), 'f', 3, 64))
 	if mysqlError := (*mysql.MySQLError)(nil); errors.As(err, &mysqlError) && mysqlError.Number == errorUnknownVariable {
@@ -157,7 +157,7 @@ func readMySQLRows(result *sql.Rows, rows *rowReader) error {
 	return result.Err()
 }
 
-// parseMySQLValue parses a value from the driver, which returns most types as bytes.
+// parseMySQLValue converts a driver value to a record value. The driver returns most types as raw bytes.
 func parseMySQLValue(databaseType string, value any) (any, error) {
 	if f, ok := value.(float32); ok {
 		return parseFloat(strconv.FormatFloat(float64(f), 'f', -1, 32)), nil

@@ -34,7 +34,7 @@ type postgres struct{ config *pgconn.Config }
 // openPostgres parses a DSN. Errors do not contain the DSN.
 func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	if found := postgresFileOptions.FindStringSubmatch(dsn); found != nil {
-		return nil, fmt.Errorf("contains the option %s, which is not supported: remove it. To trust a certificate authority, store its certificate in the Secret under the %s key", found[1], caKey)
+		return nil, fmt.Errorf("contains the %s option, which is not supported: remove it. To trust a certificate authority, store its certificate in the Secret under the %s key", found[1], caKey)
 	}
 	allowed := pgconn.ParseConfigOptions{ConnStringAllowedKeys: postgresOptions}
 	if _, err := pgconn.ParseConfigWithOptions(dsn, allowed); err != nil {
@@ -59,7 +59,7 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	return p, nil
 }
 
-// disableFiles returns options to append to the DSN, so that the driver does not read any files.
+// disableFiles returns a suffix for dsn that stops the driver from reading any files.
 func disableFiles(dsn string) string {
 	rest, isURL := strings.CutPrefix(dsn, "postgres://")
 	if !isURL {
@@ -105,7 +105,7 @@ func (p *postgres) addresses() (addresses []string) {
 	return addresses
 }
 
-// beginTransaction begins a read-only transaction. The settings apply a statement timeout and determine how values are formatted.
+// beginTransaction is the SQL that starts a read-only transaction, sets the statement timeout, and pins the output format of values.
 const beginTransaction = `BEGIN READ ONLY; SET LOCAL statement_timeout = %d; SET LOCAL client_encoding = 'UTF8'; SET LOCAL datestyle = 'ISO'; ` +
 	`SET LOCAL timezone = 'UTC'; SET LOCAL bytea_output = 'hex'; SET LOCAL standard_conforming_strings = on`
 
@@ -162,7 +162,7 @@ func readPostgresRows(result *pgconn.ResultReader, rows *rowReader) error {
 	return nil
 }
 
-// parsePostgresValue parses a value in text format.
+// parsePostgresValue converts raw from PostgreSQL's text format to a record value.
 func parsePostgresValue(oid uint32, raw []byte) (any, error) {
 	if raw == nil {
 		return nil, nil

@@ -33,7 +33,7 @@ func (r *rowReader) setColumns(columns []string) error {
 	seen := make(map[string]bool, len(columns))
 	for _, column := range columns {
 		if seen[column] {
-			return problemf("the query returns two columns named %.60q: rename one of them with AS", column)
+			return problemf("the query returned two columns named %.60q: rename one of them with AS", column)
 		}
 		seen[column] = true
 	}
@@ -41,10 +41,10 @@ func (r *rowReader) setColumns(columns []string) error {
 	return nil
 }
 
-// checkLimits returns an error if the next row exceeds a limit. size is the size of the row in bytes.
+// checkLimits accounts for one more row of size bytes and returns an error if that exceeds a limit.
 func (r *rowReader) checkLimits(size int) error {
 	if r.records >= r.limits.records {
-		return problemf("the query returns more than %d rows: add a filter, or use several ExternalAttributeSyncs", r.limits.records)
+		return problemf("the query returned more than %d rows: add a filter, or use several ExternalAttributeSyncs", r.limits.records)
 	}
 	if r.size += int64(size); r.size > r.limits.bytes {
 		return r.tooLargeError()
@@ -53,10 +53,10 @@ func (r *rowReader) checkLimits(size int) error {
 }
 
 func (r *rowReader) tooLargeError() error {
-	return problemf("the query returns more than %d bytes: select only the mapped columns", r.limits.bytes)
+	return problemf("the query returned more than %d bytes: select only the mapped columns", r.limits.bytes)
 }
 
-// addRow converts a row to a record. value returns the value of a column.
+// addRow builds a record by calling value for each column, then passes the record to r.take.
 func (r *rowReader) addRow(value func(column int) (any, error)) error {
 	record := make(source.Record, len(r.columns))
 	for i, column := range r.columns {
@@ -80,7 +80,7 @@ func parseText(raw []byte) (any, error) {
 	return string(raw), nil
 }
 
-// parseDecimal returns a number in its original notation. Other values, such as NaN, remain text.
+// parseDecimal returns raw as a json.Number to preserve its notation. Special values such as NaN are returned as strings.
 func parseDecimal(raw []byte) any {
 	if json.Valid(raw) {
 		return json.Number(raw)
@@ -88,7 +88,7 @@ func parseDecimal(raw []byte) any {
 	return string(raw)
 }
 
-// parseFloat returns a number, which is later formatted without an exponent. Infinity and NaN remain text.
+// parseFloat converts text to a float64 so that source.Text formats it without an exponent. Infinity and NaN are returned as strings.
 func parseFloat(text string) any {
 	f, err := strconv.ParseFloat(text, 64)
 	if err != nil || math.IsNaN(f) || math.IsInf(f, 0) {
@@ -97,7 +97,7 @@ func parseFloat(text string) any {
 	return f
 }
 
-// formatTime converts a time to RFC 3339 in UTC. Other values, such as infinity, are returned unchanged.
+// formatTime reformats text as an RFC 3339 timestamp in UTC. Values that do not match layout, such as infinity, are returned unchanged.
 func formatTime(layout, text string) any {
 	t, err := time.Parse(layout, text)
 	if err != nil {

@@ -32,8 +32,8 @@ const (
 
 // limits restricts the duration and size of a fetch.
 type limits struct {
-	// fetch and statement are the timeouts for a fetch and for its query. statement is shorter, so that the database itself cancels a slow
-	// query.
+	// fetch is the timeout for the whole fetch, and statement is the timeout for the query. The statement timeout is shorter so that the
+	// database cancels a slow query before Candor disconnects.
 	fetch, statement time.Duration
 	// records is the maximum number of records, and bytes is their maximum total size. received is the maximum number of bytes read from
 	// the server.
@@ -68,8 +68,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New returns the source that a spec defines, without connecting to the database. secret is the data from the credentials Secret. Errors
-// are of type *fault.Fault.
+// New creates a Source from spec. It does not connect to the database. secret is the data from the credentials Secret. Errors are of type
+// *fault.Fault.
 func New(options Options, spec *fleetmanagementv1alpha1.SQLSource, secret map[string][]byte) (*Source, error) {
 	if spec.Driver != postgresDriver && spec.Driver != mysqlDriver {
 		return nil, source.Invalid("source.sql.driver must be %s or %s", postgresDriver, mysqlDriver)
@@ -105,7 +105,7 @@ func open(driver, dsn string, roots *x509.CertPool) (database, error) {
 	return openMySQL(dsn, roots)
 }
 
-// Target returns the driver and the server addresses, for rate limiting.
+// Target returns the source's rate-limiting key, which consists of the driver name and the server addresses.
 func (s *Source) Target() string { return s.target }
 
 // Close does nothing, because each fetch closes its connection.

@@ -32,7 +32,7 @@ func guard(t *testing.T, options netguard.Options) *netguard.Guard {
 
 func tenant(t *testing.T) *netguard.Guard { return guard(t, netguard.Options{}) }
 
-// loopback returns a guard that allows loopback and private addresses because the test databases use them.
+// loopback returns a guard that allows the loopback and private addresses where the test databases run.
 func loopback(t *testing.T) *netguard.Guard {
 	return guard(t, netguard.Options{Allow: []string{"127.0.0.0/8", "::1/128", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"}})
 }
@@ -41,7 +41,7 @@ func spec(driver, query string) *fleetmanagementv1alpha1.SQLSource {
 	return &fleetmanagementv1alpha1.SQLSource{Driver: driver, Query: query}
 }
 
-// with returns the source for a DSN.
+// with creates a Source from dsn and a trivial query.
 func with(t *testing.T, g *netguard.Guard, driver, dsn string) (*Source, error) {
 	t.Helper()
 	return New(Options{Guard: g}, spec(driver, "SELECT 1"), map[string][]byte{"dsn": []byte(dsn)})
@@ -54,7 +54,7 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		unknownMy    = "the Secret's dsn key contains an unknown option"
 		files        = "which is not supported"
 		host         = "must contain the server's host"
-		networks     = "must contain the server in the form tcp(host:3306)"
+		networks     = "must contain the server address in the form tcp(host:3306)"
 		forbidden    = "which is not supported"
 	)
 	for name, test := range map[string]struct{ driver, dsn, target, want string }{
@@ -78,12 +78,12 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		"a zero byte":                      {"postgres", "host=db.example.com password=hunter2\x00", "", unreadablePG},
 		"an unknown option":                {"postgres", "postgres://u:p@db.example.com/x?hunter2=hunter2", "", unreadablePG},
 		"an invalid sslmode":               {"postgres", "postgres://u:p@db.example.com/x?sslmode=hunter2", "", unreadablePG},
-		"a client certificate in a file":   {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", "", "contains the option sslcert, " + files},
-		"a CA in a file":                   {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", "", "contains the option sslrootcert, " + files},
-		"a password file":                  {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", "", "contains the option passfile, " + files},
-		"a service":                        {"postgres", "host=db.example.com service=hunter2", "", "contains the option service, " + files},
+		"a client certificate in a file":   {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", "", "contains the sslcert option, " + files},
+		"a CA in a file":                   {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", "", "contains the sslrootcert option, " + files},
+		"a password file":                  {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", "", "contains the passfile option, " + files},
+		"a service":                        {"postgres", "host=db.example.com service=hunter2", "", "contains the service option, " + files},
 		"an escaped service":               {"postgres", "postgres://u:p@db.example.com/x?servic%65=hunter2", "", unreadablePG},
-		"a service file":                   {"postgres", "host=db.example.com servicefile = /tmp/hunter2", "", "contains the option servicefile, " + files},
+		"a service file":                   {"postgres", "host=db.example.com servicefile = /tmp/hunter2", "", "contains the servicefile option, " + files},
 		"replication":                      {"postgres", "postgres://u:hunter2@db.example.com/x?replication=database", "", unreadablePG},
 		"a socket":                         {"postgres", "host=/var/run/hunter2 user=u", "", host},
 		"a socket after a server":          {"postgres", "host=db.example.com,/var/run/hunter2 user=u", "", host},
@@ -93,10 +93,10 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		"a socket for MySQL":               {"mysql", "u:hunter2@unix(/run/mysqld/mysqld.sock)/inventory", "", networks},
 		"an unknown network":               {"mysql", "u:p@hunter2(db.example.com:3306)/inventory", "", networks},
 		"an unknown TLS configuration":     {"mysql", "u:p@tcp(db.example.com)/x?tls=hunter2", "", unreadableMy},
-		"local files, for MySQL":           {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", "", "contains the option allowAllFiles, " + forbidden},
-		"several statements":               {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", "", "contains the option multiStatements, " + forbidden},
-		"an option that the driver rejects with a panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", "", "contains the option strict, " + forbidden},
-		"compression":                          {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "contains the option compress, " + forbidden},
+		"local files, for MySQL":           {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", "", "contains the allowAllFiles option, " + forbidden},
+		"several statements":               {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", "", "contains the multiStatements option, " + forbidden},
+		"an option that the driver rejects with a panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", "", "contains the strict option, " + forbidden},
+		"compression":                          {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "contains the compress option, " + forbidden},
 		"an unknown option for MySQL":          {"mysql", "u:p@tcp(db.example.com)/x?hunter2=1", "", unknownMy},
 		"a password that looks like an option": {"mysql", "u:p/a?hunter2=x@tcp(db.example.com)", "", unknownMy},
 		"a private address":                    {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "the Secret's dsn key: destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private)"},

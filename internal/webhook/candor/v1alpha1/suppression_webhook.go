@@ -50,8 +50,8 @@ func (v suppressionValidator) ValidateDelete(context.Context, *candorv1alpha1.Su
 	return nil, nil
 }
 
-// warnings returns the warnings for a Suppression. If the OperatingPolicy cannot be read, it omits the warning about the maximum age, since
-// the Suppression's status also shows the expiration time.
+// warnings returns the admission warnings for s. If the OperatingPolicy cannot be read, the warning about the maximum age is skipped. Users
+// can still see the expiration time in the Suppression's status.
 func (v suppressionValidator) warnings(ctx context.Context, s *candorv1alpha1.Suppression) admission.Warnings {
 	var maxAge time.Duration
 	var operating candorv1alpha1.OperatingPolicy

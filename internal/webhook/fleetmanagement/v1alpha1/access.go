@@ -21,11 +21,12 @@ import (
 
 // Access checks user permissions.
 type Access interface {
-	// Create sends a SubjectAccessReview and stores the result in its status.
+	// Create submits a SubjectAccessReview and stores the result in the review's status.
 	Create(ctx context.Context, review client.Object, opts ...client.CreateOption) error
 }
 
-// targetAccess checks whether a user has permission to create the resources that a discovery creates in another namespace.
+// targetAccess authorizes discoveries that target another namespace. The requesting user must have permission to create the imported
+// resources in that namespace.
 type targetAccess[T client.Object] struct {
 	// resource is the plural name of the resources that the discovery creates.
 	resource string
@@ -34,8 +35,8 @@ type targetAccess[T client.Object] struct {
 	spec   func(T) any
 }
 
-// authorizer returns a function that rejects a discovery if the requesting user lacks permission in the target namespace, or if the
-// permission cannot be checked.
+// authorizer returns a check that rejects a discovery if the requesting user lacks permission in the target namespace. The check fails
+// closed. If o.Access is nil, authorizer returns nil.
 func (a targetAccess[T]) authorizer(o Options) authorize[T] {
 	if o.Access == nil {
 		return nil
@@ -57,13 +58,13 @@ func (a targetAccess[T]) authorizer(o Options) authorize[T] {
 		ctx, cancel := context.WithTimeout(ctx, authorizeTimeout)
 		defer cancel()
 		if err := o.Access.Create(ctx, review); err != nil {
-			return nil, checkFailed(fmt.Sprintf("whether %s has permission to create %s in the namespace %s", request.UserInfo.Username, a.resource, target), err)
+			return nil, checkFailed(fmt.Sprintf("whether %s has permission to create %s in namespace %s", request.UserInfo.Username, a.resource, target), err)
 		}
 		if review.Status.Allowed && !review.Status.Denied {
 			return nil, nil
 		}
 		return field.ErrorList{field.Forbidden(spec.Child("targetNamespace"), fmt.Sprintf(
-			"%s must have permission to create %s in the namespace %s: request a Role in that namespace, or remove targetNamespace",
+			"%s must have permission to create %s in namespace %s: request a Role in that namespace, or remove targetNamespace",
 			request.UserInfo.Username, a.resource, target))}, nil
 	}
 }

@@ -31,7 +31,7 @@ func (r *reviewer) Create(_ context.Context, o client.Object, _ ...client.Create
 }
 
 func TestTargetNamespaceRequiresPermission(t *testing.T) {
-	const rejected = "spec.targetNamespace: Forbidden: ann must have permission to create collectors in the namespace team-b"
+	const rejected = "spec.targetNamespace: Forbidden: ann must have permission to create collectors in namespace team-b"
 	discovery := collectorDiscovery("team-b", nil, nil)
 	labelled := collectorDiscovery("team-b", nil, nil)
 	labelled.Labels = map[string]string{"a": "b"}
@@ -46,7 +46,7 @@ func TestTargetNamespaceRequiresPermission(t *testing.T) {
 		"explicitly denied user":  {reviewer: reviewer{allowed: true, denied: true}, now: discovery, requests: 1, want: rejected},
 		"failed check": {
 			reviewer: reviewer{allowed: true, err: errors.New("no authorizer")}, now: discovery, requests: 1,
-			want: "Internal error occurred: cannot check whether ann has permission to create collectors in the namespace team-b, try again: no authorizer",
+			want: "Internal error occurred: cannot check whether ann has permission to create collectors in namespace team-b, try again: no authorizer",
 		},
 		"no target namespace":         {now: collectorDiscovery("", nil, nil)},
 		"own namespace as the target": {now: collectorDiscovery("team-a", nil, nil)},

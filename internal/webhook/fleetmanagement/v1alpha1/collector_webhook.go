@@ -20,7 +20,8 @@ import (
 
 // CollectorIDs finds Collectors by their ID.
 type CollectorIDs interface {
-	// Taken returns the namespace and name of another Collector in this cluster with the same spec.id as c, or an empty string.
+	// Taken looks for another Collector in this cluster that has the same spec.id as c. It returns that Collector's namespace and name, or
+	// "" if there is none.
 	Taken(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (by string, err error)
 }
 
@@ -48,8 +49,8 @@ func collectorValidator(o Options) validator[*fleetmanagementv1alpha1.Collector]
 	return v
 }
 
-// checkID returns a warning if another Collector has the same ID. This is not an error, because both Collectors exist for a short time when
-// a user moves a Collector to another namespace.
+// checkID returns a warning if another Collector has the same ID as c. Duplicates are allowed because they occur briefly when a user moves
+// a Collector to another namespace.
 func checkID(ctx context.Context, c *fleetmanagementv1alpha1.Collector, ids CollectorIDs) []string {
 	by, err := ids.Taken(ctx, c)
 	switch {
@@ -59,5 +60,5 @@ func checkID(ctx context.Context, c *fleetmanagementv1alpha1.Collector, ids Coll
 	case by == "":
 		return nil
 	}
-	return []string{fmt.Sprintf("spec.id: the older Collector %s has the same ID, so this Collector has no effect: delete one of the two", by)}
+	return []string{fmt.Sprintf("spec.id: the older Collector %s has the same ID, so this Collector has no effect: delete one of the two Collectors", by)}
 }

@@ -16,19 +16,19 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
 )
 
-// remoteTimeout is the timeout for validation by Fleet Management, including the wait for the rate limiter. The API server waits 5 seconds
-// for the webhook.
+// remoteTimeout is the timeout for validation by Fleet Management, including the wait for the rate limiter. It must stay below the
+// webhook's 5-second timeout.
 const remoteTimeout = 2 * time.Second
 
-// Checker validates Pipelines in Fleet Management.
+// Checker sends Pipelines to Fleet Management for validation.
 type Checker interface {
-	// Check returns a Terminal fault with the reason ValidationError if Fleet Management rejects a Pipeline. Any other error means that the
-	// Pipeline could not be validated. Check does not store the Pipeline in Fleet Management.
+	// Check validates p without storing it in Fleet Management. If p is rejected, Check returns a Terminal fault with the reason
+	// ValidationError. Any other error means that the validation could not be completed.
 	Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error
 }
 
-// validateRemotely sends a Pipeline to Fleet Management for validation when it is created, or when an update changes the resulting
-// pipeline. If there is no response, it accepts the Pipeline with a warning.
+// validateRemotely sends p to Fleet Management for validation. It skips mirrors, as well as updates that leave the resulting pipeline
+// unchanged. If the validation cannot be completed, p is accepted with a warning.
 func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, o Options) ([]string, field.ErrorList) {
 	if o.Checker == nil || pipelines.IsMirror(p) || old != nil && hashOf(old) == hashOf(p) {
 		return nil, nil
@@ -49,12 +49,12 @@ func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipel
 	return []string{path.String() + ": " + message}, nil
 }
 
-// hashOf returns a hash of the pipeline that is sent to Fleet Management.
+// hashOf returns a hash of the pipeline that would be sent to Fleet Management for p.
 func hashOf(p *fleetmanagementv1alpha1.Pipeline) string {
 	return pipelines.Hash(pipelines.Desired(p, nameOf(p)))
 }
 
-// messageOf returns the Fleet Management message in err, or the full error text if there is none.
+// messageOf extracts Fleet Management's message from err, falling back to the full error text.
 func messageOf(err error) string {
 	if e := (*client.Error)(nil); errors.As(err, &e) && e.Message != "" {
 		return e.Message

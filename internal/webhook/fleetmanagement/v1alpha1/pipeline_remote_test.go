@@ -19,10 +19,10 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// checker returns the same result for every Pipeline.
+// checker is a fake Checker that returns the same result for every Pipeline.
 type checker struct {
 	err error
-	// hangs means that Check does not return until ctx is canceled.
+	// hangs makes Check block until its context is canceled.
 	hangs    bool
 	requests int
 }

@@ -20,10 +20,10 @@ import (
 // +kubebuilder:webhook:path=/validate-fleetmanagement-grafana-com-v1alpha1-pipeline,mutating=false,failurePolicy=fail,sideEffects=None,timeoutSeconds=5,groups=fleetmanagement.grafana.com,resources=pipelines,verbs=create,versions=v1alpha1,name=vpipeline-v1alpha1.fleetmanagement.grafana.com,admissionReviewVersions=v1
 // +kubebuilder:webhook:path=/validate-fleetmanagement-grafana-com-v1alpha1-pipeline,mutating=false,failurePolicy=fail,sideEffects=None,timeoutSeconds=5,groups=fleetmanagement.grafana.com,resources=pipelines,verbs=update,versions=v1alpha1,name=vpipeline-update.fleetmanagement.grafana.com,admissionReviewVersions=v1,patch=`{"matchConditions":[{"name":"not-being-deleted","expression":"!has(object.metadata.deletionTimestamp)"}]}`
 
-// Names finds Pipelines by their name in Fleet Management.
+// Names looks up Pipeline resources by their Fleet Management name.
 type Names interface {
-	// Taken returns the namespace and name of another Pipeline in this cluster that uses the same name in Fleet Management as p, or an
-	// empty string.
+	// Taken looks for another Pipeline in this cluster that has the same Fleet Management name as p. It returns that Pipeline's namespace
+	// and name, or "" if there is none.
 	Taken(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (by string, err error)
 }
 
@@ -48,8 +48,8 @@ func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 	}
 }
 
-// checkName rejects a Pipeline that uses the same name as another Pipeline. Mirrors are always allowed. If the names cannot be listed, the
-// controller reports the conflict later. names can be nil.
+// checkName rejects p if another Pipeline already uses its Fleet Management name. The check is skipped if p is a mirror or names is nil. If
+// the lookup fails, p is accepted, and the controller reports any conflict later.
 func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, names Names) field.ErrorList {
 	if names == nil || pipelines.IsMirror(p) || old != nil && sameName(old, p) && !pipelines.IsMirror(old) {
 		return nil
@@ -63,7 +63,7 @@ func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, na
 		return nil
 	}
 	return field.ErrorList{field.Invalid(field.NewPath("spec", "name"), nameOf(p),
-		fmt.Sprintf("the Pipeline %s uses this name in Fleet Management: choose a different name", by))}
+		fmt.Sprintf("Pipeline %s already uses this name in Fleet Management: choose a different name", by))}
 }
 
 func sameName(a, b *fleetmanagementv1alpha1.Pipeline) bool {

@@ -25,15 +25,15 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// authorizeTimeout is the timeout for each TenantPolicy or permission check. The API server waits 5 seconds for the webhook.
+// authorizeTimeout is the timeout for each TenantPolicy or permission check. It must stay below the webhook's 5-second timeout.
 const authorizeTimeout = 2 * time.Second
 
-// namespacePollInterval is the interval at which the cache is checked for a new namespace.
+// namespacePollInterval is how often rulesFor checks whether a new namespace has reached the cache.
 const namespacePollInterval = 50 * time.Millisecond
 
 // Tenancy provides the rules that TenantPolicies define.
 type Tenancy interface {
-	// RulesFor returns the rules for requests from a user in a namespace.
+	// RulesFor returns the rules that apply when user makes a request in namespace.
 	RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error)
 }
 
@@ -41,13 +41,14 @@ type Tenancy interface {
 type tenantRule[T client.Object] struct {
 	// relevant returns the parts of an object that the rule checks. Updates that do not change these parts are allowed.
 	relevant func(T) any
-	// target returns an additional namespace whose policies apply, or an empty string. It can be nil.
+	// target, if set, returns a second namespace whose policies also apply, or "" if there is none.
 	target func(T) string
 	// check returns any rule violations. old is nil for a new object.
 	check func(old, now T, rules tenant.Rules) field.ErrorList
 }
 
-// authorizer returns a function that rejects an object if TenantPolicies do not allow it or cannot be read.
+// authorizer returns a check that rejects objects that violate a TenantPolicy. If the policies cannot be read, the check fails closed. If
+// o.Tenancy is nil, authorizer returns nil.
 func (r tenantRule[T]) authorizer(o Options) authorize[T] {
 	if o.Tenancy == nil {
 		return nil
@@ -73,7 +74,7 @@ func (r tenantRule[T]) authorizer(o Options) authorize[T] {
 		for _, namespace := range namespaces {
 			rules, err := rulesFor(ctx, o.Tenancy, user, namespace)
 			if err != nil {
-				return nil, checkFailed("the TenantPolicies for the namespace "+namespace, err)
+				return nil, checkFailed("the TenantPolicies for namespace "+namespace, err)
 			}
 			if errs := r.violations(old, now, rules); len(errs) > 0 {
 				return errs, nil
@@ -83,8 +84,8 @@ func (r tenantRule[T]) authorizer(o Options) authorize[T] {
 	}
 }
 
-// rulesFor returns the rules for requests from a user in a namespace. It waits until the cache contains the namespace because users often
-// create a namespace together with its resources.
+// rulesFor calls tenancy.RulesFor, retrying until namespace appears in the cache or ctx is done. Users often create a namespace together
+// with its resources, so the cache may not have caught up yet.
 func rulesFor(ctx context.Context, tenancy Tenancy, user tenant.User, namespace string) (rules tenant.Rules, err error) {
 	_ = wait.PollUntilContextCancel(ctx, namespacePollInterval, true, func(ctx context.Context) (bool, error) {
 		rules, err = tenancy.RulesFor(ctx, user, namespace)
@@ -127,8 +128,8 @@ func checkAttributeSelector(s fleetmanagementv1alpha1.PolicySelector, rules tena
 	return append(checkSelector(path, s.Matchers, s.CollectorIDs, rules), forbidden(path, rules.CheckUnknownCollectors())...)
 }
 
-// pipelineTenancy checks a Pipeline's matchers. It also checks whether the Pipeline refers to an existing pipeline in Fleet Management,
-// whose matchers are unknown during admission, and whether a mirror is becoming a managed Pipeline.
+// pipelineTenancy checks a Pipeline's matchers. An additional check applies if the Pipeline starts referring to an existing pipeline or
+// stops being a mirror. In those cases, the existing pipeline's matchers are unknown during admission.
 var pipelineTenancy = tenantRule[*fleetmanagementv1alpha1.Pipeline]{
 	relevant: func(p *fleetmanagementv1alpha1.Pipeline) any { return []any{p.Spec, existingPipeline(p)} },
 	check: func(old, now *fleetmanagementv1alpha1.Pipeline, rules tenant.Rules) field.ErrorList {
@@ -141,7 +142,8 @@ var pipelineTenancy = tenantRule[*fleetmanagementv1alpha1.Pipeline]{
 	},
 }
 
-// existingPipeline returns the properties of a Pipeline that select an existing pipeline to mirror or adopt, or nil.
+// existingPipeline returns the settings that determine which existing pipeline p mirrors or adopts. If p does not refer to an existing
+// pipeline, it returns nil.
 func existingPipeline(p *fleetmanagementv1alpha1.Pipeline) []string {
 	mirror, adopts := pipelines.IsMirror(p), p.Spec.AdoptionPolicy == fleetmanagementv1alpha1.AdoptIfUnmanaged
 	id, scope := p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID], p.Annotations[fleetmanagementv1alpha1.AnnotationNameScope]
@@ -175,8 +177,8 @@ var collectorTenancy = tenantRule[*fleetmanagementv1alpha1.Collector]{
 	},
 }
 
-// checkCollector returns the reason the rules do not allow a collector, or an empty string. It uses the attributes in the status, which
-// users cannot change in the same request. If the collector is not registered yet, only its ID is known.
+// checkCollector returns the reason why rules forbid the collector, or "" if it is allowed. The attributes are read from the status,
+// because users cannot change the status in the same request. If the collector is not registered yet, only its ID is known.
 func checkCollector(old, now *fleetmanagementv1alpha1.Collector, rules tenant.Rules) string {
 	switch {
 	case old != nil && old.Status.Registered:
@@ -188,8 +190,8 @@ func checkCollector(old, now *fleetmanagementv1alpha1.Collector, rules tenant.Ru
 	}
 }
 
-// valueWithoutCandor returns the value that an attribute would have without Candor. Remote attributes take precedence over local ones,
-// except for reserved attributes.
+// valueWithoutCandor returns the value that the attribute named key would have if Candor had not set it. A remote attribute takes
+// precedence over a local one unless key is reserved.
 func valueWithoutCandor(status fleetmanagementv1alpha1.CollectorStatus, key string) string {
 	if strings.HasPrefix(key, attributes.ReservedPrefix) {
 		return status.LocalAttributes[key]
@@ -205,7 +207,7 @@ func valueWithoutCandor(status fleetmanagementv1alpha1.CollectorStatus, key stri
 	return status.LocalAttributes[key]
 }
 
-// policyTenancy and syncTenancy also check unchanged attributes because a changed selector can apply them to other collectors.
+// policyTenancy and syncTenancy check all attributes, even unchanged ones, because a new selector can apply them to different collectors.
 var policyTenancy = tenantRule[*fleetmanagementv1alpha1.RemoteAttributePolicy]{
 	relevant: func(p *fleetmanagementv1alpha1.RemoteAttributePolicy) any { return p.Spec },
 	check: func(_, now *fleetmanagementv1alpha1.RemoteAttributePolicy, rules tenant.Rules) field.ErrorList {
@@ -240,7 +242,7 @@ var collectorDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.CollectorDis
 	},
 }
 
-// pipelineDiscoveryTenancy rejects any PipelineDiscovery from a tenant because it would list every pipeline in the stack.
+// pipelineDiscoveryTenancy forbids tenants from using PipelineDiscoveries, which list every pipeline in the stack.
 var pipelineDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.PipelineDiscovery]{
 	relevant: func(d *fleetmanagementv1alpha1.PipelineDiscovery) any { return d.Spec },
 	target:   func(d *fleetmanagementv1alpha1.PipelineDiscovery) string { return d.Spec.TargetNamespace },

@@ -26,7 +26,7 @@ import (
 
 const operator = "system:serviceaccount:candor:manager"
 
-// policies implements Tenancy for namespaces without labels.
+// policies is a fake Tenancy that treats every namespace as unlabeled.
 type policies struct {
 	all []tenant.Policy
 	err error
@@ -45,8 +45,8 @@ func (p *policies) RulesFor(_ context.Context, user tenant.User, namespace strin
 	return tenant.ForUser(p.all, user, nil), p.err
 }
 
-// tenancy returns a TenantPolicy for ann and all service accounts. It requires team="a", and allows the region attribute and collectors
-// whose ID starts with "a".
+// tenancy returns a Tenancy with a single policy, which applies to the user ann and to all service accounts. The policy requires the
+// matcher team="a". It allows setting the region attribute on non-Windows collectors whose ID starts with "a".
 func tenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicySpec)) *policies {
 	t.Helper()
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
@@ -64,7 +64,7 @@ func tenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicy
 	return &policies{all: []tenant.Policy{compiled}}
 }
 
-// requestFrom returns a context that carries an admission request from a user.
+// requestFrom returns a context that carries an admission request from the named user.
 func requestFrom(t *testing.T, name string, groups ...string) context.Context {
 	t.Helper()
 	return admission.NewContextWithRequest(t.Context(), admission.Request{AdmissionRequest: admissionv1.AdmissionRequest{
@@ -129,7 +129,7 @@ func registered(c *fleetmanagementv1alpha1.Collector, os string) *fleetmanagemen
 	return c
 }
 
-// validating returns a function that validates an object of any kind.
+// validating binds v to old and now, so that one test table can hold cases for different kinds.
 func validating[T client.Object](v func(Options) validator[T], old, now T) func(context.Context, Options) error {
 	return func(ctx context.Context, o Options) error { return validate(ctx, v(o), old, now) }
 }
@@ -216,7 +216,7 @@ func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
 		g := NewWithT(t)
 		err := validate(requestFrom(t, "bob"), pipelineValidator(Options{Tenancy: &policies{err: errors.New("no cache")}}), nil, now)
 		g.Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
-		g.Expect(err).To(MatchError("Internal error occurred: cannot check the TenantPolicies for the namespace team-a, try again: no cache"))
+		g.Expect(err).To(MatchError("Internal error occurred: cannot check the TenantPolicies for namespace team-a, try again: no cache"))
 	})
 	t.Run("request without a user", func(t *testing.T) {
 		g := NewWithT(t)

@@ -22,15 +22,16 @@ import (
 // Options configures the webhooks.
 type Options struct {
 	validation.Options
-	// ControllerOff means that the controller for this kind is disabled. The webhook then returns a warning for each request.
+	// ControllerOff is true if the controller for this kind is disabled. The webhook then returns a warning for each request.
 	ControllerOff bool
-	// Names finds Pipelines with the same name. If it is nil, names are not checked.
+	// Names detects duplicate pipeline names. If it is nil, names are not checked.
 	Names Names
-	// Checker validates Pipelines in Fleet Management. If it is nil, remote validation is skipped.
+	// Checker sends Pipelines to Fleet Management for validation. If it is nil, remote validation is skipped.
 	Checker Checker
-	// Enforce rejects Pipelines that Fleet Management rejects. By default, users get a warning.
+	// Enforce controls whether the webhook rejects Pipelines that fail remote validation. If it is false, the webhook only returns a
+	// warning.
 	Enforce bool
-	// CollectorIDs finds Collectors with the same ID. If it is nil, IDs are not checked.
+	// CollectorIDs detects duplicate collector IDs. If it is nil, IDs are not checked.
 	CollectorIDs CollectorIDs
 	// Tenancy provides the rules that TenantPolicies define. If it is nil, TenantPolicies are not enforced.
 	Tenancy Tenancy
@@ -40,19 +41,19 @@ type Options struct {
 	Access Access
 }
 
-// authorize returns the reasons the requesting user must not create or update an object. old is nil for a new object. An error means that
-// the check could not be completed.
+// authorize checks whether the requesting user may create or update an object, and returns any violations. old is nil for a new object. A
+// non-nil error means that the check could not be completed.
 type authorize[T client.Object] func(ctx context.Context, old, now T) (field.ErrorList, error)
 
 // validator implements admission.Validator for a kind. In all functions, old is nil for a new object.
 type validator[T client.Object] struct {
 	kind          string
 	controllerOff bool
-	// validate checks the object itself. The checks below run only if it is valid.
+	// validate checks the object itself. The checks below run only if this one passes.
 	validate func(old, now T) ([]string, field.ErrorList)
-	// authorize lists the authorization checks in the order they run. Elements can be nil.
+	// authorize lists the authorization checks in the order they run. Nil entries are skipped.
 	authorize []authorize[T]
-	// validateExternal compares the object with other resources or with Fleet Management. It can be nil.
+	// validateExternal, if set, checks the object against other resources or against Fleet Management.
 	validateExternal func(ctx context.Context, old, now T) ([]string, field.ErrorList)
 }
 
@@ -96,7 +97,7 @@ func (v validator[T]) check(ctx context.Context, old, now T) (admission.Warnings
 	return v.response(now, warnings, errs)
 }
 
-// isNew reports whether there is no previous version of an object.
+// isNew reports whether old is nil, which means that the object is being created.
 func isNew[T client.Object](old T) bool {
 	var none T
 	return any(old) == any(none)

@@ -15,7 +15,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-// lookup returns the same result for every object.
+// lookup is a fake Names or CollectorIDs that returns the same result for every object.
 type lookup[T any] struct {
 	by  string
 	err error
@@ -46,7 +46,7 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 		want     string
 	}{
 		"unique name":       {names: names{}, pipeline: pipeline("loki.echo \"a\" { }")},
-		"name in use":       {names: names{by: "team-b/logs"}, pipeline: pipeline("loki.echo \"a\" { }"), want: `Pipeline.fleetmanagement.grafana.com "logs" is invalid: spec.name: Invalid value: "logs": the Pipeline team-b/logs uses this name in Fleet Management: choose a different name`},
+		"name in use":       {names: names{by: "team-b/logs"}, pipeline: pipeline("loki.echo \"a\" { }"), want: `Pipeline.fleetmanagement.grafana.com "logs" is invalid: spec.name: Invalid value: "logs": Pipeline team-b/logs already uses this name in Fleet Management: choose a different name`},
 		"unavailable cache": {names: names{by: "team-b/logs", err: errors.New("the cache is not ready")}, pipeline: pipeline("loki.echo \"a\" { }")},
 		"mirror":            {names: names{by: "team-b/logs"}, pipeline: mirror},
 		"disabled check":    {pipeline: pipeline("loki.echo \"a\" { }")},
@@ -70,12 +70,12 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 		g.Expect(warnings).To(BeEmpty(), "the name did not change")
 		after.Spec.Name = "other"
 		_, err = v.ValidateUpdate(t.Context(), before, after)
-		g.Expect(err).To(MatchError(ContainSubstring("the Pipeline team-b/logs uses this name in Fleet Management")))
+		g.Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs already uses this name in Fleet Management")))
 	})
 	t.Run("rejects a mirror that becomes managed while another Pipeline manages the pipeline", func(t *testing.T) {
 		v, managed := pipelineValidator(Options{Names: names{by: "team-b/logs"}}), pipeline("loki.echo \"a\" { }")
 		_, err := v.ValidateUpdate(t.Context(), mirror, managed)
-		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("the Pipeline team-b/logs uses this name in Fleet Management")))
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs already uses this name in Fleet Management")))
 	})
 }
 
@@ -86,7 +86,7 @@ func TestDuplicateCollectorIDsCauseAWarning(t *testing.T) {
 		want []string
 	}{
 		"unique ID":         {ids: ids{}},
-		"duplicate ID":      {ids: ids{by: "team-b/edge"}, want: []string{"spec.id: the older Collector team-b/edge has the same ID, so this Collector has no effect: delete one of the two"}},
+		"duplicate ID":      {ids: ids{by: "team-b/edge"}, want: []string{"spec.id: the older Collector team-b/edge has the same ID, so this Collector has no effect: delete one of the two Collectors"}},
 		"unavailable cache": {ids: ids{by: "team-b/edge", err: errors.New("the cache is not ready")}},
 		"disabled check":    {},
 	} {

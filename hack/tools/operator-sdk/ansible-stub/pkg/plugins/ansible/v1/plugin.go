@@ -1,4 +1,4 @@
-// Package v1 replaces operator-sdk's Ansible plugin. Candor does not need the plugin, and some module proxies do not have it.
+// Package v1 is a stub for operator-sdk's Ansible plugin. Candor does not need the real plugin, and some module proxies do not serve it.
 package v1
 
 import (
