@@ -117,6 +117,7 @@ func (o *options) completeFinding(cmd *cobra.Command, args []string, prefix stri
 }
 
 func getFinding(ctx context.Context, c client.Client, namespace, name string) (*candorv1alpha1.Finding, error) {
+	name = strings.TrimPrefix(name, "finding.candor.dev/") // as printed by kubectl get -o name
 	var f candorv1alpha1.Finding
 	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &f)
 	if apierrors.IsNotFound(err) {
@@ -156,7 +157,7 @@ func withHint(err error) error {
 
 func describeNamespace(namespace string) string {
 	if namespace == "" {
-		return "all namespaces"
+		return "the cluster"
 	}
 	return "namespace " + namespace
 }

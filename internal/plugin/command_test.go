@@ -56,8 +56,8 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 		}
 	}
 
-	g.Expect(run("top", "-A")).To(HavePrefix("No open, unsuppressed Findings in all namespaces. If you expect Findings, check that a SignalPolicy exists"))
-	g.Expect(run("cve", xz, "-A")).To(And(ContainSubstring("Trivy Operator is not installed"), ContainSubstring(xz+" was not found in all namespaces.")))
+	g.Expect(run("top", "-A")).To(HavePrefix("No open, unsuppressed Findings in the cluster. If you expect Findings, check that a SignalPolicy exists"))
+	g.Expect(run("cve", xz, "-A")).To(And(ContainSubstring("Trivy Operator is not installed"), ContainSubstring(xz+" was not found in the cluster.")))
 
 	g.Expect(cluster.InstallTrivyCRDs(ctx, "vulnerabilityreports")).To(Succeed())
 	f := showing("trivy", 30, "CVE-1")
@@ -92,7 +92,7 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	))
 
 	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no +No SignalPolicy in this namespace defines a notification sink\.`)))
-	g.Expect(run("why", "web", "-n=team-a", "--as=dev")).To(ContainSubstring("you do not have permission to read Events, Suppressions, the OperatingPolicy."))
+	g.Expect(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev")).To(ContainSubstring("you do not have permission to read Events, Suppressions, the OperatingPolicy."))
 	g.Expect(run("why", "web")).To(Equal("error: namespace default has no Finding web. To search all namespaces, run: kubectl get findings -A"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
 
