@@ -21,11 +21,11 @@ import (
 	"github.com/candor-dev/candor/test/llama"
 )
 
-// The model is too small to follow Candor's instructions, so llama.cpp replaces the prompt with one of these templates. The first two make
-// the model repeat an example. The third makes it write until it reaches the token limit.
+// The model is too small to follow Candor's instructions reliably, so these chat templates replace the prompt. They make the model repeat
+// an example, repeat a greeting in plain text, or write a story until it reaches the token limit.
 const (
 	hypothesesTemplate = `Example: {"hypotheses":[{"cause":"An old package","confidence":80,"rationale":"It is old","recommendedAction":"Notify"}]}` + "\nExample: "
-	otherTemplate      = `Example: {"answer":"It is old"}` + "\nExample: "
+	greetingTemplate   = "{% for i in range(4) %}<|im_start|>assistant\nHello<|im_end|>\n{% endfor %}<|im_start|>assistant\n"
 	storyTemplate      = "<|im_start|>user\nWrite a long story<|im_end|>\n<|im_start|>assistant\n"
 )
 
@@ -107,7 +107,7 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		Expect(t.finding(ctx, "web")().Status.Conditions).To(ContainElement(HaveField("Message", ContainSubstring(message))))
 		Expect(counter.Stats().Calls).To(Equal(calls))
 	},
-		Entry("a response in another format", 512, otherTemplate, candorv1alpha1.StructuredOutputJSONObject, 2, "InvalidOutput: "),
+		Entry("a response in another format", 512, greetingTemplate, candorv1alpha1.StructuredOutputNone, 2, "InvalidOutput: "),
 		Entry("a response that reaches the token limit", 512, storyTemplate, candorv1alpha1.StructuredOutputNone, 2, "Truncated: the response was truncated after 128 tokens"),
 		Entry("a request that exceeds the context size", 256, "", candorv1alpha1.StructuredOutputJSONSchema, 1, "exceeds the available context size"),
 	)
