@@ -18,17 +18,33 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// publishScores returns a step that simulates the given number of daily EPSS updates. After each update, the step waits until Candor has
-// reprocessed all reports.
+const updatedReports = `candor_reports_ingested_total{provider="trivy",result="updated"`
+
+// publishScores returns a step that publishes new EPSS scores for each of the given number of days. The step fails if Candor creates an
+// Explanation, which every LLM request requires, or if the number of writes differs from the number of changed percentiles.
 func (b *bench) publishScores(days int) func(context.Context) error {
 	return func(ctx context.Context) error {
+		start, err := b.served(ctx)
+		if err != nil {
+			return err
+		}
+		changes := 0
 		for range days {
+			previous := scores(b.scoreFiles)
 			b.scoreFiles++
+			current := scores(b.scoreFiles)
+			changed := 0
+			for i := range b.size.reports {
+				if b.roundedPercentile(i, previous) != b.roundedPercentile(i, current) {
+					changed++
+				}
+			}
+			changes += changed
 			name := fmt.Sprintf("epss-%d.csv", b.scoreFiles)
-			if err := os.WriteFile(filepath.Join(b.folder, name), scores(uint64(b.scoreFiles)), 0o600); err != nil {
+			if err := os.WriteFile(filepath.Join(b.folder, name), formatScores(current), 0o600); err != nil {
 				return fmt.Errorf("writing EPSS scores: %w", err)
 			}
-			before, err := b.manager.metric(ctx, "candor_reports_ingested_total{")
+			before, err := b.manager.metric(ctx, updatedReports)
 			if err != nil {
 				return err
 			}
@@ -38,21 +54,57 @@ func (b *bench) publishScores(days int) func(context.Context) error {
 			if err := b.cluster.Client.Patch(ctx, policy, patch); err != nil {
 				return fmt.Errorf("updating the OperatingPolicy: %w", err)
 			}
-			if err := b.manager.await(ctx, "candor_reports_ingested_total{", before+float64(b.size.reports)); err != nil {
+			if err := b.manager.await(ctx, updatedReports, before+float64(changed)); err != nil {
 				return err
 			}
+		}
+		end, err := b.served(ctx)
+		if err != nil {
+			return err
+		}
+		served := end.since(start)
+		if writes := served.writes("findings"); writes != float64(changes) || served["POST explanations"] > 0 {
+			return fmt.Errorf("expected %d writes to Findings and no new Explanations, got %s", changes, served)
 		}
 		return nil
 	}
 }
 
-// scores generates the EPSS CSV file for the given day. Each CVE's percentile stays within half a percentage point of a fixed average.
-func scores(day uint64) []byte {
-	average, change := rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(1, day))
+// roundedPercentile returns the EPSS percentile that Candor should store in the Finding for a report.
+func (b *bench) roundedPercentile(report int, percentiles []float64) float64 {
+	highest := 0.0
+	for n := range b.size.entries {
+		if n%6 < 2 { // CRITICAL or HIGH
+			highest = max(highest, percentiles[(report*7+n)%maxCVE])
+		}
+	}
+	for _, step := range []float64{99, 95, 90} {
+		if highest*100 >= step {
+			return step
+		}
+	}
+	return 0
+}
+
+// scores returns the percentile of each vulnerability on the given day, or zeros for day 0. A percentile varies by up to half a percentage
+// point around its average.
+func scores(day int) []float64 {
+	percentiles := make([]float64, maxCVE)
+	if day == 0 {
+		return percentiles
+	}
+	average, change := rand.New(rand.NewPCG(1, 1)), rand.New(rand.NewPCG(1, uint64(day)))
+	for i := range percentiles {
+		percentiles[i] = min(max(average.Float64()+0.01*(change.Float64()-0.5), 0), 1)
+	}
+	return percentiles
+}
+
+func formatScores(percentiles []float64) []byte {
 	var file bytes.Buffer
 	fmt.Fprintf(&file, "#model_version:v2026.06.15,score_date:%s\ncve,epss,percentile\n", time.Now().UTC().Format(time.RFC3339))
-	for i := range maxCVE {
-		fmt.Fprintf(&file, "%s,0.5,%.5f\n", cveID(i), min(max(average.Float64()+0.01*(change.Float64()-0.5), 0), 1))
+	for i, percentile := range percentiles {
+		fmt.Fprintf(&file, "%s,0.5,%v\n", cveID(i), percentile)
 	}
 	return file.Bytes()
 }
