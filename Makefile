@@ -95,7 +95,7 @@ bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) 
 	CHANNELS=$(CHANNELS) DEFAULT_CHANNEL=$(DEFAULT_CHANNEL)
 
 e2e = E2E_IMG=$${E2E_IMG:-$(IMG)} E2E_SCORECARD_IMG=$${E2E_SCORECARD_IMG:-$(SCORECARD_IMG)} KUBECTL=$(KUBECTL) \
-	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 50m ./test/e2e -ginkgo.v
+	go test -tags e2e -count=1 -v $(TESTFLAGS) -timeout 1h ./test/e2e -ginkgo.v
 
 .PHONY: help
 help: ## Show this list

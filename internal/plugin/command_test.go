@@ -78,7 +78,8 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	f.Status = status
 	g.Expect(cluster.Client.Status().Update(ctx, &f)).To(Succeed())
 
-	g.Expect(run("top")).To(Equal("No open, unsuppressed Findings in namespace default. To search all namespaces, add -A.\n"))
+	g.Expect(run("top")).To(Equal("No open, unsuppressed Findings in namespace default. To search all namespaces, add -A.\n" +
+		"Exploit information may be incomplete. The OperatingPolicy does not exist or could not be read.\n"))
 	g.Expect(run("top", "-A")).To(MatchRegexp(`SEVERITY +NAMESPACE.*\nCRITICAL +team-a +Deployment/web +web +2 high`))
 	g.Expect(run("top", "-A")).To(HaveSuffix("\nExploit information may be incomplete. The OperatingPolicy does not exist or could not be read.\n"))
 	g.Expect(run("top", "-n=team-a", "-o=json")).To(ContainSubstring(`"finding": "web"`))
