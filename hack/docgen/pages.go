@@ -86,7 +86,7 @@ func rbacPage() (string, error) {
 
 func apiPage() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
-	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also covers the fields of standard Kubernetes types. `[]` stands for each item of a list.\n"
+	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also covers the fields of standard Kubernetes types. `[]` represents each item of a list.\n"
 	for _, file := range files {
 		var crd schema
 		if err := read(file, &crd); err != nil {
