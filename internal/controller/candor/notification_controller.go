@@ -108,18 +108,24 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 	}
 	status, now := notify.StatusOf(&policy, key.Sink), r.Clock.Now()
 	messages, wait := target.DueMessages(findings.Items, now)
+	// Store what the sink knows before sending anything. The only copy might be status.previousState, which the next change overwrites.
+	for _, message := range messages {
+		if err := r.storeNotifiedStates(ctx, key, message.PreviousStates()); err != nil {
+			return ctrl.Result{}, err
+		}
+	}
 	if next, ok := scheduled.(scheduledRetry); ok && now.Before(next.at) && next.generation == policy.Generation && len(status.Conditions) > 0 {
 		r.retries.Store(key, next)
-		return ctrl.Result{RequeueAfter: next.at.Sub(now)}, r.storeUndelivered(ctx, key, messages)
+		return ctrl.Result{RequeueAfter: next.at.Sub(now)}, nil
 	}
 
 	destination, err := r.Sinks.Resolve(ctx, key.Namespace, target.Sink)
 	if err == nil {
 		err = r.deliver(ctx, key, destination, messages, &status)
 	}
-	var failure *SinkError
-	if err != nil && !errors.As(err, &failure) {
-		return ctrl.Result{}, err
+	failure, isSinkError := errors.AsType[*SinkError](err)
+	if err != nil && !isSinkError {
+		return ctrl.Result{}, errors.Join(err, r.updatePolicy(ctx, &policy, status)) // some messages may have been delivered
 	}
 	ready := readyCondition(target.Sink, status, failure)
 	ready.LastTransitionTime = metav1.NewTime(now)
@@ -131,26 +137,16 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 			wait = min(wait, maxShortRetryDelay)
 		}
 		r.retries.Store(key, scheduledRetry{now.Add(wait), policy.Generation})
-		err = r.storeUndelivered(ctx, key, messages)
 	}
-	if failure == nil || failure.IsRejection {
-		err = errors.Join(err, r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings.Items, messages)))
-	}
-	if err := errors.Join(err, r.updatePolicy(ctx, &policy, status)); err != nil {
+	if err := r.updatePolicy(ctx, &policy, status); err != nil {
 		return ctrl.Result{}, err
 	}
-	return ctrl.Result{RequeueAfter: wait}, nil
-}
-
-// storeUndelivered persists the last delivered state of each Finding in messages. Otherwise, the only copy of that state might be
-// status.previousState, which is overwritten when the Finding next changes.
-func (r *NotificationReconciler) storeUndelivered(ctx context.Context, key SinkKey, messages []notify.Message) error {
-	for _, message := range messages {
-		if err := r.storeNotifiedStates(ctx, key, message.Events); err != nil {
-			return err
+	if failure == nil || failure.IsRejection {
+		if err := r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings.Items, messages)); err != nil {
+			return ctrl.Result{}, err
 		}
 	}
-	return nil
+	return ctrl.Result{RequeueAfter: wait}, nil
 }
 
 // deliver sends messages in order and stops if the sink fails. If the sink only rejects a message, deliver splits the message and sends the
@@ -199,13 +195,13 @@ func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey
 		}
 	}
 	message.Record(status)
-	return r.storeNotifiedStates(ctx, key, message.Events)
+	return r.storeNotifiedStates(ctx, key, message.CurrentStates())
 }
 
-// storeNotifiedStates copies each event's NotifiedState to status.notifiedStates of the corresponding Finding. It also prunes the entries
-// for sinks that no longer exist.
-func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key SinkKey, events []notify.Event) error {
-	if len(events) == 0 {
+// storeNotifiedStates sets the sink's entry in each Finding's status.notifiedStates, unless the entry is up to date. It also prunes the
+// entries for sinks that no longer exist.
+func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key SinkKey, updates []notify.FindingState) error {
+	if len(updates) == 0 {
 		return nil
 	}
 	var policies candorv1alpha1.SignalPolicyList
@@ -214,17 +210,17 @@ func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key Si
 	}
 	stateKey, existing := notify.StateKey(key.Policy, key.Sink), notify.StateKeys(policies.Items)
 	var errs []error
-	for _, e := range events {
+	for _, update := range updates {
 		var f candorv1alpha1.Finding
-		err := r.Client.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: e.Finding}, &f, client.UnsafeDisableDeepCopy)
+		err := r.Client.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: update.Name}, &f, client.UnsafeDisableDeepCopy)
 		if client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("reading Finding %s/%s: %w", key.Namespace, e.Finding, err)
+			return fmt.Errorf("reading Finding %s/%s: %w", key.Namespace, update.Name, err)
 		}
 		known, isRecorded := f.Status.NotifiedStates[stateKey]
-		if err != nil || f.UID != e.UID || isRecorded && known == e.NotifiedState {
+		if err != nil || f.UID != update.UID || isRecorded && known == update.State {
 			continue
 		}
-		states := map[string]any{stateKey: e.NotifiedState}
+		states := map[string]any{stateKey: update.State}
 		for other := range f.Status.NotifiedStates {
 			if !slices.Contains(existing, other) {
 				states[other] = nil

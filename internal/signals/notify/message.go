@@ -187,7 +187,7 @@ func (m Message) IsEmpty() bool {
 	}
 }
 
-// Record marks m as delivered by updating status and each event's NotifiedState.
+// Record marks m as delivered in the sink's status.
 func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	now := metav1.NewTime(m.Time)
 	if m.replacesDigest {
@@ -200,11 +200,32 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 		status.LastDigestTime = now
 	case KindBudgetExhausted:
 		status.BudgetExhaustedTime = metav1.NewTime(m.Budget.ExhaustedTime)
-	case KindEvents:
-		for i := range m.Events {
-			m.Events[i].NotifiedState = m.Events[i].State
-		}
 	}
+}
+
+// FindingState is a value to store in a Finding's status.notifiedStates.
+type FindingState struct {
+	Name  string
+	UID   types.UID
+	State candorv1alpha1.NotifiedState
+}
+
+// PreviousStates returns the states that the sink knows before m is delivered.
+func (m Message) PreviousStates() []FindingState {
+	var states []FindingState
+	for _, e := range m.Events {
+		states = append(states, FindingState{e.Finding, e.UID, e.NotifiedState})
+	}
+	return states
+}
+
+// CurrentStates returns the states that the sink knows after m is delivered.
+func (m Message) CurrentStates() []FindingState {
+	var states []FindingState
+	for _, e := range m.Events {
+		states = append(states, FindingState{e.Finding, e.UID, e.State})
+	}
+	return states
 }
 
 func hash(parts ...string) string {

@@ -121,14 +121,14 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		state := StateOf(&f.Status)
 		known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
 		switch {
-		case isRecorded && known == "" && verify.HasEnded(outcome):
-			// The delivery of the Created event seemed to fail, but the sink may have received it.
+		case isRecorded && (known == "" || known == suppressed) && verify.HasEnded(outcome):
+			// The sink may have received the Created or SuppressionEnded event even though the delivery was never confirmed.
 			known = candorv1alpha1.NotifiedState(f.Status.Severity)
 		case isRecorded:
 		case f.Status.FirstSeenTime.After(summarized) && severityOf(state) != "":
 			known = ""
 		default:
-			// Either the summary included the Finding, or Candor was stopped before it recorded a notification.
+			// The sink knows the Finding from the summary at most.
 			known = f.Status.PreviousState
 		}
 		event, severity := eventBetween(known, state, t.wants), f.Status.Severity
@@ -140,7 +140,7 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 			severity = cmp.Or(severityOf(known), severity)
 		}
 		// If the sink was notified about a problem, notify it about the fix too, even if the severity has since decreased.
-		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && severityOf(known) != ""
+		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded
 		if isFollowUp || event != "" && signals.RankOf(string(severity)) >= t.minRank(f) {
 			events = append(events, t.newEvent(f, event, known, state))
 		}
@@ -151,24 +151,24 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 	return events
 }
 
-// SeverityDecreases returns an event for each Finding that has become less severe since the sink was last notified. It skips Findings that
-// appear in the delivered messages. The events are never sent. The caller stores them so that a later increase counts as an escalation.
-func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered []Message) []Event {
-	var events []Event
+// SeverityDecreases returns the state of each Finding that has become less severe since the sink was last notified. It skips Findings that
+// appear in the delivered messages. Decreases are never sent, but the caller stores them so that a later increase counts as an escalation.
+func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered []Message) []FindingState {
+	var states []FindingState
 	for i := range findings {
 		f := &findings[i]
 		known := parseState(f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)])
 		if signals.RankOf(string(f.Status.Severity)) < signals.RankOf(known.status) && severityOf(StateOf(&f.Status)) != "" {
 			known.status = string(f.Status.Severity)
-			events = append(events, Event{Finding: f.Name, UID: f.UID, NotifiedState: candorv1alpha1.NotifiedState(known.String())})
+			states = append(states, FindingState{f.Name, f.UID, candorv1alpha1.NotifiedState(known.String())})
 		}
 	}
 	for _, message := range delivered {
 		for _, sent := range message.Events {
-			events = slices.DeleteFunc(events, func(e Event) bool { return e.UID == sent.UID })
+			states = slices.DeleteFunc(states, func(s FindingState) bool { return s.UID == sent.UID })
 		}
 	}
-	return events
+	return states
 }
 
 // groupingDelay returns the time to wait for more events.
