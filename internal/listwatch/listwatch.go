@@ -1,9 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package listwatch provides a memory-efficient ListerWatcher for informers. Lists are paginated, and each object is decoded and
-// transformed as it arrives. By default, client-go informers start with a streaming list instead. That takes several times as much CPU and
-// memory, both in the manager and in the API server.
+// Package listwatch provides a memory-efficient ListerWatcher for informers. It decodes and transforms each object as it arrives. Informers
+// start with a streaming list. If the API server does not support streaming lists, they fall back to a paginated list.
 package listwatch
 
 import (
@@ -62,9 +61,6 @@ func New(
 func (s *Source) Informer(_ toolscache.ListerWatcher, object runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	return toolscache.NewSharedIndexInformer(s, object, resync, indexers)
 }
-
-// IsWatchListSemanticsUnSupported returns true so that informers send a list request before they watch.
-func (s *Source) IsWatchListSemanticsUnSupported() bool { return true }
 
 // List implements cache.ListerWatcher.
 func (s *Source) List(options metav1.ListOptions) (runtime.Object, error) {
