@@ -240,14 +240,14 @@ type FindingStatus struct {
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fnd,categories=candor
 // +kubebuilder:printcolumn:name="Severity",type=string,JSONPath=`.status.severity`
-// +kubebuilder:printcolumn:name="Critical",type=integer,JSONPath=`.spec.evidence.bySeverity.critical`
-// +kubebuilder:printcolumn:name="High",type=integer,JSONPath=`.spec.evidence.bySeverity.high`
 // +kubebuilder:printcolumn:name="Outcome",type=string,JSONPath=`.status.verificationOutcome`
 // +kubebuilder:printcolumn:name="Suppressed",type=string,JSONPath=`.status.conditions[?(@.type=="Suppressed")].status`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Kind",type=string,priority=1,JSONPath=`.spec.source.kind`
 // +kubebuilder:printcolumn:name="Workload",type=string,priority=1,JSONPath=`.spec.source.name`
 // +kubebuilder:printcolumn:name="Container",type=string,priority=1,JSONPath=`.spec.source.container`
+// +kubebuilder:printcolumn:name="Critical",type=integer,priority=1,JSONPath=`.spec.evidence.bySeverity.critical`
+// +kubebuilder:printcolumn:name="High",type=integer,priority=1,JSONPath=`.spec.evidence.bySeverity.high`
 // +kubebuilder:printcolumn:name="Exploited",type=string,priority=1,JSONPath=`.spec.evidence.exploited[0].id`
 // +kubebuilder:printcolumn:name="EPSS",type=integer,priority=1,JSONPath=`.spec.evidence.epssPercentile`
 // +kubebuilder:printcolumn:name="Due",type=string,priority=1,JSONPath=`.status.dueTime`

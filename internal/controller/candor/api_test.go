@@ -124,11 +124,12 @@ var _ = Describe("The API", func() {
 	It("prints tables that fit into 100 columns", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "storefront", builder.Vulnerabilities(3, "HIGH"))
+		t.scan(ctx, "prometheus-kube-prometheus-stack-prometheus-shard-1", builder.Vulnerabilities(3, "CRITICAL"))
 		settle(ctx)
 		t.apply(ctx, builder.Suppression(t.name, "accepted-risk", t.finding(ctx, "storefront")().Status.Fingerprint))
 		settle(ctx)
 		for resource, columns := range map[string]string{
-			"findings":          "Name Severity Critical High Outcome Suppressed Age",
+			"findings":          "Name Severity Outcome Suppressed Age",
 			"signalpolicies":    "",
 			"suppressions":      "",
 			"explanations":      "Name Subject Findings Tokens Cost Status Age",

@@ -22,12 +22,6 @@ spec:
     - jsonPath: .status.severity
       name: Severity
       type: string
-    - jsonPath: .spec.evidence.bySeverity.critical
-      name: Critical
-      type: integer
-    - jsonPath: .spec.evidence.bySeverity.high
-      name: High
-      type: integer
     - jsonPath: .status.verificationOutcome
       name: Outcome
       type: string
@@ -49,6 +43,14 @@ spec:
       name: Container
       priority: 1
       type: string
+    - jsonPath: .spec.evidence.bySeverity.critical
+      name: Critical
+      priority: 1
+      type: integer
+    - jsonPath: .spec.evidence.bySeverity.high
+      name: High
+      priority: 1
+      type: integer
     - jsonPath: .spec.evidence.exploited[0].id
       name: Exploited
       priority: 1
