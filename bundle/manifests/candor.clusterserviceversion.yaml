@@ -1994,7 +1994,7 @@ spec:
                 - name: CANDOR_ENABLE_POLICY_CONTROLLER
                   value: "false"
                 - name: GOGC
-                  value: "30"
+                  value: "20"
                 - name: GOMEMLIMIT
                   value: 410MiB
                 - name: CANDOR_POD_NAME

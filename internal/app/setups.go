@@ -12,7 +12,6 @@ import (
 	"k8s.io/client-go/metadata"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -116,13 +115,9 @@ type builder struct {
 	metrics   *candorcontroller.Metrics
 	models    *candorcontroller.Models
 	exploits  *exploits.Store
-	// reports is nil if the report controller is disabled.
-	reports *candorcontroller.ReportReconciler
-	fleet   *fleet
+	fleet     *fleet
 	// reportLimit limits the memory used by each namespace's reports.
 	reportLimit *packed.Limit
-	// providerChanged triggers the signalpolicy controller when a provider's CRD is installed or removed.
-	providerChanged chan event.GenericEvent
 	// receiver is nil if the signal receiver is disabled.
 	receiver *candorcontroller.SignalReceiver
 	// webhooks is true if there is a certificate for the admission webhooks.
@@ -140,11 +135,10 @@ func newBuilder(mgr manager.Manager, options Options, parts Parts) (*builder, er
 	}
 	b := &builder{
 		mgr: mgr, options: options, parts: parts, fleet: fleet, reportLimit: reportLimit,
-		providers:       &candorcontroller.Providers{Classes: classes, Gates: map[string]*crdgate.Gate{}},
-		workloads:       candorcontroller.NewWorkloadResolver(mgr.GetClient(), mgr.GetAPIReader(), parts.Clock),
-		metrics:         candorcontroller.NewMetrics(mgr.GetCache()),
-		exploits:        &exploits.Store{},
-		providerChanged: make(chan event.GenericEvent),
+		providers: &candorcontroller.Providers{Classes: classes, Gates: map[string]*crdgate.Gate{}},
+		workloads: candorcontroller.NewWorkloadResolver(mgr.GetClient(), mgr.GetAPIReader(), parts.Clock),
+		metrics:   candorcontroller.NewMetrics(mgr.GetCache()),
+		exploits:  &exploits.Store{},
 	}
 	// Start with empty data in case the operatingpolicy controller, which reads the sources, is disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
@@ -212,7 +206,6 @@ func addReports(b *builder, workers int) error {
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Providers: b.providers, Workloads: b.workloads, Clock: b.parts.Clock,
 		Grace: b.options.EvidenceGrace, Metrics: b.metrics, Exploits: b.exploits,
 	}
-	b.reports = r
 	if err := r.SetupWithManager(b.mgr, controller.TypedOptions[signals.Identity]{
 		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[signals.Identity](b.parts.Clock),
 	}); err != nil {
@@ -234,7 +227,7 @@ func addReports(b *builder, workers int) error {
 
 func (b *builder) gate(class signals.Class, r *candorcontroller.ReportReconciler, client metadata.Interface) *crdgate.Gate {
 	b.metrics.SetProviderUp(class.Provider, false)
-	return &crdgate.Gate{
+	gate := &crdgate.Gate{
 		CRD: class.CRD, Kind: class.Kind, Metadata: client, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
 		NewCache: func(failed func(error)) (cache.Cache, error) {
 			return crdgate.NewCache(b.mgr, class.Kind, class.Fields, class.Compact, failed)
@@ -245,17 +238,11 @@ func (b *builder) gate(class signals.Class, r *candorcontroller.ReportReconciler
 			}
 			return r.WatchReports(ctx, class, c)
 		},
-		OnChange: func(ctx context.Context, state crdgate.State) {
-			b.metrics.SetProviderUp(class.Provider, state.Phase == crdgate.Serving && state.Err == nil)
-			r.ProviderChanged(ctx, class.Provider, state)
-			if b.options.Controllers["signalpolicy"].Enabled {
-				select {
-				case b.providerChanged <- event.GenericEvent{Object: &candorv1alpha1.SignalPolicy{}}:
-				case <-ctx.Done():
-				}
-			}
-		},
 	}
+	gate.AddEventHandler(func(state crdgate.State) {
+		b.metrics.SetProviderUp(class.Provider, state.Phase == crdgate.Serving && state.Err == nil)
+	})
+	return gate
 }
 
 func addFindings(b *builder, workers int) error {
@@ -271,7 +258,7 @@ func addSignalPolicies(b *builder, workers int) error {
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
 		Clock: b.parts.Clock, Receiver: b.receiver,
 	}
-	return r.SetupWithManager(b.mgr, b.controllerOptions(workers), b.providerChanged)
+	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 
 func addSuppressions(b *builder, workers int) error {

@@ -62,19 +62,17 @@ type Gate struct {
 	NewCache func(failed func(error)) (cache.Cache, error)
 	// Activate adds indexes and event handlers to a cache before it starts. ctx is canceled when the watch ends.
 	Activate func(ctx context.Context, c cache.Cache) error
-	// OnChange is called after each state change.
-	OnChange func(context.Context, State)
 	Log      logr.Logger
 
-	// ctx is the context that was passed to Start. It is used for calls that must outlive a watch.
-	ctx context.Context
 	// changed triggers a check of the CRD.
 	changed chan struct{}
-	// notifying ensures that OnChange is called in the order in which the changes occurred.
+	// notifying guards handlers and ensures that they are called in the order in which the changes occurred.
 	notifying sync.Mutex
-	mu        sync.Mutex
-	state     State
-	active    *activation
+	handlers  []func(State)
+
+	mu     sync.Mutex
+	state  State
+	active *activation
 }
 
 // activation is a watch for the custom resources of an existing CRD.
@@ -83,6 +81,13 @@ type activation struct {
 	cache cache.Cache
 	stop  context.CancelFunc
 	done  chan struct{}
+}
+
+// AddEventHandler registers a function to be called after each state change.
+func (g *Gate) AddEventHandler(handler func(State)) {
+	g.notifying.Lock()
+	defer g.notifying.Unlock()
+	g.handlers = append(g.handlers, handler)
 }
 
 // State returns the current state.
@@ -104,7 +109,7 @@ func (g *Gate) Reader() (client.Reader, bool) {
 
 // Start implements manager.Runnable. It returns when ctx is canceled.
 func (g *Gate) Start(ctx context.Context) error {
-	g.ctx, g.changed = ctx, make(chan struct{}, 1)
+	g.changed = make(chan struct{}, 1)
 	go g.newCRDInformer().RunWithContext(ctx)
 	defer g.deactivate()
 	timer := time.NewTimer(0)
@@ -262,8 +267,8 @@ func (g *Gate) deactivate() {
 	<-active.done
 }
 
-// setState stores state and reports whether it changed. On a change, it calls OnChange. source is the watch that the update comes from, or
-// nil if no watch is running. Updates from a stopped watch are ignored.
+// setState stores state and reports whether it changed. On a change, it calls the handlers. source is the watch that the update comes from,
+// or nil if no watch is running. Updates from a stopped watch are ignored.
 func (g *Gate) setState(source *activation, state State) bool {
 	g.notifying.Lock()
 	defer g.notifying.Unlock()
@@ -275,6 +280,8 @@ func (g *Gate) setState(source *activation, state State) bool {
 	}
 	g.state = state
 	g.mu.Unlock()
-	g.OnChange(g.ctx, state)
+	for _, handler := range g.handlers {
+		handler(state)
+	}
 	return true
 }

@@ -66,7 +66,7 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 	t.Helper()
 	cluster := &fakeCluster{established: apiextensionsv1.ConditionTrue}
 	cluster.Gate = &Gate{
-		CRD: crdName, Log: logr.Discard(), Live: cluster, ctx: t.Context(),
+		CRD: crdName, Log: logr.Discard(), Live: cluster,
 		NewCache: func(failed func(error)) (cache.Cache, error) {
 			c := &fakeCache{failed: failed, synced: make(chan struct{}), stopped: make(chan struct{})}
 			cluster.caches = append(cluster.caches, c)
@@ -76,12 +76,12 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 			c.(*fakeCache).ctx = ctx
 			return cluster.activateErr
 		},
-		OnChange: func(_ context.Context, s State) {
-			cluster.mu.Lock()
-			defer cluster.mu.Unlock()
-			cluster.states = append(cluster.states, s)
-		},
 	}
+	cluster.AddEventHandler(func(s State) {
+		cluster.mu.Lock()
+		defer cluster.mu.Unlock()
+		cluster.states = append(cluster.states, s)
+	})
 	t.Cleanup(cluster.deactivate)
 	return cluster
 }
@@ -154,7 +154,7 @@ func TestMissingCRDIsAbsent(t *testing.T) {
 	cluster.uid, cluster.established = "first", apiextensionsv1.ConditionFalse
 	g.Expect(cluster.reconcile(t.Context())).To(Succeed())
 	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}), "the CRD is not established")
-	g.Expect(cluster.phases()).To(Equal([]Phase{Absent}), "OnChange is called once")
+	g.Expect(cluster.phases()).To(Equal([]Phase{Absent}), "the handler is called once")
 	g.Expect(cluster.caches).To(BeEmpty())
 	g.Expect(cluster.hasReader()).To(BeFalse())
 }

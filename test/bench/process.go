@@ -15,7 +15,6 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 )
 
@@ -24,6 +23,8 @@ type process struct {
 	command *exec.Cmd
 	metrics string
 	peak    *int
+	// exited receives the result of the process.
+	exited chan error
 }
 
 // build compiles Candor and writes a kubeconfig for the manager's ServiceAccount.
@@ -52,11 +53,13 @@ func (b *bench) startManager(ctx context.Context, arguments ...string) (*process
 		return nil, fmt.Errorf("creating the log file: %w", err)
 	}
 	command.Stdout, command.Stderr = log, log
-	command.Env = append(os.Environ(), "GOGC=30", "GOMEMLIMIT=410MiB") // as in config/manager
+	command.Env = append(os.Environ(), "GOGC=20", "GOMEMLIMIT=410MiB") // as in config/manager
 	if err := command.Start(); err != nil {
 		return nil, fmt.Errorf("starting Candor: %w", err)
 	}
-	return &process{command: command, metrics: "http://" + address + "/metrics", peak: &b.peak}, nil
+	exited := make(chan error, 1)
+	go func() { exited <- command.Wait() }()
+	return &process{command: command, metrics: "http://" + address + "/metrics", peak: &b.peak, exited: exited}, nil
 }
 
 func freeAddress() (string, error) {
@@ -80,8 +83,7 @@ func (p *process) await(ctx context.Context, prefix string, want float64) error 
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-tick.C:
-		}
-		if err := p.command.Process.Signal(syscall.Signal(0)); err != nil {
+		case <-p.exited:
 			return errors.New("the manager exited unexpectedly")
 		}
 	}
@@ -139,7 +141,7 @@ func (p *process) stop() error {
 	if err := p.command.Process.Signal(os.Interrupt); err != nil {
 		return fmt.Errorf("stopping Candor: %w", err)
 	}
-	if err := p.command.Wait(); err != nil {
+	if err := <-p.exited; err != nil {
 		return fmt.Errorf("stopping Candor: %w", err)
 	}
 	return nil

@@ -90,7 +90,7 @@ spec:
         {{- end }}
         env:
         - name: GOGC
-          value: "30"
+          value: "20"
         {{- with dig "limits" "memory" "" .Values.manager.resources | include "candor.goMemoryLimit" }}
         - name: GOMEMLIMIT
           value: {{ . }}

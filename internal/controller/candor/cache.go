@@ -15,21 +15,21 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/signals"
 	"github.com/candor-dev/candor/internal/signals/explanation"
+	"github.com/candor-dev/candor/internal/signals/exploits"
 )
 
-// Indexes on the manager's cache.
+// Indexes on the manager's cache. An index takes almost 1 KB per distinct key, so infrequent lookups filter a namespace instead.
 const (
-	// indexFingerprint indexes Findings by fingerprint. The fingerprint is computed from the spec, because status.fingerprint can lag
-	// behind.
-	indexFingerprint = "fingerprint"
-	// indexWorkload indexes Findings by the kind and name of their workload.
-	indexWorkload = "workload"
 	// indexSuppressedBy indexes Findings by the names in spec.evidence.suppressedBy.
 	indexSuppressedBy = "suppressedBy"
 	// indexExplanation indexes Findings by the name of their Explanation.
 	indexExplanation = "explanation"
 	// indexReceiverPolicy indexes the webhook provider's Findings by the name of the SignalPolicy that received the signal.
 	indexReceiverPolicy = "receiverPolicy"
+	// indexExploited has the key "true" for Findings with known exploits.
+	indexExploited = "exploited"
+	// indexAttempted has the key "true" for Explanations with at least one attempt. Only those count against a budget.
+	indexAttempted = "attempted"
 	// indexController indexes ReplicaSets and Jobs by the kind and name of their controller.
 	indexController = "controller"
 )
@@ -54,10 +54,6 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 		}
 	}
 	for name, keys := range map[string]func(*candorv1alpha1.Finding) []string{
-		indexFingerprint: func(f *candorv1alpha1.Finding) []string { return []string{signals.Fingerprint(signals.Of(f))} },
-		indexWorkload: func(f *candorv1alpha1.Finding) []string {
-			return []string{objectRef{f.Spec.Source.Kind, f.Spec.Source.Name}.indexKey()}
-		},
 		indexSuppressedBy: func(f *candorv1alpha1.Finding) []string {
 			if f.Spec.Evidence == nil {
 				return nil
@@ -70,6 +66,7 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 			}
 			return []string{f.Status.Explanation.Name}
 		},
+		indexExploited: func(f *candorv1alpha1.Finding) []string { return keyIf(exploits.LatestDate(f) != "") },
 		indexReceiverPolicy: func(f *candorv1alpha1.Finding) []string {
 			if name := signals.IdentityOf(f).Policy(); name != "" {
 				return []string{name}
@@ -80,6 +77,15 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 		if err := add(&candorv1alpha1.Finding{}, name, func(o client.Object) []string { return keys(o.(*candorv1alpha1.Finding)) }); err != nil {
 			return err
 		}
+	}
+	return add(&candorv1alpha1.Explanation{}, indexAttempted, func(o client.Object) []string {
+		return keyIf(len(o.(*candorv1alpha1.Explanation).Status.Attempts) > 0)
+	})
+}
+
+func keyIf(condition bool) []string {
+	if condition {
+		return []string{"true"}
 	}
 	return nil
 }

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -272,15 +273,23 @@ func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client
 	if !suppression.SelectsWholeFindings(s) {
 		return nil
 	}
-	return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{}, client.InNamespace(s.Namespace), findingSelector(s))
+	var requests []reconcile.Request
+	for _, f := range findingsForEvent(ctx, r.Client, s.Namespace) {
+		if suppression.Selects(s, &f) {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: f.Namespace, Name: f.Name}})
+		}
+	}
+	return requests
 }
 
-// findingSelector returns a field selector for the Findings that s can select.
-func findingSelector(s *candorv1alpha1.Suppression) client.MatchingFields {
-	if s.Spec.Workload != nil {
-		return client.MatchingFields{indexWorkload: objectRef{s.Spec.Workload.Kind, s.Spec.Workload.Name}.indexKey()}
+// findingsForEvent returns the cached Findings in a namespace, which the caller must not modify. It logs errors because event handlers
+// cannot return them.
+func findingsForEvent(ctx context.Context, cache client.Reader, namespace string) []candorv1alpha1.Finding {
+	var list candorv1alpha1.FindingList
+	if err := cache.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list Findings")
 	}
-	return client.MatchingFields{indexFingerprint: s.Spec.Fingerprint}
+	return list.Items
 }
 
 // completeWithCondition builds a controller that sets a condition of the given type after each reconciliation.

@@ -50,7 +50,7 @@ func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1al
 	var e *candorv1alpha1.Explanation
 	isCurrent := f.Status.Explanation != nil && f.Status.Explanation.InputsHash == inputsHash
 	if isCurrent {
-		if e, err = r.getExplanation(ctx, f.Status.Explanation.Name); err != nil {
+		if e, err = getExplanation(ctx, r.Client, f.Status.Explanation.Name); err != nil {
 			return err
 		}
 	}
@@ -71,7 +71,7 @@ func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1al
 		if err != nil {
 			return err
 		}
-		if e, err = r.getExplanation(ctx, earlier.Name); err != nil {
+		if e, err = getExplanation(ctx, r.Client, earlier.Name); err != nil {
 			return err
 		}
 		f.Status.Explanation = nil
@@ -113,9 +113,9 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 }
 
 // getExplanation returns an Explanation from the cache, or nil if it does not exist.
-func (r *FindingReconciler) getExplanation(ctx context.Context, name string) (*candorv1alpha1.Explanation, error) {
+func getExplanation(ctx context.Context, cache client.Reader, name string) (*candorv1alpha1.Explanation, error) {
 	var e candorv1alpha1.Explanation
-	err := r.Client.Get(ctx, client.ObjectKey{Name: name}, &e)
+	err := cache.Get(ctx, client.ObjectKey{Name: name}, &e)
 	if apierrors.IsNotFound(err) {
 		return nil, nil
 	} else if err != nil {
@@ -143,7 +143,7 @@ func (r *FindingReconciler) createExplanation(ctx context.Context, f *candorv1al
 	if err != nil {
 		return nil, err
 	}
-	if existing, err := r.getExplanation(ctx, e.Name); existing != nil || err != nil {
+	if existing, err := getExplanation(ctx, r.Client, e.Name); existing != nil || err != nil {
 		return existing, err
 	}
 	if err := r.Client.Create(ctx, e); err != nil && !apierrors.IsAlreadyExists(err) {

@@ -5,10 +5,13 @@ package candor
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
+	toolscache "k8s.io/client-go/tools/cache"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -43,7 +46,7 @@ type Metrics struct {
 }
 
 // NewMetrics returns the controllers' metrics. Each scrape counts the Findings in the given cache.
-func NewMetrics(cache client.Reader) *Metrics {
+func NewMetrics(c cache.Cache) *Metrics {
 	counter := func(name, help string, labels ...string) *prometheus.CounterVec {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, labels)
 	}
@@ -60,7 +63,7 @@ func NewMetrics(cache client.Reader) *Metrics {
 			Name: "candor_provider_up", Help: "1 if the provider's reports are being watched, 0 otherwise.",
 		}, []string{"provider"}),
 		findings: &findingsCollector{
-			cache:      cache,
+			cache:      c,
 			byOutcome:  prometheus.NewDesc("candor_findings", "Number of unsuppressed Findings, by severity and outcome.", []string{"severity", "outcome"}, nil),
 			suppressed: prometheus.NewDesc("candor_findings_suppressed", "Number of suppressed Findings.", nil, nil),
 			exploited:  prometheus.NewDesc("candor_findings_exploited", "Number of open, unsuppressed Findings with known exploits, by severity.", []string{"severity"}, nil),
@@ -68,10 +71,10 @@ func NewMetrics(cache client.Reader) *Metrics {
 		},
 		notifications: counter("candor_notifications_total", "Number of events sent to notification sinks, by outcome: delivered or failed. Failed deliveries are retried.",
 			"sink_type", "event", "outcome"),
-		sinks: &sinksCollector{cache: cache, count: prometheus.NewDesc(
+		sinks: &sinksCollector{cache: c, count: prometheus.NewDesc(
 			"candor_notification_sinks", "Number of notification sinks, by the reason of their Ready condition.", []string{"sink_type", "reason"}, nil)},
 		explanations: &explanationsCollector{
-			cache:           cache,
+			cache:           c,
 			byStatus:        prometheus.NewDesc("candor_explanations", "Number of Explanations, by status: Pending, InProgress, Explained or Failed.", []string{"status"}, nil),
 			budgetRemaining: prometheus.NewDesc("candor_budget_remaining", "Remaining cluster-wide LLM budget, by unit: calls or tokens.", []string{"unit"}, nil),
 			paused:          prometheus.NewDesc("candor_llm_paused", "1 while requests to the LLM provider are paused after failures, 0 otherwise.", nil, nil),
@@ -124,9 +127,27 @@ func (m *Metrics) countNotification(message notify.Message, err error) {
 	}
 }
 
+// cachedObjects returns pointers to all cached objects of a kind. The caller must not modify them. List would copy the objects, which takes
+// several megabytes per scrape in a large cluster.
+func cachedObjects[T client.Object](ctx context.Context, c cache.Cache, kind T) ([]T, error) {
+	informer, err := c.GetInformer(ctx, kind)
+	if err != nil {
+		return nil, err
+	}
+	shared, ok := informer.(toolscache.SharedInformer)
+	if !ok || !shared.HasSynced() {
+		return nil, fmt.Errorf("the cache for %T is not available", kind)
+	}
+	var objects []T
+	for _, o := range shared.GetStore().List() {
+		objects = append(objects, o.(T))
+	}
+	return objects, nil
+}
+
 // sinksCollector counts the sinks of the cached SignalPolicies.
 type sinksCollector struct {
-	cache client.Reader
+	cache cache.Cache
 	count *prometheus.Desc
 }
 
@@ -137,16 +158,16 @@ func (c *sinksCollector) Describe(ch chan<- *prometheus.Desc) { ch <- c.count }
 func (c *sinksCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	var list candorv1alpha1.SignalPolicyList
-	if err := c.cache.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+	policies, err := cachedObjects(ctx, c.cache, &candorv1alpha1.SignalPolicy{})
+	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.count, err)
 		return
 	}
 	type labels struct{ sinkType, reason string }
 	counts := map[labels]int{}
-	for i := range list.Items {
-		for _, sink := range notify.SinksOf(&list.Items[i]) {
-			status := notify.StatusOf(&list.Items[i], sink.Name)
+	for _, p := range policies {
+		for _, sink := range notify.SinksOf(p) {
+			status := notify.StatusOf(p, sink.Name)
 			if ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
 				counts[labels{string(sink.Type), ready.Reason}]++
 			}
@@ -159,7 +180,7 @@ func (c *sinksCollector) Collect(ch chan<- prometheus.Metric) {
 
 // findingsCollector counts the cached Findings on every scrape. It keeps no state, so the counts are correct after a restart.
 type findingsCollector struct {
-	cache                                     client.Reader
+	cache                                     cache.Cache
 	byOutcome, suppressed, exploited, overdue *prometheus.Desc
 }
 
@@ -175,16 +196,16 @@ func (c *findingsCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	var list candorv1alpha1.FindingList
-	if err := c.cache.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+	findings, err := cachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
+	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.byOutcome, err)
 		return
 	}
 	type labels struct{ severity, outcome string }
 	counts, suppressed := map[labels]int{}, 0
 	exploited, overdue := map[candorv1alpha1.Severity]int{}, map[candorv1alpha1.Severity]int{}
-	for i := range list.Items {
-		status := &list.Items[i].Status
+	for _, f := range findings {
+		status := &f.Status
 		if meta.IsStatusConditionTrue(status.Conditions, candorv1alpha1.ConditionSuppressed) {
 			suppressed++
 			continue
@@ -210,7 +231,7 @@ func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 
 // explanationsCollector counts the cached Explanations, and reads the LLM budget and pause state from the OperatingPolicy's status.
 type explanationsCollector struct {
-	cache                             client.Reader
+	cache                             cache.Cache
 	byStatus, budgetRemaining, paused *prometheus.Desc
 }
 
@@ -225,14 +246,14 @@ func (c *explanationsCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *explanationsCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	var list candorv1alpha1.ExplanationList
-	if err := c.cache.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+	explanations, err := cachedObjects(ctx, c.cache, &candorv1alpha1.Explanation{})
+	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.byStatus, err)
 		return
 	}
 	counts := map[string]int{candorv1alpha1.ReasonPending: 0, candorv1alpha1.ReasonInProgress: 0, candorv1alpha1.ReasonExplained: 0, candorv1alpha1.ReasonFailed: 0}
-	for i := range list.Items {
-		if ready := meta.FindStatusCondition(list.Items[i].Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
+	for _, e := range explanations {
+		if ready := meta.FindStatusCondition(e.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
 			counts[ready.Reason]++
 		}
 	}

@@ -72,7 +72,7 @@ func newNotificationTest(t *testing.T, findings int) *notificationTest {
 	http, err := egress.NewClient(egress.Options{Guard: guard, CABundle: n.server.CA(), MaxBody: MaxSinkResponse})
 	n.Expect(err).NotTo(HaveOccurred())
 	n.NotificationReconciler = &NotificationReconciler{
-		Client: c, APIReader: c, Recorder: events.NewFakeRecorder(100), Clock: n.clock, Metrics: NewMetrics(c), Cluster: "prod",
+		Client: c, APIReader: c, Recorder: events.NewFakeRecorder(100), Clock: n.clock, Metrics: NewMetrics(nil), Cluster: "prod",
 		GroupingDelay: 30 * time.Second, DigestInterval: 24 * time.Hour,
 		Sinks: &SinkClient{HTTP: http, Guard: guard, AllowSetting: "ALLOW", Secrets: NewSecrets(c, n.clock), Clock: n.clock, Timeout: 10 * time.Second},
 	}

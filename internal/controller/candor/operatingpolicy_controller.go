@@ -73,7 +73,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		outcome = lifecycle.Outcome{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
 	}
 	var findings candorv1alpha1.FindingList
-	if err := r.Client.List(ctx, &findings, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
+	if err := r.Client.List(ctx, &findings, client.MatchingFields{indexExploited: "true"}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 		return lifecycle.Outcome{}, fmt.Errorf("listing Findings: %w", err)
 	}
 	exploited := exploits.CountWorkloads(findings.Items)

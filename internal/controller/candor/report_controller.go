@@ -54,8 +54,7 @@ type ReportReconciler struct {
 	Providers *Providers
 	Workloads *WorkloadResolver
 	Clock     clock.PassiveClock
-	// Exploits contains data on exploited vulnerabilities. Call ExploitDataChanged whenever it changes.
-	Exploits *exploits.Store
+	Exploits  *exploits.Store
 	// Grace is how long a report can be missing before its Finding becomes stale.
 	Grace   time.Duration
 	Metrics *Metrics
@@ -97,14 +96,14 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	}
 	if finding != nil && id.Provider == signals.Vulnerabilities && snapshot.Filter.MinExploitedRank != signals.Unknown && !r.Exploits.Get().ReadAttempted {
 		// Wait for the KEV catalog. Without it, the filter would drop suppressed vulnerabilities that have known exploits, and the
-		// Finding's fingerprint would change. ExploitDataChanged enqueues the identity again.
+		// Finding's fingerprint would change. watchExploitData enqueues the identity again.
 		return ctrl.Result{}, nil
 	}
 
 	if snapshot.Selected {
 		reports, isServing := r.Providers.Reader(id.Provider)
 		if state, _ := r.Providers.State(id.Provider); !isServing && state.Phase != crdgate.Absent {
-			return ctrl.Result{}, nil // the reports are still being listed; ProviderChanged enqueues the identity again
+			return ctrl.Result{}, nil // the reports are still being listed; watchProviders enqueues the identity again
 		}
 		if isServing {
 			if snapshot.Report, err = r.selectReport(ctx, reports, class, id); err != nil {

@@ -75,6 +75,8 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 		return log.WithValues("identity", id.String())
 	}
 	b := builder.TypedControllerManagedBy[signals.Identity](mgr).Named("report").WithOptions(options).
+		WatchesRawSource(source.TypedFunc[signals.Identity](r.watchProviders)).
+		WatchesRawSource(source.TypedFunc[signals.Identity](r.watchExploitData)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.Finding{}, r.identitiesForFinding, func(before, after *candorv1alpha1.Finding) bool {
 			return before.Generation != after.Generation || before.Labels[candorv1alpha1.LabelState] != after.Labels[candorv1alpha1.LabelState]
 		})).
@@ -84,15 +86,22 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 			return suppression.MaxAge(before) != suppression.MaxAge(after)
 		}))
 	for _, kind := range slices.Sorted(maps.Keys(intermediateKinds)) {
-		b = b.WatchesRawSource(watchKind(mgr, intermediateMetadata(kind), r.identitiesForIntermediate(kind), func(before, after *metav1.PartialObjectMetadata) bool {
-			return signals.RevisionNumber(before) != signals.RevisionNumber(after) ||
-				!equality.Semantic.DeepEqual(metav1.GetControllerOfNoCopy(before), metav1.GetControllerOfNoCopy(after))
-		}))
+		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), intermediateMetadata(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForIntermediate(kind)), revisionChanged))
 	}
 	if err := b.Complete(r); err != nil {
 		return fmt.Errorf("setting up the report controller: %w", err)
 	}
 	return nil
+}
+
+// revisionChanged matches the events of ReplicaSets and Jobs that can affect which report is current. It skips the initial list, because
+// all reports and Findings are enqueued at startup anyway.
+var revisionChanged = predicate.TypedFuncs[*metav1.PartialObjectMetadata]{
+	CreateFunc: func(e event.TypedCreateEvent[*metav1.PartialObjectMetadata]) bool { return !e.IsInInitialList },
+	UpdateFunc: func(e event.TypedUpdateEvent[*metav1.PartialObjectMetadata]) bool {
+		return signals.RevisionNumber(e.ObjectOld) != signals.RevisionNumber(e.ObjectNew) ||
+			!equality.Semantic.DeepEqual(metav1.GetControllerOfNoCopy(e.ObjectOld), metav1.GetControllerOfNoCopy(e.ObjectNew))
+	},
 }
 
 // watchKind returns a source that watches objects of type T and enqueues their identities. Updates are filtered by isRelevant.
@@ -155,26 +164,39 @@ func (r *ReportReconciler) recordDroppedReport(ctx context.Context, class signal
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
 }
 
-// ProviderChanged enqueues all of a provider's identities if the new phase is Serving or Absent. In other phases, the reports have not been
-// listed yet, so Candor cannot determine which ones are missing.
-func (r *ReportReconciler) ProviderChanged(ctx context.Context, provider string, state crdgate.State) {
-	if state.Phase != crdgate.Serving && state.Phase != crdgate.Absent {
-		return
+// watchProviders enqueues a provider's identities when its reports have been listed or its CRD has been removed. In other phases, Candor
+// cannot determine which reports are missing.
+func (r *ReportReconciler) watchProviders(ctx context.Context, _ identityQueue) error {
+	for provider, gate := range r.Providers.Gates {
+		gate.AddEventHandler(func(state crdgate.State) {
+			if state.Phase == crdgate.Serving || state.Phase == crdgate.Absent {
+				r.enqueueProvider(ctx, provider)
+			}
+		})
 	}
-	r.enqueueProvider(ctx, provider)
+	return nil
 }
 
-// ExploitDataChanged enqueues all identities of the trivy provider after a change to the exploit data. The controller then updates only the
-// Findings whose exploit data changed.
-func (r *ReportReconciler) ExploitDataChanged(ctx context.Context) {
-	r.enqueueProvider(ctx, signals.Vulnerabilities)
+// watchExploitData enqueues the identities of the trivy provider when the exploit data changes.
+func (r *ReportReconciler) watchExploitData(ctx context.Context, _ identityQueue) error {
+	r.Exploits.AddEventHandler(func() { r.enqueueProvider(ctx, signals.Vulnerabilities) })
+	return nil
 }
 
+// enqueueProvider enqueues a provider's identities in each namespace that selects the provider.
 func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string) {
-	class, _ := r.Providers.Classes.ByProvider(provider)
-	for _, id := range r.listIdentities(ctx, signals.Classes{class}, listOptions{}, listOptions{}) {
-		if id.Provider == provider {
-			r.queue.Add(id)
+	var policies candorv1alpha1.SignalPolicyList
+	if err := r.Client.List(ctx, &policies, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list SignalPolicies")
+	}
+	for i := range policies.Items {
+		if !slices.Contains(policies.Items[i].Spec.Providers, provider) {
+			continue
+		}
+		for _, id := range r.identitiesForPolicy(ctx, &policies.Items[i]) {
+			if id.Provider == provider {
+				r.queue.Add(id)
+			}
 		}
 	}
 }
@@ -189,7 +211,11 @@ func (r *ReportReconciler) identitiesForFinding(_ context.Context, f *candorv1al
 }
 
 func (r *ReportReconciler) identitiesForPolicy(ctx context.Context, p *candorv1alpha1.SignalPolicy) []signals.Identity {
-	return r.listIdentities(ctx, r.Providers.Classes, listOptions{client.InNamespace(p.Namespace)}, listOptions{client.InNamespace(p.Namespace)})
+	ids := r.identitiesForReports(ctx, client.InNamespace(p.Namespace))
+	for _, f := range findingsForEvent(ctx, r.Client, p.Namespace) {
+		ids = append(ids, r.identitiesForFinding(ctx, &f)...)
+	}
+	return ids
 }
 
 // identitiesForSuppression returns the identities of the Findings that s selects. It skips Suppressions of whole Findings, which the
@@ -198,15 +224,10 @@ func (r *ReportReconciler) identitiesForSuppression(ctx context.Context, s *cand
 	if suppression.SelectsWholeFindings(s) {
 		return nil
 	}
-	var findings candorv1alpha1.FindingList
-	if err := r.Client.List(ctx, &findings, client.InNamespace(s.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to list the Findings for a Suppression")
-		return nil
-	}
 	var ids []signals.Identity
-	for i := range findings.Items {
-		if suppression.Selects(s, &findings.Items[i]) {
-			ids = append(ids, r.identitiesForFinding(ctx, &findings.Items[i])...)
+	for _, f := range findingsForEvent(ctx, r.Client, s.Namespace) {
+		if suppression.Selects(s, &f) {
+			ids = append(ids, r.identitiesForFinding(ctx, &f)...)
 		}
 	}
 	return ids
@@ -228,44 +249,36 @@ func (r *ReportReconciler) identitiesForOperatingPolicy(ctx context.Context, _ *
 // can arrive before its ReplicaSet or Job is in the cache.
 func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.Context, *metav1.PartialObjectMetadata) []signals.Identity {
 	return func(ctx context.Context, object *metav1.PartialObjectMetadata) []signals.Identity {
-		self, namespace := objectRef{kind, object.Name}, client.InNamespace(object.Namespace)
-		return r.listIdentities(ctx, r.Providers.Classes,
-			listOptions{namespace, client.MatchingFields{indexSubject: self.indexKey()}},
-			listOptions{namespace, client.MatchingFields{indexWorkload: controllerOf(object, self).indexKey()}})
+		self := objectRef{kind, object.Name}
+		workload := controllerOf(object, self)
+		ids := r.identitiesForReports(ctx, client.InNamespace(object.Namespace), client.MatchingFields{indexSubject: self.indexKey()})
+		for _, f := range findingsForEvent(ctx, r.Client, object.Namespace) {
+			if f.Spec.Source.Kind == workload.kind && f.Spec.Source.Name == workload.name {
+				ids = append(ids, r.identitiesForFinding(ctx, &f)...)
+			}
+		}
+		return ids
 	}
 }
 
-type listOptions []client.ListOption
-
-// listIdentities lists reports using forReports and Findings using forFindings. It returns their deduplicated identities.
-func (r *ReportReconciler) listIdentities(ctx context.Context, classes signals.Classes, forReports, forFindings listOptions) []signals.Identity {
-	ids := map[signals.Identity]struct{}{}
-	for _, class := range classes {
+// identitiesForReports returns the identities in all reports that match options. The result can contain duplicates.
+func (r *ReportReconciler) identitiesForReports(ctx context.Context, options ...client.ListOption) []signals.Identity {
+	var ids []signals.Identity
+	for _, class := range r.Providers.Classes {
 		reader, isServing := r.Providers.Reader(class.Provider)
 		if !isServing {
 			continue
 		}
 		list := newReportList(class)
-		if err := reader.List(ctx, list, append(forReports, client.UnsafeDisableDeepCopy)...); err != nil {
+		if err := reader.List(ctx, list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
 			logf.FromContext(ctx).Error(err, "Failed to list reports", "kind", class.Kind.Kind)
 		}
 		for i := range list.Items {
 			subjects, _ := class.Subjects(&list.Items[i])
-			for _, id := range r.resolveSubjects(ctx, class, subjects) {
-				ids[id] = struct{}{}
-			}
+			ids = append(ids, r.resolveSubjects(ctx, class, subjects)...)
 		}
 	}
-	var findings candorv1alpha1.FindingList
-	if err := r.Client.List(ctx, &findings, append(forFindings, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)...); err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to list Findings")
-	}
-	for i := range findings.Items {
-		for _, id := range r.identitiesForFinding(ctx, &findings.Items[i]) {
-			ids[id] = struct{}{}
-		}
-	}
-	return slices.Collect(maps.Keys(ids))
+	return ids
 }
 
 // resolveSubjects maps subjects to the identities of their workloads. It skips ReplicaSets and Jobs that are not in the cache. If one of

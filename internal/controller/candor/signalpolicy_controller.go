@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
@@ -65,8 +66,8 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	if err != nil {
 		return lifecycle.Outcome{}, fmt.Errorf("listing the Findings in namespace %s: %w", p.Namespace, err)
 	}
-	updateFindingCounts(p, findings.Items)
-	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p)
+	pending := updateFindingCounts(p, findings.Items)
+	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, pending)
 	if err != nil {
 		return lifecycle.Outcome{}, err
 	}
@@ -91,10 +92,11 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	return outcome, nil
 }
 
-// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. Only Findings that p selects are counted.
-func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding) {
+// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. Only Findings that p selects are counted. It
+// returns the names of the pending Explanations.
+func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding) sets.Set[string] {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0
-	pending := map[string]struct{}{}
+	pending := sets.New[string]()
 	for i := range findings {
 		f := &findings[i]
 		minRank := policy.MinRankFor(p, f)
@@ -112,15 +114,16 @@ func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alph
 			}
 		}
 		if c := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionExplained); c != nil && c.Reason == candorv1alpha1.ReasonPending && f.Status.Explanation != nil {
-			pending[f.Status.Explanation.Name] = struct{}{}
+			pending.Insert(f.Status.Explanation.Name)
 		}
 	}
 	p.Status.PendingExplanations = int32(len(pending))
+	return pending
 }
 
 // updateBudget sets p's status.budget and BudgetExhausted condition. It returns the time when the budget resets and reports whether the
 // condition became True.
-func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy) (resetTime time.Time, becameExhausted bool, err error) {
+func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy, pendingNames sets.Set[string]) (resetTime time.Time, becameExhausted bool, err error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return time.Time{}, false, err
@@ -131,8 +134,8 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionBudgetExhausted)
 		return time.Time{}, false, nil
 	}
-	var explanations candorv1alpha1.ExplanationList
-	if err := r.Client.List(ctx, &explanations, client.UnsafeDisableDeepCopy); err != nil {
+	var attempted candorv1alpha1.ExplanationList
+	if err := r.Client.List(ctx, &attempted, client.MatchingFields{indexAttempted: "true"}, client.UnsafeDisableDeepCopy); err != nil {
 		return time.Time{}, false, fmt.Errorf("listing Explanations: %w", err)
 	}
 	var policies candorv1alpha1.SignalPolicyList
@@ -140,10 +143,18 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 		return time.Time{}, false, fmt.Errorf("listing the SignalPolicies in namespace %s: %w", p.Namespace, err)
 	}
 	now := r.Clock.Now()
-	budgets := explanation.NewBudgets(operatingPolicy, policies.Items, explanations.Items, now)
+	budgets := explanation.NewBudgets(operatingPolicy, policies.Items, attempted.Items, now)
 	budget := budgets.Namespace(p.Namespace)[0]
 	p.Status.Budget = budget.Status()
-	cost, _ := explanation.PendingCost(explanations.Items, model)
+	pending := make([]candorv1alpha1.Explanation, 0, len(pendingNames))
+	for name := range pendingNames {
+		if e, err := getExplanation(ctx, r.Client, name); err != nil {
+			return time.Time{}, false, err
+		} else if e != nil {
+			pending = append(pending, *e)
+		}
+	}
+	cost, _ := explanation.PendingCost(pending, model)
 	isWaiting := p.Status.PendingExplanations > 0 && !isAudit(operatingPolicy)
 	return budget.ResetTime, updateBudgetExhausted(p, isWaiting, budgets.FindExhausted(p.Namespace, cost), now), nil
 }
@@ -243,9 +254,8 @@ func recordConditionEvent(recorder events.EventRecorder, o lifecycle.Object, con
 	}
 }
 
-// SetupWithManager registers the signalpolicy controller. Send an event on providerChanged whenever a provider's state changes. The
-// controller then reconciles all SignalPolicies.
-func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options controller.Options, providerChanged <-chan event.GenericEvent) error {
+// SetupWithManager registers the signalpolicy controller.
+func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	all := func(ctx context.Context, _ client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SignalPolicyList{})
 	}
@@ -273,8 +283,20 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, ofNamespace), countChanged).
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueAfter(countDelay, all), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(recountDelay, r.policiesForExplanation)).
-		WatchesRawSource(source.Channel(providerChanged, handler.EnqueueRequestsFromMapFunc(all)))
+		WatchesRawSource(source.Func(r.watchProviders))
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
+}
+
+// watchProviders enqueues all SignalPolicies whenever a provider's state changes.
+func (r *SignalPolicyReconciler) watchProviders(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
+	for _, gate := range r.Providers.Gates {
+		gate.AddEventHandler(func(crdgate.State) {
+			for _, request := range lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SignalPolicyList{}) {
+				queue.Add(request)
+			}
+		})
+	}
+	return nil
 }
 
 func conditionReason(f *candorv1alpha1.Finding, condition string) string {

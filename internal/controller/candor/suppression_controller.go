@@ -52,13 +52,12 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 		return lifecycle.Outcome{Reason: candorv1alpha1.ReasonExpired, Message: fmt.Sprintf("Expired at %s.", expiration.UTC().Format(time.RFC3339))}, nil
 	}
 
-	selector := client.MatchingFields{indexSuppressedBy: s.Name}
-	if suppression.SelectsWholeFindings(s) {
-		selector = findingSelector(s)
+	options := []client.ListOption{client.InNamespace(s.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency}
+	if !suppression.SelectsWholeFindings(s) {
+		options = append(options, client.MatchingFields{indexSuppressedBy: s.Name})
 	}
 	var findings candorv1alpha1.FindingList
-	err = r.Client.List(ctx, &findings, client.InNamespace(s.Namespace), selector, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
-	if err != nil {
+	if err := r.Client.List(ctx, &findings, options...); err != nil {
 		return lifecycle.Outcome{}, fmt.Errorf("listing the Findings in namespace %s: %w", s.Namespace, err)
 	}
 	for i := range findings.Items {
