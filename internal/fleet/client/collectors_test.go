@@ -81,6 +81,26 @@ func TestCollectorsAreListedInPages(t *testing.T) {
 	g.Expect(f.ListCollectors(t.Context(), func(client.Collector) {})).NotTo(Succeed(), "a missing page")
 }
 
+func TestListFailsIfAPageTokenRepeats(t *testing.T) {
+	for name, tokens := range map[string][]string{
+		"the previous token": {"a", "a"},
+		"an earlier token":   {"a", "b", "a"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := start(t, fleetserver.Options{})
+			// The empty token ends the list, so the test cannot hang.
+			for _, token := range append(tokens, "") {
+				page := fleetserver.PlainText(200, `{"nextPageToken":"`+token+`"}`, map[string]string{"Content-Type": "application/json"})
+				f.server.Fail(fleetserver.Rule{Procedure: "ListCollectors", Times: 1, Respond: page})
+			}
+			err := f.ListCollectors(t.Context(), func(client.Collector) {})
+			g.Expect(err).To(MatchError(ContainSubstring("the server repeated a page token")))
+			g.Expect(faultOf(t, err).Kind).To(Equal(fault.Retry))
+		})
+	}
+}
+
 func closedChannel() chan struct{} {
 	c := make(chan struct{})
 	close(c)

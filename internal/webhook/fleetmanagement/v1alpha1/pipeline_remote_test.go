@@ -103,6 +103,14 @@ func TestRemoteValidationTimesOutAfterTwoSeconds(t *testing.T) {
 	})
 }
 
+func TestRemoteValidationRunsWhenAMirrorIsAdopted(t *testing.T) {
+	mirror, adopted := pipeline(valid), pipeline(valid)
+	mirror.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}
+	adopted.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeAdopt}
+	_, err := pipelineValidator(Options{Checker: &checker{err: rejection}, Enforce: true}).ValidateUpdate(t.Context(), mirror, adopted)
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Fleet Management rejected the configuration")))
+}
+
 func TestRemoteValidationIsSkippedIfNothingRelevantChanged(t *testing.T) {
 	changed := func(change func(*fleetmanagementv1alpha1.Pipeline)) *fleetmanagementv1alpha1.Pipeline {
 		p := pipeline(valid)
