@@ -81,7 +81,7 @@ type collectorV2 struct {
 }
 
 func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
-	states := stateTexts{}
+	states, seenTokens := stateTexts{}, map[string]bool{}
 	for request := (listRequest{PageSize: pageSize, IncludeState: true}); ; {
 		var page listResponse
 		if err := callJSON(ctx, c, listCollectorsV2, request, &page); err != nil {
@@ -93,6 +93,10 @@ func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 		if page.NextPageToken == "" {
 			return nil
 		}
+		if seenTokens[page.NextPageToken] {
+			return invalidResponse(listCollectorsV2, errors.New("the server repeated a page token"))
+		}
+		seenTokens[page.NextPageToken] = true
 		request.PageToken = page.NextPageToken
 	}
 }
