@@ -22,9 +22,9 @@ func TestManagerUsername(t *testing.T) {
 		want     string
 	}{
 		"a valid response":              {username: "system:serviceaccount:candor-system:candor-controller-manager"},
-		"a response without a username": {want: "reading the manager's username from the API server: the response contains no username"},
-		"an error":                      {err: errors.New("no such resource"), want: "reading the manager's username from the API server: no such resource"},
-		"an error with a username":      {username: "x", err: errors.New("late"), want: "reading the manager's username from the API server: late"},
+		"a response without a username": {want: "no username"},
+		"an error":                      {err: errors.New("no such resource"), want: "no such resource"},
+		"an error with a username":      {username: "x", err: errors.New("late"), want: "late"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -36,7 +36,7 @@ func TestManagerUsername(t *testing.T) {
 			})
 			username, err := self(t.Context(), c)
 			if test.want != "" {
-				g.Expect(err).To(MatchError(test.want))
+				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 				g.Expect(username).To(BeEmpty())
 				return
 			}

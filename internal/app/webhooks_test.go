@@ -20,35 +20,35 @@ func TestCertificateSource(t *testing.T) {
 		env   map[string]string
 		args  []string
 		olm   string
-		want  certificateSource
+		want  certificateSource // want.because is a substring
 		wrong string
 	}{
-		"no options, without OLM": {
-			nil, nil, empty,
-			certificateSource{because: "neither --webhook-cert-path nor --webhook-cert-secret is set, and the OLM directory " + empty + " contains no certificate"},
-			"",
-		},
-		"no options, with OLM":         {nil, nil, mounted, certificateSource{folder: mounted, because: "the OLM directory contains a certificate"}, ""},
-		"a folder":                     {nil, []string{"--webhook-cert-path=" + empty}, mounted, certificateSource{folder: empty, because: "--webhook-cert-path is set"}, ""},
-		"a folder in a variable":       {map[string]string{"CANDOR_WEBHOOK_CERT_PATH": empty}, nil, mounted, certificateSource{folder: empty, because: "--webhook-cert-path is set"}, ""},
-		"a Secret":                     {nil, []string{"--webhook-cert-secret=own", "--pod-namespace=candor-system"}, mounted, certificateSource{secret: secret, because: "--webhook-cert-secret is set"}, ""},
-		"a Secret in variables":        {map[string]string{"CANDOR_WEBHOOK_CERT_SECRET": "own", "CANDOR_POD_NAMESPACE": "candor-system"}, nil, empty, certificateSource{secret: secret, because: "--webhook-cert-secret is set"}, ""},
-		"a Secret without a namespace": {nil, []string{"--webhook-cert-secret=own"}, empty, certificateSource{}, "--webhook-cert-secret=own: outside a cluster, set --pod-namespace to the namespace of the Secret"},
-		"a missing folder":             {nil, []string{"--webhook-cert-path=/nowhere"}, mounted, certificateSource{}, "--webhook-cert-path=/nowhere: must be a directory containing tls.crt and tls.key"},
-		"a file instead of a folder":   {nil, []string{"--webhook-cert-path=" + mounted + "/tls.crt"}, empty, certificateSource{}, "--webhook-cert-path=" + mounted + "/tls.crt: must be a directory containing tls.crt and tls.key"},
-		"a folder and a Secret":        {nil, []string{"--webhook-cert-path=" + mounted, "--webhook-cert-secret=own"}, empty, certificateSource{}, "--webhook-cert-secret=own: cannot be combined with --webhook-cert-path"},
-		"an empty folder":              {nil, []string{"--webhook-cert-path=" + empty}, empty, certificateSource{folder: empty, because: "--webhook-cert-path is set"}, ""},
+		"no options, without OLM":      {nil, nil, empty, certificateSource{because: "no certificate"}, ""},
+		"no options, with OLM":         {nil, nil, mounted, certificateSource{folder: mounted, because: "OLM"}, ""},
+		"a folder":                     {nil, []string{"--webhook-cert-path=" + empty}, mounted, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
+		"a folder in a variable":       {map[string]string{"CANDOR_WEBHOOK_CERT_PATH": empty}, nil, mounted, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
+		"a Secret":                     {nil, []string{"--webhook-cert-secret=own", "--pod-namespace=candor-system"}, mounted, certificateSource{secret: secret, because: "--webhook-cert-secret"}, ""},
+		"a Secret in variables":        {map[string]string{"CANDOR_WEBHOOK_CERT_SECRET": "own", "CANDOR_POD_NAMESPACE": "candor-system"}, nil, empty, certificateSource{secret: secret, because: "--webhook-cert-secret"}, ""},
+		"a Secret without a namespace": {nil, []string{"--webhook-cert-secret=own"}, empty, certificateSource{}, "--pod-namespace"},
+		"a missing folder":             {nil, []string{"--webhook-cert-path=/nowhere"}, mounted, certificateSource{}, "--webhook-cert-path=/nowhere:"},
+		"a file instead of a folder":   {nil, []string{"--webhook-cert-path=" + mounted + "/tls.crt"}, empty, certificateSource{}, "--webhook-cert-path=" + mounted + "/tls.crt:"},
+		"a folder and a Secret":        {nil, []string{"--webhook-cert-path=" + mounted, "--webhook-cert-secret=own"}, empty, certificateSource{}, "combined with --webhook-cert-path"},
+		"an empty folder":              {nil, []string{"--webhook-cert-path=" + empty}, empty, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			options, err := read(test.env, test.args...)
 			if test.wrong != "" {
-				g.Expect(err).To(MatchError(test.wrong))
+				g.Expect(err).To(MatchError(ContainSubstring(test.wrong)))
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())
 			options.olmFolder = test.olm
-			g.Expect(options.webhookCertificate()).To(Equal(test.want))
+			source, err := options.webhookCertificate()
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(source.folder).To(Equal(test.want.folder))
+			g.Expect(source.secret).To(Equal(test.want.secret))
+			g.Expect(source.because).To(ContainSubstring(test.want.because))
 		})
 	}
 }

@@ -20,6 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache/informertest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 const crdName = "vulnerabilityreports.aquasecurity.github.io"
@@ -224,7 +226,7 @@ func TestUnavailableAPIServerDoesNotMeanAbsent(t *testing.T) {
 		cluster := newFakeCluster(t)
 		cluster.readErr = errUnavailable
 		for range 3 {
-			g.Expect(cluster.reconcile(t.Context())).To(MatchError("reading the CRD " + crdName + ": " + errUnavailable.Error()))
+			g.Expect(cluster.reconcile(t.Context())).To(MatchError(match.Substrings("CRD "+crdName, errUnavailable.Error())))
 		}
 		g.Expect(cluster.State().Phase).To(Equal(Unreachable))
 		g.Expect(cluster.State().Err).To(MatchError(errUnavailable))
@@ -254,7 +256,7 @@ func TestFailedWatchIsRetried(t *testing.T) {
 			cluster := newFakeCluster(t)
 			cluster.setCRD("first")
 			change(cluster, errUnavailable)
-			g.Expect(cluster.reconcile(t.Context())).To(MatchError("starting to watch the custom resources of " + crdName + ": " + errUnavailable.Error()))
+			g.Expect(cluster.reconcile(t.Context())).To(MatchError(match.Substrings("watch", crdName, errUnavailable.Error())))
 			g.Expect(cluster.State()).To(Equal(State{Phase: Unreachable, Err: errUnavailable}))
 			g.Expect(cluster.hasReader()).To(BeFalse())
 			change(cluster, nil)

@@ -54,7 +54,7 @@ func TestOnlyNoMatchMeansNotInstalled(t *testing.T) {
 				return
 			}
 			g.Expect(errors.Is(err, test.err)).To(BeTrue(), "%v", err)
-			g.Expect(err.Error()).To(HavePrefix("checking whether the API server serves aquasecurity.github.io/v1alpha1, Kind=VulnerabilityReport: "))
+			g.Expect(err.Error()).To(ContainSubstring("aquasecurity.github.io/v1alpha1, Kind=VulnerabilityReport"))
 		})
 	}
 }

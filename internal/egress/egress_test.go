@@ -108,13 +108,13 @@ func TestInvalidCABundlesAreRejected(t *testing.T) {
 		"empty":                           {"", ""},
 		"one certificate":                 {valid, ""},
 		"two certificates with comments":  {"# first\n" + valid + "\n# second\n" + valid + "# end\n", ""},
-		"text without PEM":                {"no certificate", "contains no PEM certificate"},
-		"a newline":                       {"\n", "contains no PEM certificate"},
-		"a truncated certificate":         {valid[:len(valid)/2], "1 of 1 PEM blocks are malformed"},
-		"damaged first certificate":       {damaged + valid, "1 of 2 PEM blocks are malformed"},
-		"truncated second certificate":    {valid + valid[:len(valid)/2], "1 of 2 PEM blocks are malformed"},
+		"text without PEM":                {"no certificate", "no PEM certificate"},
+		"a newline":                       {"\n", "no PEM certificate"},
+		"a truncated certificate":         {valid[:len(valid)/2], "1 of 1 PEM blocks"},
+		"damaged first certificate":       {damaged + valid, "1 of 2 PEM blocks"},
+		"truncated second certificate":    {valid + valid[:len(valid)/2], "1 of 2 PEM blocks"},
 		"a PEM block without certificate": {valid + invalid, "certificate 2 is not valid: "},
-		"a private key":                   {valid + key, `block 2 is a "PRIVATE KEY": remove everything except certificates`},
+		"a private key":                   {valid + key, `block 2 is a "PRIVATE KEY"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := NewClient(Options{Guard: administrator(t, netguard.Options{}), CABundle: []byte(test.bundle), MaxBody: maxBody})
@@ -162,14 +162,14 @@ func TestRedirectsAreRejectedByDefault(t *testing.T) {
 		status         int
 		location, want string
 	}{
-		"301 to another server":            {301, "https://elsewhere.example/v1", `status 301 to "https://elsewhere.example/v1": set the URL to the final address`},
-		"307 to another server":            {307, "https://elsewhere.example/v1", `status 307 to "https://elsewhere.example/v1": set the URL`},
-		"308 to the same server":           {308, "/v1/", "/v1/\": set the URL"},
+		"301 to another server":            {301, "https://elsewhere.example/v1", `status 301 to "https://elsewhere.example/v1"`},
+		"307 to another server":            {307, "https://elsewhere.example/v1", `status 307 to "https://elsewhere.example/v1"`},
+		"308 to the same server":           {308, "/v1/", `/v1/"`},
 		"302 with credentials in the URL":  {302, "https://user:hunter2@elsewhere.example/?sig=hunter2#hunter2", `to "https://elsewhere.example/":`},
-		"302 without Location":             {302, "", "status 302: set the URL"},
-		"302 with an invalid Location":     {302, "http://hunter2:hunter2%zz/", "status 302: set the URL"},
-		"300":                              {300, "", "status 300: set the URL"},
-		"304 for an unconditional request": {304, "", "status 304: set the URL"},
+		"302 without Location":             {302, "", "status 302:"},
+		"302 with an invalid Location":     {302, "http://hunter2:hunter2%zz/", "status 302:"},
+		"300":                              {300, "", "status 300:"},
+		"304 for an unconditional request": {304, "", "status 304:"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -321,10 +321,10 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		address string
 		want    string
 	}{
-		"blocked address":       {Options{}, "https://user:hunter2@169.254.169.254/?token=hunter2", "destination not allowed: 169.254.169.254 is in"},
-		"unsupported scheme":    {Options{}, "hunter2://user:hunter2@models.example/?token=hunter2", "must start with http:// or https://"},
+		"blocked address":       {Options{}, "https://user:hunter2@169.254.169.254/?token=hunter2", "not allowed: 169.254.169.254"},
+		"unsupported scheme":    {Options{}, "hunter2://user:hunter2@models.example/?token=hunter2", "http:// or https://"},
 		"unavailable server":    {Options{}, strings.Replace(stopped.URL, "http://", "http://user:hunter2@", 1) + "/?token=hunter2", "connection refused"},
-		"invalid proxy address": {Options{Proxy: brokenProxy}, "https://models.example/", "the proxy address is invalid: check HTTPS_PROXY"},
+		"invalid proxy address": {Options{Proxy: brokenProxy}, "https://models.example/", "HTTPS_PROXY"},
 		"unavailable proxy":     {Options{Proxy: stoppedProxy}, "https://models.example/", "connection refused"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // get sends a request without a body and returns the response status and body. It unwraps the url.Error that http.Client returns.
@@ -110,7 +111,7 @@ func TestRedirectsFromHTTPSToHTTPAreRejected(t *testing.T) {
 	})
 	_, err := get(t.Context(), newTestClient(t, Options{MaxRedirects: 3, CABundle: bundleOf(secure)}), http.MethodGet, secure.URL, secrets)
 	g.Expect(err).To(MatchError(ErrRedirect))
-	g.Expect(err).To(MatchError(HaveSuffix(`status 302 to "` + plain.URL + `/": redirects from https to http are not allowed`)))
+	g.Expect(err).To(MatchError(match.Substrings("status 302", `"`+plain.URL+`/"`, "https to http")))
 	g.Expect(requests).To(BeZero())
 }
 
@@ -137,7 +138,7 @@ func TestMaxRedirects(t *testing.T) {
 			response, err := get(t.Context(), client, http.MethodGet, server.URL+path, nil)
 			g.Expect(response).To(Equal(want))
 			if want == "" {
-				g.Expect(err).To(MatchError(ContainSubstring("the limit of 3 redirects was exceeded")))
+				g.Expect(err).To(MatchError(ContainSubstring("limit of 3 redirects")))
 				g.Expect(requests).To(Equal(4))
 				return
 			}
@@ -151,8 +152,8 @@ func TestRedirectTargetsAreChecked(t *testing.T) {
 	for name, test := range map[string]struct{ location, want string }{
 		"address of a cloud metadata service": {"http://169.254.169.254/latest/meta-data?hunter2", "169.254.169.254 is in"},
 		"name of a cloud metadata service":    {"http://metadata.google.internal/", "metadata.google.internal (169.254.169.254) is in"},
-		"unsupported protocol":                {"gopher://127.0.0.1/hunter2", "must start with http:// or https://"},
-		"file":                                {"file:///etc/hunter2", "must start with http:// or https://"},
+		"unsupported protocol":                {"gopher://127.0.0.1/hunter2", "http:// or https://"},
+		"file":                                {"file:///etc/hunter2", "http:// or https://"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -185,7 +186,7 @@ func TestDNSRebindingIsBlocked(t *testing.T) {
 	client, err := newClient(Options{Guard: guard, MaxBody: maxBody, MaxRedirects: 3}, dialer)
 	g.Expect(err).NotTo(HaveOccurred())
 	_, err = get(t.Context(), client, http.MethodGet, "http://rebinding.example.:"+portOf(server), nil)
-	g.Expect(err).To(MatchError(ContainSubstring("destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private)")))
+	g.Expect(err).To(MatchError(ContainSubstring("not allowed: 10.0.0.1")))
 	g.Expect(requests).To(Equal(1))
 }
 
@@ -255,7 +256,7 @@ func TestRequestsWithABodyAreNotRedirected(t *testing.T) {
 		http.Redirect(w, r, "/end", http.StatusTemporaryRedirect)
 	})
 	_, err := post(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), server.URL)
-	NewWithT(t).Expect(err).To(MatchError(HaveSuffix("requests with a body cannot be redirected")))
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("with a body")))
 }
 
 func TestNotModifiedIsReturnedForConditionalRequests(t *testing.T) {

@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 const setting = "--allow-cidrs"
@@ -133,29 +135,31 @@ func TestDenyTakesPrecedenceOverAllow(t *testing.T) {
 
 func TestInvalidCIDRsAreRejected(t *testing.T) {
 	for name, test := range map[string]struct {
-		options Options
-		want    string
+		options        Options
+		prefix, detail string
 	}{
-		"text":                          {Options{Deny: []string{"10.0.0.0/8", "ten"}}, `deny: "ten" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
-		"no prefix length":              {Options{Allow: []string{"10.0.0.1"}}, `allow: "10.0.0.1" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
-		"prefix length out of range":    {Options{Allow: []string{"10.0.0.0/33"}}, `allow: "10.0.0.0/33" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
-		"empty":                         {Options{Allow: []string{""}}, `allow: "" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
-		"zone":                          {Options{Allow: []string{"fe80::%eth0/10"}}, `allow: "fe80::%eth0/10" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
-		"host bits":                     {Options{Allow: []string{"10.1.2.3/8"}}, `allow: "10.1.2.3/8" has host bits set: use 10.0.0.0/8`},
-		"IPv4 in IPv6":                  {Options{Deny: []string{"::ffff:10.0.0.0/104"}}, `deny: "::ffff:10.0.0.0/104" represents IPv4 addresses: use an IPv4 network`},
-		"NAT64":                         {Options{Allow: []string{"64:ff9b::/96"}}, `allow: "64:ff9b::/96" represents IPv4 addresses: use an IPv4 network`},
-		"all of IPv4 is allowed":        {Options{Allow: []string{"0.0.0.0/0"}}, `allow: "0.0.0.0/0" contains the blocked network 169.254.169.254/32 (cloud metadata): list each network to allow separately`},
-		"all of IPv6 is allowed":        {Options{Allow: []string{"::/0"}}, `allow: "::/0" contains the blocked network fd00:ec2::/32 (cloud metadata): list each network to allow separately`},
-		"larger than a private network": {Options{Allow: []string{"10.0.0.0/7"}}, `allow: "10.0.0.0/7" contains the blocked network 10.0.0.0/8 (private): list each network to allow separately`},
-		"several invalid CIDRs": {Options{Allow: []string{"a", "b"}, Deny: []string{"c"}}, `allow: "a" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8
-allow: "b" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8
-deny: "c" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
+		"text":                          {Options{Deny: []string{"10.0.0.0/8", "ten"}}, `deny: "ten"`, "not a valid CIDR"},
+		"no prefix length":              {Options{Allow: []string{"10.0.0.1"}}, `allow: "10.0.0.1"`, "not a valid CIDR"},
+		"prefix length out of range":    {Options{Allow: []string{"10.0.0.0/33"}}, `allow: "10.0.0.0/33"`, "not a valid CIDR"},
+		"empty":                         {Options{Allow: []string{""}}, `allow: ""`, "not a valid CIDR"},
+		"zone":                          {Options{Allow: []string{"fe80::%eth0/10"}}, `allow: "fe80::%eth0/10"`, "not a valid CIDR"},
+		"host bits":                     {Options{Allow: []string{"10.1.2.3/8"}}, `allow: "10.1.2.3/8"`, "use 10.0.0.0/8"},
+		"IPv4 in IPv6":                  {Options{Deny: []string{"::ffff:10.0.0.0/104"}}, `deny: "::ffff:10.0.0.0/104"`, "IPv4 network"},
+		"NAT64":                         {Options{Allow: []string{"64:ff9b::/96"}}, `allow: "64:ff9b::/96"`, "IPv4 network"},
+		"all of IPv4 is allowed":        {Options{Allow: []string{"0.0.0.0/0"}}, `allow: "0.0.0.0/0"`, "169.254.169.254/32 (cloud metadata)"},
+		"all of IPv6 is allowed":        {Options{Allow: []string{"::/0"}}, `allow: "::/0"`, "fd00:ec2::/32 (cloud metadata)"},
+		"larger than a private network": {Options{Allow: []string{"10.0.0.0/7"}}, `allow: "10.0.0.0/7"`, "10.0.0.0/8 (private)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := New(Tenant, test.options)
-			NewWithT(t).Expect(err).To(MatchError(test.want))
+			NewWithT(t).Expect(err).To(MatchError(And(HavePrefix(test.prefix), ContainSubstring(test.detail))))
 		})
 	}
+}
+
+func TestAllInvalidCIDRsAreReported(t *testing.T) {
+	_, err := New(Tenant, Options{Allow: []string{"a", "b"}, Deny: []string{"c"}})
+	NewWithT(t).Expect(err).To(MatchError(match.Substrings(`allow: "a"`, `allow: "b"`, `deny: "c"`)))
 }
 
 func TestUnknownProfileIsRejected(t *testing.T) {

@@ -23,15 +23,15 @@ func TestASuppressionSelectsTheContentOfTheFinding(t *testing.T) {
 
 func TestInvalidSuppressionsAreRejected(t *testing.T) {
 	for _, test := range []struct{ reason, category, until, want string }{
-		{" ", "", "", "set --reason to explain why you are suppressing the Finding"},
-		{"ok", "Ignored", "", "--category=Ignored: must be one of FalsePositive, AcceptedRisk, NotAffected"},
-		{"ok", "", "soon", "--until=soon: must be a date such as 2027-03-31, or a number of days such as 90d"},
+		{" ", "", "", "--reason"},
+		{"ok", "Ignored", "", "--category=Ignored:"},
+		{"ok", "", "soon", "--until=soon: must be a date"},
 		{"ok", "", "2026-11-30", "--until=2026-11-30: must be in the future"},
 		{"ok", "", "0d", "--until=0d: must be in the future"},
 	} {
 		f := newFinding("web", "HIGH")
 		_, err := NewSuppression(&f, test.reason, test.category, test.until, noon)
-		NewWithT(t).Expect(err).To(MatchError(test.want))
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(test.want)))
 	}
 }
 

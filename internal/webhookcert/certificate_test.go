@@ -13,6 +13,8 @@ import (
 
 	. "github.com/onsi/gomega"
 	clocktesting "k8s.io/utils/clock/testing"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 var start = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
@@ -51,9 +53,9 @@ func validUntil(notAfter time.Time) *tls.Certificate {
 func TestCheckReportsCertificateProblems(t *testing.T) {
 	g := NewWithT(t)
 	c, _, clock := newCertificate()
-	g.Expect(c.Check(nil)).To(MatchError("the webhooks have no certificate yet"))
+	g.Expect(c.Check(nil)).To(MatchError(ContainSubstring("no certificate")))
 	_, err := c.Get(nil)
-	g.Expect(err).To(MatchError("the webhooks have no certificate yet"))
+	g.Expect(err).To(MatchError(ContainSubstring("no certificate")))
 
 	c.setError(errors.New("the file is damaged"))
 	g.Expect(c.Check(nil)).To(MatchError("the file is damaged"))
@@ -68,7 +70,7 @@ func TestCheckReportsCertificateProblems(t *testing.T) {
 	g.Expect(c.Get(nil)).To(BeIdenticalTo(valid))
 
 	clock.SetTime(start.Add(time.Hour + time.Second))
-	g.Expect(c.Check(nil)).To(MatchError("the webhook certificate expired at 2026-11-30T13:00:00Z\nthe file is damaged"))
+	g.Expect(c.Check(nil)).To(MatchError(match.Substrings("expired", "2026-11-30T13:00:00Z", "the file is damaged")))
 }
 
 func TestProblemsAndRecoveryAreReportedOnce(t *testing.T) {

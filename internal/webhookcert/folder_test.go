@@ -13,6 +13,8 @@ import (
 
 	. "github.com/onsi/gomega"
 	"github.com/open-policy-agent/cert-controller/pkg/rotator"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 // newPEM returns a PEM-encoded certificate and key for the given DNS name. The certificate is signed by a throwaway CA.
@@ -66,16 +68,15 @@ func TestDirectoryIsReloaded(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() { done <- (&Folder{Path: folder, Certificate: c}).Start(ctx) }()
-	prefix := "the directory " + folder + " must contain the PEM files tls.crt and tls.key from the same key pair: "
 
-	g.Eventually(recorded.all).Should(HaveExactElements(prefix + "open " + folder + "/tls.crt: no such file or directory"))
+	g.Eventually(recorded.all).Should(HaveExactElements(ContainSubstring(folder + "/tls.crt: no such file")))
 	g.Expect(c.Check(nil)).To(MatchError(ContainSubstring("no such file")))
 
 	cert, _ := newPEM(t, "first")
 	_, key := newPEM(t, "other")
 	mount(t, folder, "..1", map[string][]byte{certFile: cert, keyFile: key})
 	g.Eventually(recorded.all, "10s").Should(HaveLen(2))
-	g.Expect(c.Check(nil)).To(MatchError(prefix + "tls: private key does not match public key"))
+	g.Expect(c.Check(nil)).To(MatchError(match.Substrings(folder, "private key does not match")))
 
 	cert, key = newPEM(t, "first")
 	mount(t, folder, "..2", map[string][]byte{certFile: cert, keyFile: key})

@@ -192,25 +192,25 @@ func TestInvalidCertificatesAreReplaced(t *testing.T) {
 func TestErrorsContainASolution(t *testing.T) {
 	secrets, configurations := schema.GroupResource{Resource: "secrets"}, schema.GroupResource{Resource: "validatingwebhookconfigurations"}
 	for name, test := range map[string]struct {
-		verb string
-		err  error
-		want string
+		verb           string
+		err            error
+		action, suffix string
 	}{
-		"missing Secret":                                                  {"get Secret", apierrors.NewNotFound(secrets, "own"), `reading Secret candor-system/own: secrets "own" not found: reapply Candor's manifests or Helm chart to create the resource`},
-		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", nil), `reading Secret candor-system/own: secrets "own" is forbidden: <nil>: reapply Candor's manifests or Helm chart to grant the permission`},
-		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", nil), `updating Secret candor-system/own: secrets "own" is forbidden: <nil>: reapply Candor's manifests or Helm chart to grant the permission`},
-		"missing ValidatingWebhookConfiguration":                          {"get ValidatingWebhookConfiguration", apierrors.NewNotFound(configurations, "candor"), `reading ValidatingWebhookConfiguration candor: validatingwebhookconfigurations "candor" not found: reapply Candor's manifests or Helm chart to create the resource`},
-		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", nil), `updating ValidatingWebhookConfiguration candor: validatingwebhookconfigurations "candor" is forbidden: <nil>: reapply Candor's manifests or Helm chart to grant the permission`},
-		"unavailable API server":                                          {"get Secret", apierrors.NewServiceUnavailable("stopping"), `reading Secret candor-system/own: stopping`},
+		"missing Secret":                                                  {"get Secret", apierrors.NewNotFound(secrets, "own"), "reading Secret candor-system/own", "create the resource"},
+		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", nil), "reading Secret candor-system/own", "grant the permission"},
+		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", nil), "updating Secret candor-system/own", "grant the permission"},
+		"missing ValidatingWebhookConfiguration":                          {"get ValidatingWebhookConfiguration", apierrors.NewNotFound(configurations, "candor"), "reading ValidatingWebhookConfiguration candor", "create the resource"},
+		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", nil), "updating ValidatingWebhookConfiguration candor", "grant the permission"},
+		"unavailable API server":                                          {"get Secret", apierrors.NewServiceUnavailable("stopping"), "reading Secret candor-system/own", "stopping"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, cluster := NewWithT(t), newFakeCluster()
 			o := cluster.newReplica()
 			cluster.errors[test.verb] = test.err
 			err := o.reconcile(t.Context())
-			g.Expect(err).To(MatchError(test.want))
+			g.Expect(err).To(MatchError(And(HavePrefix(test.action), ContainSubstring(test.err.Error()), HaveSuffix(test.suffix))))
 			o.Certificate.setError(err)
-			g.Expect(o.Certificate.Check(nil)).To(MatchError(test.want), "there is no certificate")
+			g.Expect(o.Certificate.Check(nil)).To(MatchError(err.Error()), "there is no certificate")
 
 			delete(cluster.errors, test.verb)
 			g.Expect(o.reconcile(t.Context())).To(Succeed())

@@ -30,6 +30,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/signals/notify"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/match"
 )
 
 const signalKey = "key-of-the-signals"
@@ -117,7 +118,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		readCatalog("today.json")
 		Eventually(events).WithContext(ctx).Should(ContainElement(HaveField("Kind", "FindingExploited")))
 		Eventually(kubectl).WithContext(ctx).WithArguments("get", "events", "--field-selector=reason=Exploited,involvedObject.kind=OperatingPolicy", "-o", "jsonpath={.items[*].message}").
-			Should(Equal("CVE-2026-00002 has known exploits and affects 1 workload."))
+			Should(match.Substrings("CVE-2026-00002", "1 workload"))
 
 		name := kubectl(ctx, "-n", namespace, "get", "findings", "-o", `jsonpath={.items[?(@.spec.source.name=="web")].metadata.name}`)
 		start := time.Now().UTC().AddDate(0, 0, -3).Format(time.RFC3339)
@@ -134,7 +135,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		Expect(plugin("top")).To(ContainSubstring("overdue"))
 		Expect(plugin("cve", "CVE-2026-00002")).To(ContainSubstring("Deployment/web"))
 		name := kubectl(ctx, "-n", namespace, "get", "findings", "-o", `jsonpath={.items[?(@.spec.source.name=="web")].metadata.name}`)
-		Expect(plugin("why", name)).To(ContainSubstring("default/hook: The sink has been notified of all relevant changes."))
+		Expect(plugin("why", name)).To(match.Substrings("default/hook:", "has been notified"))
 		plugin("suppress", name, "--reason=accepted", "--until=30d")
 		kubectl(ctx, "-n", namespace, "wait", "--for=condition=Suppressed", "finding/"+name, "--timeout=1m")
 

@@ -96,7 +96,7 @@ var _ = Describe("The certificate of the webhooks", func() {
 			},
 			func(w *admissionregistrationv1.ValidatingWebhook) { w.Name = "another.example.com" },
 		} {
-			Eventually(update(change)).Should(MatchError(ContainSubstring("the manager can only update clientConfig.caBundle")))
+			Eventually(update(change)).Should(MatchError(ContainSubstring("clientConfig.caBundle")))
 		}
 		folder := GinkgoT().TempDir()
 		writeCertificate(folder, "renewed")

@@ -28,6 +28,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/signals/notify"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // notificationTest is a NotificationReconciler with a fake API server and a sink.
@@ -164,12 +165,12 @@ func (n *notificationTest) notifying() string {
 func TestFirstScanSendsOneSummaryWithoutUpdatingFindings(t *testing.T) {
 	n := newNotificationTest(t, 500)
 	n.Expect(n.reconcileAfter(0)).To(Equal(30 * time.Second))
-	n.Expect(n.notifying()).To(Equal("SummaryPending: Sink hook: Waiting for the first scan of the namespace to finish."))
+	n.Expect(n.notifying()).To(HavePrefix("SummaryPending: Sink hook:"))
 	n.reconcileAfter(time.Minute)
 	n.reconcileAfter(time.Hour)
 	n.Expect(n.received()).To(Equal([]string{"Summary"}))
 	n.Expect(n.writes).To(BeZero())
-	n.Expect(n.notifying()).To(Equal("Delivering: All sinks are ready."))
+	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
 }
 
 func TestFindingsThatAlwaysChangeDoNotPreventTheSummary(t *testing.T) {
@@ -192,7 +193,7 @@ func TestASinkThatWasUnavailableForADayReceivesOneMessageWithTheLatestStates(t *
 	for range 23 {
 		n.reconcileAfter(time.Hour)
 	}
-	n.Expect(n.notifying()).To(Equal("DeliveryFailed: Sink hook: The sink responded with 503 Service Unavailable. Candor will retry."))
+	n.Expect(n.notifying()).To(match.Substrings("DeliveryFailed: Sink hook:", "503"))
 	n.change("f2", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityHigh })
 	n.reconcileAfter(time.Hour)
 
@@ -201,7 +202,7 @@ func TestASinkThatWasUnavailableForADayReceivesOneMessageWithTheLatestStates(t *
 	n.reconcileAfter(time.Hour)
 	n.reconcileAfter(time.Hour)
 	n.Expect(n.received()[failed:]).To(Equal([]string{"f1 FindingEscalated, f0 FindingResolved, new FindingCreated"}))
-	n.Expect(n.notifying()).To(Equal("Delivering: All sinks are ready."))
+	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
 }
 
 func TestAMessageThatIsRepeatedAfterACrashHasTheSameKeys(t *testing.T) {
@@ -253,7 +254,7 @@ func TestARejectedFindingDoesNotPreventNotificationsOfOthers(t *testing.T) {
 	}
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.writes).To(Equal(20), "19 deliveries, and the last notified state of f7")
-	n.Expect(n.notifying()).To(HavePrefix("DeliveryFailed: Sink hook: The sink responded with 400 Bad Request."))
+	n.Expect(n.notifying()).To(match.Substrings("DeliveryFailed: Sink hook:", "400"))
 	n.server.Respond(nil)
 	before := len(n.server.Requests())
 	n.reconcileAfter(time.Minute)
@@ -266,14 +267,14 @@ func TestAMisconfiguredSinkReportsWhatIsMissing(t *testing.T) {
 	p.Spec.Sinks[0].URL, p.Spec.Sinks[0].URLSecretRef = "", &candorv1alpha1.SecretKeyReference{Name: "hook"}
 	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
 	n.Expect(n.reconcileAfter(time.Minute)).To(Equal(time.Minute))
-	n.Expect(n.notifying()).To(Equal("SinkMisconfigured: Sink hook: urlSecretRef: Secret hook does not exist. Create it with the key url."))
+	n.Expect(n.notifying()).To(match.Substrings("SinkMisconfigured: Sink hook: urlSecretRef:", "Secret hook does not exist"))
 	n.Expect(n.Recorder.(*events.FakeRecorder).Events).To(Receive(HavePrefix("Warning SinkMisconfigured")))
 	n.Expect(n.Client.Create(n.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "hook"}, Data: map[string][]byte{"url": []byte(n.server.URL(sinkserver.Webhook) + "\n")},
 	})).To(Succeed())
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.received()).To(Equal([]string{"Summary"}))
-	n.Expect(n.notifying()).To(Equal("Delivering: All sinks are ready."))
+	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
 }
 
 func TestTheStateOfARemovedSinkIsDeleted(t *testing.T) {
@@ -312,7 +313,7 @@ func TestAlertmanagerReceivesAlertsEveryFiveMinutes(t *testing.T) {
 	}
 	n.Expect(alerts).To(Equal([]string{"f0 firing=false", "f1 firing=true", "f0 firing=false", "f1 firing=true", "f1 firing=true"}))
 	n.Expect(n.writes).To(BeZero())
-	n.Expect(n.notifying()).To(Equal("Delivering: All sinks are ready."))
+	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
 }
 
 func hasSeverity(severity candorv1alpha1.Severity) func(*candorv1alpha1.FindingStatus) {

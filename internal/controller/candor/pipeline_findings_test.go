@@ -39,7 +39,7 @@ var _ = Describe("Errors of collectors", func() {
 		report(failure(1))
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		Expect(finding().Spec.Severity).To(Equal(candorv1alpha1.SeverityHigh))
-		Expect(finding().Spec.Summary).To(Equal("Collectors reject the pipeline: web.default: no such component"))
+		Expect(finding().Spec.Summary).To(HaveSuffix("web.default: no such component"))
 		Expect(t.writesDuring(ctx, func() { report(failure(2)) })).To(BeEmpty(), "the same error on more collectors")
 
 		report()

@@ -63,14 +63,14 @@ func TestOnlyAStatusBelow300IsSuccess(t *testing.T) {
 		"200":                 {status(200), "", false},
 		"299":                 {status(299), "", false},
 		"an endless body":     {endless, "", false},
-		"302":                 {status(302), "The sink responded with a redirect. Set the URL to the redirect target.", false},
-		"400":                 {status(400), "The sink responded with 400 Bad Request. Candor will retry.", true},
-		"401":                 {status(401), "The sink responded with 401 Unauthorized. Candor will retry.", false},
-		"413":                 {status(413), "The sink responded with 413 Request Entity Too Large. Candor will retry.", true},
-		"an unknown 520":      {status(520), "The sink responded with 520. Candor will retry.", false},
-		"no response":         {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "The sink did not respond within 300ms. Candor will retry.", false},
-		"a long header":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }, "The connection to the sink failed. Candor will retry.", false},
-		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "The connection to the sink failed. Candor will retry.", false},
+		"302":                 {status(302), "redirect", false},
+		"400":                 {status(400), "400 Bad Request", true},
+		"401":                 {status(401), "401 Unauthorized", false},
+		"413":                 {status(413), "413 Request Entity Too Large", true},
+		"an unknown 520":      {status(520), "520", false},
+		"no response":         {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "within 300ms", false},
+		"a long header":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }, "connection to the sink failed", false},
+		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "connection to the sink failed", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -87,7 +87,8 @@ func TestOnlyAStatusBelow300IsSuccess(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(test.want))
+			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err.Error()).NotTo(Or(ContainSubstring(secret), ContainSubstring(address.Host)))
 			g.Expect(isRejection(err)).To(Equal(test.isRejected))
 		})
 	}
@@ -99,21 +100,22 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 		err          error
 		want, reason string
 	}{
-		"blocked network": {netguard.ErrDisallowed, "Notifications to the sink's network are blocked. An administrator can allow the network with ALLOW.", candorv1alpha1.ReasonSinkMisconfigured},
-		"redirect":        {egress.ErrRedirect, "The sink responded with a redirect. Set the URL to the redirect target.", candorv1alpha1.ReasonDeliveryFailed},
+		"blocked network": {netguard.ErrDisallowed, "ALLOW", candorv1alpha1.ReasonSinkMisconfigured},
+		"redirect":        {egress.ErrRedirect, "redirect", candorv1alpha1.ReasonDeliveryFailed},
 		"certificate": {
 			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{}}},
-			"The sink's certificate is not trusted. An administrator can add the issuing CA with --notification-ca-bundle.", candorv1alpha1.ReasonDeliveryFailed,
+			"--notification-ca-bundle", candorv1alpha1.ReasonDeliveryFailed,
 		},
-		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "The sink's host name does not exist. Check the URL.", candorv1alpha1.ReasonDeliveryFailed},
-		"timeout":            {context.DeadlineExceeded, "The sink did not respond within 300ms. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
-		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "The sink refused the connection. Check the port in the URL.", candorv1alpha1.ReasonDeliveryFailed},
-		"anything else":      {errors.New("EOF"), "The connection to the sink failed. Candor will retry.", candorv1alpha1.ReasonDeliveryFailed},
+		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "host name does not exist", candorv1alpha1.ReasonDeliveryFailed},
+		"timeout":            {context.DeadlineExceeded, "within 300ms", candorv1alpha1.ReasonDeliveryFailed},
+		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "refused", candorv1alpha1.ReasonDeliveryFailed},
+		"anything else":      {errors.New("EOF"), "connection to the sink failed", candorv1alpha1.ReasonDeliveryFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			err := c.connectionError(&url.Error{Op: "Post", URL: "https://secret.example/token", Err: test.err})
-			g.Expect(err).To(MatchError(test.want))
+			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err.Error()).NotTo(Or(ContainSubstring("secret.example"), ContainSubstring("/token")))
 			var failure *SinkError
 			g.Expect(errors.As(err, &failure)).To(BeTrue())
 			g.Expect(failure.Reason).To(Equal(test.reason))
@@ -123,14 +125,14 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 
 func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
 	const (
-		invalid = "urlSecretRef: The value is not a valid URL. It must start with https:// or http:// and contain a host name."
-		blocked = "Notifications to the sink's network are blocked. An administrator can allow the network with ALLOW."
+		invalid = "not a valid URL"
+		blocked = "ALLOW"
 	)
 	for name, test := range map[string]struct{ url, want string }{
 		"a password":                 {"https://user:secret@hooks.example/x", ""},
 		"surrounding line breaks":    {"\n https://hooks.example/secret\r\n", ""},
 		"a line break":               {"https://hooks.example/\nsecret", invalid},
-		"a very long URL":            {"https://hooks.example/secret" + strings.Repeat("x", 1<<20), "urlSecretRef: The value of the key url in Secret slack is longer than 8 KiB."},
+		"a very long URL":            {"https://hooks.example/secret" + strings.Repeat("x", 1<<20), "longer than 8 KiB"},
 		"whitespace":                 {" \n", invalid},
 		"no host":                    {"https:///secret", invalid},
 		"another scheme":             {"file:///etc/passwd", invalid},
@@ -152,7 +154,8 @@ func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
 				g.Expect(to.url.Host).To(Equal("hooks.example"))
 				return
 			}
-			g.Expect(err).To(MatchError(test.want))
+			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err.Error()).NotTo(MatchRegexp(`secret|hooks\.example|passwd|10\.0\.0\.1|169\.254|2130706433`))
 		})
 	}
 }

@@ -37,7 +37,7 @@ var _ = Describe("The admission webhooks", func() {
 		Expect(c.NewWarnings()).To(BeEmpty())
 		changed := builder.Policy(t.name, "other", nil)
 		Expect(c.Patch(ctx, changed, client.RawPatch("application/merge-patch+json", []byte(`{"spec": {"minSeverity": "LOW"}}`)))).To(Succeed())
-		Expect(c.NewWarnings()).To(ConsistOf(ContainSubstring("will change the fingerprints of Findings")))
+		Expect(c.NewWarnings()).To(ConsistOf(ContainSubstring("fingerprints")))
 		Expect(c.Patch(ctx, changed, client.RawPatch("application/merge-patch+json", []byte(`{"metadata": {"labels": {"team": "a"}}}`)))).To(Succeed())
 		Expect(c.NewWarnings()).To(BeEmpty())
 

@@ -17,6 +17,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func (env *collectorDiscoveryEnvironment) markInactive(id string) {
@@ -175,7 +176,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 			env.fleet.DeleteCollector(id)
 		}
 		env.discoverAgain()
-		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(ContainSubstring("no longer contains 20 of this discovery's 20 collectors"))
+		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(match.Substrings("approval", "20 of", "20 collectors"))
 		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(20)))
 		Expect(env.fleet.Count("GetCollector")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"False/NotRegistered": 20}))
@@ -273,7 +274,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.createDiscovery(ctx, func(o *fleetmanagementv1alpha1.CollectorDiscovery) { o.Spec.TargetNamespace = target })
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/UpsertFailed"))
-		Expect(env.discoveryMessage(ctx)).To(HavePrefix(fmt.Sprintf("namespace %q does not exist: create the namespace", target)))
+		Expect(env.discoveryMessage(ctx)).To(ContainSubstring("namespace %q does not exist", target))
 		cluster.CreateNamespace(ctx, target)
 		DeferCleanup(func(ctx SpecContext) {
 			env.stopManager()
@@ -290,7 +291,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.createDiscovery(ctx)
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/UpsertFailed"))
-		Expect(env.discoveryMessage(ctx)).To(HavePrefix("1 Collector could not be created, including the one for collector xxx"))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("1 Collector", "collector xxx"))
 		Expect(env.resourceNames(ctx)()).To(Equal([]string{"edge-1", "edge-2"}))
 		for _, name := range []string{"edge-1", "edge-2"} {
 			eventually(env, func() bool { return env.getCollector(ctx, name).Status.Registered }).Should(BeTrue())

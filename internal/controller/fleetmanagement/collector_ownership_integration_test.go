@@ -16,6 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/match"
 )
 
 type collectorOption = func(*fleetmanagementv1alpha1.Collector)
@@ -43,7 +44,7 @@ var _ = Describe("The attributes of a Collector", func() {
 			Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{
 				"team=team-a of Collector " + env.namespace + "/edge, before: team-b", "tier=gold of Collector " + env.namespace + "/edge",
 			}))
-			eventually(env, env.eventNotes(ctx, "AttributeTakenOver")).Should(ConsistOf("Overwriting attributes that another client has set: team."))
+			eventually(env, env.eventNotes(ctx, "AttributeTakenOver")).Should(ConsistOf(HaveSuffix(": team.")))
 			Expect(cluster.Client.Delete(ctx, edge)).To(Succeed())
 			eventually(env, env.isCollectorDeleted(ctx, "edge")).Should(BeTrue())
 			Expect(env.remoteAttributes("edge-1")()).To(Equal(released))
@@ -136,7 +137,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-b", "tier": "gold"}))
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix("Attributes set by another client were left unchanged: team."))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix("unchanged: team."))
 	})
 
 	It("are not set if conflictPolicy is Fail and another client has set one", func(ctx SpecContext) {
@@ -428,7 +429,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		patch(ctx, env.newCollector("edge", ""), `{"spec": {"remoteAttributes": {"restored": null, "c": "2"}}}`)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		message := env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)
-		Expect(message).To(And(ContainSubstring(`"c" from Collector`), ContainSubstring("can have at most 100 attributes, including 99 from other clients")))
+		Expect(message).To(match.Substrings(`"c" from Collector`, "100 attributes", "99 from other clients"))
 		Expect(message).NotTo(ContainSubstring("é"))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "no request exceeds the limit")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })

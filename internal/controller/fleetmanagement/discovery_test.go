@@ -18,6 +18,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/discovery"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func TestIntervalOfADiscovery(t *testing.T) {
@@ -28,8 +29,8 @@ func TestIntervalOfADiscovery(t *testing.T) {
 	}{
 		"defaults to five minutes": {"", 5 * time.Minute, ""},
 		"from the spec":            {"90s", 90 * time.Second, ""},
-		"too short":                {"59s", 0, `spec.pollInterval is "59s": set it to a duration of at least 1m0s, such as 5m`},
-		"without a unit":           {"5", 0, `spec.pollInterval is "5": set it to a duration of at least 1m0s, such as 5m`},
+		"too short":                {"59s", 0, `spec.pollInterval is "59s"`},
+		"without a unit":           {"5", 0, `spec.pollInterval is "5"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -38,7 +39,7 @@ func TestIntervalOfADiscovery(t *testing.T) {
 			if c.err == "" {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
-				g.Expect(err).To(MatchError(c.err))
+				g.Expect(err).To(MatchError(match.Substrings(c.err, "at least 1m0s")))
 			}
 		})
 	}

@@ -31,6 +31,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/test/match"
 )
 
 type fakeSource struct {
@@ -304,7 +305,7 @@ func TestShortSchedulesAreReported(t *testing.T) {
 	const message = "Synced 1 attribute for 1 collector from 1 record."
 	o, result := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(Equal(message + " spec.schedule is less than 30s, so Candor will fetch the records every 30s."))
+	e.Expect(messageOf(o)).To(match.Substrings(message, "spec.schedule", "every 30s"))
 	e.Expect(result.RequeueAfter).To(BeNumerically("~", 30*time.Second, 3*time.Second))
 	statusWrites := e.statusWrites
 	e.restart()
@@ -482,7 +483,7 @@ func TestCollectorsKeepAttributesIfTheMemoryIsExhausted(t *testing.T) {
 	e.wait(11 * time.Minute)
 	o, _ := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal("False/SourceFailed"))
-	e.Expect(messageOf(o)).To(ContainSubstring("increase the manager's memory limit and GOMEMLIMIT"))
+	e.Expect(messageOf(o)).To(ContainSubstring("GOMEMLIMIT"))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 }
 
@@ -556,20 +557,17 @@ func TestAnotherMappingAppliesAfterAPauseAndARestart(t *testing.T) {
 
 func TestDryRunsChangeNothing(t *testing.T) {
 	for mode, test := range map[string]struct{ value, state, message string }{
-		"true":     {"x", "True/DryRun", "Dry run: no attributes were changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples."},
-		"redacted": {"(redacted)", "True/DryRun", "Dry run: no attributes were changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples."},
-		"True": {
-			"(redacted)", "False/ValidationError",
-			`metadata.annotations[fleetmanagement.grafana.com/dry-run] is "True", but must be true or false or redacted. Correct or remove the annotation. ` +
-				"Dry run: no attributes were changed. 8 records would set 8 attributes on 8 collectors. See status.sample for examples.",
-		},
+		"true":     {"x", "True/DryRun", "Dry run"},
+		"redacted": {"(redacted)", "True/DryRun", "Dry run"},
+		"True":     {"(redacted)", "False/ValidationError", `metadata.annotations[fleetmanagement.grafana.com/dry-run] is "True"`},
 	} {
 		t.Run(mode, func(t *testing.T) {
 			e := newExternalSyncTest(t, 10, newSync(annotated(fleetmanagementv1alpha1.AnnotationDryRun, mode)))
 			e.records = hosts(8, "x")
 			o, _ := e.reconcile()
 			e.Expect(stateOf(o, "Ready")).To(Equal(test.state))
-			e.Expect(messageOf(o)).To(Equal(test.message))
+			e.Expect(messageOf(o)).To(HavePrefix(test.message))
+			e.Expect(messageOf(o)).To(match.Substrings("8 records", "8 attributes", "8 collectors"))
 			e.Expect(o.Status.Sample).To(HaveLen(5))
 			e.Expect(o.Status.Sample[0]).To(Equal(fleetmanagementv1alpha1.OwnedKeys{CollectorID: "edge-0000", Attributes: map[string]string{"team": test.value}}))
 			e.Expect(o.Status.OwnedKeys).To(BeEmpty())
@@ -630,7 +628,7 @@ func TestASyncIsReadyBeforeCollectorsAreRegistered(t *testing.T) {
 	e.records = hosts(2, "x")
 	o, _ := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal("True/NoMatch"))
-	e.Expect(messageOf(o)).To(Equal("Fetched 2 records. This namespace has no registered Collectors yet."))
+	e.Expect(messageOf(o)).To(match.Substrings("2 records", "no registered Collectors"))
 	e.addCollector("edge-0000")
 	e.listCollectors()
 	e.wait(30 * time.Second)

@@ -24,6 +24,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // syncInterval is the time between fetches. untilNextFetch is long enough for the next fetch to become due, even with maximum jitter.
@@ -264,7 +265,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{
 			"long=9007199254740993" + by, "number=1000000" + by, "on=true" + by, "price=1.50" + by, "team=from the server" + by + ", before: of another client",
 		}))
-		Expect(env.syncMessage(ctx, "cmdb")).To(Equal("Synced 5 attributes for 1 collector from 1 record. Skipped values that are lists or objects: 1."))
+		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("5 attributes", "1 collector", "lists or objects: 1"))
 		eventually(env, env.eventNotes(ctx, "Synced")).Should(HaveLen(1))
 		Expect(cluster.Client.Delete(ctx, o)).To(Succeed())
 		eventually(env, env.remoteAttributes("edge-0")).Should(Equal(map[string]string{"rack": "7", "number": "0", "team": "of the Collector"}),
@@ -356,7 +357,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		env.reconcileCollectors("c-0", "c-1499")
 		Expect(env.countCollectorsWithTeam()).To(Equal(n))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(updates))
-		Expect(env.syncMessage(ctx, "cmdb")).To(ContainSubstring("1499 of 1500 collectors would lose all attributes"))
+		Expect(env.syncMessage(ctx, "cmdb")).To(ContainSubstring("1499 of 1500 collectors"))
 
 		env.approveRemoval(ctx, "cmdb")
 		eventually(env, env.countCollectorsWithTeam).Should(Equal(1))
@@ -399,8 +400,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 
 		patch(ctx, o, `{"spec": {"selector": {"matchers": ["os=linux"]}}}`)
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/Stalled 6"))
-		Expect(env.syncMessage(ctx, "cmdb")).To(And(ContainSubstring("6 of 6 collectors would lose all attributes"),
-			ContainSubstring("spec.selector does not match any Collector that the records refer to."), ContainSubstring("approve-removal")))
+		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("6 of 6 collectors", "spec.selector", "approve-removal"))
 		env.reconcileCollectors("c-0", "c-5")
 		Expect(env.countCollectorsWithTeam()).To(Equal(n))
 		env.restartManager(ctx)
@@ -422,7 +422,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		env.approveRemoval(ctx, "cmdb")
 		eventually(env, env.countCollectorsWithTeam).Should(BeZero())
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/NoMatch 0"))
-		Expect(env.syncMessage(ctx, "cmdb")).To(Equal("Fetched 6 records, but no attributes were set. spec.selector does not match any Collector that the records refer to."))
+		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("6 records", "spec.selector"))
 	})
 
 	It("takes precedence over an ExternalAttributeSync whose name sorts later", func(ctx SpecContext) {
@@ -529,18 +529,17 @@ var _ = Describe("The source of an ExternalAttributeSync", func() {
 		env.allowSecret(ctx, "other")
 		env.startManager(ctx)
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/SecretUnreadable 0"))
-		Expect(env.syncMessage(ctx, "cmdb")).To(And(ContainSubstring("create a Role that allows the get verb on secrets with the resourceName token"),
-			ContainSubstring("system:serviceaccount:")))
+		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("Role", "resourceName token", "system:serviceaccount:"))
 		env.allowSecret(ctx, "token")
 		fetch := func() string {
 			env.advanceClock(syncInterval)
 			env.reconcileSync("cmdb")
 			return env.syncMessage(ctx, "cmdb")
 		}
-		eventually(env, fetch).Should(Equal("Secret token (spec.source.secretRef) does not exist in namespace " + env.namespace + ": create it"))
+		eventually(env, fetch).Should(match.Substrings("Secret token", "does not exist", env.namespace))
 		Expect(env.countFetches()).To(BeZero())
 		secret := env.createSecret(ctx, "token", "glsa_first")
-		eventually(env, fetch).Should(Equal("Synced 1 attribute for 1 collector from 1 record."))
+		eventually(env, fetch).Should(HavePrefix("Synced 1 attribute"))
 		Expect(env.inventory.lastAuthorization()).To(Equal("Bearer glsa_first"))
 		patch(ctx, secret, `{"stringData": {"bearer-token": "glsa_second"}}`)
 		eventually(env, func() string { fetch(); return env.inventory.lastAuthorization() }).Should(Equal("Bearer glsa_second"))
@@ -561,7 +560,7 @@ var _ = Describe("The source of an ExternalAttributeSync", func() {
 		eventually(env, env.syncStatus(ctx, "secret-without-label")).Should(Equal("False/SecretUnreadable 0"))
 		Expect(env.syncMessage(ctx, "secret-without-label")).To(ContainSubstring("--external-source-secret-label-selector"))
 		eventually(env, env.syncStatus(ctx, "secret-in-other-namespace")).Should(Equal("False/SecretUnreadable 0"))
-		Expect(env.syncMessage(ctx, "secret-in-other-namespace")).To(ContainSubstring("Candor only reads Secrets in the ExternalAttributeSync's namespace"))
+		Expect(env.syncMessage(ctx, "secret-in-other-namespace")).To(ContainSubstring("spec.source.secretRef.namespace"))
 		Expect(env.countFetches()).To(BeZero())
 	})
 

@@ -13,14 +13,15 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // tokenOf returns the approval token in a sync's message.
 func (e *externalSyncTest) tokenOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	e.Helper()
-	match := regexp.MustCompile(`approve-removal annotation to "([0-9a-f]{8})"\.$`).FindStringSubmatch(messageOf(o))
-	e.Expect(match).NotTo(BeNil(), "no token in %q", messageOf(o))
-	return match[1]
+	groups := regexp.MustCompile(`approve-removal annotation to "([0-9a-f]{8})"\.$`).FindStringSubmatch(messageOf(o))
+	e.Expect(groups).NotTo(BeNil(), "no token in %q", messageOf(o))
+	return groups[1]
 }
 
 // approve approves the removal that a sync reports.
@@ -47,7 +48,7 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e := newExternalSyncTest(t, 500, newSync())
 	o := e.fetch(500)
 	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(Equal("Synced 500 attributes for 500 collectors from 500 records."))
+	e.Expect(messageOf(o)).To(match.Substrings("500 attributes", "500 collectors", "500 records"))
 	e.Expect(e.enqueued).To(HaveLen(500))
 	e.Expect(stateOf(o, "Stalled")).To(BeEmpty())
 
@@ -60,15 +61,14 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e.Expect(e.enqueued).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{1, 500}))
-	e.Expect(messageOf(o)).To(HavePrefix("Attribute removal needs approval: 499 of 500 collectors would lose all attributes, and 499 of 500 attributes " +
-		`would be removed, for example from ["edge-0001" "edge-0002" "edge-0003" "edge-0004" "edge-0005"], but spec.maxShrinkPercent is 25. ` +
-		"Existing attributes were kept. To approve the removal, set the fleetmanagement.grafana.com/approve-removal annotation"))
+	e.Expect(messageOf(o)).To(match.Substrings("499 of 500 collectors", "499 of 500 attributes", "spec.maxShrinkPercent is 25"))
+	e.Expect(messageOf(o)).To(ContainSubstring(`["edge-0001" "edge-0002" "edge-0003" "edge-0004" "edge-0005"]`))
 	token := e.tokenOf(o)
 
 	statusWrites := e.statusWrites
 	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, "deadbeef")
 	e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-	e.Expect(messageOf(o)).To(ContainSubstring(`approve-removal annotation, "deadbeef", approves a different removal. To approve the removal, set the fleetmanagement.grafana.com/approve-removal annotation`))
+	e.Expect(messageOf(o)).To(match.Substrings(`"deadbeef"`, "different removal"))
 	e.Expect(e.tokenOf(o)).To(Equal(token))
 	e.Expect(e.statusWrites).To(Equal(statusWrites + 1))
 	e.restart()
@@ -151,24 +151,23 @@ func TestLargeRemovalsByAnEditNeedApproval(t *testing.T) {
 		sourceFails bool
 		message     string
 	}{
-		"selector":                     {edit: matchers("os=linux"), message: "Existing attributes were kept. spec.selector does not match any Collector that the records refer to."},
+		"selector":                     {edit: matchers("os=linux"), message: "spec.selector"},
 		"selector of a failing source": {edit: matchers("os=linux"), sourceFails: true},
 		"collectorIDField": {
-			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
-			message: `No record contains an ID in the "hots" field (spec.mapping.collectorIDField). The first record's fields include ["host" "owner" "site"]. ` +
-				"Skipped records without a valid collector ID: 10.",
+			edit:    func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
+			message: "spec.mapping.collectorIDField",
 		},
 		"field in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 				s.Mapping.AttributeFields = map[string]string{"team": "ownr"}
 			},
-			message: `No record contains a usable value in any of the fields ["ownr"] (spec.mapping.attributeFields). The first record's fields include ["host" "owner" "site"].`,
+			message: "spec.mapping.attributeFields",
 		},
 		"key in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 				s.Mapping.AttributeFields = map[string]string{"taem": "owner"}
 			},
-			message: "10 of 10 attributes would be removed",
+			message: "10 of 10 attributes",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -328,6 +327,7 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 			o, _ := e.reconcile()
 			e.Expect(stateOf(o, "Ready")).To(Equal("False/NoMatch"))
 			e.Expect(messageOf(o)).To(Equal("Fetched 1 record, but no attributes were set. " + test.message))
+			e.Expect(messageOf(o)).NotTo(ContainSubstring("s3cret"))
 			statusWrites := e.statusWrites
 			e.restart()
 			e.reconcile()
@@ -340,5 +340,5 @@ func TestAnEmptySourceIsNoError(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
 	o, _ := e.reconcile()
 	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(Equal("The source returned no records, so no attributes were set."))
+	e.Expect(messageOf(o)).To(ContainSubstring("no records"))
 }

@@ -26,6 +26,6 @@ func TestListErrorsAreLoggedOncePerReason(t *testing.T) {
 	g.Expect(lines).To(HaveExactElements(
 		And(HavePrefix("fleet "), ContainSubstring(`"reason"="SyncFailed"`), ContainSubstring("away")),
 		ContainSubstring(`"reason"="AuthFailed"`),
-		ContainSubstring("Fleet Management is responding again"),
+		ContainSubstring("responding again"),
 	))
 }

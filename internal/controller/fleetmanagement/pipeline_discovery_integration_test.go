@@ -16,6 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/match"
 )
 
 var _ = Describe("A PipelineDiscovery", func() {
@@ -43,7 +44,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		}
 		Expect(env.getStatus(ctx).observed).To(BeEquivalentTo(2))
 		Expect(env.getStatus(ctx).managed).To(BeEquivalentTo(2))
-		Expect(env.discoveryMessage(ctx)).To(Equal("This discovery manages Pipelines for 2 of 2 pipelines."))
+		Expect(env.discoveryMessage(ctx)).To(HaveSuffix("2 of 2 pipelines."))
 		eventually(env, env.eventNotes(ctx, "PipelineDiscovered")).Should(Equal([]string{
 			"Created 2 Pipelines in " + env.namespace + ": one, two-words-mi6jadqj4x.",
 		}))
@@ -219,7 +220,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.resourceNames(ctx)()).To(Equal([]string{"new", "p00", "p01", "p02"}))
 		Expect(env.getStatus(ctx).reasons).To(HaveEach(fleetmanagementv1alpha1.ConflictNotOwned))
 		Expect(env.getStatus(ctx).conflicts).To(BeEquivalentTo(3))
-		Expect(env.discoveryMessage(ctx)).To(Equal("This discovery manages Pipelines for 1 of 4 pipelines. See status.conflicts for 3 conflicts."))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("1 of 4 pipelines", "3 conflicts"))
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionTruncatedConflicts)()).To(Equal("False/NoConflictsTruncated"))
 		eventually(env, env.eventNotes(ctx, "PipelineConflict")).Should(HaveLen(3))
 		Expect(env.getPipeline(ctx, "p00").Labels).To(BeEmpty())
@@ -305,7 +306,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
 		expectUnchanged(ctx, env, names)
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(Equal("True/RemovalSuspended"))
-		Expect(env.discoveryMessage(ctx)).To(ContainSubstring("no longer contains 10 of this discovery's 20 pipelines"))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("approval", "10 of", "20 pipelines"))
 		Expect(env.fleet.Count("GetPipeline")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 10, "False/ReadOnly": 10}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })

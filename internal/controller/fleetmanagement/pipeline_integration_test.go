@@ -21,6 +21,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // contents is an Alloy configuration in the format that Fleet Management returns.
@@ -410,8 +411,7 @@ service:
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one", withAnnotation(key, value)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ValidationError"))
-		Expect(env.pipelineMessage(ctx, "one")).To(Equal(fmt.Sprintf("metadata.annotations[%s] is %q, but must be %s. Correct or remove the annotation",
-			key, value, allowed)))
+		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings(fmt.Sprintf("metadata.annotations[%s] is %q", key, value), allowed))
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))

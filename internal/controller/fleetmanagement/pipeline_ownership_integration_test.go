@@ -17,6 +17,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func setOwner(cluster, namespace, name string) func(*pipelinev1.Pipeline) {
@@ -53,7 +54,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.create(ctx, env.newPipeline("copy", withName("shared"), withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, env.pipelineStatus(ctx, "one").ID),
 			withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt)))
 		eventually(env, env.pipelineReady(ctx, "copy")).Should(Equal("False/NameInUse"))
-		Expect(env.pipelineMessage(ctx, "copy")).To(HaveSuffix("set the fleetmanagement.grafana.com/import-mode annotation to read-only."))
+		Expect(env.pipelineMessage(ctx, "copy")).To(match.Substrings(fleetmanagementv1alpha1.AnnotationImportMode, "read-only"))
 		env.patchPipeline(ctx, "copy", `{"metadata": {"annotations": {"fleetmanagement.grafana.com/import-mode": "read-only"}}}`)
 		eventually(env, env.pipelineReady(ctx, "copy")).Should(Equal("True/ReadOnly"))
 	})

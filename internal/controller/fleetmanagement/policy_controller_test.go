@@ -24,6 +24,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // policyFixture reconciles a RemoteAttributePolicy against a set of Collectors.
@@ -111,7 +112,7 @@ func TestPolicyRecoversWhenCollectorsCanBeRead(t *testing.T) {
 	f.listErr = errors.New("the cache is closed")
 	for range 2 {
 		p, err = f.reconcile(newPolicy())
-		g.Expect(err).To(MatchError(ContainSubstring("listing the Collectors in namespace team: the cache is closed")))
+		g.Expect(err).To(MatchError(match.Substrings("namespace team", "the cache is closed")))
 		g.Expect(conditionsOf(p)).To(Equal(map[string]string{"Ready": "False/ListFailed", "Synced": "False/ListFailed", "Truncated": "False/NotTruncated"}))
 	}
 	g.Expect(f.writes).To(Equal(2), "the status did not change")

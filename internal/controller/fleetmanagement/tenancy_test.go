@@ -26,6 +26,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // tenancyFixture is a Tenancy with three namespaces: one with the label team=a, one with team=b, and one without the label.
@@ -93,7 +94,7 @@ func TestWithoutEnforcementEverythingIsAllowed(t *testing.T) {
 func TestNamespaceLabelsSelectPolicies(t *testing.T) {
 	b := newTenancyFixture(t, tenantPolicy("a", "a"), tenantPolicy("everywhere", ""))
 	for namespace, want := range map[string]string{
-		"team-a": `TenantPolicy a: one of the matchers must be team="a"`, "team-b": "", "without-team": "",
+		"team-a": "TenantPolicy a:", "team-b": "", "without-team": "",
 	} {
 		t.Run(namespace, func(t *testing.T) {
 			g := NewWithT(t)
@@ -102,7 +103,7 @@ func TestNamespaceLabelsSelectPolicies(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(want))
+			g.Expect(err).To(MatchError(match.Substrings(want, `team="a"`)))
 			f := fault.Of(err, "")
 			g.Expect(f.Kind).To(Equal(fault.Terminal))
 			g.Expect(f.Reason).To(Equal("TenantForbidden"))
@@ -121,7 +122,7 @@ func TestUsersWithoutPoliciesAreAllowedInMissingNamespaces(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(rules.HasPolicies()).To(BeFalse())
 	_, err = b.RulesFor(t.Context(), tenant.User{Name: "jane"}, "team-c")
-	g.Expect(err).To(MatchError(ContainSubstring("reading the labels of namespace team-c")), "a policy can apply to the user in this namespace")
+	g.Expect(err).To(MatchError(ContainSubstring("labels of namespace team-c")), "a policy can apply to the user in this namespace")
 }
 
 func TestPoliciesAreCompiledOncePerGeneration(t *testing.T) {
@@ -148,8 +149,8 @@ func TestReadErrorsDenyRequests(t *testing.T) {
 		listErr   error
 		want      string
 	}{
-		"policies":  {"team-b", errors.New("no cache"), "listing the TenantPolicies: no cache"},
-		"namespace": {"team-c", nil, "reading the labels of namespace team-c"},
+		"policies":  {"team-b", errors.New("no cache"), "TenantPolicies: no cache"},
+		"namespace": {"team-c", nil, "labels of namespace team-c"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

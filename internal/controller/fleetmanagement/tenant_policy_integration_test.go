@@ -20,6 +20,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/suite"
 )
 
@@ -173,9 +174,9 @@ var _ = Describe("A TenantPolicy", func() {
 		eventually(env, env.tenantPolicyStatus(ctx, "one")).Should(Equal(validPolicy + " 1 subjects 1 namespaces"))
 		eventually(env, env.tenantPolicyStatus(ctx, "all")).Should(Equal(fmt.Sprintf(validPolicy+" 1 subjects %d namespaces", len(all.Items))))
 		eventually(env, env.tenantPolicyStatus(ctx, "none")).Should(Equal(validPolicy + " 1 subjects 0 namespaces"))
-		Expect(env.tenantPolicyMessage(ctx, "one")).To(Equal("Applies to 1 subject in 1 namespace, and to all existing resources there."))
-		Expect(env.tenantPolicyMessage(ctx, "none")).To(HavePrefix("Applies to 1 subject in 0 namespaces (spec.namespaceSelector matches no namespace)"))
-		Expect(env.tenantPolicyMessage(ctx, "all")).To(HaveSuffix("Without spec.namespaceSelector, the policy does not apply to existing resources."))
+		Expect(env.tenantPolicyMessage(ctx, "one")).To(match.Substrings("1 subject", "1 namespace", "all existing resources"))
+		Expect(env.tenantPolicyMessage(ctx, "none")).To(match.Substrings("0 namespaces", "spec.namespaceSelector"))
+		Expect(env.tenantPolicyMessage(ctx, "all")).To(ContainSubstring("Without spec.namespaceSelector"))
 
 		other := env.createOtherNamespace(ctx)
 		eventually(env, env.tenantPolicyStatus(ctx, "all")).Should(HaveSuffix(fmt.Sprintf(" %d namespaces", len(all.Items)+1)))
@@ -191,7 +192,7 @@ var _ = Describe("A TenantPolicy", func() {
 		env.create(ctx, env.newTenantPolicy("p"))
 		env.startManager(ctx)
 		eventually(env, env.tenantPolicyStatus(ctx, "p")).Should(HavePrefix("True/NotEnforced True/NotEnforced"))
-		Expect(env.tenantPolicyMessage(ctx, "p")).To(HaveSuffix("once --enable-tenant-policy-enforcement is set. Until then, the policy has no effect."))
+		Expect(env.tenantPolicyMessage(ctx, "p")).To(ContainSubstring("--enable-tenant-policy-enforcement"))
 	})
 
 	It("reports invalid fields until they are fixed", func(ctx SpecContext) {
@@ -244,7 +245,7 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 		env.startManager(ctx)
 		eventually(env, env.pipelineReady(ctx, "allowed")).Should(Equal("True/Synced"))
 		eventually(env, env.pipelineReady(ctx, "denied")).Should(Equal(tenantForbidden))
-		Expect(env.pipelineMessage(ctx, "denied")).To(Equal("TenantPolicy " + env.newTenantPolicy("p").Name + `: one of the matchers must be team="a"`))
+		Expect(env.pipelineMessage(ctx, "denied")).To(match.Substrings("TenantPolicy "+env.newTenantPolicy("p").Name, `team="a"`))
 		Expect(env.getPipeline(ctx, "denied").Finalizers).To(BeEmpty(), "the pipeline was not created")
 		Expect(env.pipelineStatus(ctx, "denied").ObservedGeneration).To(Equal(int64(1)))
 		Expect(env.remotePipelineNames()).To(Equal([]string{"allowed"}))
@@ -366,8 +367,8 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 
 		env.create(ctx, env.newTenantPolicy("p", withRequiredMatchers(`site!=""`), withCollectorMatchers("site=berlin", `collector.ID=~"edge-.*"`)))
 		eventually(env, env.collectorReady(ctx, "other")).Should(Equal(tenantForbidden))
-		Expect(env.collectorMessage(ctx, "other", "Ready")).To(Equal(
-			"No attributes were set. TenantPolicy " + env.newTenantPolicy("p").Name + `: the collector must match site="berlin" and collector.ID=~"edge-.*"`))
+		Expect(env.collectorMessage(ctx, "other", "Ready")).To(match.Substrings(
+			"TenantPolicy "+env.newTenantPolicy("p").Name, `site="berlin"`, `collector.ID=~"edge-.*"`))
 		Expect(env.remoteAttributes("edge-2")()).To(BeEmpty())
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(withRack(map[string]string{"own": "yes", "all": "yes"})))
 		Expect(env.collectorReady(ctx, "edge")()).To(Equal("True/Synced"))
@@ -483,8 +484,7 @@ var _ = Describe("A tenant in a namespace with a TenantPolicy", func() {
 					p.Spec.DeletionPolicy = fleetmanagementv1alpha1.DeletionDelete
 				}))
 			eventually(env, env.pipelineReady(ctx, "by-name")).Should(Equal(tenantForbidden))
-			Expect(env.pipelineMessage(ctx, "by-name")).To(Equal(`cannot adopt existing pipeline "denied" with its current matchers: ` +
-				"TenantPolicy " + env.newTenantPolicy("p").Name + `: one of the matchers must be team="a": choose another spec.name`))
+			Expect(env.pipelineMessage(ctx, "by-name")).To(match.Substrings("cannot adopt", `"denied"`, "TenantPolicy "+env.newTenantPolicy("p").Name))
 			env.deletePipelines(ctx, "by-name")
 			eventually(env, env.isPipelineDeleted(ctx, "by-name")).Should(BeTrue())
 

@@ -29,6 +29,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/validation"
 	fleetwebhook "github.com/candor-dev/candor/internal/webhook/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/suite"
 )
 
@@ -160,17 +161,17 @@ var _ = Describe("The Fleet Management webhooks", Ordered, ContinueOnFailure, fu
 	It("reject invalid Alloy with its position and a correction", func(ctx SpecContext) {
 		err := cluster.Client.Create(ctx, newPipeline("invalid {{{"))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("spec.contents: Invalid value: line 1, column 10: Alloy syntax error: expected identifier, got {: correct this line: invalid {{{")))
-		Expect(cluster.Client.Create(ctx, newPipeline("other:\n  key: 1\n"))).To(MatchError(ContainSubstring("set spec.configType to OpenTelemetryCollector")))
+		Expect(err).To(MatchError(ContainSubstring("spec.contents: Invalid value: line 1, column 10")))
+		Expect(cluster.Client.Create(ctx, newPipeline("other:\n  key: 1\n"))).To(MatchError(match.Substrings("spec.configType", "OpenTelemetryCollector")))
 	})
 
 	It("reject values that the CRDs cannot check", func(ctx SpecContext) {
 		c := &fleetmanagementv1alpha1.Collector{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "example"}}
 		c.Spec.ID, c.Spec.RemoteAttributes = "edge-1", map[string]string{"k": strings.Repeat("v", 151)}
-		Expect(cluster.Client.Create(ctx, c)).To(MatchError(ContainSubstring("spec.remoteAttributes[k]: Invalid value: a value must have at most 150 characters")))
+		Expect(cluster.Client.Create(ctx, c)).To(MatchError(match.Substrings("spec.remoteAttributes[k]: Invalid value", "150 characters")))
 		p := &fleetmanagementv1alpha1.RemoteAttributePolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "example"}}
 		p.Spec.Selector.Matchers, p.Spec.Attributes = []string{"a==b"}, map[string]string{"k": "v"}
-		Expect(cluster.Client.Create(ctx, p)).To(MatchError(ContainSubstring("spec.selector.matchers[0]: Invalid value: \"a==b\": == is not a valid operator")))
+		Expect(cluster.Client.Create(ctx, p)).To(MatchError(ContainSubstring(`spec.selector.matchers[0]: Invalid value: "a==b"`)))
 	})
 
 	It("accept updates that do not change invalid fields, and deletions", func(ctx SpecContext) {
@@ -257,8 +258,7 @@ var _ = Describe("The webhooks of discoveries, ExternalAttributeSyncs and Tenant
 			exampleTenantPolicy(env.namespace, rbacv1.Subject{Kind: rbacv1.UserKind, Name: "ann"}, "a=b"),
 		} {
 			Expect(dryRunCreate(ctx, user, o)()).To(Succeed(), "%T", o)
-			Expect(user.NewWarnings()).To(ContainElement("the controller for this kind is disabled: ask an administrator to enable it"),
-				"%T", o)
+			Expect(user.NewWarnings()).To(ContainElement(match.Substrings("controller", "disabled")), "%T", o)
 		}
 	})
 })
@@ -286,8 +286,8 @@ var _ = Describe("A discovery with another target namespace", func() {
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, env.namespace))()).To(Succeed(), "the namespace of the discovery by name")
 		err := dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))()
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("spec.targetNamespace: Forbidden: carl must have permission to create collectors in namespace " + target)))
-		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(MatchError(ContainSubstring("must have permission to create pipelines in namespace " + target)))
+		Expect(err).To(MatchError(match.Substrings("spec.targetNamespace: Forbidden: carl", "create collectors", target)))
+		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(MatchError(match.Substrings("create pipelines", target)))
 		grantEdit(ctx, "carl", target)
 		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))).Should(Succeed())
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(Succeed())
@@ -348,7 +348,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 			resource client.Object
 			message  string
 		}{
-			{examplePipeline(n, "team=b"), `spec.matchers: Forbidden: TenantPolicy team-a: one of the matchers must be team="a"`},
+			{examplePipeline(n, "team=b"), "spec.matchers: Forbidden: TenantPolicy team-a"},
 			{exampleCollector(n, "a-1", teamB), "spec.remoteAttributes[team]: Forbidden: TenantPolicy team-a"},
 			{exampleCollector(n, "a-1", attributes{"region": "eu-north"}), "spec.remoteAttributes[region]: Forbidden: TenantPolicy team-a"},
 			{exampleCollector(n, "b-1", region), "spec.id: Forbidden: TenantPolicy team-a"},
@@ -441,7 +441,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		err := dryRunCreate(ctx, cluster.Client, examplePipeline(env.namespace))()
 		Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("cannot check the TenantPolicies for namespace " + env.namespace)))
+		Expect(err).To(MatchError(match.Substrings("TenantPolicies", env.namespace)))
 	})
 
 	It("reject all requests from the subjects of an invalid TenantPolicy", func(ctx SpecContext) {
@@ -451,8 +451,8 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		})
 		env := start(ctx)
 		tenant := newEditor(ctx, "ann")
-		Eventually(dryRunCreate(ctx, tenant, examplePipeline(env.namespace, "a=b"))).Should(MatchError(And(
-			ContainSubstring("spec: Forbidden: TenantPolicy invalid is invalid: spec.requiredMatchers[0]"), ContainSubstring("ask an administrator to fix it"))))
+		Eventually(dryRunCreate(ctx, tenant, examplePipeline(env.namespace, "a=b"))).Should(MatchError(
+			match.Substrings("spec: Forbidden: TenantPolicy invalid", "spec.requiredMatchers[0]")))
 		Expect(dryRunCreate(ctx, cluster.Client, examplePipeline(env.namespace, "a=b"))()).To(Succeed(), "another user")
 	})
 
@@ -494,8 +494,8 @@ func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 const (
 	// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
 	validationProcedure = "UpsertPipeline"
-	// notValidated is the beginning of the warning returned when Fleet Management does not respond.
-	notValidated = "spec.contents: Fleet Management could not validate the configuration: "
+	// notValidated identifies the warning returned when Fleet Management does not respond.
+	notValidated = "could not validate"
 )
 
 var rejectsPipeline = fleetserver.Rule{Procedure: validationProcedure, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "no such component")}
@@ -515,7 +515,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		env.fleet.Fail(rejectsPipeline)
 		user := env.startManagerWithWebhooks(ctx, "warn")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf("spec.contents: Fleet Management rejected the configuration: no such component"))
+		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", "rejected", "no such component")))
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		env.fleet.ClearFaults()
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
@@ -529,7 +529,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		err := user.Create(ctx, env.newPipeline("one"))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("spec.contents: Invalid value: Fleet Management rejected the configuration: no such component")))
+		Expect(err).To(MatchError(match.Substrings("spec.contents: Invalid value", "no such component")))
 		Expect(user.NewWarnings()).To(BeEmpty())
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 	})
@@ -540,7 +540,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		for range 2 {
 			Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-			Expect(user.NewWarnings()).To(ConsistOf(And(HavePrefix(notValidated), ContainSubstring(cause))))
+			Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated, cause)))
 		}
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(requests))
 	},
@@ -557,7 +557,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		env.removeCredentials()
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(HavePrefix(notValidated)))
+		Expect(user.NewWarnings()).To(ConsistOf(ContainSubstring(notValidated)))
 		Expect(env.fleet.Count()).To(BeZero())
 	})
 
@@ -567,7 +567,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		Expect(env.fleet.Count()).To(Equal(1), "the list")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(And(HavePrefix(notValidated), ContainSubstring("the request was canceled while waiting for the rate limiter"))))
+		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings(notValidated, "rate limiter")))
 		Expect(env.fleet.Count(validationProcedure)).To(BeZero())
 	})
 

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
@@ -84,39 +85,50 @@ func TestMergeOmitsOnlyInvalidAttributes(t *testing.T) {
 		"a value that is too long": {
 			[]Layer{{collector, "n/c", 0, attrs{"a": "1", "b": "2", "c": longValue + "x", "d": longValue, "e": ""}}},
 			attrs{"a": "1", "b": "2", "d": longValue, "e": ""},
-			[]InvalidAttribute{{"c", collector, "n/c", "a value must have at most 150 characters (got 151)"}},
+			[]InvalidAttribute{{"c", collector, "n/c", "150 characters"}},
 		},
 		"a key that is too long": {
 			[]Layer{{collector, "n/c", 0, attrs{longKey: "1", longKey + "k": "2"}}},
 			attrs{longKey: "1"},
-			[]InvalidAttribute{{longKey + "k", collector, "n/c", "a key must have at most 100 characters (got 101)"}},
+			[]InvalidAttribute{{longKey + "k", collector, "n/c", "100 characters"}},
 		},
 		"an empty and a reserved key": {
 			[]Layer{{external, "n/e", 0, attrs{"collector.os": "x", "collector": "y", "": "z"}}},
 			attrs{"collector": "y"},
 			[]InvalidAttribute{
-				{"", external, "n/e", "a key must not be empty"},
-				{"collector.os", external, "n/e", `a key must not start with "collector.", which is reserved for Fleet Management`},
+				{"", external, "n/e", "empty"},
+				{"collector.os", external, "n/e", "reserved"},
 			},
 		},
 		"invalid UTF-8": {
 			[]Layer{{external, "n/e", 0, attrs{"a": "\xff"}}},
 			attrs{},
-			[]InvalidAttribute{{"a", external, "n/e", "keys and values must be valid UTF-8"}},
+			[]InvalidAttribute{{"a", external, "n/e", "UTF-8"}},
 		},
 		"a valid value with lower precedence": {
 			[]Layer{{collector, "n/c", 0, attrs{"a": longValue + "x"}}, {policy, "n/p", 0, attrs{"a": "p"}}},
 			attrs{"a": "p"},
-			[]InvalidAttribute{{"a", collector, "n/c", "a value must have at most 150 characters (got 151)"}},
+			[]InvalidAttribute{{"a", collector, "n/c", "150 characters"}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			merged := Merge(test.layers, DefaultLimits())
 			g.Expect(merged.Desired()).To(Equal(test.want))
-			g.Expect(merged.Invalid).To(Equal(test.invalid))
+			g.Expect(merged.Invalid).To(HaveLen(len(test.invalid)))
+			for i, want := range test.invalid {
+				g.Expect(merged.Invalid[i]).To(matchInvalid(want))
+			}
 		})
 	}
+}
+
+// matchInvalid matches an InvalidAttribute with the key and owner of want, whose reason contains want.Reason.
+func matchInvalid(want InvalidAttribute) types.GomegaMatcher {
+	return And(
+		HaveField("Key", want.Key), HaveField("Kind", want.Kind), HaveField("Name", want.Name),
+		HaveField("Reason", ContainSubstring(want.Reason)),
+	)
 }
 
 func numbered(prefix string, n int) attrs {
@@ -133,7 +145,7 @@ func TestMergeLimitsTheNumberOfAttributes(t *testing.T) {
 	merged := Merge(layers, DefaultLimits())
 	g.Expect(merged.Attributes).To(HaveLen(100))
 	g.Expect(merged.Invalid).To(HaveLen(20), "the last keys of the layer with the lowest precedence")
-	g.Expect(merged.Invalid[0]).To(Equal(InvalidAttribute{"p040", policy, "n/p", "a collector can have at most 100 attributes, including 0 from other clients"}))
+	g.Expect(merged.Invalid[0]).To(matchInvalid(InvalidAttribute{"p040", policy, "n/p", "100 attributes"}))
 
 	live := numbered("other", 5)
 	live["c000"], live["released"], live["restored"], live["changed"] = "adopted", "ours", "ours", "theirs"
@@ -145,7 +157,7 @@ func TestMergeLimitsTheNumberOfAttributes(t *testing.T) {
 	g.Expect(limits.Others).To(Equal(7), "attributes of other clients, restored ones, and changed ones")
 	merged = Merge(layers, limits)
 	g.Expect(merged.Attributes).To(HaveLen(93))
-	g.Expect(merged.Invalid[0].Reason).To(Equal("a collector can have at most 100 attributes, including 7 from other clients"))
+	g.Expect(merged.Invalid[0].Reason).To(ContainSubstring("7 from other clients"))
 	g.Expect(DefaultLimits().WithOthers(live, owned, layers, fleetmanagementv1alpha1.ReleaseRemove).Others).To(Equal(6), "nothing is restored")
 	g.Expect(Merge(layers, DefaultLimits().WithOthers(numbered("other", 200), nil, nil, "")).Attributes).To(BeEmpty())
 }

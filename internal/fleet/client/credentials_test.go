@@ -34,10 +34,10 @@ func TestFolderCredentials(t *testing.T) {
 		"the folder is complete":        {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, inFolder, ""},
 		"the folder is empty":           {nil, environment, environment, ""},
 		"the folder has other files":    {map[string]string{"README": "x"}, environment, environment, ""},
-		"the folder lacks a file":       {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}, " is missing base-url"},
-		"the folder has empty files":    {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}, " is missing username and password"},
-		"there are none":                {nil, client.Credentials{}, client.Credentials{}, ": create the candor-fleet Secret in the manager's namespace with the keys base-url, username and password"},
-		"the environment is incomplete": {nil, client.Credentials{BaseURL: "https://fleet.example", Username: "1"}, client.Credentials{}, ": the environment is missing FLEET_MANAGEMENT_PASSWORD"},
+		"the folder lacks a file":       {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}, "missing base-url"},
+		"the folder has empty files":    {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}, "missing username and password"},
+		"there are none":                {nil, client.Credentials{}, client.Credentials{}, "base-url, username and password"},
+		"the environment is incomplete": {nil, client.Credentials{BaseURL: "https://fleet.example", Username: "1"}, client.Credentials{}, "missing FLEET_MANAGEMENT_PASSWORD"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

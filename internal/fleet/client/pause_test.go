@@ -29,7 +29,7 @@ func expectPaused(t *testing.T, err error, reason string, after time.Duration) {
 	g.Expect(f.Kind).To(Equal(fault.Wait))
 	g.Expect(f.Reason).To(Equal(reason))
 	g.Expect(f.After).To(Equal(after))
-	g.Expect(f).To(MatchError(HavePrefix("requests are paused after a failure: ")))
+	g.Expect(f).To(MatchError(ContainSubstring("paused")))
 }
 
 func TestRejectedCredentialsPauseAllRequestsForAMinute(t *testing.T) {

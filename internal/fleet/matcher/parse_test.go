@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 func TestParseAcceptsFleetManagementSyntax(t *testing.T) {
@@ -132,8 +134,7 @@ func TestTextKeepsTheOriginalExceptForTheCollectorID(t *testing.T) {
 func TestParseAllReportsEveryInvalidMatcher(t *testing.T) {
 	g := NewWithT(t)
 	_, err := ParseAll([]string{"a=b", "a==b", "c"})
-	g.Expect(err).To(MatchError(`matchers[1] "a==b": == is not a valid operator: use a="b"` + "\n" +
-		`matchers[2] "c": the name must be followed by an operator (=, !=, =~ or !~) and a value, for example c="value"`))
+	g.Expect(err).To(MatchError(match.Substrings(`matchers[1] "a==b"`, `matchers[2] "c"`)))
 	all, err := ParseAll([]string{"a=b", "c!=d"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(all).To(HaveLen(2))

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 func TestSelectorCombinesIDsAndMatchers(t *testing.T) {
@@ -38,7 +40,7 @@ func TestSelectorCombinesIDsAndMatchers(t *testing.T) {
 
 func TestCompileReportsEveryInvalidItem(t *testing.T) {
 	_, err := Compile([]string{"a=b", "a=="}, []string{"x", " "})
-	NewWithT(t).Expect(err).To(MatchError(`matchers[1] "a==": == is not a valid operator: use a=""` + "\n" + `collectorIDs[1]: an ID must not be blank`))
+	NewWithT(t).Expect(err).To(MatchError(match.Substrings(`matchers[1] "a=="`, "collectorIDs[1]")))
 }
 
 func TestSelectorKeys(t *testing.T) {

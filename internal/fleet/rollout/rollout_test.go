@@ -14,6 +14,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/test/match"
 )
 
 var changed = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -147,7 +148,7 @@ func TestTheConditionAppliedSummarizesTheCounts(t *testing.T) {
 		NewWithT(t).Expect(condition.Type).To(Equal(fleetmanagementv1alpha1.ConditionApplied))
 	}
 	NewWithT(t).Expect(Condition(&failed).Status).To(Equal(metav1.ConditionFalse))
-	NewWithT(t).Expect(Condition(&failed).Message).To(Equal("2 of 10 collectors rejected the pipeline. The most frequent error is: no such component"))
+	NewWithT(t).Expect(Condition(&failed).Message).To(match.Substrings("2 of 10 collectors", "no such component"))
 }
 
 func TestDifferIgnoresSmallChanges(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
 )
 
 type change func(*fleetmanagementv1alpha1.TenantPolicySpec)
@@ -233,7 +234,7 @@ func TestMessagesOfViolations(t *testing.T) {
 }
 
 func TestInvalidPolicyDeniesEverything(t *testing.T) {
-	const want = `TenantPolicy bad is invalid: spec.requiredMatchers[0]: Invalid value: "team==": == is not a valid operator: use team=""`
+	namesTheError := match.Substrings("TenantPolicy bad", `spec.requiredMatchers[0]: Invalid value: "team=="`)
 	for name, r := range map[string]Rules{
 		"for its subjects":       ForUser(compiled(newPolicy("bad", invalidMatcher), newPolicy("good")), jane, paymentsLabels),
 		"for existing resources": rules(newPolicy("good"), newPolicy("bad", invalidMatcher)),
@@ -241,13 +242,13 @@ func TestInvalidPolicyDeniesEverything(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			g.Expect(r.InvalidPolicies()).To(MatchError(want))
-			g.Expect(r.CheckMatchers([]string{"team=payments"})).To(MatchError(want))
-			g.Expect(r.CheckIDs([]string{"edge-1"})).To(MatchError(want))
-			g.Expect(r.CheckKey("a")).To(Equal(want))
-			g.Expect(r.CheckAttribute("a", "b")).To(Equal(want))
-			g.Expect(r.CheckCollector("edge-1", func(string) string { return "" })).To(Equal(want))
-			g.Expect(r.CheckCollectorID("edge-1")).To(Equal(want))
+			g.Expect(r.InvalidPolicies()).To(MatchError(namesTheError))
+			g.Expect(r.CheckMatchers([]string{"team=payments"})).To(MatchError(namesTheError))
+			g.Expect(r.CheckIDs([]string{"edge-1"})).To(MatchError(namesTheError))
+			g.Expect(r.CheckKey("a")).To(namesTheError)
+			g.Expect(r.CheckAttribute("a", "b")).To(namesTheError)
+			g.Expect(r.CheckCollector("edge-1", func(string) string { return "" })).To(namesTheError)
+			g.Expect(r.CheckCollectorID("edge-1")).To(namesTheError)
 		})
 	}
 	g := NewWithT(t)

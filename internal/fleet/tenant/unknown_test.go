@@ -47,6 +47,6 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 	g.Expect(empty.CheckUnknownCollectors()).To(Succeed())
 	g.Expect(empty.CheckUnknownCollector("any")).To(BeEmpty())
 	g.Expect(empty.CheckUnknownValue("any")).To(BeEmpty())
-	g.Expect(ForUser(compiled(newPolicy("p", withoutSelector, allows("tier", "gold"))), jane, nil).CheckUnknownValue("team")).To(ContainSubstring("only these attributes are allowed: tier"))
-	g.Expect(ForUser(compiled(newPolicy("p", withoutSelector, byID)), jane, nil).CheckUnknownCollector("core-1")).To(ContainSubstring("the collector must match"))
+	g.Expect(ForUser(compiled(newPolicy("p", withoutSelector, allows("tier", "gold"))), jane, nil).CheckUnknownValue("team")).To(ContainSubstring("allowed: tier"))
+	g.Expect(ForUser(compiled(newPolicy("p", withoutSelector, byID)), jane, nil).CheckUnknownCollector("core-1")).To(ContainSubstring(`collector.ID=~"edge-.*"`))
 }

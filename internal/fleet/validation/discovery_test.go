@@ -12,9 +12,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
 )
-
-const warnsOfAllPipelines = "spec.selector: is empty: this PipelineDiscovery will adopt all pipelines in the stack"
 
 func newPipelineDiscovery(changes ...func(*fleetmanagementv1alpha1.PipelineDiscoverySpec)) *fleetmanagementv1alpha1.PipelineDiscovery {
 	d := &fleetmanagementv1alpha1.PipelineDiscovery{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "all"}}
@@ -42,6 +41,8 @@ func TestPipelineDiscoveryValidation(t *testing.T) {
 		old, now *fleetmanagementv1alpha1.PipelineDiscovery
 		want     []string
 		warns    []string
+		// detail, if set, must appear in one of the errors.
+		detail string
 	}{
 		"default values": {now: newPipelineDiscovery()},
 		"all fields": {now: newPipelineDiscovery(pollInterval("1m"), targetNamespace("team-b"), func(s *spec) {
@@ -51,31 +52,29 @@ func TestPipelineDiscoveryValidation(t *testing.T) {
 		"ReadOnly with an empty selector": {now: newPipelineDiscovery(func(s *spec) { s.Selector.Enabled = nil })},
 		"Adopt with an empty selector": {now: newPipelineDiscovery(func(s *spec) {
 			s.Selector.Enabled, s.ImportMode = nil, fleetmanagementv1alpha1.ImportAdopt
-		}), warns: []string{warnsOfAllPipelines}},
+		}), warns: []string{"spec.selector: is empty"}},
 		"an unknown configType": {now: newPipelineDiscovery(func(s *spec) { s.Selector.ConfigType = ptr.To(fleetmanagementv1alpha1.ConfigType("Vector")) }), want: []string{
-			`spec.selector.configType: Unsupported value: "Vector": supported values: "Alloy", "OpenTelemetryCollector"`,
+			`spec.selector.configType: Unsupported value: "Vector"`,
 		}},
 		"a poll interval without a unit": {now: newPipelineDiscovery(pollInterval("300")), want: []string{
-			`spec.pollInterval: Invalid value: "300": is not a duration: use a number and a unit, for example 5m or 1h30m`,
-		}},
-		"a poll interval that is too short": {now: newPipelineDiscovery(pollInterval("59s")), want: []string{`spec.pollInterval: Invalid value: "59s": is too short: use at least 1m`}},
-		"a negative poll interval":          {now: newPipelineDiscovery(pollInterval("-5m")), want: []string{`spec.pollInterval: Invalid value: "-5m": is too short: use at least 1m`}},
+			`spec.pollInterval: Invalid value: "300"`,
+		}, detail: "not a duration"},
+		"a poll interval that is too short": {now: newPipelineDiscovery(pollInterval("59s")), want: []string{`spec.pollInterval: Invalid value: "59s"`}, detail: "at least 1m"},
+		"a negative poll interval":          {now: newPipelineDiscovery(pollInterval("-5m")), want: []string{`spec.pollInterval: Invalid value: "-5m"`}, detail: "at least 1m"},
 		"an invalid target namespace": {now: newPipelineDiscovery(targetNamespace("Team_B")), want: []string{
-			`spec.targetNamespace: Invalid value: "Team_B": is not a valid namespace name: use up to 63 lowercase letters, digits and hyphens, ` +
-				"or leave it empty to use this resource's namespace",
+			`spec.targetNamespace: Invalid value: "Team_B"`,
 		}},
 		"a target namespace that is too long": {now: newPipelineDiscovery(targetNamespace(strings.Repeat("x", 64))), want: []string{
-			`spec.targetNamespace: Invalid value: "` + strings.Repeat("x", 64) + `": is not a valid namespace name: use up to 63 lowercase letters, digits and hyphens, ` +
-				"or leave it empty to use this resource's namespace",
+			`spec.targetNamespace: Invalid value: "` + strings.Repeat("x", 64) + `"`,
 		}},
 		"a changed target namespace": {old: newPipelineDiscovery(targetNamespace("team-b")), now: newPipelineDiscovery(targetNamespace("team-c")), want: []string{
-			`spec.targetNamespace: Invalid value: "team-c": cannot be changed from "team-b": recreate this resource to use a different namespace`,
-		}},
+			`spec.targetNamespace: Invalid value: "team-c"`,
+		}, detail: "team-b"},
 		"an unknown import mode": {now: newPipelineDiscovery(func(s *spec) { s.ImportMode = "Take" }), want: []string{
-			`spec.importMode: Unsupported value: "Take": supported values: "Adopt", "ReadOnly"`,
+			`spec.importMode: Unsupported value: "Take"`,
 		}},
 		"an unknown removal policy": {now: newPipelineDiscovery(func(s *spec) { s.Policy.OnPipelineRemoved = "Forget" }), want: []string{
-			`spec.policy.onPipelineRemoved: Unsupported value: "Forget": supported values: "Keep", "Delete"`,
+			`spec.policy.onPipelineRemoved: Unsupported value: "Forget"`,
 		}},
 		"unchanged errors and a new label": {old: newPipelineDiscovery(brokenSpec), now: touched},
 		"unchanged errors and another change": {
@@ -86,8 +85,11 @@ func TestPipelineDiscoveryValidation(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := PipelineDiscovery(test.old, test.now)
-			g.Expect(messages(errs)).To(Equal(test.want))
-			g.Expect(warnings).To(Equal(test.warns))
+			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			if test.detail != "" {
+				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
+			}
+			g.Expect(warnings).To(match.Prefixes(test.warns...))
 		})
 	}
 }
@@ -116,37 +118,42 @@ func TestCollectorDiscoveryValidation(t *testing.T) {
 		old, now *fleetmanagementv1alpha1.CollectorDiscovery
 		want     []string
 		warns    []string
+		// detail, if set, must appear in one of the errors.
+		detail string
 	}{
 		"matchers": {now: newCollectorDiscovery()},
 		"all fields": {now: newCollectorDiscovery(selects([]string{"edge-1", strings.Repeat("ä", 512)}, `a=~"x|y"`), func(s *spec) {
 			s.PollInterval, s.TargetNamespace, s.IncludeInactive = "1h", "team-b", true
 			s.Policy.OnCollectorRemoved, s.Policy.OnConflict = fleetmanagementv1alpha1.RemovalDelete, fleetmanagementv1alpha1.ConflictHandlingSkip
 		})},
-		"an empty selector":  {now: newCollectorDiscovery(selects(nil)), warns: []string{"spec.selector: is empty: all collectors in the stack will be selected"}},
-		"an invalid matcher": {now: newCollectorDiscovery(selects(nil, "a==b")), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b": == is not a valid operator: use a="b"`}},
-		"too many matchers":  {now: newCollectorDiscovery(selects(nil, make([]string, 101)...)), want: []string{"spec.selector.matchers: Too many: 101: must have at most 100 items"}},
+		"an empty selector":  {now: newCollectorDiscovery(selects(nil)), warns: []string{"spec.selector: is empty"}},
+		"an invalid matcher": {now: newCollectorDiscovery(selects(nil, "a==b")), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b"`}},
+		"too many matchers":  {now: newCollectorDiscovery(selects(nil, make([]string, 101)...)), want: []string{"spec.selector.matchers: Too many: 101"}, detail: "100 items"},
 		"a blank ID": {now: newCollectorDiscovery(selects([]string{"a", " "})), want: []string{
-			`spec.selector.collectorIDs[1]: Invalid value: " ": the ID must not be blank: set it, or remove the item`,
+			`spec.selector.collectorIDs[1]: Invalid value: " "`,
 		}},
 		"an ID that is too long": {now: newCollectorDiscovery(selects([]string{strings.Repeat("ä", 513)})), want: []string{
-			"spec.selector.collectorIDs[0]: Too long: may not be more than 512 characters",
-		}},
+			"spec.selector.collectorIDs[0]: Too long",
+		}, detail: "512 characters"},
 		"too many IDs": {now: newCollectorDiscovery(selects(make([]string, 1001))), want: []string{
-			"spec.selector.collectorIDs: Too many: 1001: must have at most 1000 items",
-		}},
-		"a poll interval that is too short":          {now: newCollectorDiscovery(func(s *spec) { s.PollInterval = "1s" }), want: []string{`spec.pollInterval: Invalid value: "1s": is too short: use at least 1m`}},
-		"a removed target namespace":                 {old: newCollectorDiscovery(func(s *spec) { s.TargetNamespace = "team-b" }), now: newCollectorDiscovery(), want: []string{`spec.targetNamespace: Invalid value: "": cannot be changed from "team-b": recreate this resource to use a different namespace`}},
-		"an unknown removal policy":                  {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnCollectorRemoved = "x" }), want: []string{`spec.policy.onCollectorRemoved: Unsupported value: "x": supported values: "Keep", "Delete"`}},
-		"an unknown conflict policy":                 {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnConflict = "x" }), want: []string{`spec.policy.onConflict: Unsupported value: "x": supported values: "Skip"`}},
+			"spec.selector.collectorIDs: Too many: 1001",
+		}, detail: "1000 items"},
+		"a poll interval that is too short":          {now: newCollectorDiscovery(func(s *spec) { s.PollInterval = "1s" }), want: []string{`spec.pollInterval: Invalid value: "1s"`}, detail: "at least 1m"},
+		"a removed target namespace":                 {old: newCollectorDiscovery(func(s *spec) { s.TargetNamespace = "team-b" }), now: newCollectorDiscovery(), want: []string{`spec.targetNamespace: Invalid value: ""`}, detail: "team-b"},
+		"an unknown removal policy":                  {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnCollectorRemoved = "x" }), want: []string{`spec.policy.onCollectorRemoved: Unsupported value: "x"`}},
+		"an unknown conflict policy":                 {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnConflict = "x" }), want: []string{`spec.policy.onConflict: Unsupported value: "x"`}},
 		"unchanged errors and a new finalizer":       {old: newCollectorDiscovery(invalid), now: touched},
 		"unchanged errors and an additional matcher": {old: newCollectorDiscovery(invalid), now: newCollectorDiscovery(invalid, selects([]string{"b", " "}, "c=d", "a==b"))},
-		"an additional invalid matcher":              {old: newCollectorDiscovery(invalid), now: newCollectorDiscovery(invalid, selects([]string{" "}, "a==b", "c==d")), want: []string{`spec.selector.matchers[1]: Invalid value: "c==d": == is not a valid operator: use c="d"`}},
+		"an additional invalid matcher":              {old: newCollectorDiscovery(invalid), now: newCollectorDiscovery(invalid, selects([]string{" "}, "a==b", "c==d")), want: []string{`spec.selector.matchers[1]: Invalid value: "c==d"`}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := CollectorDiscovery(test.old, test.now)
-			g.Expect(messages(errs)).To(Equal(test.want))
-			g.Expect(warnings).To(Equal(test.warns))
+			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			if test.detail != "" {
+				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
+			}
+			g.Expect(warnings).To(match.Prefixes(test.warns...))
 		})
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
 )
 
 type syncSpec = fleetmanagementv1alpha1.ExternalAttributeSyncSpec
@@ -73,6 +74,8 @@ func TestExternalAttributeSyncValidation(t *testing.T) {
 		sync  *fleetmanagementv1alpha1.ExternalAttributeSync
 		guard func(*url.URL) error
 		want  []string
+		// detail, if set, must appear in one of the errors.
+		detail string
 	}{
 		"a valid HTTP source": {sync: newSync()},
 		"all fields": {
@@ -85,62 +88,62 @@ func TestExternalAttributeSyncValidation(t *testing.T) {
 		},
 		"a valid SQL source":                      {sync: newSync(query("postgres", "WITH x AS (SELECT 1) SELECT id, owner FROM hosts;"))},
 		"HTTP without TLS, without a Secret":      {sync: newSync(address("http://cmdb.example.com"))},
-		"HTTP without TLS, with a Secret":         {sync: newSync(address("http://cmdb.example.com"), secret("cmdb", "")), want: []string{"spec.source.http.url: Invalid value: must start with https:// because secretRef is set"}},
-		"a URL that is not allowed":               {sync: newSync(), guard: internal, want: []string{"spec.source.http.url: Invalid value: cmdb.example.com is internal"}},
-		"a password in the URL":                   {sync: newSync(address("https://me:hunter2@cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value: must not contain a username or password"}},
-		"an unsupported scheme":                   {sync: newSync(address("ftp://cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value: must start with https://"}},
-		"a URL without a host":                    {sync: newSync(address("https:///hosts")), want: []string{"spec.source.http.url: Invalid value: must contain a host"}},
-		"an invalid URL":                          {sync: newSync(address("https://%zz")), want: []string{"spec.source.http.url: Invalid value: is not a valid URL"}},
-		"a blank URL":                             {sync: newSync(address(" ")), want: []string{"spec.source.http.url: Required value: set the URL that returns the records"}},
-		"an unsupported method":                   {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.Method = "PUT" })), want: []string{`spec.source.http.method: Unsupported value: "PUT": supported values: "GET", "POST"`}},
-		"a records path with an empty field name": {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.RecordsPath = "data..items" })), want: []string{`spec.source.http.recordsPath: Invalid value: "data..items": has an empty field name`}},
-		"a CA bundle without certificates":        {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.CACertificates = "hunter2" })), want: []string{"spec.source.http.caCertificates: Invalid value: contains no PEM certificate: "}},
-		"an unknown kind":                         {sync: newSync(func(s *syncSpec) { s.Source.Kind = "LDAP" }), want: []string{`spec.source.kind: Unsupported value: "LDAP": supported values: "HTTP", "SQL"`}},
-		"the kind HTTP without http":              {sync: newSync(func(s *syncSpec) { s.Source.HTTP = nil }), want: []string{"spec.source.http: Required value: must be set if kind is HTTP"}},
+		"HTTP without TLS, with a Secret":         {sync: newSync(address("http://cmdb.example.com"), secret("cmdb", "")), want: []string{"spec.source.http.url: Invalid value"}, detail: "secretRef"},
+		"a URL that is not allowed":               {sync: newSync(), guard: internal, want: []string{"spec.source.http.url: Invalid value"}, detail: "cmdb.example.com is internal"},
+		"a password in the URL":                   {sync: newSync(address("https://me:hunter2@cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value"}, detail: "password"},
+		"an unsupported scheme":                   {sync: newSync(address("ftp://cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value"}, detail: "start with https://"},
+		"a URL without a host":                    {sync: newSync(address("https:///hosts")), want: []string{"spec.source.http.url: Invalid value"}, detail: "a host"},
+		"an invalid URL":                          {sync: newSync(address("https://%zz")), want: []string{"spec.source.http.url: Invalid value"}, detail: "not a valid URL"},
+		"a blank URL":                             {sync: newSync(address(" ")), want: []string{"spec.source.http.url: Required value"}},
+		"an unsupported method":                   {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.Method = "PUT" })), want: []string{`spec.source.http.method: Unsupported value: "PUT"`}},
+		"a records path with an empty field name": {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.RecordsPath = "data..items" })), want: []string{`spec.source.http.recordsPath: Invalid value: "data..items"`}},
+		"a CA bundle without certificates":        {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.CACertificates = "hunter2" })), want: []string{"spec.source.http.caCertificates: Invalid value"}},
+		"an unknown kind":                         {sync: newSync(func(s *syncSpec) { s.Source.Kind = "LDAP" }), want: []string{`spec.source.kind: Unsupported value: "LDAP"`}},
+		"the kind HTTP without http":              {sync: newSync(func(s *syncSpec) { s.Source.HTTP = nil }), want: []string{"spec.source.http: Required value"}},
 		"the kind HTTP with sql": {sync: newSync(func(s *syncSpec) {
 			s.Source.SQL = &fleetmanagementv1alpha1.SQLSource{Driver: "mysql", Query: "SELECT 1"}
-		}), want: []string{"spec.source.sql: Forbidden: must not be set if kind is HTTP"}},
-		"the kind SQL without sql":          {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SQL = nil }), want: []string{"spec.source.sql: Required value: must be set if kind is SQL"}},
-		"the kind SQL without a Secret":     {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SecretRef = nil }), want: []string{"spec.source.secretRef: Required value: must refer to a Secret"}},
-		"no driver":                         {sync: newSync(query("", "SELECT 1")), want: []string{"spec.source.sql.driver: Invalid value: "}},
-		"an unknown driver":                 {sync: newSync(query("oracle", "SELECT 1")), want: []string{`spec.source.sql.driver: Invalid value: "oracle": must be postgres or mysql`}},
-		"a blank query":                     {sync: newSync(query("mysql", " ")), want: []string{"spec.source.sql.query: Invalid value: must start with SELECT or WITH"}},
-		"a query that writes":               {sync: newSync(query("mysql", "DROP TABLE hosts")), want: []string{"spec.source.sql.query: Invalid value: must start with SELECT or WITH"}},
-		"a Secret without a name":           {sync: newSync(secret(" ", "")), want: []string{"spec.source.secretRef.name: Required value: set the name of the Secret, or remove secretRef"}},
-		"an invalid name of a Secret":       {sync: newSync(secret("CMDB", "")), want: []string{`spec.source.secretRef.name: Invalid value: "CMDB": is not a valid Secret name`}},
-		"a Secret in another namespace":     {sync: newSync(secret("cmdb", "team-b")), want: []string{`spec.source.secretRef.namespace: Invalid value: "team-b": must be empty or team-a`}},
-		"an invalid schedule":               {sync: newSync(schedule("hourly", "")), want: []string{`spec.schedule: Invalid value: "hourly" is neither an interval, such as 10m, nor a cron expression`}},
-		"a blank schedule":                  {sync: newSync(schedule(" ", "")), want: []string{"spec.schedule: Required value: set an interval, for example 10m, or a cron expression with five fields"}},
-		"an interval of zero":               {sync: newSync(schedule("0s", "")), want: []string{`spec.schedule: Invalid value: "0s" must be greater than 0`}},
-		"a negative interval":               {sync: newSync(schedule("-10m", "")), want: []string{`spec.schedule: Invalid value: "-10m" must be greater than 0`}},
+		}), want: []string{"spec.source.sql: Forbidden"}},
+		"the kind SQL without sql":          {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SQL = nil }), want: []string{"spec.source.sql: Required value"}},
+		"the kind SQL without a Secret":     {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SecretRef = nil }), want: []string{"spec.source.secretRef: Required value"}},
+		"no driver":                         {sync: newSync(query("", "SELECT 1")), want: []string{"spec.source.sql.driver: Invalid value"}},
+		"an unknown driver":                 {sync: newSync(query("oracle", "SELECT 1")), want: []string{`spec.source.sql.driver: Invalid value: "oracle"`}},
+		"a blank query":                     {sync: newSync(query("mysql", " ")), want: []string{"spec.source.sql.query: Invalid value"}},
+		"a query that writes":               {sync: newSync(query("mysql", "DROP TABLE hosts")), want: []string{"spec.source.sql.query: Invalid value"}},
+		"a Secret without a name":           {sync: newSync(secret(" ", "")), want: []string{"spec.source.secretRef.name: Required value"}},
+		"an invalid name of a Secret":       {sync: newSync(secret("CMDB", "")), want: []string{`spec.source.secretRef.name: Invalid value: "CMDB"`}},
+		"a Secret in another namespace":     {sync: newSync(secret("cmdb", "team-b")), want: []string{`spec.source.secretRef.namespace: Invalid value: "team-b"`}, detail: "team-a"},
+		"an invalid schedule":               {sync: newSync(schedule("hourly", "")), want: []string{`spec.schedule: Invalid value: "hourly"`}},
+		"a blank schedule":                  {sync: newSync(schedule(" ", "")), want: []string{"spec.schedule: Required value"}},
+		"an interval of zero":               {sync: newSync(schedule("0s", "")), want: []string{`spec.schedule: Invalid value: "0s"`}},
+		"a negative interval":               {sync: newSync(schedule("-10m", "")), want: []string{`spec.schedule: Invalid value: "-10m"`}},
 		"the shortest interval":             {sync: newSync(schedule("30s", ""))},
-		"a cron descriptor":                 {sync: newSync(schedule("@every 1h", "")), want: []string{"spec.schedule: Invalid value: "}},
-		"a cron expression with six fields": {sync: newSync(schedule("0 0 * * * *", "")), want: []string{"spec.schedule: Invalid value: "}},
-		"an unknown time zone":              {sync: newSync(schedule("0 * * * *", "Mars/Olympus")), want: []string{`spec.timeZone: Invalid value: "Mars/Olympus" is unknown`}},
-		"an empty selector":                 {sync: newSync(func(s *syncSpec) { s.Selector.Matchers = nil }), want: []string{"spec.selector: Required value: set matchers or collectorIDs"}},
-		"an invalid matcher":                {sync: newSync(func(s *syncSpec) { s.Selector.Matchers = []string{"a==b"} }), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b": == is not a valid operator`}},
-		"a blank collectorIDField":          {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.CollectorIDField = " " })), want: []string{"spec.mapping.collectorIDField: Required value: set the name of a field in the records"}},
-		"no attributes":                     {sync: newSync(fields(nil)), want: []string{"spec.mapping.attributeFields: Required value: map at least one attribute to a field"}},
-		"a reserved attribute":              {sync: newSync(fields(map[string]string{"collector.os": "os"})), want: []string{`spec.mapping.attributeFields[collector.os]: Invalid value: a key must not start with "collector."`}},
-		"a key that is too long":            {sync: newSync(fields(map[string]string{strings.Repeat("k", 101): "os"})), want: []string{"spec.mapping.attributeFields[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must have at most 100 characters"}},
-		"a blank field name":                {sync: newSync(fields(map[string]string{"team": " "})), want: []string{"spec.mapping.attributeFields[team]: Required value: set the name of a field in the records"}},
-		"a field name that is too long":     {sync: newSync(fields(map[string]string{"team": strings.Repeat("x", 1025)})), want: []string{"spec.mapping.attributeFields[team]: Too long: may not be more than 1024 characters"}},
-		"too many attributes":               {sync: newSync(fields(attributeFields(101))), want: []string{"spec.mapping.attributeFields: Too many: 101: must have at most 100 items"}},
-		"a blank required key":              {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.RequiredKeys = []string{"a", ""} })), want: []string{"spec.mapping.requiredKeys[1]: Required value: set the name of a field in the records"}},
+		"a cron descriptor":                 {sync: newSync(schedule("@every 1h", "")), want: []string{"spec.schedule: Invalid value"}},
+		"a cron expression with six fields": {sync: newSync(schedule("0 0 * * * *", "")), want: []string{"spec.schedule: Invalid value"}},
+		"an unknown time zone":              {sync: newSync(schedule("0 * * * *", "Mars/Olympus")), want: []string{`spec.timeZone: Invalid value: "Mars/Olympus"`}},
+		"an empty selector":                 {sync: newSync(func(s *syncSpec) { s.Selector.Matchers = nil }), want: []string{"spec.selector: Required value"}},
+		"an invalid matcher":                {sync: newSync(func(s *syncSpec) { s.Selector.Matchers = []string{"a==b"} }), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b"`}},
+		"a blank collectorIDField":          {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.CollectorIDField = " " })), want: []string{"spec.mapping.collectorIDField: Required value"}},
+		"no attributes":                     {sync: newSync(fields(nil)), want: []string{"spec.mapping.attributeFields: Required value"}},
+		"a reserved attribute":              {sync: newSync(fields(map[string]string{"collector.os": "os"})), want: []string{`spec.mapping.attributeFields[collector.os]: Invalid value`}},
+		"a key that is too long":            {sync: newSync(fields(map[string]string{strings.Repeat("k", 101): "os"})), want: []string{"spec.mapping.attributeFields[" + strings.Repeat("k", 99) + "…]: Invalid value"}, detail: "100 characters"},
+		"a blank field name":                {sync: newSync(fields(map[string]string{"team": " "})), want: []string{"spec.mapping.attributeFields[team]: Required value"}},
+		"a field name that is too long":     {sync: newSync(fields(map[string]string{"team": strings.Repeat("x", 1025)})), want: []string{"spec.mapping.attributeFields[team]: Too long"}, detail: "1024 characters"},
+		"too many attributes":               {sync: newSync(fields(attributeFields(101))), want: []string{"spec.mapping.attributeFields: Too many: 101"}, detail: "100 items"},
+		"a blank required key":              {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.RequiredKeys = []string{"a", ""} })), want: []string{"spec.mapping.requiredKeys[1]: Required value"}},
 		"too many required keys": {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) {
 			m.RequiredKeys = strings.Split(strings.Repeat("a", 101), "")
-		})), want: []string{"spec.mapping.requiredKeys: Too many: 101: must have at most 100 items"}},
-		"an unknown onDuplicate":      {sync: newSync(func(s *syncSpec) { s.OnDuplicate = "Merge" }), want: []string{`spec.onDuplicate: Unsupported value: "Merge": supported values: "Last", "First", "Fail"`}},
-		"maxShrinkPercent above 100":  {sync: newSync(func(s *syncSpec) { s.MaxShrinkPercent = ptr.To[int32](101) }), want: []string{"spec.maxShrinkPercent: Invalid value: 101: must be between 0"}},
-		"a negative maxShrinkPercent": {sync: newSync(func(s *syncSpec) { s.MaxShrinkPercent = ptr.To[int32](-1) }), want: []string{"spec.maxShrinkPercent: Invalid value: -1: must be between 0"}},
+		})), want: []string{"spec.mapping.requiredKeys: Too many: 101"}, detail: "100 items"},
+		"an unknown onDuplicate":      {sync: newSync(func(s *syncSpec) { s.OnDuplicate = "Merge" }), want: []string{`spec.onDuplicate: Unsupported value: "Merge"`}},
+		"maxShrinkPercent above 100":  {sync: newSync(func(s *syncSpec) { s.MaxShrinkPercent = ptr.To[int32](101) }), want: []string{"spec.maxShrinkPercent: Invalid value: 101"}},
+		"a negative maxShrinkPercent": {sync: newSync(func(s *syncSpec) { s.MaxShrinkPercent = ptr.To[int32](-1) }), want: []string{"spec.maxShrinkPercent: Invalid value: -1"}},
 		"maxShrinkPercent 0":          {sync: newSync(func(s *syncSpec) { s.MaxShrinkPercent = ptr.To[int32](0) })},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := ExternalAttributeSync(nil, test.sync, Options{CheckURL: test.guard})
-			g.Expect(messages(errs)).To(HaveLen(len(test.want)), "%v", messages(errs))
-			for i, want := range test.want {
-				g.Expect(messages(errs)[i]).To(HavePrefix(want))
+			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			if test.detail != "" {
+				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
 			}
 			g.Expect(messages(errs)).NotTo(ContainElement(ContainSubstring("hunter2")), "errors must not contain secrets")
 			g.Expect(warnings).To(BeEmpty())
@@ -150,12 +153,12 @@ func TestExternalAttributeSyncValidation(t *testing.T) {
 
 func TestJSONPathSyntaxIsRejectedWithACorrection(t *testing.T) {
 	for path, want := range map[string]string{
-		"$.data.hosts[*]": ": use data.hosts",
-		"data.hosts[]":    ": use data.hosts",
-		"$.data.hosts.*":  ": use data.hosts",
-		"$['data'].hosts": ": use data.hosts",
-		"$[*]":            "omit recordsPath if the response itself is the list of records",
-		"$":               "omit recordsPath if the response itself is the list of records",
+		"$.data.hosts[*]": `use data\.hosts$`,
+		"data.hosts[]":    `use data\.hosts$`,
+		"$.data.hosts.*":  `use data\.hosts$`,
+		"$['data'].hosts": `use data\.hosts$`,
+		"$[*]":            "omit recordsPath",
+		"$":               "omit recordsPath",
 		"data.hosts":      "",
 		"$data.*hosts":    "",
 	} {
@@ -168,7 +171,7 @@ func TestJSONPathSyntaxIsRejectedWithACorrection(t *testing.T) {
 				g.Expect(errs).To(BeEmpty())
 				return
 			}
-			g.Expect(messages(errs)).To(ConsistOf(And(HavePrefix("spec.source.http.recordsPath: Invalid value: "), ContainSubstring("is JSONPath, which is not supported: "), HaveSuffix(want))))
+			g.Expect(messages(errs)).To(ConsistOf(And(HavePrefix("spec.source.http.recordsPath: Invalid value"), ContainSubstring("JSONPath"), MatchRegexp(want))))
 		})
 	}
 }
@@ -176,15 +179,15 @@ func TestJSONPathSyntaxIsRejectedWithACorrection(t *testing.T) {
 func TestExternalAttributeSyncWarnings(t *testing.T) {
 	g := NewWithT(t)
 	warnings, errs := ExternalAttributeSync(nil, newSync(schedule("10s", "")), Options{})
-	g.Expect(warnings).To(ConsistOf("spec.schedule: is less than 30s, so Candor will fetch the records every 30s"))
+	g.Expect(warnings).To(ConsistOf(match.Substrings("spec.schedule:", "every 30s")))
 	g.Expect(errs).To(BeEmpty())
 
 	s := newSync(schedule("10m", "Europe/Berlin"))
 	s.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationDryRun: "yes"}
 	warnings, errs = ExternalAttributeSync(nil, s, Options{})
-	g.Expect(warnings).To(ConsistOf("spec.timeZone: has no effect when schedule is an interval: remove timeZone, or use a cron expression"))
-	g.Expect(messages(errs)).To(ConsistOf(
-		`metadata.annotations[fleetmanagement.grafana.com/dry-run]: Unsupported value: "yes": supported values: "true", "false", "redacted"`,
+	g.Expect(warnings).To(match.Prefixes("spec.timeZone:"))
+	g.Expect(messages(errs)).To(match.Prefixes(
+		`metadata.annotations[fleetmanagement.grafana.com/dry-run]: Unsupported value: "yes"`,
 	))
 	old := s.DeepCopy()
 	s.Spec.Paused = true

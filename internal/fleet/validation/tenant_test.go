@@ -13,6 +13,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
+	"github.com/candor-dev/candor/test/match"
 )
 
 type tenantSpec = fleetmanagementv1alpha1.TenantPolicySpec
@@ -54,6 +55,8 @@ func TestTenantPolicyValidation(t *testing.T) {
 		policy *fleetmanagementv1alpha1.TenantPolicy
 		want   []string
 		warns  []string
+		// detail, if set, must appear in one of the errors.
+		detail string
 	}{
 		"a user": {policy: newTenantPolicy()},
 		"all fields": {policy: newTenantPolicy(
@@ -61,32 +64,32 @@ func TestTenantPolicyValidation(t *testing.T) {
 			required(`team="a"`, "team = b"), namespaces(&metav1.LabelSelector{MatchLabels: map[string]string{"team": "a"}}),
 			allowed(attribute{Key: "region", ValuePattern: "eu|us"}, attribute{Key: "note"}), collectors(`collector.ID=~"a-.*"`),
 		)},
-		"no subjects":                           {policy: newTenantPolicy(subjects()), want: []string{"spec.subjects: Required value: add at least one User, Group or ServiceAccount"}},
-		"too many subjects":                     {policy: newTenantPolicy(subjects(make([]rbacv1.Subject, 1001)...)), want: []string{"spec.subjects: Too many: 1001: must have at most 1000 items"}},
-		"a subject without a name":              {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "User", Name: " "})), want: []string{"spec.subjects[0].name: Required value: set the subject's name"}},
-		"an unknown kind of subject":            {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "Team", Name: "a"})), want: []string{`spec.subjects[0].kind: Unsupported value: "Team": supported values: "User", "Group", "ServiceAccount"`}},
-		"a user with a namespace":               {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "User", Name: "ann", Namespace: "a"})), want: []string{`spec.subjects[0].namespace: Invalid value: "a": must be empty for a User or Group`}},
-		"a service account without a namespace": {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "ServiceAccount", Name: "deploy"})), want: []string{"spec.subjects[0].namespace: Required value: set the service account's namespace"}},
-		"a group that includes administrators":  {policy: newTenantPolicy(subjects(broad)), warns: []string{"spec.subjects[0].name: system:serviceaccounts also includes administrators and controllers. The policy restricts every member of the group except Candor: use a group that contains only tenants"}},
-		"no matchers":                           {policy: newTenantPolicy(required()), want: []string{"spec.requiredMatchers: Required value: add at least one matcher"}},
-		"an invalid matcher":                    {policy: newTenantPolicy(required("a=b", "a==b")), want: []string{`spec.requiredMatchers[1]: Invalid value: "a==b": == is not a valid operator`}},
-		"too many matchers":                     {policy: newTenantPolicy(required(make([]string, 101)...)), want: []string{"spec.requiredMatchers: Too many: 101: must have at most 100 items"}},
+		"no subjects":                           {policy: newTenantPolicy(subjects()), want: []string{"spec.subjects: Required value"}},
+		"too many subjects":                     {policy: newTenantPolicy(subjects(make([]rbacv1.Subject, 1001)...)), want: []string{"spec.subjects: Too many: 1001"}, detail: "1000 items"},
+		"a subject without a name":              {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "User", Name: " "})), want: []string{"spec.subjects[0].name: Required value"}},
+		"an unknown kind of subject":            {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "Team", Name: "a"})), want: []string{`spec.subjects[0].kind: Unsupported value: "Team"`}},
+		"a user with a namespace":               {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "User", Name: "ann", Namespace: "a"})), want: []string{`spec.subjects[0].namespace: Invalid value: "a"`}},
+		"a service account without a namespace": {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "ServiceAccount", Name: "deploy"})), want: []string{"spec.subjects[0].namespace: Required value"}},
+		"a group that includes administrators":  {policy: newTenantPolicy(subjects(broad)), warns: []string{"spec.subjects[0].name: system:serviceaccounts"}},
+		"no matchers":                           {policy: newTenantPolicy(required()), want: []string{"spec.requiredMatchers: Required value"}},
+		"an invalid matcher":                    {policy: newTenantPolicy(required("a=b", "a==b")), want: []string{`spec.requiredMatchers[1]: Invalid value: "a==b"`}},
+		"too many matchers":                     {policy: newTenantPolicy(required(make([]string, 101)...)), want: []string{"spec.requiredMatchers: Too many: 101"}, detail: "100 items"},
 		"an invalid selector": {policy: newTenantPolicy(namespaces(&metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{unknownOperator}})), want: []string{
-			`spec.namespaceSelector: Invalid value: "Is" is not a valid label selector operator`,
+			`spec.namespaceSelector: Invalid value: "Is"`,
 		}},
 		"an empty selector": {policy: newTenantPolicy(namespaces(&metav1.LabelSelector{})), warns: []string{
-			"spec.namespaceSelector: is empty: the policy applies to all existing resources in all namespaces",
+			"spec.namespaceSelector: is empty",
 		}},
-		"an attribute without a key":        {policy: newTenantPolicy(allowed(attribute{ValuePattern: "a"})), want: []string{"spec.allowedAttributes[0].key: Required value: set an attribute key"}},
-		"a subject with another API group":  {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "User", APIGroup: "foo", Name: "ann"})), want: []string{`spec.subjects[0].apiGroup: Unsupported value: "foo": supported values: "", "rbac.authorization.k8s.io"`}},
-		"a reserved attribute":              {policy: newTenantPolicy(allowed(attribute{Key: "collector.os"})), want: []string{`spec.allowedAttributes[0].key: Invalid value: "collector.os": must not start with "collector.", which is reserved for Fleet Management`}},
-		"a key that is too long":            {policy: newTenantPolicy(allowed(attribute{Key: strings.Repeat("k", 101)})), want: []string{"spec.allowedAttributes[0].key: Too long: may not be more than 100 characters"}},
-		"an invalid value pattern":          {policy: newTenantPolicy(allowed(attribute{Key: "a", ValuePattern: "("})), want: []string{`spec.allowedAttributes[0].valuePattern: Invalid value: "(": the value is not a valid RE2 regular expression`}},
-		"a value pattern that is too long":  {policy: newTenantPolicy(allowed(attribute{Key: "a", ValuePattern: strings.Repeat("x", 1025)})), want: []string{"spec.allowedAttributes[0].valuePattern: Too long: may not be more than 1024 characters"}},
-		"a value pattern that is too large": {policy: newTenantPolicy(allowed(attribute{Key: "a", ValuePattern: "((x?){99}){99}"})), want: []string{`spec.allowedAttributes[0].valuePattern: Invalid value: "((x?){99}){99}": `}},
-		"too many attributes":               {policy: newTenantPolicy(allowed(make([]attribute, 101)...)), want: []string{"spec.allowedAttributes: Too many: 101: must have at most 100 items"}},
-		"an invalid collector matcher":      {policy: newTenantPolicy(collectors("a")), want: []string{`spec.collectorMatchers[0]: Invalid value: "a": the name must be followed by an operator`}},
-		"too many collector matchers":       {policy: newTenantPolicy(collectors(make([]string, 101)...)), want: []string{"spec.collectorMatchers: Too many: 101: must have at most 100 items"}},
+		"an attribute without a key":        {policy: newTenantPolicy(allowed(attribute{ValuePattern: "a"})), want: []string{"spec.allowedAttributes[0].key: Required value"}},
+		"a subject with another API group":  {policy: newTenantPolicy(subjects(rbacv1.Subject{Kind: "User", APIGroup: "foo", Name: "ann"})), want: []string{`spec.subjects[0].apiGroup: Unsupported value: "foo"`}},
+		"a reserved attribute":              {policy: newTenantPolicy(allowed(attribute{Key: "collector.os"})), want: []string{`spec.allowedAttributes[0].key: Invalid value: "collector.os"`}},
+		"a key that is too long":            {policy: newTenantPolicy(allowed(attribute{Key: strings.Repeat("k", 101)})), want: []string{"spec.allowedAttributes[0].key: Too long"}, detail: "100 characters"},
+		"an invalid value pattern":          {policy: newTenantPolicy(allowed(attribute{Key: "a", ValuePattern: "("})), want: []string{`spec.allowedAttributes[0].valuePattern: Invalid value: "("`}},
+		"a value pattern that is too long":  {policy: newTenantPolicy(allowed(attribute{Key: "a", ValuePattern: strings.Repeat("x", 1025)})), want: []string{"spec.allowedAttributes[0].valuePattern: Too long"}, detail: "1024 characters"},
+		"a value pattern that is too large": {policy: newTenantPolicy(allowed(attribute{Key: "a", ValuePattern: "((x?){99}){99}"})), want: []string{`spec.allowedAttributes[0].valuePattern: Invalid value: "((x?){99}){99}"`}},
+		"too many attributes":               {policy: newTenantPolicy(allowed(make([]attribute, 101)...)), want: []string{"spec.allowedAttributes: Too many: 101"}, detail: "100 items"},
+		"an invalid collector matcher":      {policy: newTenantPolicy(collectors("a")), want: []string{`spec.collectorMatchers[0]: Invalid value: "a"`}},
+		"too many collector matchers":       {policy: newTenantPolicy(collectors(make([]string, 101)...)), want: []string{"spec.collectorMatchers: Too many: 101"}, detail: "100 items"},
 		"errors in each field": {policy: newTenantPolicy(subjects(), required("a"), collectors("b"), allowed(attribute{})), want: []string{
 			"spec.subjects", "spec.requiredMatchers[0]", "spec.allowedAttributes[0].key", "spec.collectorMatchers[0]",
 		}},
@@ -94,11 +97,11 @@ func TestTenantPolicyValidation(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := TenantPolicy(nil, test.policy, Options{})
-			g.Expect(messages(errs)).To(HaveLen(len(test.want)), "%v", messages(errs))
-			for i, want := range test.want {
-				g.Expect(messages(errs)[i]).To(HavePrefix(want))
+			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			if test.detail != "" {
+				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
 			}
-			g.Expect(warnings).To(Equal(test.warns))
+			g.Expect(warnings).To(match.Prefixes(test.warns...))
 			if _, err := tenant.Compile(test.policy); err != nil {
 				g.Expect(errs).NotTo(BeEmpty(), "tenant.Compile must accept all valid policies")
 			}

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
 )
 
 const (
@@ -73,12 +74,11 @@ func messages(errs field.ErrorList) []string {
 }
 
 const (
-	mode      = fleetmanagementv1alpha1.AnnotationImportMode
-	scope     = fleetmanagementv1alpha1.AnnotationNameScope
-	git       = fleetmanagementv1alpha1.SourceGit
-	grafana   = fleetmanagementv1alpha1.SourceGrafana
-	otelType  = fleetmanagementv1alpha1.ConfigTypeOTel
-	gitDelete = "spec.source: a tool that synchronizes this source namespace from Git will delete this pipeline unless the pipeline is also defined in Git"
+	mode     = fleetmanagementv1alpha1.AnnotationImportMode
+	scope    = fleetmanagementv1alpha1.AnnotationNameScope
+	git      = fleetmanagementv1alpha1.SourceGit
+	grafana  = fleetmanagementv1alpha1.SourceGrafana
+	otelType = fleetmanagementv1alpha1.ConfigTypeOTel
 )
 
 func TestPipelineValidation(t *testing.T) {
@@ -88,79 +88,77 @@ func TestPipelineValidation(t *testing.T) {
 		pipeline       *fleetmanagementv1alpha1.Pipeline
 		options        *Options
 		errs, warnings []string
+		// detail, if set, must appear in one of the errors.
+		detail string
 	}{
 		"a valid Alloy pipeline":                 {pipeline: newPipeline()},
 		"a valid OpenTelemetry pipeline":         {pipeline: newPipeline(language(otelType), contents(validOTel))},
 		"no configType, which defaults to Alloy": {pipeline: newPipeline(language(""))},
 		"an unknown configType": {pipeline: newPipeline(language("Vector")), errs: []string{
-			`spec.configType: Unsupported value: "Vector": supported values: "Alloy", "OpenTelemetryCollector"`,
+			`spec.configType: Unsupported value: "Vector"`,
 		}},
 		"blank contents": {pipeline: newPipeline(contents(" \n")), errs: []string{
-			"spec.contents: Required value: set the configuration for the collectors",
+			"spec.contents: Required value",
 		}},
 		"contents that are too long": {pipeline: newPipeline(contents(strings.Repeat("x", 1001))), errs: []string{
-			"spec.contents: Invalid value: is 1001 bytes long, but the maximum is 1000: split the pipeline, or ask an administrator to increase --max-pipeline-bytes",
-		}},
+			"spec.contents: Invalid value",
+		}, detail: "maximum is 1000"},
 		"YAML with the configType Alloy": {pipeline: newPipeline(contents(validOTel)), errs: []string{
-			`spec.contents: Invalid value: line 1, column 10: found the YAML key "receivers", but spec.configType is Alloy: ` +
-				"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax",
-		}},
+			`spec.contents: Invalid value: line 1, column 10:`,
+		}, detail: "spec.configType to OpenTelemetryCollector"},
 		"Alloy with the configType OpenTelemetryCollector": {pipeline: newPipeline(language(otelType), contents("loki.echo \"a\" {\n}\n")), errs: []string{
-			"spec.contents: Invalid value: line 1: found an Alloy block, but spec.configType is OpenTelemetryCollector: set spec.configType to Alloy, or write the contents in YAML",
-		}},
+			"spec.contents: Invalid value: line 1:",
+		}, detail: "spec.configType to Alloy"},
 		"a name with non-ASCII letters":   {pipeline: newPipeline(name("Team/Logs_v2.β"))},
 		"whitespace in the existing name": {pipeline: newPipeline(name("my logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my logs" })},
-		"whitespace in a new name":        {pipeline: newPipeline(name("my logs")), errs: []string{`spec.name: Invalid value: "my logs": must not contain whitespace: use - or _ instead`}},
+		"whitespace in a new name":        {pipeline: newPipeline(name("my logs")), errs: []string{`spec.name: Invalid value: "my logs"`}, detail: "whitespace"},
 		"a line break in the name": {pipeline: newPipeline(name("my\nlogs")), errs: []string{
-			`spec.name: Invalid value: "my\nlogs": must not contain control characters: remove them`,
-		}},
-		"a name that is too long": {pipeline: newPipeline(name(strings.Repeat("x", 254))), errs: []string{"spec.name: Too long: may not be more than 253 bytes"}},
+			`spec.name: Invalid value: "my\nlogs"`,
+		}, detail: "control characters"},
+		"a name that is too long": {pipeline: newPipeline(name(strings.Repeat("x", 254))), errs: []string{"spec.name: Too long"}, detail: "253 bytes"},
 		"valid matchers":          {pipeline: newPipeline(matchers(`a=b`, `a!="b c"`, `a=~"x|y"`, `"team-a/b"!~z`, `a=""`, `h="a=="`))},
 		"invalid matchers": {pipeline: newPipeline(matchers(`a==b`, `a=~"[a-"`, `=b`, strings.Repeat("a", 201))), errs: []string{
-			`spec.matchers[0]: Invalid value: "a==b": == is not a valid operator`,
-			`spec.matchers[1]: Invalid value: "a=~\"[a-\"": the value is not a valid RE2 regular expression`,
-			`spec.matchers[2]: Invalid value: "=b": a matcher must start with an attribute name`,
-			`spec.matchers[3]: Invalid value: "` + strings.Repeat("a", 99) + `…": a matcher must have at most 200 characters (got 201)`,
+			`spec.matchers[0]: Invalid value: "a==b"`,
+			`spec.matchers[1]: Invalid value: "a=~\"[a-\""`,
+			`spec.matchers[2]: Invalid value: "=b"`,
+			`spec.matchers[3]: Invalid value: "` + strings.Repeat("a", 99) + `…"`,
 		}},
-		"too many matchers": {pipeline: newPipeline(matchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101: must have at most 100 items"}},
-		"the source Git":    {pipeline: newPipeline(source(git, "infra")), warnings: []string{gitDelete}},
+		"too many matchers": {pipeline: newPipeline(matchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101"}, detail: "100 items"},
+		"the source Git":    {pipeline: newPipeline(source(git, "infra")), warnings: []string{"spec.source:"}},
 		"the source Git without a namespace": {pipeline: newPipeline(source(git, " ")), errs: []string{
-			"spec.source.namespace: Required value: set namespace for the Git, Terraform and Grafana types, or remove source",
+			"spec.source.namespace: Required value",
 		}},
 		"a source namespace without a type": {pipeline: newPipeline(source("", "infra")), errs: []string{
-			`spec.source.namespace: Invalid value: "infra": must be empty if type is not set: set type, or remove namespace`,
+			`spec.source.namespace: Invalid value: "infra"`,
 		}},
 		"the source Kubernetes": {pipeline: newPipeline(source(fleetmanagementv1alpha1.SourceKubernetes, "")), warnings: []string{
-			"spec.source.type: the Kubernetes source type is deprecated and has no effect because Fleet Management does not support it: remove spec.source",
+			"spec.source.type:",
 		}},
 		"an unknown source": {pipeline: newPipeline(source("Ansible", "x")), errs: []string{
-			`spec.source.type: Unsupported value: "Ansible": supported values: "Git", "Terraform", "Grafana", "Kubernetes", "Unspecified"`,
+			`spec.source.type: Unsupported value: "Ansible"`,
 		}},
 		"adoption of a pipeline with the source Grafana": {pipeline: newPipeline(source(grafana, "ui"), annotated(mode, "adopt")), errs: []string{
-			`metadata.annotations[fleetmanagement.grafana.com/import-mode]: Invalid value: "adopt": ` +
-				"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source",
+			`metadata.annotations[fleetmanagement.grafana.com/import-mode]: Invalid value: "adopt"`,
 		}},
 		"a mirror with an invalid spec": {pipeline: newPipeline(annotated(mode, "read-only"), name("my logs"), contents("{{{"), matchers("==", ""))},
 		"unsupported values of annotations": {
 			pipeline: newPipeline(annotated(mode, "ReadOnly"), annotated(fleetmanagementv1alpha1.AnnotationDryRun, "True"),
 				annotated(fleetmanagementv1alpha1.AnnotationSkipRemoteDelete, "")),
 			errs: []string{
-				`metadata.annotations[fleetmanagement.grafana.com/import-mode]: Unsupported value: "ReadOnly": supported values: "read-only", "adopt"`,
-				`metadata.annotations[fleetmanagement.grafana.com/dry-run]: Unsupported value: "True": supported values: "true", "false"`,
-				`metadata.annotations[fleetmanagement.grafana.com/skip-remote-delete]: Unsupported value: "": supported values: "true", "false"`,
+				`metadata.annotations[fleetmanagement.grafana.com/import-mode]: Unsupported value: "ReadOnly"`,
+				`metadata.annotations[fleetmanagement.grafana.com/dry-run]: Unsupported value: "True"`,
+				`metadata.annotations[fleetmanagement.grafana.com/skip-remote-delete]: Unsupported value: ""`,
 			},
 		},
 		"an unknown name scope": {pipeline: newPipeline(annotated(scope, "cluster")), errs: []string{
-			`metadata.annotations[fleetmanagement.grafana.com/name-scope]: Unsupported value: "cluster": supported values: "namespace", "none"`,
+			`metadata.annotations[fleetmanagement.grafana.com/name-scope]: Unsupported value: "cluster"`,
 		}},
 		"a name with a dot, without name scope": {pipeline: newPipeline(annotated(scope, "none"), name("team-b.logs")), options: &inNamespaces, errs: []string{
-			`spec.name: Invalid value: "team-b.logs": must not have the form namespace.name when the ` +
-				"fleetmanagement.grafana.com/name-scope=none annotation is set: remove the dot or the annotation",
+			`spec.name: Invalid value: "team-b.logs"`,
 		}},
 		"a default name with a dot, without name scope": {
 			pipeline: newPipeline(annotated(scope, "none"), func(p pipeline) { p.Name, p.Spec.Name = "team-b.logs", "" }), options: &inNamespaces,
-			errs: []string{`metadata.name: Invalid value: "team-b.logs": must not have the form namespace.name when the ` +
-				"fleetmanagement.grafana.com/name-scope=none annotation is set: remove the dot or the annotation"},
+			errs: []string{`metadata.name: Invalid value: "team-b.logs"`},
 		},
 		"a name with a dot, in the name scope of the namespace": {pipeline: newPipeline(name("team-b.logs")), options: &inNamespaces},
 		"a name with a dot, if no name scope is the default":    {pipeline: newPipeline(annotated(scope, "none"), name("team-b.logs"))},
@@ -172,11 +170,11 @@ func TestPipelineValidation(t *testing.T) {
 				o = *test.options
 			}
 			warnings, errs := Pipeline(nil, test.pipeline, o)
-			g.Expect(messages(errs)).To(HaveLen(len(test.errs)), "%v", messages(errs))
-			for i, want := range test.errs {
-				g.Expect(messages(errs)[i]).To(HavePrefix(want))
+			g.Expect(messages(errs)).To(match.Prefixes(test.errs...))
+			if test.detail != "" {
+				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
 			}
-			g.Expect(warnings).To(Equal(test.warnings))
+			g.Expect(warnings).To(match.Prefixes(test.warnings...))
 		})
 	}
 }
@@ -260,29 +258,29 @@ func TestCollectorValidation(t *testing.T) {
 		want     []string
 	}{
 		"a valid Collector": {nil, newCollector("edge-1", attributes{"team": "a", "collector": "x", "app.kubernetes.io/name": long[:40], strings.Repeat("ä", 100): ""}), nil},
-		"a blank ID":        {nil, newCollector(" ", nil), []string{"spec.id: Required value: set the collector's Fleet Management ID"}},
+		"a blank ID":        {nil, newCollector(" ", nil), []string{"spec.id: Required value"}},
 		"a changed ID": {newCollector("edge-1", nil), newCollector("edge-2", nil), []string{
-			`spec.id: Invalid value: "edge-2": cannot be changed from "edge-1": create a new Collector and delete this one`,
+			`spec.id: Invalid value: "edge-2"`,
 		}},
 		"invalid attributes": {nil, newCollector("edge-1", attributes{"": "x", "collector.os": "x", strings.Repeat("k", 101): "x", "v": long}), []string{
-			"spec.remoteAttributes[]: Invalid value: a key must not be empty",
-			`spec.remoteAttributes[collector.os]: Invalid value: a key must not start with "collector.", which is reserved for Fleet Management`,
-			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must have at most 100 characters (got 101)",
-			"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters (got 21)",
+			"spec.remoteAttributes[]: Invalid value",
+			`spec.remoteAttributes[collector.os]: Invalid value`,
+			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value",
+			"spec.remoteAttributes[v]: Invalid value",
 		}},
-		"too many attributes": {nil, newCollector("edge-1", numbered(101)), []string{"spec.remoteAttributes: Too many: 101: must have at most 100 items"}},
+		"too many attributes": {nil, newCollector("edge-1", numbered(101)), []string{"spec.remoteAttributes: Too many: 101"}},
 		"an additional attribute beside a value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long, "w": "x"}), nil,
 		},
 		"another value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long + "ä"}),
-			[]string{"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters (got 22)"},
+			[]string{"spec.remoteAttributes[v]: Invalid value"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := Collector(test.old, test.now, options)
-			g.Expect(messages(errs)).To(Equal(test.want))
+			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}
@@ -291,7 +289,7 @@ func TestCollectorValidation(t *testing.T) {
 		_, errs := Collector(nil, newCollector("edge-1", attributes{"v": strings.Repeat("x", 150)}), Options{})
 		g.Expect(errs).To(BeEmpty())
 		_, errs = Collector(nil, newCollector("edge-1", attributes{"v": strings.Repeat("x", 151)}), Options{})
-		g.Expect(errs).To(HaveLen(1))
+		g.Expect(messages(errs)).To(ConsistOf(ContainSubstring("150 characters")))
 	})
 }
 
@@ -313,25 +311,25 @@ func TestRemoteAttributePolicyValidation(t *testing.T) {
 		"matchers":     {nil, newPolicy(some, nil, []string{`os=~"linux|darwin"`}), nil},
 		"collectorIDs": {nil, newPolicy(some, []string{"edge-1"}, nil), nil},
 		"an empty selector": {nil, newPolicy(some, nil, nil), []string{
-			"spec.selector: Required value: set matchers or collectorIDs; an empty selector selects no collectors",
+			"spec.selector: Required value",
 		}},
 		"no attributes": {nil, newPolicy(nil, []string{"edge-1"}, nil), []string{
-			"spec.attributes: Required value: add at least one attribute, or delete the policy",
+			"spec.attributes: Required value",
 		}},
 		"errors in each field": {nil, newPolicy(map[string]string{"collector.x": "y"}, []string{"a", " "}, []string{"a"}), []string{
-			`spec.attributes[collector.x]: Invalid value: a key must not start with "collector.", which is reserved for Fleet Management`,
-			`spec.selector.matchers[0]: Invalid value: "a": the name must be followed by an operator (=, !=, =~ or !~) and a value, for example a="value"`,
-			`spec.selector.collectorIDs[1]: Invalid value: " ": the ID must not be blank: set it, or remove the item`,
+			`spec.attributes[collector.x]: Invalid value`,
+			`spec.selector.matchers[0]: Invalid value: "a"`,
+			`spec.selector.collectorIDs[1]: Invalid value: " "`,
 		}},
 		"unchanged errors": {newPolicy(some, []string{" "}, []string{"a"}), newPolicy(some, []string{"b", " "}, []string{"a", "c=d"}), nil},
 		"too many collectorIDs": {nil, newPolicy(some, strings.Split(strings.Repeat("a,", 1000)+"a", ","), nil), []string{
-			"spec.selector.collectorIDs: Too many: 1001: must have at most 1000 items",
+			"spec.selector.collectorIDs: Too many: 1001",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := RemoteAttributePolicy(test.old, test.now, options)
-			g.Expect(messages(errs)).To(Equal(test.want))
+			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}

@@ -58,7 +58,7 @@ func TestErrorsOfCollectorsBecomeEntries(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(reports).To(HaveLen(1))
 	g.Expect(reports[0].Subject).To(Equal(signals.Subject{Namespace: "team-a", Kind: "Pipeline", Name: "web"}))
-	g.Expect(reports[0].Summary).To(Equal("Collectors reject the pipeline: " + noComponent))
+	g.Expect(reports[0].Summary).To(HaveSuffix(noComponent))
 	g.Expect(reports[0].Entries).To(HaveLen(1))
 	g.Expect(reports[0].Entries[0].Rank).To(Equal(signals.High))
 	g.Expect(reports[0].Entries[0].Message).To(Equal(noComponent))

@@ -34,28 +34,28 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 		isNotified bool
 		reason     string
 	}{
-		"a recorded notification": {finding: newFinding("a", "HIGH", recorded), isNotified: true, reason: "The sink has been notified of all relevant changes."},
-		"a summary":               {finding: newFinding("a", "HIGH", summarized), isNotified: true, reason: "The Finding was included in the summary sent at " + formatTime(before(time.Hour).Time) + "."},
-		"a pending notification":  {finding: newFinding("a", "HIGH"), reason: "The Created event will be sent with the next message."},
+		"a recorded notification": {finding: newFinding("a", "HIGH", recorded), isNotified: true, reason: "has been notified"},
+		"a summary":               {finding: newFinding("a", "HIGH", summarized), isNotified: true, reason: "summary sent at " + formatTime(before(time.Hour).Time)},
+		"a pending notification":  {finding: newFinding("a", "HIGH"), reason: "Created event"},
 		"a failing sink":          {finding: newFinding("a", "HIGH"), policy: failing, reason: "The connection was refused."},
-		"a low severity":          {finding: newFinding("a", "LOW"), reason: "Severity LOW is below the sink's minimum severity."},
-		"a suppressed Finding":    {finding: newFinding("a", "HIGH", suppressedFinding), reason: "Candor does not send notifications for suppressed Findings."},
+		"a low severity":          {finding: newFinding("a", "LOW"), reason: "Severity LOW"},
+		"a suppressed Finding":    {finding: newFinding("a", "HIGH", suppressedFinding), reason: "suppressed"},
 		"another provider": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"webhook"} },
-			reason: "SignalPolicy default does not select the trivy provider.",
+			reason: "trivy provider",
 		},
 		"other events": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) {
 				p.Spec.Sinks[0].Events = []candorv1alpha1.EventType{candorv1alpha1.EventResolved}
 			},
-			reason: "The sink is not subscribed to this event type. Check the sink's events field.",
+			reason: "not subscribed",
 		},
 		"a new sink": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks = nil },
-			reason: "Candor will send a summary to the sink when the first scan of the namespace has finished.",
+			reason: "first scan",
 		},
-		"an alert":              {finding: newFinding("a", "HIGH"), policy: alertmanager, isNotified: true, reason: "The alert is sent every 5 minutes."},
-		"no alert for severity": {finding: newFinding("a", "LOW"), policy: alertmanager, reason: "Severity LOW is below the sink's minimum severity."},
+		"an alert":              {finding: newFinding("a", "HIGH"), policy: alertmanager, isNotified: true, reason: "every 5 minutes"},
+		"no alert for severity": {finding: newFinding("a", "LOW"), policy: alertmanager, reason: "Severity LOW"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			target := newTarget()
@@ -64,7 +64,7 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 			}
 			isNotified, reason := target.DescribeDelivery(&test.finding)
 			g := NewWithT(t)
-			g.Expect(reason).To(Equal(test.reason))
+			g.Expect(reason).To(ContainSubstring(test.reason))
 			g.Expect(isNotified).To(Equal(test.isNotified))
 		})
 	}

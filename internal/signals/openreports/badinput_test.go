@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/signals"
@@ -27,6 +28,11 @@ func with(key string, value any) map[string]any {
 	return result
 }
 
+// beDrop matches a *signals.Drop that has the given reason and mentions detail.
+func beDrop(reason, detail string) types.GomegaMatcher {
+	return And(HaveField("Reason", reason), HaveField("Detail", ContainSubstring(detail)))
+}
+
 func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	changed := func(change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 		return builder.OpenReport("team-a", "r-1", []any{kyverno("cpu", "fail", "high")}, append([]func(*unstructured.Unstructured){builder.Scope("Deployment", "web")}, change...)...)
@@ -35,9 +41,9 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 		report *unstructured.Unstructured
 		detail string
 	}{
-		"results is an object":                      {changed(put(map[string]any{}, "results")), "the field results is not a list"},
-		"results is a string":                       {changed(put("none", "results")), "the field results is not a list"},
-		"source is a number":                        {changed(put(int64(1), "source")), "the field source is not a string"},
+		"results is an object":                      {changed(put(map[string]any{}, "results")), "results is not a list"},
+		"results is a string":                       {changed(put("none", "results")), "results is not a list"},
+		"source is a number":                        {changed(put(int64(1), "source")), "source is not a string"},
 		"a result is null":                          {web(kyverno("a", "fail", "low"), nil), "results[1] is not an object"},
 		"a result is a string":                      {web("fail"), "results[0] is not an object"},
 		"a result has no policy":                    {web(with("policy", nil)), "results[0].policy is empty"},
@@ -50,7 +56,7 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			reports, err := read(t, test.report)
-			NewWithT(t).Expect(err).To(BeComparableTo(&signals.Drop{Reason: signals.DropMalformed, Detail: test.detail}))
+			NewWithT(t).Expect(err).To(beDrop(signals.DropMalformed, test.detail))
 			NewWithT(t).Expect(reports).To(BeEmpty())
 			subjects, _ := Reports().Subjects(test.report)
 			NewWithT(t).Expect(subjects).To(Equal([]signals.Subject{subject("Deployment", "web")}), "the Findings for the subjects are still reconciled")
@@ -62,23 +68,23 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 	rest := kyverno("rest", "fail", "low", builder.Object("team-a", "Deployment", "web"))
 	odd := func(reference any) map[string]any { return kyverno("odd", "fail", "high", reference) }
 	for name, test := range map[string]struct {
-		result any
-		want   signals.Drop
+		result         any
+		reason, detail string
 	}{
-		"no resource and no scope":           {kyverno("odd", "fail", "high"), signals.Drop{Reason: signals.DropNoResourceName, Detail: "results[0] does not refer to a resource, and the report has no scope"}},
-		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.Drop{Reason: signals.DropNoResourceName, Detail: "a resource is missing its kind or name"}},
-		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.Drop{Reason: signals.DropNoResourceName, Detail: "a resource is missing its kind or name"}},
-		"a resource is a string":             {odd("web"), signals.Drop{Reason: signals.DropMalformed, Detail: "a resource is not an object"}},
-		"the kind of a resource is a number": {odd(map[string]any{"kind": int64(1), "name": "web"}), signals.Drop{Reason: signals.DropMalformed, Detail: "in a resource, kind is not a string"}},
-		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.Drop{Reason: signals.DropMalformed, Detail: `"../../secrets" is not a valid name for kind "Pod"`}},
-		"a kind contains a slash":            {odd(builder.Object("team-a", "apps/Pod", "web")), signals.Drop{Reason: signals.DropMalformed, Detail: `"web" is not a valid name for kind "apps/Pod"`}},
-		"a name is too long":                 {odd(builder.Object("team-a", "Pod", strings.Repeat("x", 254))), signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf("%q is not a valid name for kind %q", strings.Repeat("x", 254), "Pod")}},
-		"another namespace":                  {odd(builder.Object("team-b", "Pod", "web")), signals.Drop{Reason: signals.DropOtherNamespace, Detail: "Pod web is in namespace team-b"}},
+		"no resource and no scope":           {kyverno("odd", "fail", "high"), signals.DropNoResourceName, "no scope"},
+		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.DropNoResourceName, "kind or name"},
+		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.DropNoResourceName, "kind or name"},
+		"a resource is a string":             {odd("web"), signals.DropMalformed, "not an object"},
+		"the kind of a resource is a number": {odd(map[string]any{"kind": int64(1), "name": "web"}), signals.DropMalformed, "kind is not a string"},
+		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.DropMalformed, "../../secrets"},
+		"a kind contains a slash":            {odd(builder.Object("team-a", "apps/Pod", "web")), signals.DropMalformed, "apps/Pod"},
+		"a name is too long":                 {odd(builder.Object("team-a", "Pod", strings.Repeat("x", 254))), signals.DropMalformed, strings.Repeat("x", 254)},
+		"another namespace":                  {odd(builder.Object("team-b", "Pod", "web")), signals.DropOtherNamespace, "namespace team-b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			reports, err := read(t, builder.PolicyReport("team-a", "r-1", []any{test.result, rest}))
 			g := NewWithT(t)
-			g.Expect(err).To(BeComparableTo(&test.want))
+			g.Expect(err).To(beDrop(test.reason, test.detail))
 			g.Expect(reports).To(HaveLen(1))
 			g.Expect(reports[0].Subject).To(Equal(subject("Deployment", "web")))
 			g.Expect(reports[0].Entries).To(HaveLen(1))
@@ -89,7 +95,7 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 
 func TestEmptyReportsAreRejected(t *testing.T) {
 	reports, err := read(t, builder.OpenReport("team-a", "r-1", []any{}))
-	NewWithT(t).Expect(err).To(BeComparableTo(&signals.Drop{Reason: signals.DropNoResourceName, Detail: "the report has neither results nor a scope"}))
+	NewWithT(t).Expect(err).To(beDrop(signals.DropNoResourceName, "neither results nor a scope"))
 	NewWithT(t).Expect(reports).To(BeEmpty())
 }
 
@@ -99,7 +105,7 @@ func TestReportsWithTooManyResourcesAreRejected(t *testing.T) {
 		results = append(results, kyverno("cpu", "fail", "high", builder.Object("team-a", "Pod", fmt.Sprintf("web-%d", i))))
 	}
 	reports, err := read(t, builder.PolicyReport("team-a", "r-1", results))
-	NewWithT(t).Expect(err).To(BeComparableTo(&signals.Drop{Reason: signals.DropTooManyResources, Detail: "the report refers to more than 1000 resources"}))
+	NewWithT(t).Expect(err).To(beDrop(signals.DropTooManyResources, "1000 resources"))
 	NewWithT(t).Expect(reports).To(BeEmpty())
 	reports, err = read(t, builder.PolicyReport("team-a", "r-1", results[1:]))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -137,6 +143,6 @@ func TestInvalidCompactedReportsAreIgnored(t *testing.T) {
 
 func TestReportsOfAnotherKindAreRejected(t *testing.T) {
 	results, err := reports.Read(PolicyReports(), web(kyverno("cpu", "fail", "high")))
-	NewWithT(t).Expect(err).To(BeComparableTo(&signals.Drop{Reason: signals.DropMalformed, Detail: "the object is not a PolicyReport"}))
+	NewWithT(t).Expect(err).To(beDrop(signals.DropMalformed, "not a PolicyReport"))
 	NewWithT(t).Expect(results).To(BeEmpty())
 }

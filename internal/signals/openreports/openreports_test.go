@@ -158,16 +158,15 @@ func TestReportsWithoutFailuresHaveNoEntries(t *testing.T) {
 }
 
 func TestResultsOfCandorAreIgnored(t *testing.T) {
-	own := &signals.Drop{Reason: signals.DropOwnReport, Detail: "a result was published by Candor itself"}
 	for _, source := range []string{"candor", "Candor", "CANDOR"} {
 		t.Run("source "+source, func(t *testing.T) {
 			g := NewWithT(t)
 			reports, err := read(t, web(builder.Result(source, "p", "r", "fail", "critical")))
-			g.Expect(err).To(BeComparableTo(own))
+			g.Expect(err).To(HaveField("Reason", signals.DropOwnReport))
 			g.Expect(reports).To(BeEmpty())
 
 			reports, err = read(t, web(builder.Result(source, "p", "r", "fail", "critical"), kyverno("cpu", "fail", "low")))
-			g.Expect(err).To(BeComparableTo(own))
+			g.Expect(err).To(HaveField("Reason", signals.DropOwnReport))
 			g.Expect(reports).To(HaveLen(1))
 			g.Expect(reports[0].Entries).To(HaveLen(1))
 		})

@@ -44,9 +44,7 @@ func TestReportsBeyondTheLimitOfTheirNamespaceAreDropped(t *testing.T) {
 		g.Expect(results).To(HaveLen(map[bool]int{true: 1, false: 0}[err == nil]))
 		return compacted.(*unstructured.Unstructured), err
 	}
-	tooMuch := BeComparableTo(&signals.Drop{
-		Reason: signals.DropNamespaceLimit, Detail: "the namespace's reports use more than 1 MiB of memory; if this is expected, increase GOMEMLIMIT and the manager's memory limit",
-	})
+	tooMuch := And(HaveField("Reason", signals.DropNamespaceLimit), HaveField("Detail", ContainSubstring("1 MiB")))
 
 	first, err := load(reportOf("team-a", "first", 600))
 	g.Expect(err).NotTo(HaveOccurred())

@@ -71,19 +71,16 @@ func TestFalcoPriorities(t *testing.T) {
 
 func TestInvalidFalcoEvents(t *testing.T) {
 	for name, test := range map[string]struct{ body, want string }{
-		"unknown priority": {
-			`{"rule":"R","priority":"Urgent","hostname":"n"}`,
-			"priority: must be Emergency, Alert, Critical, Error, Warning, Notice, Informational or Debug",
-		},
-		"empty rule":               {`{"rule":"","priority":"Info","hostname":"n"}`, "id: must have a length of 1 to 128 bytes"},
-		"neither Pod nor node":     {`{"rule":"R","priority":"Info"}`, "hostname: required if output_fields.k8s.pod.name is not set"},
-		"Pod without a namespace":  {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":"p"}}`, "output_fields.k8s.ns.name: required if k8s.pod.name is set"},
-		"number instead of string": {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":5}}`, "output_fields.k8s.pod.name: must not be of type number"},
-		"string instead of list":   {`{"rule":"R","priority":"Info","tags":"a"}`, "tags: must not be of type string"},
+		"unknown priority":         {`{"rule":"R","priority":"Urgent","hostname":"n"}`, "priority:"},
+		"empty rule":               {`{"rule":"","priority":"Info","hostname":"n"}`, "id:"},
+		"neither Pod nor node":     {`{"rule":"R","priority":"Info"}`, "hostname: required"},
+		"Pod without a namespace":  {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":"p"}}`, "output_fields.k8s.ns.name: required"},
+		"number instead of string": {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":5}}`, "output_fields.k8s.pod.name:"},
+		"string instead of list":   {`{"rule":"R","priority":"Info","tags":"a"}`, "tags:"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseSignal(http.Header{}, []byte(test.body))
-			NewWithT(t).Expect(err).To(MatchError(test.want))
+			NewWithT(t).Expect(err).To(MatchError(HavePrefix(test.want)))
 		})
 	}
 }

@@ -21,6 +21,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/candor-dev/candor/internal/signals/notify"
+	"github.com/candor-dev/candor/test/match"
 )
 
 const (
@@ -124,7 +125,7 @@ func TestTheSenderIsAskedToRetryWhenThereAreTooManyFindings(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	f.backend.result = Full
 	response := f.send(http.MethodPost, path, diskFull, withToken(token)...)
-	g.Expect(describe(response)).To(Equal(`429 {"result":"full","error":"the SignalPolicy has too many Findings: resolve some of them, or increase spec.webhookReceiver.maxFindings"}`))
+	g.Expect(describe(response)).To(match.Substrings(`429 {"result":"full","error":`, "spec.webhookReceiver.maxFindings"))
 	g.Expect(response.Header().Get("Retry-After")).To(Equal("60"))
 }
 
@@ -134,7 +135,7 @@ func TestTheSenderIsAskedToRetryWhenTheAPIServerIsUnavailable(t *testing.T) {
 			g, f := NewWithT(t), newFixture()
 			*f.backend = *backend
 			response := f.send(http.MethodPost, path, diskFull, withToken(token)...)
-			g.Expect(describe(response)).To(Equal(`503 {"error":"the Kubernetes API is not available: retry later"}`))
+			g.Expect(describe(response)).To(And(HavePrefix(`503 {"error":`), Not(ContainSubstring("timeout"))), "the cause is not revealed")
 			g.Expect(response.Header().Get("Retry-After")).To(Equal("1"))
 		})
 	}
@@ -143,7 +144,7 @@ func TestTheSenderIsAskedToRetryWhenTheAPIServerIsUnavailable(t *testing.T) {
 func TestTheResponseNamesAnInvalidField(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	response := f.send(http.MethodPost, path, `{"severity":"high"}`, withToken(token)...)
-	g.Expect(describe(response)).To(Equal(`400 {"error":"severity: must be LOW, MEDIUM, HIGH or CRITICAL"}`))
+	g.Expect(describe(response)).To(HavePrefix(`400 {"error":"severity:`))
 	g.Expect(f.backend.signals).To(BeEmpty())
 }
 
@@ -151,14 +152,14 @@ func TestARequestThatIsTooLargeIsRejected(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	largest := diskFull + strings.Repeat(" ", maxBodyBytes-len(diskFull))
 	g.Expect(f.send(http.MethodPost, path, largest, withToken(token)...)).To(HaveHTTPStatus(http.StatusAccepted))
-	g.Expect(describe(f.send(http.MethodPost, path, largest+" ", withToken(token)...))).To(Equal(`413 {"error":"the request body is incomplete or larger than 64 KiB"}`))
+	g.Expect(describe(f.send(http.MethodPost, path, largest+" ", withToken(token)...))).To(match.Substrings(`413 {"error":`, "64 KiB"))
 }
 
 func TestAnotherPathOrMethodIsNotFound(t *testing.T) {
 	for _, request := range []string{"GET " + path, "PUT " + path, "POST /", "POST /webhook/team-a", "POST " + path + "/more"} {
 		method, path, _ := strings.Cut(request, " ")
 		response := newFixture().send(method, path, diskFull, withToken(token)...)
-		NewWithT(t).Expect(describe(response)).To(Equal(`404 {"error":"not found: send a POST request to /webhook/NAMESPACE/SIGNALPOLICY"}`), request)
+		NewWithT(t).Expect(describe(response)).To(match.Substrings(`404 {"error":`, "/webhook/NAMESPACE/SIGNALPOLICY"), request)
 	}
 }
 

@@ -51,20 +51,20 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	audit := func(checks []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 		return builder.CheckReport("ConfigAuditReport", "team-a", "Service", "web", checks, change...)
 	}
-	const nameless = "the report has no trivy-operator.resource.name label or annotation, and no controller owner reference"
+	const nameless = "trivy-operator.resource.name"
 	for name, test := range map[string]struct {
 		report *unstructured.Unstructured
 		want   *signals.Drop
 	}{
-		"no report":          {web(nil, remove("report")), malformed("the report field is missing or not an object")},
-		"report is null":     {web(nil, put(nil, "report")), malformed("the report field is missing or not an object")},
-		"report is a list":   {web(nil, put([]any{}, "report")), malformed("the report field is missing or not an object")},
-		"report is a string": {web(nil, put("clean", "report")), malformed("the report field is missing or not an object")},
+		"no report":          {web(nil, remove("report")), malformed("report field")},
+		"report is null":     {web(nil, put(nil, "report")), malformed("report field")},
+		"report is a list":   {web(nil, put([]any{}, "report")), malformed("report field")},
+		"report is a string": {web(nil, put("clean", "report")), malformed("report field")},
 
-		"no vulnerabilities":                       {web(nil, remove("report", "vulnerabilities")), malformed("report.vulnerabilities is missing or not a list")},
-		"vulnerabilities is null":                  {web(nil, put(nil, "report", "vulnerabilities")), malformed("report.vulnerabilities is missing or not a list")},
-		"vulnerabilities is an object":             {web(nil, put(map[string]any{}, "report", "vulnerabilities")), malformed("report.vulnerabilities is missing or not a list")},
-		"checks is a string":                       {audit(nil, put("x", "report", "checks")), malformed("report.checks is missing or not a list")},
+		"no vulnerabilities":                       {web(nil, remove("report", "vulnerabilities")), malformed("report.vulnerabilities is missing")},
+		"vulnerabilities is null":                  {web(nil, put(nil, "report", "vulnerabilities")), malformed("report.vulnerabilities is missing")},
+		"vulnerabilities is an object":             {web(nil, put(map[string]any{}, "report", "vulnerabilities")), malformed("report.vulnerabilities is missing")},
+		"checks is a string":                       {audit(nil, put("x", "report", "checks")), malformed("report.checks is missing")},
 		"an entry is a string":                     {web(append(entry(nil), "CVE-2026-2")), malformed("report.vulnerabilities[2] is not an object")},
 		"an entry is null":                         {web([]any{nil}), malformed("report.vulnerabilities[0] is not an object")},
 		"an entry has no ID":                       {web(entry(map[string]any{"vulnerabilityID": nil})), malformed("report.vulnerabilities[1].vulnerabilityID is empty")},
@@ -82,11 +82,11 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 
 		"a name is too long": {
 			builder.VulnerabilityReport("team-a", "ReplicaSet", strings.Repeat("x", 254), "c", []any{}, builder.HashNamed),
-			malformed("the kind has 10 characters and the name has 254; the limits are 63 and 253"),
+			malformed("name has 254"),
 		},
 		"a kind is too long": {
 			web([]any{}, put(strings.Repeat("K", 64), "metadata", "labels", "trivy-operator.resource.kind")),
-			malformed("the kind has 64 characters and the name has 13; the limits are 63 and 253"),
+			malformed("kind has 64"),
 		},
 		"no name": {web(nil, builder.HashNamed, unannotate, disown), &signals.Drop{Reason: signals.DropNoResourceName, Detail: nameless}},
 		"no kind": {
@@ -119,7 +119,7 @@ func TestInvalidCompactedReportsAreRejected(t *testing.T) {
 		"a rank that is too low":        head + "-1\ta\tb\tc\td\te\n",
 	} {
 		t.Run(name, func(t *testing.T) {
-			expectDropped(t, web(nil, put(value, packed.Key)), malformed("the object is not a VulnerabilityReport"))
+			expectDropped(t, web(nil, put(value, packed.Key)), malformed("not a VulnerabilityReport"))
 		})
 	}
 }
@@ -138,14 +138,17 @@ func malformed(detail string) *signals.Drop {
 	return &signals.Drop{Reason: signals.DropMalformed, Detail: detail}
 }
 
-// expectDropped asserts that a report is dropped, in both its original and compacted forms.
+// expectDropped asserts that a report is dropped, in both its original and compacted forms. want.Detail is a substring.
 func expectDropped(t *testing.T, report *unstructured.Unstructured, want *signals.Drop) {
 	t.Helper()
 	class := classOf(report)
 	_, err := read(class, report)
-	NewWithT(t).Expect(err).To(BeComparableTo(want))
-	_, err = read(class, compact(t, class, report).(*unstructured.Unstructured))
-	NewWithT(t).Expect(err).To(BeComparableTo(want), "compacted")
+	g := NewWithT(t)
+	g.Expect(err).To(HaveField("Reason", want.Reason))
+	g.Expect(err).To(HaveField("Detail", ContainSubstring(want.Detail)))
+	g.Expect(err.Error()).NotTo(ContainSubstring(canary))
+	_, compactedErr := read(class, compact(t, class, report).(*unstructured.Unstructured))
+	g.Expect(compactedErr).To(Equal(err))
 }
 
 func TestReportsOfAnotherKindAreRejected(t *testing.T) {

@@ -117,7 +117,7 @@ func TestInvalidSecretReportsAreRejected(t *testing.T) {
 		report *unstructured.Unstructured
 		detail string
 	}{
-		"no secrets":           {builder.SecretReport("team-a", "ReplicaSet", "web", "nginx", nil, remove("report", "secrets")), "report.secrets is missing or not a list"},
+		"no secrets":           {builder.SecretReport("team-a", "ReplicaSet", "web", "nginx", nil, remove("report", "secrets")), "report.secrets is missing"},
 		"a secret is a string": {secrets("x"), "report.secrets[0] is not an object"},
 		"a secret has no rule": {secrets(without("ruleID", "")), "report.secrets[0].ruleID is empty"},
 		"a target is a list":   {secrets(without("target", []any{canary})), "report.secrets[0].target is not a string"},

@@ -165,7 +165,7 @@ func TestScanJobsAreIgnored(t *testing.T) {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			NewWithT(t).Expect(err).To(BeComparableTo(&signals.Drop{Reason: signals.DropScanJob, Detail: "the resource is a Trivy Operator Job"}))
+			NewWithT(t).Expect(err).To(HaveField("Reason", signals.DropScanJob))
 		})
 	}
 }

@@ -14,6 +14,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func TestSpecsAreValidatedBeforeARequest(t *testing.T) {
@@ -23,27 +24,27 @@ func TestSpecsAreValidatedBeforeARequest(t *testing.T) {
 		ca        string
 		secret    map[string][]byte
 		kind      fault.Kind
-		want      string
+		want      []string
 	}{
-		"no URL":                        {url: "", kind: fault.Terminal, want: "source.http.url: must start with https://"},
-		"an invalid URL":                {url: "https://hunter2%zz", kind: fault.Terminal, want: "source.http.url: is not a valid URL: use a URL such as"},
-		"another scheme":                {url: "ftp://hunter2.example.com", kind: fault.Terminal, want: "source.http.url: must start with https://"},
-		"no host":                       {url: "https:///hunter2", kind: fault.Terminal, want: "source.http.url: must contain a host"},
-		"a password in the URL":         {url: "https://u:hunter2@cmdb.example.com", kind: fault.Terminal, want: "source.http.url: must not contain a username or password"},
-		"credentials without https":     {url: "http://cmdb.example.com", secret: token, kind: fault.Terminal, want: "source.http.url: must start with https:// because secretRef is set"},
-		"an empty field in recordsPath": {url: "https://cmdb.example.com", path: "a..b", kind: fault.Terminal, want: "source.http.recordsPath has an empty field name"},
-		"an invalid certificate":        {url: "https://cmdb.example.com", ca: "hunter2", kind: fault.Terminal, want: "source.http.caCertificates: contains no PEM certificate"},
-		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: secretOf("token", "hunter2"), kind: fault.Retry, want: "the Secret must contain the bearer-token key, or the username and password keys"},
-		"a Secret without data":         {url: "https://cmdb.example.com", secret: secretOf(), kind: fault.Retry, want: "the Secret must contain the bearer-token key"},
-		"a user without a password":     {url: "https://cmdb.example.com", secret: secretOf("username", "hunter2"), kind: fault.Retry, want: "the Secret must contain the bearer-token key"},
-		"a token with two lines":        {url: "https://cmdb.example.com", secret: secretOf("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, want: "the Secret's bearer-token key contains a character that is invalid in HTTP headers"},
-		"a user with a colon":           {url: "https://cmdb.example.com", secret: secretOf("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, want: "the Secret's username key contains a colon"},
-		"a private address":             {url: "https://10.0.0.1/?sig=hunter2", kind: fault.Terminal, want: "source.http.url: destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private): use another address, or allow a network inside 10.0.0.0/8 with --external-source-allow-cidrs"},
+		"no URL":                        {url: "", kind: fault.Terminal, want: []string{"source.http.url", "start with https://"}},
+		"an invalid URL":                {url: "https://hunter2%zz", kind: fault.Terminal, want: []string{"source.http.url", "not a valid URL"}},
+		"another scheme":                {url: "ftp://hunter2.example.com", kind: fault.Terminal, want: []string{"source.http.url", "start with https://"}},
+		"no host":                       {url: "https:///hunter2", kind: fault.Terminal, want: []string{"source.http.url", "host"}},
+		"a password in the URL":         {url: "https://u:hunter2@cmdb.example.com", kind: fault.Terminal, want: []string{"source.http.url", "password"}},
+		"credentials without https":     {url: "http://cmdb.example.com", secret: token, kind: fault.Terminal, want: []string{"source.http.url", "https://", "secretRef"}},
+		"an empty field in recordsPath": {url: "https://cmdb.example.com", path: "a..b", kind: fault.Terminal, want: []string{"source.http.recordsPath"}},
+		"an invalid certificate":        {url: "https://cmdb.example.com", ca: "hunter2", kind: fault.Terminal, want: []string{"source.http.caCertificates"}},
+		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: secretOf("token", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
+		"a Secret without data":         {url: "https://cmdb.example.com", secret: secretOf(), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
+		"a user without a password":     {url: "https://cmdb.example.com", secret: secretOf("username", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
+		"a token with two lines":        {url: "https://cmdb.example.com", secret: secretOf("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, want: []string{"bearer-token", "character"}},
+		"a user with a colon":           {url: "https://cmdb.example.com", secret: secretOf("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, want: []string{"username", "colon"}},
+		"a private address":             {url: "https://10.0.0.1/?sig=hunter2", kind: fault.Terminal, want: []string{"source.http.url", "10.0.0.0/8", "--external-source-allow-cidrs"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			_, err := New(options(t), &fleetmanagementv1alpha1.HTTPSource{URL: test.url, RecordsPath: test.path, CACertificates: test.ca}, test.secret)
-			g.Expect(err).To(MatchError(HavePrefix(test.want)))
+			g.Expect(err).To(MatchError(match.Substrings(test.want...)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 			g.Expect(faultOf(t, err).Kind).To(Equal(test.kind))
 		})
@@ -109,7 +110,7 @@ func TestTheAddressIsCheckedWhenConnecting(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	s.client = strict.client
 	_, err = fetch(t.Context(), s, "")
-	g.Expect(err).To(MatchError("the request failed: destination not allowed: 127.0.0.1 is in 127.0.0.0/8 (loopback): use another address, or allow a network inside 127.0.0.0/8 with --external-source-allow-cidrs"))
+	g.Expect(err).To(MatchError(match.Substrings("127.0.0.0/8", "--external-source-allow-cidrs")))
 	g.Expect(requested).To(BeFalse())
 }
 
@@ -138,9 +139,9 @@ func TestRedirectsToOtherHostsGetNoCredentials(t *testing.T) {
 func TestRedirectsToHTTPOrDeniedNetworksAreRejected(t *testing.T) {
 	plain := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "[]") })
 	for name, test := range map[string]struct{ location, want string }{
-		"to http":              {plain.URL + "/?sig=hunter2", "redirects from https to http are not allowed"},
-		"to a private network": {"https://10.0.0.1/?sig=hunter2", "destination not allowed: 10.0.0.1 is in 10.0.0.0/8"},
-		"to itself":            {"/", "the limit of 3 redirects was exceeded"},
+		"to http":              {plain.URL + "/?sig=hunter2", "https to http"},
+		"to a private network": {"https://10.0.0.1/?sig=hunter2", "10.0.0.0/8"},
+		"to itself":            {"/", "3 redirects"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

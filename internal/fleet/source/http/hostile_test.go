@@ -27,11 +27,11 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 			w.Header().Set("Content-Range", "items 0-0/500")
 			w.WriteHeader(http.StatusPartialContent)
 			_, _ = io.WriteString(w, `[{"id": "a"}]`)
-		}, "the server responded with 206 Partial Content"},
+		}, "206 Partial Content"},
 		"an accepted request": {func(w http.ResponseWriter) {
 			w.WriteHeader(http.StatusAccepted)
 			_, _ = io.WriteString(w, `[]`)
-		}, "the server responded with 202 Accepted"},
+		}, "202 Accepted"},
 		"no content":                        {func(w http.ResponseWriter) { w.WriteHeader(http.StatusNoContent) }, ""},
 		"304 without a conditional request": {func(w http.ResponseWriter) { w.WriteHeader(http.StatusNotModified) }, "status 304"},
 		"a login page": {func(w http.ResponseWriter) {
@@ -49,7 +49,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 		"an incomplete response": {func(w http.ResponseWriter) {
 			w.Header().Set("Content-Length", "100")
 			_, _ = io.WriteString(w, `[{"id": "a"}]`)
-		}, "the server closed the connection"},
+		}, "closed the connection"},
 		"two lists": {func(w http.ResponseWriter) { _, _ = io.WriteString(w, `[][]`) }, "not valid JSON"},
 		"deeply nested lists": {func(w http.ResponseWriter) {
 			_, _ = io.WriteString(w, strings.Repeat("[", 5<<20)+strings.Repeat("]", 5<<20))

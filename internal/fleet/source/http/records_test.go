@@ -46,29 +46,29 @@ func TestRecordsPathSelectsTheList(t *testing.T) {
 		"an empty list":                       {"", ` [] `, 0, 0, ""},
 		"a byte order mark":                   {"", "\ufeff[{}]", 1, 0, ""},
 		"some items are not objects":          {"", `[1, {"id": 1}, null, [2], "a"]`, 1, 4, ""},
-		"no item is an object":                {"", `[1, 2]`, 0, 0, "none of the 2 list items is an object: check recordsPath"},
-		"an object instead of a list":         {"", `{"items": []}`, 0, 0, "the response is an object, but the records must be a list: check recordsPath"},
-		"a list in the path":                  {"data.items", `[{"data": 1}]`, 0, 0, `recordsPath expects the response to be an object with the field "data", but it is a list`},
-		"a missing field":                     {"data.items", `{"data": {"hosts": []}}`, 0, 0, `recordsPath expects field 1 of recordsPath, "data", to contain the field "items", but the field is missing`},
-		"a field with other capitalization":   {"Data", `{"data": []}`, 0, 0, `recordsPath expects the response to contain the field "Data", but the field is missing`},
-		"a string instead of a list":          {"data.items", `{"data": {"items": "hunter2"}}`, 0, 0, `field 2 of recordsPath, "items", is a string, but the records must be a list: check recordsPath`},
-		"null instead of a list":              {"items", `{"items": null}`, 0, 0, `field 1 of recordsPath, "items", is null, but the records must be a list: check recordsPath`},
-		"an empty response":                   {"", " \n", 0, 0, "the response is empty, but JSON was expected"},
-		"HTML":                                {"", "<!doctype html><p>hunter2", 0, 0, "the response is HTML or XML, but JSON was expected: check source.http.url"},
-		"text":                                {"", "hunter2", 0, 0, "the response is not valid JSON: it is truncated or malformed after 0 bytes"},
-		"incomplete JSON":                     {"", `[{"id": 1}`, 0, 0, "the response is not valid JSON: it is truncated or malformed after 10 bytes"},
-		"text after the list":                 {"", `[{"id": 1}] hunter2`, 0, 0, "the response is not valid JSON: it is truncated or malformed after 12 bytes"},
-		"incomplete JSON after the list":      {"a", `{"a": [{"id": 1}], "b": `, 0, 0, "the response is not valid JSON: it is truncated or malformed after 23 bytes"},
-		"deeply nested lists":                 {"", strings.Repeat("[", 20_000) + strings.Repeat("]", 20_000), 0, 0, "the response is not valid JSON"},
+		"no item is an object":                {"", `[1, 2]`, 0, 0, "2 list items"},
+		"an object instead of a list":         {"", `{"items": []}`, 0, 0, "response is an object"},
+		"a list in the path":                  {"data.items", `[{"data": 1}]`, 0, 0, `object with the field "data"`},
+		"a missing field":                     {"data.items", `{"data": {"hosts": []}}`, 0, 0, `contain the field "items"`},
+		"a field with other capitalization":   {"Data", `{"data": []}`, 0, 0, `contain the field "Data"`},
+		"a string instead of a list":          {"data.items", `{"data": {"items": "hunter2"}}`, 0, 0, `"items", is a string`},
+		"null instead of a list":              {"items", `{"items": null}`, 0, 0, `"items", is null`},
+		"an empty response":                   {"", " \n", 0, 0, "empty"},
+		"HTML":                                {"", "<!doctype html><p>hunter2", 0, 0, "HTML"},
+		"text":                                {"", "hunter2", 0, 0, "after 0 bytes"},
+		"incomplete JSON":                     {"", `[{"id": 1}`, 0, 0, "after 10 bytes"},
+		"text after the list":                 {"", `[{"id": 1}] hunter2`, 0, 0, "after 12 bytes"},
+		"incomplete JSON after the list":      {"a", `{"a": [{"id": 1}], "b": `, 0, 0, "after 23 bytes"},
+		"deeply nested lists":                 {"", strings.Repeat("[", 20_000) + strings.Repeat("]", 20_000), 0, 0, "not valid JSON"},
 		"the maximum number of records":       {"", "[" + strings.Repeat("{},", source.MaxRecords-1) + "{}]", source.MaxRecords, 0, ""},
-		"too many records":                    {"", "[" + strings.Repeat("{},", source.MaxRecords) + "{}]", 0, 0, "the response contains more than 50000 records: filter them on the server"},
-		"too many items that are not objects": {"", "[" + strings.Repeat("0,", source.MaxRecords) + "0]", 0, 0, "the response contains more than 50000 records: filter them on the server"},
+		"too many records":                    {"", "[" + strings.Repeat("{},", source.MaxRecords) + "{}]", 0, 0, "50000 records"},
+		"too many items that are not objects": {"", "[" + strings.Repeat("0,", source.MaxRecords) + "0]", 0, 0, "50000 records"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			result, err := fetch(t.Context(), staticSource(t, test.path, test.body), "")
 			if test.want != "" {
-				g.Expect(err).To(MatchError(HavePrefix(test.want)))
+				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 				g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 				g.Expect(result).To(Equal(fetched{}))
 				return

@@ -31,17 +31,17 @@ func TestSourcesAreCreatedFromASpecAndASecret(t *testing.T) {
 	}{
 		"HTTP":                      {fleetmanagementv1alpha1.ExternalSource{HTTP: web}, nil, "https://cmdb.example.com:443", ""},
 		"HTTP with a token":         {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, map[string][]byte{"bearer-token": []byte("hunter2")}, "https://cmdb.example.com:443", ""},
-		"HTTP with an empty Secret": {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, nil, "", "the Secret must contain the bearer-token key"},
+		"HTTP with an empty Secret": {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, nil, "", "bearer-token"},
 		"SQL":                       {fleetmanagementv1alpha1.ExternalSource{SQL: database, SecretRef: ref}, dsn, "sql:postgres@db.example.com:5432", ""},
 		"SQL without a Secret":      {fleetmanagementv1alpha1.ExternalSource{SQL: database}, dsn, "", "secretRef is required"},
-		"neither HTTP nor SQL":      {fleetmanagementv1alpha1.ExternalSource{Kind: fleetmanagementv1alpha1.SourceHTTP}, nil, "", "set source.http if source.kind is HTTP, or source.sql if source.kind is SQL"},
+		"neither HTTP nor SQL":      {fleetmanagementv1alpha1.ExternalSource{Kind: fleetmanagementv1alpha1.SourceHTTP}, nil, "", "source.kind"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			opener := &Opener{Guard: &netguard.Guard{}, Clock: clocktesting.NewFakePassiveClock(time.Unix(0, 0))}
 			s, target, err := opener.Open(test.spec, test.secret)
 			if test.want != "" {
-				g.Expect(err).To(MatchError(HavePrefix(test.want)))
+				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 				g.Expect(errors.As(err, new(*fault.Fault))).To(BeTrue())
 				g.Expect(s).To(BeNil())
 				return

@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/test/databases"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func TestMain(m *testing.M) { os.Exit(databases.Run(m)) }
@@ -113,7 +114,7 @@ func TestQueriesCannotWrite(t *testing.T) {
 			t.Run(query, func(t *testing.T) {
 				g := NewWithT(t)
 				_, err := db.fetch(t, query)
-				g.Expect(err).To(MatchError(HavePrefix("the query writes data, which is not allowed: ")))
+				g.Expect(err).To(MatchError(ContainSubstring("writes data")))
 				g.Expect(db.count(t, "written")).To(BeZero())
 			})
 		}
@@ -129,7 +130,7 @@ func TestAQueryCannotEndItsTransaction(t *testing.T) {
 	g.Expect(err).To(HaveOccurred())
 	s.query = "COMMIT; DELETE FROM pg_class"
 	_, err = fetch(t.Context(), s, "")
-	g.Expect(err).To(MatchError(ContainSubstring("cannot insert multiple commands into a prepared statement")))
+	g.Expect(err).To(MatchError(ContainSubstring("multiple commands")))
 }
 
 func TestSlowQueriesAreCanceled(t *testing.T) {
@@ -142,13 +143,13 @@ func TestSlowQueriesAreCanceled(t *testing.T) {
 			s := db.query(t, endless)
 			s.limits.statement = 200 * time.Millisecond
 			_, err := fetch(t.Context(), s, "")
-			NewWithT(t).Expect(err).To(MatchError("the query timed out after 200ms: make it faster, for example with an index"))
+			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("timed out after 200ms")))
 		})
 		t.Run("by the client", func(t *testing.T) {
 			s := db.query(t, endless)
 			s.limits.fetch, s.limits.statement = time.Second, 5*time.Second
 			_, err := fetch(t.Context(), s, "")
-			NewWithT(t).Expect(err).To(MatchError("the connection to the database failed: timed out"))
+			NewWithT(t).Expect(err).To(MatchError(match.Substrings("connection", "timed out")))
 		})
 		t.Run("by the context", func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
@@ -173,10 +174,10 @@ func TestTheNumberAndSizeOfRowsAreLimited(t *testing.T) {
 			want  string
 		}{
 			"the maximum number of rows":     {rows("5"), func(l *limits) { l.records = 5 }, ""},
-			"too many rows":                  {rows("6"), func(l *limits) { l.records = 5 }, "the query returned more than 5 rows: add a filter, or use several ExternalAttributeSyncs"},
-			"far too many rows":              {rows("1000000000"), func(l *limits) { l.records = 5 }, "the query returned more than 5 rows"},
-			"too many bytes in the values":   {rows("9"), func(l *limits) { l.bytes = 50 }, "the query returned more than 50 bytes: select only the mapped columns"},
-			"too many bytes in the response": {rows("100000"), func(l *limits) { l.received = 10_000 }, "bytes: select only the mapped columns"},
+			"too many rows":                  {rows("6"), func(l *limits) { l.records = 5 }, "5 rows"},
+			"far too many rows":              {rows("1000000000"), func(l *limits) { l.records = 5 }, "5 rows"},
+			"too many bytes in the values":   {rows("9"), func(l *limits) { l.bytes = 50 }, "50 bytes"},
+			"too many bytes in the response": {rows("100000"), func(l *limits) { l.received = 10_000 }, "mapped columns"},
 		} {
 			t.Run(name, func(t *testing.T) {
 				g := NewWithT(t)
@@ -241,14 +242,14 @@ func TestErrorsForBinaryValuesNameTheColumn(t *testing.T) {
 			query = `SELECT 1 AS id, '\xff00'::bytea AS token`
 		}
 		_, err := db.fetch(t, query)
-		NewWithT(t).Expect(err).To(MatchError(`column "token" contains data that is not UTF-8: convert it to text, for example with encode() or hex()`))
+		NewWithT(t).Expect(err).To(MatchError(match.Substrings(`column "token"`, "UTF-8")))
 	})
 }
 
 func TestDuplicateColumnNamesAreRejected(t *testing.T) {
 	each(t, func(t *testing.T, db testDatabase) {
 		_, err := db.fetch(t, "SELECT 1 AS id, 2 AS id")
-		NewWithT(t).Expect(err).To(MatchError(`the query returned two columns named "id": rename one of them with AS`))
+		NewWithT(t).Expect(err).To(MatchError(match.Substrings("two columns", `"id"`)))
 	})
 }
 
@@ -268,13 +269,13 @@ func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
 			query  string
 			want   string
 		}{
-			"a wrong password": {func(_, password, _ *string) { *password = "hunter2" }, "SELECT 1", "the database rejected the username or password in the dsn ("},
-			"a wrong user":     {func(user, _, _ *string) { *user = "hunter2" }, "SELECT 1", "the database rejected the username or password in the dsn ("},
-			"a wrong database": {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", "the database named in the dsn does not exist"},
-			"no table":         {nil, "SELECT * FROM missing", "the database rejected the query: "},
-			"no column":        {nil, "SELECT missing", "the database rejected the query: "},
-			"invalid SQL":      {nil, "SELECT FROM WHERE", "the database rejected the query: "},
-			"a value of a row": {nil, valueInError(db), "the database returned "},
+			"a wrong password": {func(_, password, _ *string) { *password = "hunter2" }, "SELECT 1", "username or password"},
+			"a wrong user":     {func(user, _, _ *string) { *user = "hunter2" }, "SELECT 1", "username or password"},
+			"a wrong database": {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", "database named in the dsn"},
+			"no table":         {nil, "SELECT * FROM missing", "rejected the query"},
+			"no column":        {nil, "SELECT missing", "rejected the query"},
+			"invalid SQL":      {nil, "SELECT FROM WHERE", "rejected the query"},
+			"a value of a row": {nil, valueInError(db), "database returned"},
 		} {
 			t.Run(name, func(t *testing.T) {
 				g := NewWithT(t)
@@ -283,7 +284,7 @@ func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
 					changed.dsn = rewrite(t, db, test.change)
 				}
 				_, err := changed.fetch(t, test.query)
-				g.Expect(err).To(MatchError(HavePrefix(test.want)))
+				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 				g.Expect(err.Error()).NotTo(Or(ContainSubstring("hunter2"), ContainSubstring("owner"), ContainSubstring("candor"), ContainSubstring("127.0.0.1")))
 				var f *fault.Fault
 				g.Expect(errors.As(err, &f)).To(BeTrue())
@@ -324,7 +325,7 @@ func TestTheAddressIsCheckedWhenConnecting(t *testing.T) {
 		s := db.query(t, "SELECT 1")
 		s.guard = tenant(t)
 		_, err := fetch(t.Context(), s, "")
-		NewWithT(t).Expect(err).To(MatchError("the connection to the database failed: destination not allowed: 127.0.0.1 is in 127.0.0.0/8 (loopback): use another address"))
+		NewWithT(t).Expect(err).To(MatchError(match.Substrings("not allowed", "127.0.0.0/8")))
 	})
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/match"
 )
 
 func guard(t *testing.T, options netguard.Options) *netguard.Guard {
@@ -49,13 +50,11 @@ func with(t *testing.T, g *netguard.Guard, driver, dsn string) (*Source, error) 
 
 func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 	const (
-		unreadablePG = "the Secret's dsn key is invalid: use postgres://user:password@host:5432/database?sslmode=verify-full"
-		unreadableMy = "the Secret's dsn key is invalid: use user:password@tcp(host:3306)/database?tls=true"
-		unknownMy    = "the Secret's dsn key contains an unknown option"
-		files        = "which is not supported"
-		host         = "must contain the server's host"
-		networks     = "must contain the server address in the form tcp(host:3306)"
-		forbidden    = "which is not supported"
+		unreadablePG = "use postgres://"
+		unreadableMy = "use user:password@tcp("
+		unknownMy    = "unknown option"
+		host         = "server's host"
+		networks     = "form tcp(host:3306)"
 	)
 	for name, test := range map[string]struct{ driver, dsn, target, want string }{
 		"a URL":                            {"postgres", "postgres://u:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
@@ -67,7 +66,7 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		"a DSN for MySQL":                  {"mysql", "u:hunter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
 		"a DSN for MySQL with options":     {"mysql", "u:hunter2@tcp(DB.example.com:3307)/inventory?tls=true&parseTime=true&loc=Local&charset=utf8mb4&sql_mode=ANSI", "sql:mysql@db.example.com:3307", ""},
 		"a slash in the password":          {"mysql", "u:hun/ter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
-		"no DSN":                           {"postgres", " \n", "", "secretRef is required, and its Secret must contain the dsn key"},
+		"no DSN":                           {"postgres", " \n", "", "secretRef is required"},
 		"an invalid DSN":                   {"postgres", "hunter2", "", unreadablePG},
 		"a DSN for the other driver":       {"postgres", "u:hunter2@tcp(db.example.com:3306)/inventory", "", unreadablePG},
 		"a URL for MySQL":                  {"mysql", "mysql://u:hunter2@db.example.com:3306/inventory", "", ""},
@@ -78,12 +77,12 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		"a zero byte":                      {"postgres", "host=db.example.com password=hunter2\x00", "", unreadablePG},
 		"an unknown option":                {"postgres", "postgres://u:p@db.example.com/x?hunter2=hunter2", "", unreadablePG},
 		"an invalid sslmode":               {"postgres", "postgres://u:p@db.example.com/x?sslmode=hunter2", "", unreadablePG},
-		"a client certificate in a file":   {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", "", "contains the sslcert option, " + files},
-		"a CA in a file":                   {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", "", "contains the sslrootcert option, " + files},
-		"a password file":                  {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", "", "contains the passfile option, " + files},
-		"a service":                        {"postgres", "host=db.example.com service=hunter2", "", "contains the service option, " + files},
+		"a client certificate in a file":   {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", "", "sslcert option"},
+		"a CA in a file":                   {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", "", "sslrootcert option"},
+		"a password file":                  {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", "", "passfile option"},
+		"a service":                        {"postgres", "host=db.example.com service=hunter2", "", "service option"},
 		"an escaped service":               {"postgres", "postgres://u:p@db.example.com/x?servic%65=hunter2", "", unreadablePG},
-		"a service file":                   {"postgres", "host=db.example.com servicefile = /tmp/hunter2", "", "contains the servicefile option, " + files},
+		"a service file":                   {"postgres", "host=db.example.com servicefile = /tmp/hunter2", "", "servicefile option"},
 		"replication":                      {"postgres", "postgres://u:hunter2@db.example.com/x?replication=database", "", unreadablePG},
 		"a socket":                         {"postgres", "host=/var/run/hunter2 user=u", "", host},
 		"a socket after a server":          {"postgres", "host=db.example.com,/var/run/hunter2 user=u", "", host},
@@ -93,17 +92,17 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 		"a socket for MySQL":               {"mysql", "u:hunter2@unix(/run/mysqld/mysqld.sock)/inventory", "", networks},
 		"an unknown network":               {"mysql", "u:p@hunter2(db.example.com:3306)/inventory", "", networks},
 		"an unknown TLS configuration":     {"mysql", "u:p@tcp(db.example.com)/x?tls=hunter2", "", unreadableMy},
-		"local files, for MySQL":           {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", "", "contains the allowAllFiles option, " + forbidden},
-		"several statements":               {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", "", "contains the multiStatements option, " + forbidden},
-		"an option that the driver rejects with a panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", "", "contains the strict option, " + forbidden},
-		"compression":                          {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "contains the compress option, " + forbidden},
+		"local files, for MySQL":           {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", "", "allowAllFiles option"},
+		"several statements":               {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", "", "multiStatements option"},
+		"an option that the driver rejects with a panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", "", "strict option"},
+		"compression":                          {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "compress option"},
 		"an unknown option for MySQL":          {"mysql", "u:p@tcp(db.example.com)/x?hunter2=1", "", unknownMy},
 		"a password that looks like an option": {"mysql", "u:p/a?hunter2=x@tcp(db.example.com)", "", unknownMy},
-		"a private address":                    {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "the Secret's dsn key: destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private)"},
-		"a metadata service after a server":    {"postgres", "postgres://u:hunter2@db.example.com,169.254.169.254/x", "", "destination not allowed: 169.254.169.254 is in"},
-		"loopback, for MySQL":                  {"mysql", "u:hunter2@tcp(localhost)/x", "", "destination not allowed: localhost (127.0.0.1) is in"},
-		"no address, for MySQL":                {"mysql", "u:hunter2@/x", "", "destination not allowed: 127.0.0.1 is in"},
-		"shared address space":                 {"mysql", "u:hunter2@tcp(100.64.0.1:3306)/x", "", "destination not allowed: 100.64.0.1 is in 100.64.0.0/10"},
+		"a private address":                    {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "10.0.0.0/8"},
+		"a metadata service after a server":    {"postgres", "postgres://u:hunter2@db.example.com,169.254.169.254/x", "", "not allowed: 169.254.169.254"},
+		"loopback, for MySQL":                  {"mysql", "u:hunter2@tcp(localhost)/x", "", "not allowed: localhost"},
+		"no address, for MySQL":                {"mysql", "u:hunter2@/x", "", "not allowed: 127.0.0.1"},
+		"shared address space":                 {"mysql", "u:hunter2@tcp(100.64.0.1:3306)/x", "", "100.64.0.0/10"},
 		"IPv4 in IPv6":                         {"mysql", "u:hunter2@tcp([64:ff9b::a00:1]:3306)/x", "", "destination not allowed: 64:ff9b::a00:1 (10.0.0.1) is in"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -126,7 +125,7 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 func TestUnknownDriversAreNotRetried(t *testing.T) {
 	g := NewWithT(t)
 	_, err := New(Options{Guard: tenant(t)}, spec("oracle", "SELECT 1"), nil)
-	g.Expect(err).To(MatchError("source.sql.driver must be postgres or mysql"))
+	g.Expect(err).To(MatchError(ContainSubstring("source.sql.driver")))
 	var f *fault.Fault
 	g.Expect(errors.As(err, &f)).To(BeTrue())
 	g.Expect(f.Kind).To(Equal(fault.Terminal))
@@ -212,7 +211,7 @@ func TestCertificatesInTheSecretAreTrusted(t *testing.T) {
 
 			secret["ca.crt"] = []byte("hunter2")
 			_, err = New(Options{Guard: tenant(t)}, spec(test.driver, "SELECT 1"), secret)
-			g.Expect(err).To(MatchError(HavePrefix("the Secret's ca.crt key: contains no PEM certificate")))
+			g.Expect(err).To(MatchError(match.Substrings("ca.crt", "PEM")))
 		})
 	}
 }
@@ -258,10 +257,10 @@ func secured(t *testing.T) (string, string) {
 func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 	address, certificate := secured(t)
 	for name, test := range map[string]struct{ mode, ca, want string }{
-		"verify-full without the certificate": {"verify-full", "", "the connection to the database failed: the server's certificate is not trusted: x509: "},
-		"verify-ca without the certificate":   {"verify-ca", "", "the connection to the database failed: the server's certificate is not trusted: x509: "},
-		"verify-full with the certificate":    {"verify-full", certificate, "the connection to the database failed: the server closed the connection"},
-		"verify-ca with the certificate":      {"verify-ca", certificate, "the connection to the database failed: the server closed the connection"},
+		"verify-full without the certificate": {"verify-full", "", "not trusted"},
+		"verify-ca without the certificate":   {"verify-ca", "", "not trusted"},
+		"verify-full with the certificate":    {"verify-full", certificate, "closed the connection"},
+		"verify-ca with the certificate":      {"verify-ca", certificate, "closed the connection"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -269,7 +268,7 @@ func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 			s, err := New(Options{Guard: loopback(t)}, spec("postgres", "SELECT 1"), secret)
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
-			g.Expect(err).To(MatchError(HavePrefix(test.want)))
+			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 		})
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // reviewer records each SubjectAccessReview and returns a fixed result.
@@ -31,7 +32,7 @@ func (r *reviewer) Create(_ context.Context, o client.Object, _ ...client.Create
 }
 
 func TestTargetNamespaceRequiresPermission(t *testing.T) {
-	const rejected = "spec.targetNamespace: Forbidden: ann must have permission to create collectors in namespace team-b"
+	rejected := []string{"spec.targetNamespace: Forbidden: ann", "create collectors", "team-b"}
 	discovery := collectorDiscovery("team-b", nil, nil)
 	labelled := collectorDiscovery("team-b", nil, nil)
 	labelled.Labels = map[string]string{"a": "b"}
@@ -39,14 +40,14 @@ func TestTargetNamespaceRequiresPermission(t *testing.T) {
 		reviewer reviewer
 		old, now *fleetmanagementv1alpha1.CollectorDiscovery
 		requests int
-		want     string
+		want     []string
 	}{
 		"user with permission":    {reviewer: reviewer{allowed: true}, now: discovery, requests: 1},
 		"user without permission": {now: discovery, requests: 1, want: rejected},
 		"explicitly denied user":  {reviewer: reviewer{allowed: true, denied: true}, now: discovery, requests: 1, want: rejected},
 		"failed check": {
 			reviewer: reviewer{allowed: true, err: errors.New("no authorizer")}, now: discovery, requests: 1,
-			want: "Internal error occurred: cannot check whether ann has permission to create collectors in namespace team-b, try again: no authorizer",
+			want: []string{"Internal error", "team-b", "no authorizer"},
 		},
 		"no target namespace":         {now: collectorDiscovery("", nil, nil)},
 		"own namespace as the target": {now: collectorDiscovery("team-a", nil, nil)},
@@ -57,11 +58,11 @@ func TestTargetNamespaceRequiresPermission(t *testing.T) {
 			g := NewWithT(t)
 			err := validate(requestFrom(t, "ann", "team"), collectorDiscoveryValidator(Options{Access: &test.reviewer}), test.old, test.now)
 			g.Expect(test.reviewer.requests).To(HaveLen(test.requests))
-			if test.want == "" {
+			if test.want == nil {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(match.Substrings(test.want...)))
 		})
 	}
 	t.Run("the review contains all properties of the user", func(t *testing.T) {

@@ -17,6 +17,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // checker is a fake Checker that returns the same result for every Pipeline.
@@ -44,49 +45,47 @@ var rejection = &fault.Fault{
 }
 
 func TestRemoteValidation(t *testing.T) {
-	const (
-		rejected     = "spec.contents: Fleet Management rejected the configuration: no such component"
-		notValidated = "spec.contents: Fleet Management could not validate the configuration: "
-	)
+	rejected := func(cause string) []string { return []string{"spec.contents:", "rejected", cause} }
+	notValidated := func(cause string) []string { return []string{"spec.contents:", "not validate", cause} }
 	wait := func(reason string) error {
 		return &fault.Fault{Kind: fault.Wait, Reason: reason, After: time.Minute, Err: errors.New(reason)}
 	}
 	for name, test := range map[string]struct {
 		err     error
 		enforce bool
-		// warning and message are the expected warning and error message.
-		warning, message string
+		// warning and message are parts of the expected warning and error message.
+		warning, message []string
 	}{
 		"valid":                  {},
 		"valid with enforcement": {enforce: true},
-		"rejected":               {err: rejection, warning: rejected},
+		"rejected":               {err: rejection, warning: rejected("no such component")},
 		"rejected with enforcement": {
 			err: rejection, enforce: true,
-			message: `Pipeline.fleetmanagement.grafana.com "logs" is invalid: spec.contents: Invalid value: Fleet Management rejected the configuration: no such component`,
+			message: []string{"spec.contents: Invalid value", "no such component"},
 		},
 		"rejected without a message": {
-			err: &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errors.New("413")}, warning: "spec.contents: Fleet Management rejected the configuration: 413",
+			err: &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errors.New("413")}, warning: rejected("413"),
 		},
-		"rate limit":           {err: wait("RateLimited"), enforce: true, warning: notValidated + "RateLimited"},
-		"missing credentials":  {err: wait("NoCredentials"), enforce: true, warning: notValidated + "NoCredentials"},
-		"unavailable server":   {err: &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("503")}, enforce: true, warning: notValidated + "503"},
-		"other terminal error": {err: &fault.Fault{Kind: fault.Terminal, Reason: "Other", Err: errors.New("odd")}, enforce: true, warning: notValidated + "odd"},
+		"rate limit":           {err: wait("RateLimited"), enforce: true, warning: notValidated("RateLimited")},
+		"missing credentials":  {err: wait("NoCredentials"), enforce: true, warning: notValidated("NoCredentials")},
+		"unavailable server":   {err: &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("503")}, enforce: true, warning: notValidated("503")},
+		"other terminal error": {err: &fault.Fault{Kind: fault.Terminal, Reason: "Other", Err: errors.New("odd")}, enforce: true, warning: notValidated("odd")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			fleet := &checker{err: test.err}
 			warnings, err := pipelineValidator(Options{Checker: fleet, Enforce: test.enforce}).ValidateCreate(t.Context(), pipeline(valid))
 			g.Expect(fleet.requests).To(Equal(1))
-			if test.warning == "" {
+			if test.warning == nil {
 				g.Expect(warnings).To(BeEmpty())
 			} else {
-				g.Expect(warnings).To(ConsistOf(test.warning))
+				g.Expect(warnings).To(ConsistOf(match.Substrings(test.warning...)))
 			}
-			if test.message == "" {
+			if test.message == nil {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(test.message))
+			g.Expect(err).To(MatchError(match.Substrings(test.message...)))
 			g.Expect(apierrors.IsInvalid(err)).To(BeTrue())
 		})
 	}
@@ -99,7 +98,7 @@ func TestRemoteValidationTimesOutAfterTwoSeconds(t *testing.T) {
 		warnings, err := pipelineValidator(Options{Checker: &checker{hangs: true}, Enforce: true}).ValidateCreate(t.Context(), pipeline(valid))
 		g.Expect(time.Since(began)).To(Equal(2 * time.Second))
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(warnings).To(ConsistOf("spec.contents: Fleet Management could not validate the configuration: context deadline exceeded"))
+		g.Expect(warnings).To(ConsistOf(match.Substrings("spec.contents:", "not validate", "deadline exceeded")))
 	})
 }
 

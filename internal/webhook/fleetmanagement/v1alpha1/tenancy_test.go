@@ -22,6 +22,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
+	"github.com/candor-dev/candor/test/match"
 )
 
 const operator = "system:serviceaccount:candor:manager"
@@ -145,8 +146,8 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 	paused := pipelineWithMatchers("team=b")
 	paused.Spec.Paused = true
 	const (
-		matchers = `spec.selector.matchers: Forbidden: TenantPolicy a: one of the matchers must be team="a"`
-		ids      = "spec.selector.collectorIDs: Forbidden: TenantPolicy a: collectorIDs are not allowed"
+		matchers = "spec.selector.matchers: Forbidden: TenantPolicy a"
+		ids      = "spec.selector.collectorIDs: Forbidden: TenantPolicy a"
 	)
 	var (
 		noPipeline  *fleetmanagementv1alpha1.Pipeline
@@ -161,16 +162,16 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 		want     []string
 	}{
 		"Pipeline with a required matcher":                      {validate: validating(pipelineValidator, noPipeline, pipelineWithMatchers("os=linux", "team = a"))},
-		"Pipeline with another matcher":                         {validating(pipelineValidator, noPipeline, pipelineWithMatchers("team=b")), []string{`spec.matchers: Forbidden: TenantPolicy a: one of the matchers must be team="a"`}},
+		"Pipeline with another matcher":                         {validating(pipelineValidator, noPipeline, pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden: TenantPolicy a", `team="a"`}},
 		"Pipeline without matchers":                             {validating(pipelineValidator, noPipeline, pipelineWithMatchers()), []string{"spec.matchers: Forbidden"}},
 		"mirror with another matcher":                           {validating(pipelineValidator, noPipeline, annotated(pipelineWithMatchers("team=b"), mode, mirror)), []string{"spec.matchers: Forbidden"}},
 		"annotation of another tenant's Pipeline":               {validate: validating(pipelineValidator, pipelineWithMatchers("team=b"), annotated(pipelineWithMatchers("team=b"), "a", "b"))},
 		"update of another tenant's Pipeline":                   {validating(pipelineValidator, pipelineWithMatchers("team=b"), paused), []string{"spec.matchers: Forbidden"}},
 		"another tenant's mirror that becomes managed":          {validating(pipelineValidator, annotated(pipelineWithMatchers("team=b"), mode, mirror), pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden"}},
 		"Collector with an allowed attribute":                   {validate: validating(collectorValidator, noCollector, newCollector("a-1", region))},
-		"Collector with another attribute":                      {validating(collectorValidator, noCollector, newCollector("a-1", team)), []string{"spec.remoteAttributes[team]: Forbidden: TenantPolicy a: only these attributes are allowed: region"}},
-		"Collector with another value":                          {validating(collectorValidator, noCollector, newCollector("a-1", attributes{"region": "eu-1"})), []string{"spec.remoteAttributes[region]: Forbidden: TenantPolicy a: the value must match eu|us"}},
-		"Collector with another ID":                             {validating(collectorValidator, noCollector, newCollector("b-1", region)), []string{"spec.id: Forbidden: TenantPolicy a: the collector must match"}},
+		"Collector with another attribute":                      {validating(collectorValidator, noCollector, newCollector("a-1", team)), []string{"spec.remoteAttributes[team]: Forbidden: TenantPolicy a"}},
+		"Collector with another value":                          {validating(collectorValidator, noCollector, newCollector("a-1", attributes{"region": "eu-1"})), []string{"spec.remoteAttributes[region]: Forbidden: TenantPolicy a", "eu|us"}},
+		"Collector with another ID":                             {validating(collectorValidator, noCollector, newCollector("b-1", region)), []string{"spec.id: Forbidden: TenantPolicy a", "must match"}},
 		"Collector with an unchanged attribute of another user": {validate: validating(collectorValidator, newCollector("a-1", team), newCollector("a-1", attributes{"team": "b", "region": "eu"}))},
 		"registered Collector that matches":                     {validate: validating(collectorValidator, registered(newCollector("a-1", nil), "linux"), registered(newCollector("a-1", region), "linux"))},
 		"registered Collector that does not match":              {validating(collectorValidator, registered(newCollector("a-1", nil), "windows"), registered(newCollector("a-1", region), "windows")), []string{"spec.id: Forbidden"}},
@@ -185,7 +186,7 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 		"CollectorDiscovery with a required matcher":            {validate: validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", a, nil))},
 		"CollectorDiscovery with collector IDs":                 {validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", a, []string{"a-1"})), []string{ids}},
 		"CollectorDiscovery without a selector":                 {validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", nil, nil)), []string{matchers}},
-		"PipelineDiscovery":                                     {validating(pipelineDiscoveryValidator, noMirrors, pipelineDiscovery("")), []string{"spec: Forbidden: TenantPolicy a: you are not allowed to list all pipelines in the stack"}},
+		"PipelineDiscovery":                                     {validating(pipelineDiscoveryValidator, noMirrors, pipelineDiscovery("")), []string{"spec: Forbidden: TenantPolicy a"}},
 		"unchanged PipelineDiscovery":                           {validate: validating(pipelineDiscoveryValidator, pipelineDiscovery(""), pipelineDiscovery(""))},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -216,11 +217,11 @@ func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
 		g := NewWithT(t)
 		err := validate(requestFrom(t, "bob"), pipelineValidator(Options{Tenancy: &policies{err: errors.New("no cache")}}), nil, now)
 		g.Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
-		g.Expect(err).To(MatchError("Internal error occurred: cannot check the TenantPolicies for namespace team-a, try again: no cache"))
+		g.Expect(err).To(MatchError(match.Substrings("team-a", "no cache")))
 	})
 	t.Run("request without a user", func(t *testing.T) {
 		g := NewWithT(t)
-		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: tenancy(t)}), nil, now)).To(MatchError(ContainSubstring("cannot check the requesting user")))
+		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: tenancy(t)}), nil, now)).To(MatchError(ContainSubstring("requesting user")))
 	})
 	t.Run("unknown user name of Candor", func(t *testing.T) {
 		g := NewWithT(t)
@@ -231,8 +232,8 @@ func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
 		broken := tenancy(t, func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.RequiredMatchers = []string{"a==b"} })
 		v := collectorValidator(Options{Tenancy: broken})
 		g.Expect(validate(requestFrom(t, "ann"), v, nil, newCollector("a-1", map[string]string{"region": "eu", "team": "a"}))).To(MatchError(And(
-			HavePrefix(`Collector.fleetmanagement.grafana.com "x" is invalid: spec: Forbidden: TenantPolicy a is invalid: spec.requiredMatchers[0]`),
-			HaveSuffix(": ask an administrator to fix it"))))
+			HavePrefix(`Collector.fleetmanagement.grafana.com "x" is invalid: spec: Forbidden`),
+			match.Substrings("TenantPolicy a", "spec.requiredMatchers[0]"))))
 		g.Expect(validate(requestFrom(t, "bob"), v, nil, newCollector("a-1", nil))).To(Succeed(), "the policy does not apply to the user")
 	})
 	t.Run("missing namespace", func(t *testing.T) {

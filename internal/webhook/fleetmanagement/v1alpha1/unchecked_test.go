@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
 )
 
 type pipelineEdit = func(*fleetmanagementv1alpha1.Pipeline)
@@ -62,10 +63,10 @@ func TestValuesThatAreNotCheckedLaterAreRejected(t *testing.T) {
 	}
 	region, mine := attributes{"region": "eu"}, []string{"team=a"}
 	const (
-		existing   = "spec: Forbidden: TenantPolicy a: cannot check the existing pipeline's matchers"
-		collector  = "spec.id: Forbidden: TenantPolicy a: cannot check the collector's attributes"
-		collectors = "spec.selector: Forbidden: TenantPolicy a: cannot check the attributes of the selected collectors"
-		values     = "spec.mapping.attributeFields[region]: Forbidden: TenantPolicy a: cannot check the values from the source"
+		existing   = "spec: Forbidden: TenantPolicy a"
+		collector  = "spec.id: Forbidden: TenantPolicy a"
+		collectors = "spec.selector: Forbidden: TenantPolicy a"
+		values     = "spec.mapping.attributeFields[region]: Forbidden: TenantPolicy a"
 	)
 	var (
 		noPipeline  *fleetmanagementv1alpha1.Pipeline
@@ -117,7 +118,7 @@ func TestValuesThatAreNotCheckedLaterAreRejected(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
 				g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-				g.Expect(err).To(MatchError(And(ContainSubstring(test.want), ContainSubstring("requires a namespaceSelector in the policy; ask an administrator"))))
+				g.Expect(err).To(MatchError(match.Substrings(test.want+": cannot check", "namespaceSelector")))
 			}
 			g.Expect(test.validate(requestFrom(t, "ann"), Options{Tenancy: tenancy(t, test.policy), Self: operator})).To(Succeed(), "resources that the controller checks again are allowed")
 			g.Expect(test.validate(requestFrom(t, operator, "system:serviceaccounts"), Options{Tenancy: tenancy(t, withoutNamespaceSelector, test.policy), Self: operator})).To(Succeed())

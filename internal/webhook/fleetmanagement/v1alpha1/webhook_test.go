@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // lookup is a fake Names or CollectorIDs that returns the same result for every object.
@@ -35,8 +36,6 @@ func pipeline(contents string) *fleetmanagementv1alpha1.Pipeline {
 	}
 }
 
-const off = "the controller for this kind is disabled: ask an administrator to enable it"
-
 func TestPipelineNamesMustBeUnique(t *testing.T) {
 	mirror := pipeline("loki.echo \"a\" { }")
 	mirror.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}
@@ -46,7 +45,7 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 		want     string
 	}{
 		"unique name":       {names: names{}, pipeline: pipeline("loki.echo \"a\" { }")},
-		"name in use":       {names: names{by: "team-b/logs"}, pipeline: pipeline("loki.echo \"a\" { }"), want: `Pipeline.fleetmanagement.grafana.com "logs" is invalid: spec.name: Invalid value: "logs": Pipeline team-b/logs already uses this name in Fleet Management: choose a different name`},
+		"name in use":       {names: names{by: "team-b/logs"}, pipeline: pipeline("loki.echo \"a\" { }"), want: `spec.name: Invalid value: "logs": Pipeline team-b/logs`},
 		"unavailable cache": {names: names{by: "team-b/logs", err: errors.New("the cache is not ready")}, pipeline: pipeline("loki.echo \"a\" { }")},
 		"mirror":            {names: names{by: "team-b/logs"}, pipeline: mirror},
 		"disabled check":    {pipeline: pipeline("loki.echo \"a\" { }")},
@@ -58,7 +57,7 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(test.want))
+			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 			g.Expect(apierrors.IsInvalid(err)).To(BeTrue())
 		})
 	}
@@ -70,30 +69,35 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 		g.Expect(warnings).To(BeEmpty(), "the name did not change")
 		after.Spec.Name = "other"
 		_, err = v.ValidateUpdate(t.Context(), before, after)
-		g.Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs already uses this name in Fleet Management")))
+		g.Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs")))
 	})
 	t.Run("rejects a mirror that becomes managed while another Pipeline manages the pipeline", func(t *testing.T) {
 		v, managed := pipelineValidator(Options{Names: names{by: "team-b/logs"}}), pipeline("loki.echo \"a\" { }")
 		_, err := v.ValidateUpdate(t.Context(), mirror, managed)
-		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs already uses this name in Fleet Management")))
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs")))
 	})
 }
 
 func TestDuplicateCollectorIDsCauseAWarning(t *testing.T) {
 	c := &fleetmanagementv1alpha1.Collector{Spec: fleetmanagementv1alpha1.CollectorSpec{ID: "edge-1"}}
 	for name, test := range map[string]struct {
-		ids  CollectorIDs
-		want []string
+		ids   CollectorIDs
+		warns bool
 	}{
 		"unique ID":         {ids: ids{}},
-		"duplicate ID":      {ids: ids{by: "team-b/edge"}, want: []string{"spec.id: the older Collector team-b/edge has the same ID, so this Collector has no effect: delete one of the two Collectors"}},
+		"duplicate ID":      {ids: ids{by: "team-b/edge"}, warns: true},
 		"unavailable cache": {ids: ids{by: "team-b/edge", err: errors.New("the cache is not ready")}},
 		"disabled check":    {},
 	} {
 		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
 			warnings, err := collectorValidator(Options{CollectorIDs: test.ids}).ValidateCreate(t.Context(), c)
-			NewWithT(t).Expect(err).NotTo(HaveOccurred())
-			NewWithT(t).Expect([]string(warnings)).To(Equal(test.want))
+			g.Expect(err).NotTo(HaveOccurred())
+			if !test.warns {
+				g.Expect(warnings).To(BeEmpty())
+				return
+			}
+			g.Expect(warnings).To(ConsistOf(match.Substrings("spec.id:", "Collector team-b/edge")))
 		})
 	}
 }
@@ -103,10 +107,10 @@ func TestDisabledControllersCauseAWarning(t *testing.T) {
 	v := pipelineValidator(Options{ControllerOff: true})
 	warnings, err := v.ValidateCreate(t.Context(), pipeline("loki.echo \"a\" { }"))
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(warnings).To(ConsistOf(off))
+	g.Expect(warnings).To(ConsistOf(match.Substrings("controller", "disabled")))
 	warnings, err = v.ValidateCreate(t.Context(), pipeline("{{{"))
 	g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "the Pipeline is validated")
-	g.Expect(warnings).To(ConsistOf(off))
+	g.Expect(warnings).To(ConsistOf(match.Substrings("controller", "disabled")))
 	deleted := pipeline("{{{")
 	deleted.DeletionTimestamp = &metav1.Time{}
 	warnings, err = v.ValidateUpdate(t.Context(), pipeline("{{{"), deleted)

@@ -1,0 +1,28 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package match provides Gomega matchers that check the names and values in a message without depending on its wording.
+package match
+
+import (
+	"github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
+)
+
+// Substrings succeeds if a string contains all parts.
+func Substrings(parts ...string) types.GomegaMatcher {
+	var matchers []types.GomegaMatcher
+	for _, part := range parts {
+		matchers = append(matchers, gomega.ContainSubstring(part))
+	}
+	return gomega.And(matchers...)
+}
+
+// Prefixes succeeds if a slice has exactly one string for each prefix, in the same order.
+func Prefixes(prefixes ...string) types.GomegaMatcher {
+	var matchers []any
+	for _, prefix := range prefixes {
+		matchers = append(matchers, gomega.HavePrefix(prefix))
+	}
+	return gomega.HaveExactElements(matchers...)
+}
