@@ -45,7 +45,8 @@ PARALLEL_SUITES := '^(TestControllers|TestFleetManagement)$$'
 
 # With the same flags for every build, Go compiles each package only once. The race detector requires CGO_ENABLED=1.
 export CGO_ENABLED ?= 0
-export GOFLAGS ?= -trimpath
+# Debug information takes about a quarter of the compile time.
+export GOFLAGS ?= -trimpath -gcflags=all=-dwarf=false
 # Less garbage collection speeds up the compiler and the API servers in tests.
 test test-long: export GOGC ?= 300
 
@@ -166,15 +167,24 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu, which bundle-validate
 .PHONY: test
 test: ## Run the unit and integration tests with a real etcd and API server
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
-	{ go test -C test/controlplane $(TESTFLAGS) ./... && go test -C test/packaging $(TESTFLAGS) ./... && \
-		go tool ginkgo run --procs=3 --no-color --succinct $(TESTFLAGS) ./internal/controller/candor ./internal/controller/fleetmanagement -- -test.run=$(PARALLEL_SUITES) && \
-		go test $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./...; } 2>&1 | tee "$$log" || \
+	{ go test -short -p 3 $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./... && \
+		$(MAKE) --no-print-directory -j 3 test-modules suite-candor suite-fleetmanagement; } 2>&1 | tee "$$log" || \
 		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }
 
+.PHONY: test-modules
+test-modules:
+	@go test -C test/controlplane $(TESTFLAGS) ./...
+	@$(control_plane); go test -C test/packaging $(TESTFLAGS) ./...
+
+PROCESSES_candor := 2
+PROCESSES_fleetmanagement := 4
+suite-%:
+	@$(control_plane); go tool ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
+
 .PHONY: test-long
-test-long: ## Run long tests, for example with thousands of resources
-	@$(control_plane); go test $(TESTFLAGS) ./internal/controller/candor ./internal/controller/fleetmanagement \
-		-run=$(PARALLEL_SUITES) -ginkgo.label-filter=long
+test-long: ## Run the load and crash tests
+	@$(control_plane); go test $(TESTFLAGS) ./internal/app ./test/integration/...
+	@$(control_plane); go test $(TESTFLAGS) ./internal/controller/... -ginkgo.label-filter=long
 
 .PHONY: eval
 eval: ## Score the explanations of MODEL="NAME ..." at ENDPOINT=URL; defaults to a small local model

@@ -83,6 +83,9 @@ func pipelineJSON(t *testing.T, kind fleetmanagementv1alpha1.ConfigType, content
 
 // The manager has a memory limit of 512 MiB, most of which it needs for its caches.
 func TestRequestsWithoutCredentialsCannotExhaustTheMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("make test-long runs this load test")
+	}
 	const budget = 160 << 20
 	defer debug.SetGCPercent(debug.SetGCPercent(30)) // as in config/manager
 	handler := newPipelineWebhook(t)

@@ -194,6 +194,10 @@ func TestInterruptedWatchResumesWithoutAList(t *testing.T) {
 			var lists, watches atomic.Int32
 			s := newSource(t, func(w http.ResponseWriter, r *http.Request) {
 				w.Header().Set("Content-Type", "application/json")
+				if r.URL.Query().Has("sendInitialEvents") { // like an API server without streaming lists
+					w.WriteHeader(http.StatusUnprocessableEntity)
+					return
+				}
 				if !r.URL.Query().Has("watch") {
 					lists.Add(1)
 					_, _ = fmt.Fprintf(w, listHead, "", thing("a"))

@@ -50,8 +50,8 @@ func build(ctx context.Context, p pins, dir string, m *meter) error {
 			m.show(b.name, packages.percent())
 			return true
 		}
-		err := goCommand(ctx, module, io.Discard, seen, "build", "-v", "-trimpath", "-tags", "", "-ldflags", p.linkerFlags(),
-			"-o", filepath.Join(dir, b.name), b.pkg)
+		err := goCommand(ctx, module, io.Discard, seen, "build", "-v", "-trimpath", "-gcflags=all=-dwarf=false", "-tags", "",
+			"-ldflags", p.linkerFlags(), "-o", filepath.Join(dir, b.name), b.pkg)
 		if err != nil {
 			return err
 		}

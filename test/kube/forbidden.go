@@ -40,7 +40,7 @@ func (l *ForbiddenLog) record(line string) {
 	l.lines = append(l.lines, line)
 }
 
-// forbiddenSink inspects messages at every verbosity level, even those that next discards.
+// forbiddenSink also inspects the debug messages that next discards.
 type forbiddenSink struct {
 	next   logr.LogSink // nil for logr.Discard
 	log    *ForbiddenLog
@@ -54,7 +54,8 @@ func (s *forbiddenSink) Init(info logr.RuntimeInfo) {
 	}
 }
 
-func (*forbiddenSink) Enabled(int) bool { return true }
+// Enabled excludes the levels at which client-go dumps every request and response.
+func (*forbiddenSink) Enabled(level int) bool { return level <= 5 }
 
 func (s *forbiddenSink) Info(level int, message string, values ...any) {
 	s.log.record(s.line(nil, message, values))

@@ -50,7 +50,9 @@ func (c *Cluster) DeleteAll(ctx context.Context, namespace string, kinds ...sche
 		for i := range list.Items {
 			c.removeFinalizers(ctx, kind, &list.Items[i])
 		}
-		Expect(c.Client.DeleteAllOf(ctx, one, in)).To(Succeed())
+		if len(list.Items) > 0 {
+			Expect(c.Client.DeleteAllOf(ctx, one, in)).To(Succeed())
+		}
 	}
 }
 

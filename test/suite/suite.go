@@ -20,8 +20,11 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/collectors"
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/kube"
@@ -52,11 +55,28 @@ func Start(ctx context.Context) *Cluster {
 	logger, forbidden := kube.WatchForbidden(GinkgoLogr)
 	log.SetLogger(logger)
 	klog.SetLogger(logger)
+	dropUnusedMetrics()
+	// Several control planes share the machine. With one thread each, they spend less time in the Go scheduler.
+	GinkgoT().Setenv("GOMAXPROCS", "1")
 	started, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(started.Stop)
 	Expect(started.InstallManagerRBAC(ctx)).To(Succeed())
 	return &Cluster{Cluster: started, forbidden: forbidden}
+}
+
+// dropUnusedMetrics unregisters the controller-runtime metrics that specs do not read, because specs poll the registry every few
+// milliseconds.
+func dropUnusedMetrics() {
+	metrics.Registry.Unregister(collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
+	metrics.Registry.Unregister(collectors.NewGoCollector(collectors.WithGoCollectorRuntimeMetrics(collectors.MetricsAll)))
+	for _, name := range []string{
+		"controller_runtime_reconcile_time_seconds", "controller_runtime_max_concurrent_reconciles", "controller_runtime_webhook_latency_seconds",
+		"workqueue_queue_duration_seconds", "workqueue_work_duration_seconds", "workqueue_unfinished_work_seconds",
+		"workqueue_longest_running_processor_seconds", "rest_client_requests_total",
+	} {
+		metrics.Registry.Unregister(prometheus.NewGauge(prometheus.GaugeOpts{Name: name})) // the registry compares only the names
+	}
 }
 
 // Forbidden starts tracking log lines that contain "forbidden", which indicate that the manager lacks a permission. Call the returned

@@ -158,10 +158,13 @@ var _ = Describe("Explanation controller", func() {
 	It("reports an exhausted budget on the OperatingPolicy and the SignalPolicy until the budget resets", func(ctx SpecContext) {
 		server := startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) {
 			s.Budget = &candorv1alpha1.Budget{MaxCalls: ptr.To[int32](1)}
+			s.Mode = candorv1alpha1.ModeAudit // until both Findings exist
 		})
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		t.scan(ctx, "db", builder.Vulnerabilities(4, "CRITICAL"))
+		settle(ctx)
+		Expect(cluster.Client.Patch(ctx, operatingPolicy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":{"mode":"Active"}}`)))).To(Succeed())
 		Eventually(explained(ctx, t, "db")).Should(Equal("True/Explained"), "the most severe Finding is explained first")
 		settleExplanations(ctx)
 		exhausted := "True/" + candorv1alpha1.ReasonLimitReached

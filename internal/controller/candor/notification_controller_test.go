@@ -210,7 +210,7 @@ func TestAMessageThatIsRepeatedAfterACrashHasTheSameKeys(t *testing.T) {
 	n.reconcileAfter(time.Minute)
 	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
 	n.change("f1", becomes(candorv1alpha1.OutcomeResolved))
-	n.failAfter = 0
+	n.failAfter = 2 // the previous states are stored, but the delivery is not
 	n.reconcileAfter(time.Minute)
 	n.failAfter = -1
 	n.reconcileAfter(time.Minute)
@@ -253,7 +253,7 @@ func TestARejectedFindingDoesNotPreventNotificationsOfOthers(t *testing.T) {
 		n.change(fmt.Sprint("f", i), becomes(candorv1alpha1.OutcomeResolved))
 	}
 	n.reconcileAfter(time.Minute)
-	n.Expect(n.writes).To(Equal(20), "19 deliveries, and the last notified state of f7")
+	n.Expect(n.writes).To(Equal(39), "20 previous states and 19 deliveries")
 	n.Expect(n.notifying()).To(match.Substrings("DeliveryFailed: Sink hook:", "400"))
 	n.server.Respond(nil)
 	before := len(n.server.Requests())
@@ -332,7 +332,7 @@ func TestEachEscalationIsSentWithItsOwnKey(t *testing.T) {
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.received()).To(Equal([]string{"Summary", "f0 FindingEscalated", "f0 FindingEscalated", "f0 FindingResolved"}))
 	n.Expect(n.server.Requests()[1].Key()).NotTo(Equal(n.server.Requests()[2].Key()))
-	n.Expect(n.writes).To(Equal(5), "one write per change")
+	n.Expect(n.writes).To(Equal(6), "the state from the summary, and one write per change")
 }
 
 func TestChangesBetweenRetriesAreSentWithTheNextRetry(t *testing.T) {

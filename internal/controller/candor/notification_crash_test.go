@@ -71,7 +71,11 @@ func (n *notificationTest) changeRandomly(dice *rand.Rand, findings int) int {
 }
 
 func TestTheLatestStatesArriveDespiteCrashesAndFailures(t *testing.T) {
-	for seed := range uint64(10) {
+	seeds := uint64(200)
+	if testing.Short() {
+		seeds = 5
+	}
+	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			dice := rand.New(rand.NewPCG(seed, 0))
 			n := newNotificationTest(t, 0)

@@ -81,12 +81,14 @@ var _ = Describe("Suppressions", func() {
 		t.apply(ctx, builder.Suppression(t.name, "accepted", finding.Status.Fingerprint))
 		Eventually(condition(ctx, finding, candorv1alpha1.ConditionSuppressed)).Should(Equal("True/Suppressed"))
 		operatingPolicy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
-		operatingPolicy.Spec.Suppression = &candorv1alpha1.SuppressionLimits{MaxDays: 1}
+		// The API server uses the real clock for the creation time, and earlier specs have advanced the fake clock.
+		maxDays := max(int(time.Until(clock.Now()).Hours()/24), 0) + 2
+		operatingPolicy.Spec.Suppression = &candorv1alpha1.SuppressionLimits{MaxDays: int32(maxDays)}
 		t.apply(ctx, operatingPolicy)
 		DeferCleanup(func(ctx SpecContext) { t.delete(ctx, operatingPolicy) })
 		settle(ctx)
-		clock.Step(time.Until(clock.Now()) * -1) // the API server uses the real clock for the creation time
-		clock.Step(25 * time.Hour)
+		Expect(condition(ctx, finding, candorv1alpha1.ConditionSuppressed)()).To(Equal("True/Suppressed"))
+		clock.SetTime(time.Now().UTC().AddDate(0, 0, maxDays))
 		Eventually(condition(ctx, finding, candorv1alpha1.ConditionSuppressed)).Should(Equal("False/SuppressionEnded"))
 	})
 

@@ -18,7 +18,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/prometheus/client_golang/prometheus"
-	"github.com/prometheus/client_golang/prometheus/collectors"
 	dto "github.com/prometheus/client_model/go"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -44,11 +43,7 @@ var cluster *suite.Cluster
 // make test runs this suite in several processes.
 func TestFleetManagement(t *testing.T) { suite.Run(t, "Controllers of fleetmanagement.grafana.com") }
 
-var _ = BeforeSuite(func(ctx SpecContext) {
-	cluster = suite.Start(ctx)
-	// The suite reads the metrics often, and the process collector would read many files each time.
-	metrics.Registry.Unregister(collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
-})
+var _ = BeforeSuite(func(ctx SpecContext) { cluster = suite.Start(ctx) })
 
 const (
 	username = "123"
@@ -114,7 +109,7 @@ func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *
 // isExpectedInLog reports whether a log line that contains "forbidden" is expected. Expected lines come from Fleet Management,
 // TenantPolicies or admission webhooks, or mention env.missingPermission.
 func (env *environment) isExpectedInLog(line string) bool {
-	return strings.HasPrefix(line, "Request Body") || strings.HasPrefix(line, "Response Body") || strings.Contains(line, "403 Forbidden") ||
+	return strings.Contains(line, "403 Forbidden") ||
 		strings.Contains(line, fleetmanagementv1alpha1.ReasonTenantForbidden) || strings.HasPrefix(line, "wrote response webhookGroup") ||
 		env.missingPermission != "" && strings.Contains(line, env.missingPermission)
 }
@@ -287,15 +282,17 @@ func (env *environment) advanceClock(d time.Duration) {
 	env.waitUntilIdle()
 }
 
-// eventually polls get until the assertion passes, advancing the clock by one second between polls. The environment's getters wait for the
-// manager to become idle before they read any state.
+// eventually polls get until the assertion passes. Between polls, it advances the clock by one second, or by ten seconds after the first
+// ten polls. The environment's getters wait for the manager to become idle before they read any state.
 func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() T) AsyncAssertion {
-	isFirst := true
+	polls := 0
 	return Eventually(func() T {
-		if !isFirst {
+		if polls > 10 {
+			env.advanceClock(10 * time.Second)
+		} else if polls > 0 {
 			env.advanceClock(time.Second)
 		}
-		isFirst = false
+		polls++
 		return get()
 	}).WithTimeout(timeout)
 }

@@ -456,7 +456,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		Expect(dryRunCreate(ctx, cluster.Client, examplePipeline(env.namespace, "a=b"))()).To(Succeed(), "another user")
 	})
 
-	It("respond within 250 ms with 500 TenantPolicies", func(ctx SpecContext) {
+	It("respond within 250 ms with 500 TenantPolicies", Label("long"), func(ctx SpecContext) {
 		env := start(ctx)
 		tenant := newEditor(ctx, "ann")
 		for i := range 500 {

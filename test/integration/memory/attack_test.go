@@ -49,6 +49,9 @@ const (
 )
 
 func TestManagerKeepsWorkingWhileATenantAndAPodExhaustItsMemory(t *testing.T) {
+	if testing.Short() {
+		t.Skip("make test-long runs this load test")
+	}
 	if runtime.GOOS != "linux" {
 		t.Skip("reads the memory of the manager from /proc")
 	}
