@@ -168,7 +168,7 @@ allow-user-namespaces: ## Allow user namespaces on Ubuntu, which bundle-validate
 test: ## Run the unit and integration tests with a real etcd and API server
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
 	{ go test -short -p 3 $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./... && \
-		$(MAKE) --no-print-directory -j 3 test-modules suite-candor suite-fleetmanagement; } 2>&1 | tee "$$log" || \
+		$(MAKE) --no-print-directory -j 3 test-modules test-suite-candor test-suite-fleetmanagement; } 2>&1 | tee "$$log" || \
 		{ printf '\nmake test: FAILED\n'; grep -E '^(FAIL\s|panic:|\s*--- FAIL|\s*\[FAIL\])' "$$log"; exit 1; }
 
 .PHONY: test-modules
@@ -178,7 +178,7 @@ test-modules:
 
 PROCESSES_candor := 2
 PROCESSES_fleetmanagement := 4
-suite-%:
+test-suite-%:
 	@$(control_plane); go tool ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
 
 .PHONY: test-long

@@ -27,8 +27,8 @@ func TestDefaultModel(t *testing.T) {
 			"",
 		},
 		"a provider without a model": {map[string]string{"CANDOR_LLM_PROVIDER": "openai"}, candorv1alpha1.Model{}, "--llm-model: required"},
-		"an unknown provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "gemini"}, candorv1alpha1.Model{}, "--llm-provider=gemini:"},
-		"the ollama provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "ollama"}, candorv1alpha1.Model{}, "Ollama URL"},
+		"an unknown provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "gemini"}, candorv1alpha1.Model{}, "--llm-provider=gemini: must be anthropic or openai"},
+		"the ollama provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "ollama"}, candorv1alpha1.Model{}, "--llm-base-url to the Ollama URL followed by /v1"},
 		"a cloud metadata address":   {map[string]string{"CANDOR_LLM_PROVIDER": "openai", "CANDOR_LLM_MODEL": "m", "CANDOR_LLM_BASE_URL": "http://169.254.169.254/v1"}, candorv1alpha1.Model{}, "--llm-base-url: "},
 		"an invalid network":         {map[string]string{"CANDOR_LLM_DENY_CIDRS": "10.0.0.0/33"}, candorv1alpha1.Model{}, "10.0.0.0/33"},
 	} {

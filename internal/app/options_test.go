@@ -14,7 +14,6 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/fleet/client"
-	"github.com/candor-dev/candor/test/match"
 )
 
 func read(env map[string]string, args ...string) (Options, error) {
@@ -164,9 +163,22 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 	for _, s := range setups() {
 		off = append(off, "--enable-"+s.name+"-controller=false")
 	}
+	const (
+		grace     = "must be between 0 and 24h"
+		retention = "must be 0 (keep Findings forever) or at least 1m"
+		workers   = "must be between 1 and 64"
+		nothing   = "all controllers are disabled: enable at least one with --enable-NAME-controller"
+	)
+	lease := func(lease, renew string) string {
+		return "--leader-election-lease-duration=" + lease + ": must be at least 1s and longer than --leader-election-renew-deadline=" + renew
+	}
+	retry := func(retry, renew string) string {
+		return "--leader-election-retry-period=" + retry +
+			": must be positive, and shorter than --leader-election-renew-deadline=" + renew + " divided by 1.2"
+	}
 	for name, test := range map[string]struct {
 		args []string
-		want []string // the prefix of each line of the error
+		want []string
 	}{
 		"the minimum of some options and the maximum of others": {[]string{"--evidence-grace=0", "--finding-retention=1m", "--webhook-port=65535", "--controller-report-max-concurrent=64"}, nil},
 		"the maximum of some options and the minimum of others": {[]string{"--evidence-grace=24h", "--finding-retention=0", "--webhook-port=1", "--controller-report-max-concurrent=1"}, nil},
@@ -175,55 +187,55 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 		"a negative digest interval":                            {[]string{"--digest-interval=-1s"}, nil},
 		"a window that is too long, and digests that are too frequent": {
 			[]string{"--notification-window=11m", "--digest-interval=59s"},
-			[]string{"--notification-window=11m0s:", "--digest-interval=59s:"},
+			[]string{"--notification-window=11m0s: must be between 0s and 10m", "--digest-interval=59s: must be 0 or at least 1m"},
 		},
 		"an invalid network for sinks": {
 			[]string{"--notification-allow-cidrs=ten"},
-			[]string{`--notification-allow-cidrs=ten: allow: "ten"`},
+			[]string{`--notification-allow-cidrs=ten: allow: "ten" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
 		},
-		"missing certificates for sinks":                        {[]string{"--notification-ca-bundle=/nowhere/ca.pem"}, []string{"--notification-ca-bundle: open /nowhere/ca.pem:"}},
-		"a negative grace period":                               {[]string{"--evidence-grace=-1s"}, []string{"--evidence-grace=-1s:"}},
-		"a grace period of more than a day":                     {[]string{"--evidence-grace=24h1s"}, []string{"--evidence-grace=24h0m1s:"}},
-		"a retention time of less than a minute":                {[]string{"--finding-retention=59s"}, []string{"--finding-retention=59s:"}},
-		"a negative retention time":                             {[]string{"--finding-retention=-1h"}, []string{"--finding-retention=-1h0m0s:"}},
-		"no port":                                               {[]string{"--webhook-port=0"}, []string{"--webhook-port=0:"}},
-		"a lease that is as long as the renew deadline":         {[]string{"--leader-election-lease-duration=107s"}, []string{"--leader-election-lease-duration=1m47s:"}},
-		"a retry period that is longer than the renew deadline": {[]string{"--leader-election-retry-period=108s"}, []string{"--leader-election-retry-period=1m48s:"}},
-		"no retry period":                                       {[]string{"--leader-election-retry-period=0"}, []string{"--leader-election-retry-period=0s:"}},
+		"missing certificates for sinks":                        {[]string{"--notification-ca-bundle=/nowhere/ca.pem"}, []string{"--notification-ca-bundle: open /nowhere/ca.pem: no such file or directory"}},
+		"a negative grace period":                               {[]string{"--evidence-grace=-1s"}, []string{"--evidence-grace=-1s: " + grace}},
+		"a grace period of more than a day":                     {[]string{"--evidence-grace=24h1s"}, []string{"--evidence-grace=24h0m1s: " + grace}},
+		"a retention time of less than a minute":                {[]string{"--finding-retention=59s"}, []string{"--finding-retention=59s: " + retention}},
+		"a negative retention time":                             {[]string{"--finding-retention=-1h"}, []string{"--finding-retention=-1h0m0s: " + retention}},
+		"no port":                                               {[]string{"--webhook-port=0"}, []string{"--webhook-port=0: must be between 1 and 65535"}},
+		"a lease that is as long as the renew deadline":         {[]string{"--leader-election-lease-duration=107s"}, []string{lease("1m47s", "1m47s")}},
+		"a retry period that is longer than the renew deadline": {[]string{"--leader-election-retry-period=108s"}, []string{retry("1m48s", "1m47s")}},
+		"no retry period":                                       {[]string{"--leader-election-retry-period=0"}, []string{retry("0s", "1m47s")}},
 		"leader election without a namespace": {
-			[]string{"--leader-elect"}, []string{"--leader-elect=true:"},
+			[]string{"--leader-elect"}, []string{"--leader-elect=true: outside a cluster, set --leader-election-namespace to the namespace of the lease"},
 		},
-		"no workers":       {[]string{"--controller-report-max-concurrent=0"}, []string{"--controller-report-max-concurrent=0:"}},
-		"too many workers": {[]string{"--controller-suppression-max-concurrent=65"}, []string{"--controller-suppression-max-concurrent=65:"}},
+		"no workers":       {[]string{"--controller-report-max-concurrent=0"}, []string{"--controller-report-max-concurrent=0: " + workers}},
+		"too many workers": {[]string{"--controller-suppression-max-concurrent=65"}, []string{"--controller-suppression-max-concurrent=65: " + workers}},
 		"one controller is enough": {
 			[]string{"--enable-report-controller=false", "--enable-finding-controller=false", "--enable-signalpolicy-controller=false"}, nil,
 		},
 		"nothing enabled": {
-			off, []string{"all controllers are disabled"},
+			off, []string{nothing},
 		},
-		"a short drift interval":                {[]string{"--drift-interval=1ms"}, []string{"--drift-interval=1ms:"}},
-		"no poll interval for collectors":       {[]string{"--collector-poll-interval=0"}, []string{"--collector-poll-interval=0s:"}},
-		"an unknown drift policy":               {[]string{"--pipeline-drift-policy=correct"}, []string{"--pipeline-drift-policy=correct:"}},
-		"an unknown name scope":                 {[]string{"--pipeline-name-scope=ns"}, []string{"--pipeline-name-scope=ns:"}},
-		"an invalid remote validation mode":     {[]string{"--webhook-remote-validate=on"}, []string{"--webhook-remote-validate=on:"}},
+		"a short drift interval":                {[]string{"--drift-interval=1ms"}, []string{"--drift-interval=1ms: must be 0 or at least 1s"}},
+		"no poll interval for collectors":       {[]string{"--collector-poll-interval=0"}, []string{"--collector-poll-interval=0s: must be at least 1s"}},
+		"an unknown drift policy":               {[]string{"--pipeline-drift-policy=correct"}, []string{"--pipeline-drift-policy=correct: must be Correct, Warn or Ignore"}},
+		"an unknown name scope":                 {[]string{"--pipeline-name-scope=ns"}, []string{"--pipeline-name-scope=ns: must be none, namespace or cluster"}},
+		"an invalid remote validation mode":     {[]string{"--webhook-remote-validate=on"}, []string{"--webhook-remote-validate=on: must be off, warn or enforce"}},
 		"a valid remote validation mode":        {[]string{"--webhook-remote-validate=enforce"}, nil},
-		"a maximum of 0 bytes for pipelines":    {[]string{"--max-pipeline-bytes=0"}, []string{"--max-pipeline-bytes=0:"}},
-		"a maximum length that the API rejects": {[]string{"--attribute-value-max=1025"}, []string{"--attribute-value-max=1025:"}},
-		"an invalid allowed network":            {[]string{"--external-source-allow-cidrs=10.0.0.0/8,ten"}, []string{`--external-source-allow-cidrs=10.0.0.0/8,ten: allow: "ten"`}},
-		"an invalid denied network":             {[]string{"--external-source-deny-cidrs=10.0.0.1/8"}, []string{`--external-source-deny-cidrs=10.0.0.1/8: deny: "10.0.0.1/8"`}},
+		"a maximum of 0 bytes for pipelines":    {[]string{"--max-pipeline-bytes=0"}, []string{"--max-pipeline-bytes=0: must be between 1 and 1048576"}},
+		"a maximum length that the API rejects": {[]string{"--attribute-value-max=1025"}, []string{"--attribute-value-max=1025: must be between 1 and 1024"}},
+		"an invalid allowed network":            {[]string{"--external-source-allow-cidrs=10.0.0.0/8,ten"}, []string{`--external-source-allow-cidrs=10.0.0.0/8,ten: allow: "ten" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`}},
+		"an invalid denied network":             {[]string{"--external-source-deny-cidrs=10.0.0.1/8"}, []string{`--external-source-deny-cidrs=10.0.0.1/8: deny: "10.0.0.1/8" has host bits set: use 10.0.0.0/8`}},
 		"networks with spaces":                  {[]string{"--external-source-allow-cidrs= 10.0.0.0/8 , 127.0.0.0/8,", "--external-source-deny-cidrs=10.1.0.0/16"}, nil},
-		"an invalid selector":                   {[]string{"--external-source-secret-label-selector=a=b=c"}, []string{"--external-source-secret-label-selector=a=b=c:"}},
-		"a negative rate":                       {[]string{"--controller-sync-target-rate=-1"}, []string{"--controller-sync-target-rate=-1:"}},
-		"a burst of 0":                          {[]string{"--controller-sync-target-burst=0"}, []string{"--controller-sync-target-burst=0:"}},
-		"too many external sync workers":        {[]string{"--controller-sync-max-concurrent=65"}, []string{"--controller-sync-max-concurrent=65:"}},
+		"an invalid selector":                   {[]string{"--external-source-secret-label-selector=a=b=c"}, []string{"--external-source-secret-label-selector=a=b=c: must be a label selector: found '=', expected: ',' or 'end of string'"}},
+		"a negative rate":                       {[]string{"--controller-sync-target-rate=-1"}, []string{"--controller-sync-target-rate=-1: must not be negative"}},
+		"a burst of 0":                          {[]string{"--controller-sync-target-burst=0"}, []string{"--controller-sync-target-burst=0: must be at least 1"}},
+		"too many external sync workers":        {[]string{"--controller-sync-max-concurrent=65"}, []string{"--controller-sync-max-concurrent=65: must be between 1 and 64"}},
 		"a rate of 0":                           {[]string{"--fleet-api-rps=0", "--fleet-api-burst=-1"}, nil},
 		"several errors": {
 			append([]string{
 				"--evidence-grace=25h", "--finding-retention=1s", "--webhook-port=-1", "--leader-election-renew-deadline=1h", "--controller-finding-max-concurrent=-1",
 			}, off...),
 			[]string{
-				"--evidence-grace=25h0m0s:", "--finding-retention=1s:", "--webhook-port=-1:",
-				"--leader-election-lease-duration=2m17s:", "--controller-finding-max-concurrent=-1:", "all controllers are disabled",
+				"--evidence-grace=25h0m0s: " + grace, "--finding-retention=1s: " + retention, "--webhook-port=-1: must be between 1 and 65535",
+				lease("2m17s", "1h0m0s"), "--controller-finding-max-concurrent=-1: " + workers, nothing,
 			},
 		},
 	} {
@@ -233,9 +245,7 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g := NewWithT(t)
-			g.Expect(err).To(HaveOccurred())
-			g.Expect(strings.Split(err.Error(), "\n")).To(match.Prefixes(test.want...))
+			NewWithT(t).Expect(err).To(MatchError(strings.Join(test.want, "\n")))
 		})
 	}
 }

@@ -44,15 +44,15 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 		"missing directory while disabled": {[]string{"--signal-receiver-cert-path=/missing"}, ""},
 		"no certificate": {
 			[]string{"--signal-receiver-port=9444"},
-			"--signal-receiver-port=9444: requires a certificate",
+			"--signal-receiver-port=9444: requires a certificate: set --signal-receiver-cert-path, --webhook-cert-path or --webhook-cert-secret",
 		},
 		"missing directory": {
 			[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=/missing"},
-			"--signal-receiver-cert-path=/missing:",
+			"--signal-receiver-cert-path=/missing: must be a directory containing tls.crt and tls.key",
 		},
 		"invalid port": {
 			[]string{"--signal-receiver-port=70000", "--signal-receiver-cert-path=" + directory},
-			"--signal-receiver-port=70000:",
+			"--signal-receiver-port=70000: must be between 0 and 65535",
 		},
 		"same port as the webhooks": {
 			[]string{"--signal-receiver-port=9443", "--signal-receiver-cert-path=" + directory},
@@ -64,7 +64,7 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 			if test.err == "" {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			} else {
-				NewWithT(t).Expect(err).To(MatchError(HavePrefix(test.err)))
+				NewWithT(t).Expect(err).To(MatchError(test.err))
 			}
 		})
 	}

@@ -20,11 +20,11 @@ func TestCertificateSource(t *testing.T) {
 		env   map[string]string
 		args  []string
 		olm   string
-		want  certificateSource // want.because is a substring
+		want  certificateSource // want.because is a prefix
 		wrong string
 	}{
-		"no options, without OLM":      {nil, nil, empty, certificateSource{because: "no certificate"}, ""},
-		"no options, with OLM":         {nil, nil, mounted, certificateSource{folder: mounted, because: "OLM"}, ""},
+		"no options, without OLM":      {nil, nil, empty, certificateSource{because: "neither --webhook-cert-path nor --webhook-cert-secret"}, ""},
+		"no options, with OLM":         {nil, nil, mounted, certificateSource{folder: mounted, because: "the OLM directory"}, ""},
 		"a folder":                     {nil, []string{"--webhook-cert-path=" + empty}, mounted, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
 		"a folder in a variable":       {map[string]string{"CANDOR_WEBHOOK_CERT_PATH": empty}, nil, mounted, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
 		"a Secret":                     {nil, []string{"--webhook-cert-secret=own", "--pod-namespace=candor-system"}, mounted, certificateSource{secret: secret, because: "--webhook-cert-secret"}, ""},
@@ -48,7 +48,7 @@ func TestCertificateSource(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(source.folder).To(Equal(test.want.folder))
 			g.Expect(source.secret).To(Equal(test.want.secret))
-			g.Expect(source.because).To(ContainSubstring(test.want.because))
+			g.Expect(source.because).To(HavePrefix(test.want.because))
 		})
 	}
 }

@@ -66,9 +66,9 @@ type Gate struct {
 
 	// changed triggers a check of the CRD.
 	changed chan struct{}
-	// notifying guards handlers and ensures that they are called in the order in which the changes occurred.
-	notifying sync.Mutex
-	handlers  []func(State)
+	// handlersMu guards handlers and ensures that they are called in the order in which the changes occurred.
+	handlersMu sync.Mutex
+	handlers   []func(State)
 
 	mu     sync.Mutex
 	state  State
@@ -83,10 +83,10 @@ type activation struct {
 	done  chan struct{}
 }
 
-// AddEventHandler registers a function to be called after each state change.
+// AddEventHandler registers a function to be called after each state change. The handler is not called for the current state.
 func (g *Gate) AddEventHandler(handler func(State)) {
-	g.notifying.Lock()
-	defer g.notifying.Unlock()
+	g.handlersMu.Lock()
+	defer g.handlersMu.Unlock()
 	g.handlers = append(g.handlers, handler)
 }
 
@@ -270,8 +270,8 @@ func (g *Gate) deactivate() {
 // setState stores state and reports whether it changed. On a change, it calls the handlers. source is the watch that the update comes from,
 // or nil if no watch is running. Updates from a stopped watch are ignored.
 func (g *Gate) setState(source *activation, state State) bool {
-	g.notifying.Lock()
-	defer g.notifying.Unlock()
+	g.handlersMu.Lock()
+	defer g.handlersMu.Unlock()
 	g.mu.Lock()
 	same := g.state.Phase == state.Phase && fmt.Sprint(g.state.Err) == fmt.Sprint(state.Err)
 	if g.active != source || same {

@@ -23,6 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
+	toolscache "k8s.io/client-go/tools/cache"
 
 	"github.com/candor-dev/candor/internal/sparse"
 )
@@ -73,6 +74,27 @@ func names(g Gomega, list runtime.Object) []string {
 		found = append(found, item.(*unstructured.Unstructured).GetName())
 	}
 	return found
+}
+
+func TestInformerSyncsWithAStreamingList(t *testing.T) {
+	g := NewWithT(t)
+	s := newSource(t, func(w http.ResponseWriter, r *http.Request) {
+		if query := r.URL.Query(); query.Get("watch") != "true" || query.Get("sendInitialEvents") != "true" {
+			t.Errorf("expected a streaming list, got %s", r.URL)
+			return
+		}
+		_, _ = fmt.Fprintln(w, `{"type":"ADDED","object":`+thing("a")+`}`)
+		_, _ = fmt.Fprintln(w, `{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"7","annotations":{"k8s.io/initial-events-end":"true"}}}}`)
+		w.(http.Flusher).Flush()
+		<-r.Context().Done()
+	}, func(object any) (any, error) {
+		object.(*unstructured.Unstructured).SetName("transformed")
+		return object, nil
+	})
+	informer := s.Informer(nil, &unstructured.Unstructured{}, 0, toolscache.Indexers{})
+	go informer.RunWithContext(t.Context())
+	g.Eventually(informer.HasSynced, "10s").Should(BeTrue())
+	g.Expect(informer.GetStore().ListKeys()).To(ConsistOf("transformed"))
 }
 
 func TestListIsPaginatedAndTransformed(t *testing.T) {

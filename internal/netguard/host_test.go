@@ -105,11 +105,7 @@ func TestHostErrorsContainASolution(t *testing.T) {
 		"bücher.example":           "destination not allowed: the host contains a non-ASCII character: use the ASCII form of an internationalized name, which starts with xn--",
 		"sk-secret@example.com":    `destination not allowed: the host contains the character '@': use only letters, digits, hyphens, underscores and dots`,
 	} {
-		t.Run(host, func(t *testing.T) {
-			err := tenant.CheckHost(host)
-			NewWithT(t).Expect(err).To(MatchError(want))
-			NewWithT(t).Expect(err.Error()).NotTo(ContainSubstring("sk-secret"))
-		})
+		t.Run(host, func(t *testing.T) { NewWithT(t).Expect(tenant.CheckHost(host)).To(MatchError(want)) })
 	}
 }
 

@@ -24,7 +24,7 @@ func TestASuppressionSelectsTheContentOfTheFinding(t *testing.T) {
 func TestInvalidSuppressionsAreRejected(t *testing.T) {
 	for _, test := range []struct{ reason, category, until, want string }{
 		{" ", "", "", "--reason"},
-		{"ok", "Ignored", "", "--category=Ignored:"},
+		{"ok", "Ignored", "", "--category=Ignored: must be one of FalsePositive, AcceptedRisk, NotAffected"},
 		{"ok", "", "soon", "--until=soon: must be a date"},
 		{"ok", "", "2026-11-30", "--until=2026-11-30: must be in the future"},
 		{"ok", "", "0d", "--until=0d: must be in the future"},

@@ -39,7 +39,7 @@ func (i Identity) FindingName() string {
 		readable += "-" + i.Container
 	}
 	readable = strings.Trim(invalidInName.ReplaceAllString(strings.ToLower(readable), "-"), "-")
-	if limit := maxFindingName - len(suffix); len(readable) > limit {
+	if limit := max(maxFindingName-len(suffix), 0); len(readable) > limit {
 		readable = strings.TrimRight(readable[:limit], "-")
 	}
 	return strings.TrimPrefix(readable+suffix, "-")

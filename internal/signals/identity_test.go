@@ -36,6 +36,7 @@ func TestFindingName_IsValid(t *testing.T) {
 		"a name with 253 characters":             {Provider: "trivy", Namespace: "team-a", Kind: "ReplicaSet", Name: strings.Repeat("x", 253)},
 		"a name with colons":                     {Provider: "trivy/rbac", Namespace: "team-a", Kind: "Role", Name: "system::leader-locking:kube"},
 		"a name with capital letters and spaces": {Provider: "trivy", Namespace: "team-a", Kind: "Role", Name: "A B"},
+		"a provider with 63 characters":          {Provider: strings.Repeat("p", 63), Name: "web"},
 		"no name":                                {Provider: "trivy"},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(validation.IsDNS1123Subdomain(id.FindingName())).To(BeEmpty()) })

@@ -23,7 +23,7 @@ type process struct {
 	command *exec.Cmd
 	metrics string
 	peak    *int
-	// exited receives the result of the process.
+	// exited receives the result of command.Wait.
 	exited chan error
 }
 

@@ -53,6 +53,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		}
 		today := time.Now().UTC().Format(time.DateOnly)
 		kubectl(ctx, "-n", system, "create", "configmap", "candor-exploit-data",
+			"--from-literal=epss.csv=#score_date:"+today+"\ncve,epss,percentile\nCVE-2026-00002,0.4,0.96\n",
 			`--from-literal=yesterday.json={"dateReleased": "`+today+`", "vulnerabilities": [{"cveID": "CVE-2014-0160", "dateAdded": "2022-05-04"}]}`,
 			`--from-literal=today.json={"vulnerabilities": [{"cveID": "CVE-2026-00002", "dateAdded": "`+today+`"}]}`)
 		kubectl(ctx, "-n", system, "set", "env", deployment, "CANDOR_NOTIFICATION_ALLOW_CIDRS=10.0.0.0/8,172.16.0.0/12,192.168.0.0/16", "CANDOR_NOTIFICATION_WINDOW=1s",
@@ -107,7 +108,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 			GinkgoHelper()
 			policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
 			_, err := controllerutil.CreateOrUpdate(ctx, cluster, policy, func() error {
-				policy.Spec.ExploitData = &candorv1alpha1.ExploitData{KEV: &candorv1alpha1.DataSource{File: file}}
+				policy.Spec.ExploitData = &candorv1alpha1.ExploitData{KEV: &candorv1alpha1.DataSource{File: file}, EPSS: &candorv1alpha1.DataSource{File: "epss.csv"}}
 				return nil
 			})
 			Expect(err).NotTo(HaveOccurred())
@@ -121,6 +122,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 			Should(match.Substrings("CVE-2026-00002", "1 workload"))
 
 		name := kubectl(ctx, "-n", namespace, "get", "findings", "-o", `jsonpath={.items[?(@.spec.source.name=="web")].metadata.name}`)
+		Eventually(kubectl).WithContext(ctx).WithArguments("-n", namespace, "get", "finding", name, "-o", "jsonpath={.spec.evidence.epssPercentile}").Should(Equal("95"))
 		start := time.Now().UTC().AddDate(0, 0, -3).Format(time.RFC3339)
 		kubectl(ctx, "-n", namespace, "patch", "finding", name, "--subresource=status", "--type=merge", `--patch={"status":{"deadlineStartTime":"`+start+`"}}`)
 		kubectl(ctx, "-n", namespace, "patch", "signalpolicy", "default", "--type=merge", `--patch={"spec":{"deadlines":{"highDays":2}}}`)

@@ -9,8 +9,11 @@ import (
 	"github.com/onsi/gomega/types"
 )
 
-// Substrings succeeds if a string contains all parts.
+// Substrings succeeds if a string contains all parts. It panics if parts is empty, because every string would match.
 func Substrings(parts ...string) types.GomegaMatcher {
+	if len(parts) == 0 {
+		panic("match.Substrings requires at least one part")
+	}
 	var matchers []types.GomegaMatcher
 	for _, part := range parts {
 		matchers = append(matchers, gomega.ContainSubstring(part))

@@ -227,7 +227,8 @@ type FindingStatus struct {
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`
 
-	// notifiedStates records the last state that each sink was notified about. The keys have the form POLICY/SINK.
+	// notifiedStates records the last state that each sink received in a notification or a summary. The keys have the form
+	// POLICY/SINK. An empty value means that no delivery has been confirmed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	NotifiedStates map[string]NotifiedState `json:"notifiedStates,omitempty"`

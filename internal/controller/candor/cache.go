@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/exploits"
 )
 
-// Indexes on the manager's cache. An index takes almost 1 KB per distinct key, so infrequent lookups filter a namespace instead.
+// Indexes on the manager's cache. Each distinct key takes almost 1 KB, so avoid indexes with one key per Finding.
 const (
 	// indexSuppressedBy indexes Findings by the names in spec.evidence.suppressedBy.
 	indexSuppressedBy = "suppressedBy"
@@ -26,9 +26,9 @@ const (
 	indexExplanation = "explanation"
 	// indexReceiverPolicy indexes the webhook provider's Findings by the name of the SignalPolicy that received the signal.
 	indexReceiverPolicy = "receiverPolicy"
-	// indexExploited has the key "true" for Findings with known exploits.
+	// indexExploited indexes Findings with known exploits under the key "true".
 	indexExploited = "exploited"
-	// indexAttempted has the key "true" for Explanations with at least one attempt. Only those count against a budget.
+	// indexAttempted indexes Explanations with at least one attempt under the key "true". Only attempts count towards a budget.
 	indexAttempted = "attempted"
 	// indexController indexes ReplicaSets and Jobs by the kind and name of their controller.
 	indexController = "controller"
@@ -66,7 +66,7 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 			}
 			return []string{f.Status.Explanation.Name}
 		},
-		indexExploited: func(f *candorv1alpha1.Finding) []string { return keyIf(exploits.LatestDate(f) != "") },
+		indexExploited: func(f *candorv1alpha1.Finding) []string { return boolIndexKeys(exploits.LatestDate(f) != "") },
 		indexReceiverPolicy: func(f *candorv1alpha1.Finding) []string {
 			if name := signals.IdentityOf(f).Policy(); name != "" {
 				return []string{name}
@@ -79,11 +79,11 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 		}
 	}
 	return add(&candorv1alpha1.Explanation{}, indexAttempted, func(o client.Object) []string {
-		return keyIf(len(o.(*candorv1alpha1.Explanation).Status.Attempts) > 0)
+		return boolIndexKeys(len(o.(*candorv1alpha1.Explanation).Status.Attempts) > 0)
 	})
 }
 
-func keyIf(condition bool) []string {
+func boolIndexKeys(condition bool) []string {
 	if condition {
 		return []string{"true"}
 	}

@@ -274,7 +274,7 @@ func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client
 		return nil
 	}
 	var requests []reconcile.Request
-	for _, f := range findingsForEvent(ctx, r.Client, s.Namespace) {
+	for _, f := range listCachedFindings(ctx, r.Client, s.Namespace) {
 		if suppression.Selects(s, &f) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: f.Namespace, Name: f.Name}})
 		}
@@ -282,9 +282,9 @@ func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client
 	return requests
 }
 
-// findingsForEvent returns the cached Findings in a namespace, which the caller must not modify. It logs errors because event handlers
+// listCachedFindings returns the cached Findings in a namespace, which the caller must not modify. It logs errors because event handlers
 // cannot return them.
-func findingsForEvent(ctx context.Context, cache client.Reader, namespace string) []candorv1alpha1.Finding {
+func listCachedFindings(ctx context.Context, cache client.Reader, namespace string) []candorv1alpha1.Finding {
 	var list candorv1alpha1.FindingList
 	if err := cache.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to list Findings")

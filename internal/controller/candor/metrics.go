@@ -127,9 +127,9 @@ func (m *Metrics) countNotification(message notify.Message, err error) {
 	}
 }
 
-// cachedObjects returns pointers to all cached objects of a kind. The caller must not modify them. List would copy the objects, which takes
+// listCachedObjects returns pointers to all cached objects of a kind. The caller must not modify them. List would copy the objects, which takes
 // several megabytes per scrape in a large cluster.
-func cachedObjects[T client.Object](ctx context.Context, c cache.Cache, kind T) ([]T, error) {
+func listCachedObjects[T client.Object](ctx context.Context, c cache.Cache, kind T) ([]T, error) {
 	informer, err := c.GetInformer(ctx, kind)
 	if err != nil {
 		return nil, err
@@ -158,7 +158,7 @@ func (c *sinksCollector) Describe(ch chan<- *prometheus.Desc) { ch <- c.count }
 func (c *sinksCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	policies, err := cachedObjects(ctx, c.cache, &candorv1alpha1.SignalPolicy{})
+	policies, err := listCachedObjects(ctx, c.cache, &candorv1alpha1.SignalPolicy{})
 	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.count, err)
 		return
@@ -196,7 +196,7 @@ func (c *findingsCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	findings, err := cachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
+	findings, err := listCachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
 	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.byOutcome, err)
 		return
@@ -246,7 +246,7 @@ func (c *explanationsCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *explanationsCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	explanations, err := cachedObjects(ctx, c.cache, &candorv1alpha1.Explanation{})
+	explanations, err := listCachedObjects(ctx, c.cache, &candorv1alpha1.Explanation{})
 	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.byStatus, err)
 		return

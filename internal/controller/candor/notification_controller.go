@@ -89,14 +89,17 @@ type scheduledRetry struct {
 
 // Reconcile sends all notifications that are due for a sink.
 func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, error) {
-	scheduled, _ := r.retries.LoadAndDelete(key)
 	var policy candorv1alpha1.SignalPolicy
-	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Policy}, &policy); err != nil {
-		return ctrl.Result{}, client.IgnoreNotFound(err)
+	if err := r.Client.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: key.Policy}, &policy); apierrors.IsNotFound(err) {
+		r.retries.Delete(key)
+		return ctrl.Result{}, nil
+	} else if err != nil {
+		return ctrl.Result{}, err
 	}
 	sinks := notify.SinksOf(&policy)
 	index := slices.IndexFunc(sinks, func(s candorv1alpha1.Sink) bool { return s.Name == key.Sink })
 	if index < 0 {
+		r.retries.Delete(key)
 		return ctrl.Result{}, r.updatePolicy(ctx, &policy, candorv1alpha1.SinkStatus{})
 	}
 	var findings candorv1alpha1.FindingList
@@ -106,26 +109,41 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 	target := notify.Target{
 		Cluster: r.Cluster, Policy: &policy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 	}
-	status, now := notify.StatusOf(&policy, key.Sink), r.Clock.Now()
-	messages, wait := target.DueMessages(findings.Items, now)
-	// Store what the sink knows before sending anything. The only copy might be status.previousState, which the next change overwrites.
-	for _, message := range messages {
-		if err := r.storeNotifiedStates(ctx, key, message.PreviousStates()); err != nil {
-			return ctrl.Result{}, err
+
+	// Store the last delivered states before sending. The only copy might be status.previousState, which the next change overwrites.
+	var errs []error
+	for _, state := range target.StatesBeforeDelivery(findings.Items) {
+		if err := r.storeNotifiedStates(ctx, key, state); err != nil {
+			// Postpone this Finding, but do not hold up the others.
+			errs = append(errs, err)
+			findings.Items = slices.DeleteFunc(findings.Items, func(f candorv1alpha1.Finding) bool { return f.UID == state.UID })
 		}
 	}
-	if next, ok := scheduled.(scheduledRetry); ok && now.Before(next.at) && next.generation == policy.Generation && len(status.Conditions) > 0 {
-		r.retries.Store(key, next)
-		return ctrl.Result{RequeueAfter: next.at.Sub(now)}, nil
+	wait, err := r.notifySink(ctx, key, target, findings.Items)
+	if err := errors.Join(append(errs, err)...); err != nil {
+		return ctrl.Result{}, err
 	}
+	return ctrl.Result{RequeueAfter: wait}, nil
+}
 
+// notifySink sends the due messages, unless the sink is in backoff, and updates the sink's status. It returns the time until the next check.
+func (r *NotificationReconciler) notifySink(ctx context.Context, key SinkKey, target notify.Target, findings []candorv1alpha1.Finding) (time.Duration, error) {
+	policy, now := target.Policy, r.Clock.Now()
+	status := notify.StatusOf(policy, key.Sink)
+	scheduled, _ := r.retries.Load(key)
+	if next, ok := scheduled.(scheduledRetry); ok && now.Before(next.at) && next.generation == policy.Generation && len(status.Conditions) > 0 {
+		return next.at.Sub(now), nil
+	}
+	r.retries.Delete(key)
+
+	messages, wait := target.DueMessages(findings, now)
 	destination, err := r.Sinks.Resolve(ctx, key.Namespace, target.Sink)
 	if err == nil {
 		err = r.deliver(ctx, key, destination, messages, &status)
 	}
 	failure, isSinkError := errors.AsType[*SinkError](err)
 	if err != nil && !isSinkError {
-		return ctrl.Result{}, errors.Join(err, r.updatePolicy(ctx, &policy, status)) // some messages may have been delivered
+		return 0, err
 	}
 	ready := readyCondition(target.Sink, status, failure)
 	ready.LastTransitionTime = metav1.NewTime(now)
@@ -138,15 +156,13 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 		}
 		r.retries.Store(key, scheduledRetry{now.Add(wait), policy.Generation})
 	}
-	if err := r.updatePolicy(ctx, &policy, status); err != nil {
-		return ctrl.Result{}, err
+	if err := r.updatePolicy(ctx, policy, status); err != nil {
+		return 0, err
 	}
-	if failure == nil || failure.IsRejection {
-		if err := r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings.Items, messages)); err != nil {
-			return ctrl.Result{}, err
-		}
+	if failure != nil && !failure.IsRejection {
+		return wait, nil
 	}
-	return ctrl.Result{RequeueAfter: wait}, nil
+	return wait, r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings, messages)...)
 }
 
 // deliver sends messages in order and stops if the sink fails. If the sink only rejects a message, deliver splits the message and sends the
@@ -195,12 +211,12 @@ func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey
 		}
 	}
 	message.Record(status)
-	return r.storeNotifiedStates(ctx, key, message.CurrentStates())
+	return r.storeNotifiedStates(ctx, key, message.StatesAfterDelivery()...)
 }
 
 // storeNotifiedStates sets the sink's entry in each Finding's status.notifiedStates, unless the entry is up to date. It also prunes the
 // entries for sinks that no longer exist.
-func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key SinkKey, updates []notify.FindingState) error {
+func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key SinkKey, updates ...notify.FindingState) error {
 	if len(updates) == 0 {
 		return nil
 	}
@@ -313,8 +329,7 @@ func sinkKeys(_ context.Context, p *candorv1alpha1.SignalPolicy) []SinkKey {
 	return keys
 }
 
-// enqueueSinks enqueues the sinks in a Finding's namespace when the Finding changes state. They are enqueued after GroupingDelay so that
-// one message can cover several changes.
+// enqueueSinks enqueues the sinks in a Finding's namespace when the Finding changes state.
 func (r *NotificationReconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.Finding], queue workqueue.TypedRateLimitingInterface[SinkKey]) {
 	before, after := &e.ObjectOld.Status, &e.ObjectNew.Status
 	if before.VerificationOutcome == after.VerificationOutcome && notify.StateOf(before) == notify.StateOf(after) {
@@ -328,7 +343,12 @@ func (r *NotificationReconciler) enqueueSinks(ctx context.Context, e event.Typed
 	for i := range policies.Items {
 		p := &policies.Items[i]
 		for _, sink := range notify.SinksOf(p) {
-			queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, r.GroupingDelay)
+			key := SinkKey{p.Namespace, p.Name, sink.Name}
+			if before.VerificationOutcome == "" || sink.Type == candorv1alpha1.SinkAlertmanager {
+				queue.AddAfter(key, r.GroupingDelay)
+			} else {
+				queue.Add(key) // Reconcile stores the previous state now, and sends the message after GroupingDelay
+			}
 		}
 	}
 }

@@ -382,3 +382,65 @@ func TestManyRejectedFindingsDoNotBlockLessSevereOnes(t *testing.T) {
 	}
 	n.Expect(n.received()).To(ContainElement("high FindingCreated"))
 }
+
+func TestAFindingThatCannotBeUpdatedDoesNotBlockOthers(t *testing.T) {
+	n := newNotificationTest(t, 0)
+	n.reconcileAfter(time.Minute)
+	n.createFinding("bad")
+	n.createFinding("good")
+	n.Client = interceptor.NewClient(n.Client.(client.WithWatch), interceptor.Funcs{
+		SubResourcePatch: func(ctx context.Context, c client.Client, name string, o client.Object, p client.Patch, options ...client.SubResourcePatchOption) error {
+			if o.GetName() == "bad" {
+				return errors.New("etcdserver: request is too large")
+			}
+			return c.SubResource(name).Patch(ctx, o, p, options...)
+		},
+	})
+	for range 5 {
+		n.reconcileAfter(time.Hour)
+	}
+	n.Expect(n.received()).To(ContainElement(ContainSubstring("good FindingCreated")), n.notifying())
+}
+
+func TestRecurrencesBelowTheMinimumSeverityAreNotSent(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	n.reconcileAfter(time.Minute)
+	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+	n.reconcileAfter(time.Minute)
+	for range 3 {
+		n.change("f0", func(s *candorv1alpha1.FindingStatus) {
+			s.VerificationOutcome, s.Severity, s.TimesRecurred = candorv1alpha1.OutcomeRecurred, "LOW", s.TimesRecurred+1
+		})
+		n.reconcileAfter(time.Minute)
+		n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+		n.reconcileAfter(time.Minute)
+	}
+	n.Expect(n.received()).To(Equal([]string{"Summary", "f0 FindingResolved"}))
+}
+
+func TestTwoChangesWithinTheGroupingDelayAreSentAsOne(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	n.change("f0", hasSeverity("LOW"))
+	n.reconcileAfter(time.Minute)
+	n.change("f0", hasSeverity("CRITICAL"))
+	n.reconcileAfter(10 * time.Second)
+	n.change("f0", hasSeverity("HIGH"))
+	n.reconcileAfter(time.Hour)
+	n.Expect(n.received()).To(ContainElement("f0 FindingEscalated"))
+}
+
+func TestAFailedWriteDoesNotResetTheBackoff(t *testing.T) {
+	n := newNotificationTest(t, 0)
+	n.reconcileAfter(time.Minute)
+	n.server.Respond(sinkserver.Status(503))
+	n.createFinding("a")
+	n.reconcileAfter(time.Minute)
+	n.Expect(n.reconcileAfter(time.Hour)).To(BeNumerically(">", 5*time.Second))
+	sent := len(n.server.Requests())
+	n.createFinding("b")
+	n.failAfter = 0
+	n.reconcileAfter(time.Second)
+	n.failAfter = -1
+	n.reconcileAfter(time.Second)
+	n.Expect(n.server.Requests()).To(HaveLen(sent))
+}

@@ -73,7 +73,7 @@ func (n *notificationTest) changeRandomly(dice *rand.Rand, findings int) int {
 func TestTheLatestStatesArriveDespiteCrashesAndFailures(t *testing.T) {
 	seeds := uint64(200)
 	if testing.Short() {
-		seeds = 5
+		seeds = 10
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {

@@ -86,7 +86,7 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 			return suppression.MaxAge(before) != suppression.MaxAge(after)
 		}))
 	for _, kind := range slices.Sorted(maps.Keys(intermediateKinds)) {
-		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), intermediateMetadata(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForIntermediate(kind)), revisionChanged))
+		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), intermediateMetadata(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForIntermediate(kind)), revisionOrOwnerChanged))
 	}
 	if err := b.Complete(r); err != nil {
 		return fmt.Errorf("setting up the report controller: %w", err)
@@ -94,9 +94,9 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 	return nil
 }
 
-// revisionChanged matches the events of ReplicaSets and Jobs that can affect which report is current. It skips the initial list, because
+// revisionOrOwnerChanged matches the events of ReplicaSets and Jobs that can affect which report is current. It skips the initial list, because
 // all reports and Findings are enqueued at startup anyway.
-var revisionChanged = predicate.TypedFuncs[*metav1.PartialObjectMetadata]{
+var revisionOrOwnerChanged = predicate.TypedFuncs[*metav1.PartialObjectMetadata]{
 	CreateFunc: func(e event.TypedCreateEvent[*metav1.PartialObjectMetadata]) bool { return !e.IsInInitialList },
 	UpdateFunc: func(e event.TypedUpdateEvent[*metav1.PartialObjectMetadata]) bool {
 		return signals.RevisionNumber(e.ObjectOld) != signals.RevisionNumber(e.ObjectNew) ||
@@ -212,7 +212,7 @@ func (r *ReportReconciler) identitiesForFinding(_ context.Context, f *candorv1al
 
 func (r *ReportReconciler) identitiesForPolicy(ctx context.Context, p *candorv1alpha1.SignalPolicy) []signals.Identity {
 	ids := r.identitiesForReports(ctx, client.InNamespace(p.Namespace))
-	for _, f := range findingsForEvent(ctx, r.Client, p.Namespace) {
+	for _, f := range listCachedFindings(ctx, r.Client, p.Namespace) {
 		ids = append(ids, r.identitiesForFinding(ctx, &f)...)
 	}
 	return ids
@@ -225,7 +225,7 @@ func (r *ReportReconciler) identitiesForSuppression(ctx context.Context, s *cand
 		return nil
 	}
 	var ids []signals.Identity
-	for _, f := range findingsForEvent(ctx, r.Client, s.Namespace) {
+	for _, f := range listCachedFindings(ctx, r.Client, s.Namespace) {
 		if suppression.Selects(s, &f) {
 			ids = append(ids, r.identitiesForFinding(ctx, &f)...)
 		}
@@ -252,7 +252,7 @@ func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.C
 		self := objectRef{kind, object.Name}
 		workload := controllerOf(object, self)
 		ids := r.identitiesForReports(ctx, client.InNamespace(object.Namespace), client.MatchingFields{indexSubject: self.indexKey()})
-		for _, f := range findingsForEvent(ctx, r.Client, object.Namespace) {
+		for _, f := range listCachedFindings(ctx, r.Client, object.Namespace) {
 			if f.Spec.Source.Kind == workload.kind && f.Spec.Source.Name == workload.name {
 				ids = append(ids, r.identitiesForFinding(ctx, &f)...)
 			}

@@ -63,7 +63,7 @@ func TestOnlyAStatusBelow300IsSuccess(t *testing.T) {
 		"200":                 {status(200), "", false},
 		"299":                 {status(299), "", false},
 		"an endless body":     {endless, "", false},
-		"302":                 {status(302), "redirect", false},
+		"302":                 {status(302), "redirect target", false},
 		"400":                 {status(400), "400 Bad Request", true},
 		"401":                 {status(401), "401 Unauthorized", false},
 		"413":                 {status(413), "413 Request Entity Too Large", true},
@@ -101,14 +101,14 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 		want, reason string
 	}{
 		"blocked network": {netguard.ErrDisallowed, "ALLOW", candorv1alpha1.ReasonSinkMisconfigured},
-		"redirect":        {egress.ErrRedirect, "redirect", candorv1alpha1.ReasonDeliveryFailed},
+		"redirect":        {egress.ErrRedirect, "redirect target", candorv1alpha1.ReasonDeliveryFailed},
 		"certificate": {
 			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{}}},
 			"--notification-ca-bundle", candorv1alpha1.ReasonDeliveryFailed,
 		},
 		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "host name does not exist", candorv1alpha1.ReasonDeliveryFailed},
 		"timeout":            {context.DeadlineExceeded, "within 300ms", candorv1alpha1.ReasonDeliveryFailed},
-		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "refused", candorv1alpha1.ReasonDeliveryFailed},
+		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "Check the port", candorv1alpha1.ReasonDeliveryFailed},
 		"anything else":      {errors.New("EOF"), "connection to the sink failed", candorv1alpha1.ReasonDeliveryFailed},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -149,25 +149,25 @@ func TestLargeRemovalsByAnEditNeedApproval(t *testing.T) {
 	for name, test := range map[string]struct {
 		edit        func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec)
 		sourceFails bool
-		message     string
+		want        []string
 	}{
-		"selector":                     {edit: matchers("os=linux"), message: "spec.selector"},
+		"selector":                     {edit: matchers("os=linux"), want: []string{"spec.selector"}},
 		"selector of a failing source": {edit: matchers("os=linux"), sourceFails: true},
 		"collectorIDField": {
-			edit:    func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
-			message: "spec.mapping.collectorIDField",
+			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
+			want: []string{"spec.mapping.collectorIDField", `"hots"`, `["host" "owner" "site"]`, "collector ID: 10"},
 		},
 		"field in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 				s.Mapping.AttributeFields = map[string]string{"team": "ownr"}
 			},
-			message: "spec.mapping.attributeFields",
+			want: []string{"spec.mapping.attributeFields", `["ownr"]`, `["host" "owner" "site"]`},
 		},
 		"key in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 				s.Mapping.AttributeFields = map[string]string{"taem": "owner"}
 			},
-			message: "10 of 10 attributes",
+			want: []string{"10 of 10 attributes"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -188,7 +188,7 @@ func TestLargeRemovalsByAnEditNeedApproval(t *testing.T) {
 				return
 			}
 			e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-			e.Expect(messageOf(o)).To(ContainSubstring(test.message))
+			e.Expect(messageOf(o)).To(match.Substrings(test.want...))
 
 			e.restart()
 			o, _ = e.reconcile()
@@ -327,7 +327,6 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 			o, _ := e.reconcile()
 			e.Expect(stateOf(o, "Ready")).To(Equal("False/NoMatch"))
 			e.Expect(messageOf(o)).To(Equal("Fetched 1 record, but no attributes were set. " + test.message))
-			e.Expect(messageOf(o)).NotTo(ContainSubstring("s3cret"))
 			statusWrites := e.statusWrites
 			e.restart()
 			e.reconcile()

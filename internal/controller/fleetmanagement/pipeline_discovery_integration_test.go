@@ -306,7 +306,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
 		expectUnchanged(ctx, env, names)
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(Equal("True/RemovalSuspended"))
-		Expect(env.discoveryMessage(ctx)).To(match.Substrings("approval", "10 of", "20 pipelines"))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("approval", "10 of this discovery's 20 pipelines"))
 		Expect(env.fleet.Count("GetPipeline")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 10, "False/ReadOnly": 10}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })

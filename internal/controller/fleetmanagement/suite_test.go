@@ -282,17 +282,15 @@ func (env *environment) advanceClock(d time.Duration) {
 	env.waitUntilIdle()
 }
 
-// eventually polls get until the assertion passes. Between polls, it advances the clock by one second, or by ten seconds after the first
-// ten polls. The environment's getters wait for the manager to become idle before they read any state.
+// eventually polls get until the assertion passes, advancing the clock by one second between polls. The environment's getters wait for the
+// manager to become idle before they read any state.
 func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() T) AsyncAssertion {
-	polls := 0
+	isFirst := true
 	return Eventually(func() T {
-		if polls > 10 {
-			env.advanceClock(10 * time.Second)
-		} else if polls > 0 {
+		if !isFirst {
 			env.advanceClock(time.Second)
 		}
-		polls++
+		isFirst = false
 		return get()
 	}).WithTimeout(timeout)
 }

@@ -234,7 +234,7 @@ func TestMessagesOfViolations(t *testing.T) {
 }
 
 func TestInvalidPolicyDeniesEverything(t *testing.T) {
-	namesTheError := match.Substrings("TenantPolicy bad", `spec.requiredMatchers[0]: Invalid value: "team=="`)
+	mentionInvalidPolicy := match.Substrings("TenantPolicy bad", `spec.requiredMatchers[0]: Invalid value: "team=="`)
 	for name, r := range map[string]Rules{
 		"for its subjects":       ForUser(compiled(newPolicy("bad", invalidMatcher), newPolicy("good")), jane, paymentsLabels),
 		"for existing resources": rules(newPolicy("good"), newPolicy("bad", invalidMatcher)),
@@ -242,13 +242,13 @@ func TestInvalidPolicyDeniesEverything(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			g.Expect(r.InvalidPolicies()).To(MatchError(namesTheError))
-			g.Expect(r.CheckMatchers([]string{"team=payments"})).To(MatchError(namesTheError))
-			g.Expect(r.CheckIDs([]string{"edge-1"})).To(MatchError(namesTheError))
-			g.Expect(r.CheckKey("a")).To(namesTheError)
-			g.Expect(r.CheckAttribute("a", "b")).To(namesTheError)
-			g.Expect(r.CheckCollector("edge-1", func(string) string { return "" })).To(namesTheError)
-			g.Expect(r.CheckCollectorID("edge-1")).To(namesTheError)
+			g.Expect(r.InvalidPolicies()).To(MatchError(mentionInvalidPolicy))
+			g.Expect(r.CheckMatchers([]string{"team=payments"})).To(MatchError(mentionInvalidPolicy))
+			g.Expect(r.CheckIDs([]string{"edge-1"})).To(MatchError(mentionInvalidPolicy))
+			g.Expect(r.CheckKey("a")).To(mentionInvalidPolicy)
+			g.Expect(r.CheckAttribute("a", "b")).To(mentionInvalidPolicy)
+			g.Expect(r.CheckCollector("edge-1", func(string) string { return "" })).To(mentionInvalidPolicy)
+			g.Expect(r.CheckCollectorID("edge-1")).To(mentionInvalidPolicy)
 		})
 	}
 	g := NewWithT(t)

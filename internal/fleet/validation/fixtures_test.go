@@ -38,9 +38,9 @@ func TestTypicalConfigurationsAreAccepted(t *testing.T) {
 
 func TestInvalidContentsAreRejectedWithAPosition(t *testing.T) {
 	for file, want := range map[string]string{
-		"braces.yaml":        "spec.contents: Invalid value: line 1, column 10:",
-		"yaml-as-alloy.yaml": `spec.contents: Invalid value: line 1, column 10:`,
-		"alloy-as-yaml.yaml": "spec.contents: Invalid value: line 1:",
+		"braces.yaml":        "spec.contents: Invalid value: line 1, column 10: Alloy syntax error",
+		"yaml-as-alloy.yaml": `spec.contents: Invalid value: line 1, column 10: found the YAML key "receivers"`,
+		"alloy-as-yaml.yaml": "spec.contents: Invalid value: line 1: found an Alloy block",
 	} {
 		t.Run(file, func(t *testing.T) {
 			g := NewWithT(t)

@@ -260,21 +260,21 @@ func TestCollectorValidation(t *testing.T) {
 		"a valid Collector": {nil, newCollector("edge-1", attributes{"team": "a", "collector": "x", "app.kubernetes.io/name": long[:40], strings.Repeat("ä", 100): ""}), nil},
 		"a blank ID":        {nil, newCollector(" ", nil), []string{"spec.id: Required value"}},
 		"a changed ID": {newCollector("edge-1", nil), newCollector("edge-2", nil), []string{
-			`spec.id: Invalid value: "edge-2"`,
+			`spec.id: Invalid value: "edge-2": cannot be changed from "edge-1"`,
 		}},
 		"invalid attributes": {nil, newCollector("edge-1", attributes{"": "x", "collector.os": "x", strings.Repeat("k", 101): "x", "v": long}), []string{
-			"spec.remoteAttributes[]: Invalid value",
-			`spec.remoteAttributes[collector.os]: Invalid value`,
-			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value",
-			"spec.remoteAttributes[v]: Invalid value",
+			"spec.remoteAttributes[]: Invalid value: a key must not be empty",
+			`spec.remoteAttributes[collector.os]: Invalid value: a key must not start with "collector."`,
+			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must have at most 100 characters",
+			"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters",
 		}},
-		"too many attributes": {nil, newCollector("edge-1", numbered(101)), []string{"spec.remoteAttributes: Too many: 101"}},
+		"too many attributes": {nil, newCollector("edge-1", numbered(101)), []string{"spec.remoteAttributes: Too many: 101: must have at most 100 items"}},
 		"an additional attribute beside a value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long, "w": "x"}), nil,
 		},
 		"another value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long + "ä"}),
-			[]string{"spec.remoteAttributes[v]: Invalid value"},
+			[]string{"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -323,7 +323,7 @@ func TestRemoteAttributePolicyValidation(t *testing.T) {
 		}},
 		"unchanged errors": {newPolicy(some, []string{" "}, []string{"a"}), newPolicy(some, []string{"b", " "}, []string{"a", "c=d"}), nil},
 		"too many collectorIDs": {nil, newPolicy(some, strings.Split(strings.Repeat("a,", 1000)+"a", ","), nil), []string{
-			"spec.selector.collectorIDs: Too many: 1001",
+			"spec.selector.collectorIDs: Too many: 1001: must have at most 1000 items",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -210,17 +210,8 @@ type FindingState struct {
 	State candorv1alpha1.NotifiedState
 }
 
-// PreviousStates returns the states that the sink knows before m is delivered.
-func (m Message) PreviousStates() []FindingState {
-	var states []FindingState
-	for _, e := range m.Events {
-		states = append(states, FindingState{e.Finding, e.UID, e.NotifiedState})
-	}
-	return states
-}
-
-// CurrentStates returns the states that the sink knows after m is delivered.
-func (m Message) CurrentStates() []FindingState {
+// StatesAfterDelivery returns each Finding's notified state after m is delivered.
+func (m Message) StatesAfterDelivery() []FindingState {
 	var states []FindingState
 	for _, e := range m.Events {
 		states = append(states, FindingState{e.Finding, e.UID, e.State})

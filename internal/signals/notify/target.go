@@ -128,7 +128,7 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		case f.Status.FirstSeenTime.After(summarized) && severityOf(state) != "":
 			known = ""
 		default:
-			// The sink knows the Finding from the summary at most.
+			// No notification was sent, but the summary may have included the Finding.
 			known = f.Status.PreviousState
 		}
 		event, severity := eventBetween(known, state, t.wants), f.Status.Severity
@@ -140,7 +140,7 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 			severity = cmp.Or(severityOf(known), severity)
 		}
 		// If the sink was notified about a problem, notify it about the fix too, even if the severity has since decreased.
-		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded
+		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && (severityOf(known) != "" || known == resolved)
 		if isFollowUp || event != "" && signals.RankOf(string(severity)) >= t.minRank(f) {
 			events = append(events, t.newEvent(f, event, known, state))
 		}
@@ -149,6 +149,23 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		return cmp.Compare(signals.RankOf(string(b.Severity)), signals.RankOf(string(a.Severity)))
 	})
 	return events
+}
+
+// StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event.
+func (t Target) StatesBeforeDelivery(findings []candorv1alpha1.Finding) []FindingState {
+	status := StatusOf(t.Policy, t.Sink.Name)
+	if t.Sink.Type == candorv1alpha1.SinkAlertmanager || status.SummaryTime.IsZero() {
+		return nil
+	}
+	var states []FindingState
+	for _, e := range t.pendingEvents(findings, status) {
+		state := e.NotifiedState
+		if parseState(state).status == resolved && e.Type != candorv1alpha1.EventResolved {
+			state = resolved // without a recurrence count, this state means that the sink may have received the recurrence
+		}
+		states = append(states, FindingState{e.Finding, e.UID, state})
+	}
+	return states
 }
 
 // SeverityDecreases returns the state of each Finding that has become less severe since the sink was last notified. It skips Findings that

@@ -44,7 +44,7 @@ func TestReportsBeyondTheLimitOfTheirNamespaceAreDropped(t *testing.T) {
 		g.Expect(results).To(HaveLen(map[bool]int{true: 1, false: 0}[err == nil]))
 		return compacted.(*unstructured.Unstructured), err
 	}
-	tooMuch := And(HaveField("Reason", signals.DropNamespaceLimit), HaveField("Detail", ContainSubstring("1 MiB")))
+	tooMuch := And(HaveField("Reason", signals.DropNamespaceLimit), HaveField("Detail", MatchRegexp(`1 MiB.*GOMEMLIMIT`)))
 
 	first, err := load(reportOf("team-a", "first", 600))
 	g.Expect(err).NotTo(HaveOccurred())

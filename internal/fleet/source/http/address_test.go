@@ -29,7 +29,7 @@ func TestSpecsAreValidatedBeforeARequest(t *testing.T) {
 		"no URL":                        {url: "", kind: fault.Terminal, want: []string{"source.http.url", "start with https://"}},
 		"an invalid URL":                {url: "https://hunter2%zz", kind: fault.Terminal, want: []string{"source.http.url", "not a valid URL"}},
 		"another scheme":                {url: "ftp://hunter2.example.com", kind: fault.Terminal, want: []string{"source.http.url", "start with https://"}},
-		"no host":                       {url: "https:///hunter2", kind: fault.Terminal, want: []string{"source.http.url", "host"}},
+		"no host":                       {url: "https:///hunter2", kind: fault.Terminal, want: []string{"source.http.url", "contain a host"}},
 		"a password in the URL":         {url: "https://u:hunter2@cmdb.example.com", kind: fault.Terminal, want: []string{"source.http.url", "password"}},
 		"credentials without https":     {url: "http://cmdb.example.com", secret: token, kind: fault.Terminal, want: []string{"source.http.url", "https://", "secretRef"}},
 		"an empty field in recordsPath": {url: "https://cmdb.example.com", path: "a..b", kind: fault.Terminal, want: []string{"source.http.recordsPath"}},
