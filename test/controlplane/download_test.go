@@ -61,6 +61,8 @@ func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	return sources{
 		cache:       newCache(t),
 		archive:     archive{name: "envtest-v1", url: server.URL + "/envtest.tar.gz", sha512: hex.EncodeToString(sum[:])},
+		condaFolder: "conda-v1",
+		conda:       func(string) error { return errUnavailable },
 		buildFolder: "built-v1",
 		build:       writeEtcd,
 		log:         log,
@@ -100,6 +102,17 @@ func TestControlPlaneFromTheCacheNeedsNoNetwork(t *testing.T) {
 	findEtcd(t, s, "build")
 	if got := findEtcd(t, s, ""); got != compiled || *requests != 0 {
 		t.Errorf("got %q after %d requests", got, *requests)
+	}
+}
+
+func TestCondaIsTriedBeforeABuild(t *testing.T) {
+	s, _, requests := newSources(t)
+	s.archive.url += ".missing"
+	s.conda = func(dir string) error { return os.WriteFile(filepath.Join(dir, "etcd"), []byte("conda"), 0o755) }
+	for range 2 {
+		if got := findEtcd(t, s, ""); got != "conda" || *requests != 1 {
+			t.Errorf("got %q after %d requests", got, *requests)
+		}
 	}
 }
 

@@ -5,8 +5,8 @@
 //
 //	export KUBEBUILDER_ASSETS=$(go run -C test/controlplane .)
 //
-// The binaries are cached. On a cache miss, the command tries to download them and falls back to building them from source. To force one
-// method, set CANDOR_CONTROLPLANE to "download" or "build".
+// The binaries are cached. On a cache miss, the command tries the envtest release, then conda-forge, and then a build from source. To force
+// the first or the last method, set CANDOR_CONTROLPLANE to "download" or "build".
 //
 // The command imports only the standard library so that "go run" starts quickly. It writes the path to standard output and everything else
 // to standard error.
@@ -49,6 +49,8 @@ func findControlPlane(ctx context.Context) (string, error) {
 	s := sources{
 		cache:       cache{root: root, files: pins.names(), waiting: meter.waiting},
 		archive:     prebuilt(runtime.GOOS + "-" + runtime.GOARCH),
+		condaFolder: "etcd-" + pins.binaries[0].version + "-conda-" + condaVersion + "-" + runtime.GOOS + "-" + runtime.GOARCH,
+		conda:       func(dir string) error { return installFromConda(ctx, pins, dir) },
 		buildFolder: pins.folder(),
 		build:       func(dir string) error { return build(ctx, pins, dir, meter) },
 		log:         os.Stderr,
@@ -60,13 +62,15 @@ func findControlPlane(ctx context.Context) (string, error) {
 type sources struct {
 	cache       cache
 	archive     archive
+	condaFolder string // name of the cache directory that conda fills
+	conda       func(dir string) error
 	buildFolder string // name of the cache directory for the build output
 	build       func(dir string) error
 	log         io.Writer
 }
 
 // find returns the directory that contains the control plane binaries. source is "download", "build" or empty. If it is empty, find tries
-// the cache, then a download, then a build.
+// the cache, then a download, then conda-forge, then a build.
 func (s sources) find(ctx context.Context, source string) (string, error) {
 	switch source {
 	case "download":
@@ -77,10 +81,16 @@ func (s sources) find(ctx context.Context, source string) (string, error) {
 	default:
 		return "", fmt.Errorf("%s is %q, but must be download, build or empty", sourceVariable, source)
 	}
-	if dir, found := s.cache.find(s.buildFolder); found {
-		return dir, nil
+	for _, folder := range []string{s.buildFolder, s.condaFolder} {
+		if dir, found := s.cache.find(folder); found {
+			return dir, nil
+		}
 	}
 	dir, err := s.download(ctx)
+	if errors.Is(err, errUnavailable) {
+		fmt.Fprintf(s.log, "Trying conda-forge, because the download failed: %v\n", err)
+		dir, err = s.cache.ensure(ctx, s.condaFolder, s.conda)
+	}
 	if errors.Is(err, errUnavailable) {
 		fmt.Fprintf(s.log, "Building the control plane from source, because the download failed: %v\n", err)
 		return s.cache.ensure(ctx, s.buildFolder, s.build)
