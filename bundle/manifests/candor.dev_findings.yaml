@@ -76,9 +76,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Finding is a problem reported by a scanner or another tool. The problem can be in a workload's container or in another resource. A
-          Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make
-          to the spec.
+          Finding is a problem reported by a scanner or another tool. The problem can affect a container, a workload or another resource. A
+          Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients
+          make to the spec.
         properties:
           apiVersion:
             description: |-
@@ -175,8 +175,8 @@ spec:
                   exploited:
                     description: |-
                       exploited lists up to 10 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
-                      first. An empty list does not guarantee that no exploits exist. To check whether Candor has current data, see the OperatingPolicy's
-                      ExploitDataAvailable condition.
+                      first. An empty list does not guarantee that no exploits exist. To check whether the exploit data is up to date, see the
+                      OperatingPolicy's ExploitDataAvailable condition.
                     items:
                       description: ExploitedVulnerability is a vulnerability in CISA's
                         Known Exploited Vulnerabilities (KEV) catalog.
@@ -312,11 +312,11 @@ spec:
                 - CRITICAL
                 type: string
               source:
-                description: source identifies the resource that has the problem.
+                description: source identifies the affected resource.
                 properties:
                   container:
                     description: container is the name of the container, if the report
-                      is about a single container.
+                      applies to a single container.
                     maxLength: 253
                     type: string
                   kind:
@@ -332,8 +332,8 @@ spec:
                     minLength: 1
                     type: string
                   provider:
-                    description: provider is the name that SignalPolicies use for
-                      the type of report, such as trivy.
+                    description: provider identifies the type of report, such as trivy.
+                      SignalPolicies select reports by provider.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -438,7 +438,7 @@ spec:
               deadlineStartTime:
                 description: |-
                   deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. It is reset when the problem
-                  recurs, and is pushed back by any time the Finding spends suppressed.
+                  recurs, and is postponed by the amount of time that the Finding was suppressed.
                 format: date-time
                 type: string
               dueTime:
@@ -479,8 +479,9 @@ spec:
                 maxLength: 10
                 type: string
               fingerprint:
-                description: fingerprint identifies the Finding's current content.
-                  To suppress this content, copy the fingerprint to a Suppression.
+                description: |-
+                  fingerprint identifies the Finding's current content. To suppress the Finding until its content changes, copy this value to
+                  spec.fingerprint in a Suppression.
                 maxLength: 64
                 type: string
               firstSeenTime:
@@ -489,7 +490,7 @@ spec:
                 format: date-time
                 type: string
               hypotheses:
-                description: hypotheses are the likely causes according to an LLM,
+                description: hypotheses lists the possible causes that the LLM suggested,
                   most likely first.
                 items:
                   description: Hypothesis is a likely but unverified cause suggested
@@ -538,8 +539,9 @@ spec:
                     known exploits and deadline. The format is internal to Candor.
                   maxLength: 64
                   type: string
-                description: notifiedStates records the last state that each sink
-                  was notified about. The keys have the form POLICY/SINK.
+                description: |-
+                  notifiedStates records the last state that each sink received in a notification or a summary. The keys have the form
+                  POLICY/SINK. An empty value means that no delivery has been confirmed.
                 maxProperties: 256
                 type: object
               previousOutcome:
@@ -550,8 +552,8 @@ spec:
                 type: string
               previousState:
                 description: |-
-                  previousState is the state that the Finding had before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that
-                  the sink was last notified about this state.
+                  previousState is the state of the Finding before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the
+                  sink was last notified about this state.
                 maxLength: 64
                 type: string
               severity:

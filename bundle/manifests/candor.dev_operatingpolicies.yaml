@@ -137,7 +137,7 @@ spec:
                 type: object
               exploitData:
                 description: |-
-                  exploitData configures the sources of data about exploited vulnerabilities. If unset, Findings show no exploits or EPSS
+                  exploitData configures the sources of data about exploited vulnerabilities. If unset, Findings do not include exploit data or EPSS
                   scores.
                 properties:
                   epss:
@@ -164,8 +164,8 @@ spec:
                       rule: has(self.url) != has(self.file)
                   kev:
                     description: |-
-                      kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include
-                      dateReleased, and each item in vulnerabilities must have cveID and dateAdded.
+                      kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include the
+                      dateReleased field, and each item in its vulnerabilities list must include cveID and dateAdded.
                     properties:
                       file:
                         description: file is the name of a file in the directory set
@@ -198,7 +198,7 @@ spec:
               model:
                 description: |-
                   model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
-                  is configured, Candor does not explain Findings.
+                  is configured, Candor does not generate explanations.
                 properties:
                   baseURL:
                     description: |-
@@ -229,8 +229,8 @@ spec:
                     minLength: 1
                     type: string
                   prices:
-                    description: prices are the model's token prices. If unset, Candor
-                      does not calculate costs.
+                    description: prices specifies the model's token pricing. If unset,
+                      Candor does not calculate costs.
                     properties:
                       inputPerMillionTokens:
                         description: inputPerMillionTokens is the price of one million
@@ -277,7 +277,7 @@ spec:
                   tokenLimitParameter:
                     default: MaxCompletionTokens
                     description: |-
-                      tokenLimitParameter selects the request parameter that carries maxOutputTokens: MaxCompletionTokens (max_completion_tokens) or
+                      tokenLimitParameter selects the request parameter used to send maxOutputTokens: MaxCompletionTokens (max_completion_tokens) or
                       MaxTokens (max_tokens). Ollama and older servers require MaxTokens. Defaults to MaxCompletionTokens. This field has no effect for
                       Anthropic.
                     enum:
@@ -340,19 +340,20 @@ spec:
                   resets.
                 properties:
                   calls:
-                    description: calls is the number of requests in the window.
+                    description: calls is the number of requests made in the budget
+                      window.
                     format: int64
                     minimum: 0
                     type: integer
                   callsLeft:
-                    description: callsLeft is the number of requests that the budget
-                      still allows.
+                    description: callsLeft is the number of requests remaining in
+                      the budget.
                     format: int64
                     minimum: 0
                     type: integer
                   cost:
-                    description: cost is the cost of the requests in the window. This
-                      field is unset if no prices are configured.
+                    description: cost is the total cost of the requests made in the
+                      budget window. This field is unset if no prices are configured.
                     maxLength: 16
                     pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                     type: string
@@ -368,8 +369,8 @@ spec:
                     minimum: 0
                     type: integer
                   tokensLeft:
-                    description: tokensLeft is the number of tokens that the budget
-                      still allows.
+                    description: tokensLeft is the number of tokens remaining in the
+                      budget.
                     format: int64
                     minimum: 0
                     type: integer

@@ -79,7 +79,7 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of this CollectorDiscovery's Collectors that can be deleted or marked as stale at once
-                  without approval. The limit applies to removals of five or fewer Collectors only if this field is 0 or Fleet Management returns no
+                  without approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
                   collectors. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
@@ -103,7 +103,7 @@ spec:
                   onConflict:
                     default: Skip
                     description: |-
-                      onConflict defines what happens if the name for a new Collector is already taken. Skip leaves the existing Collector unchanged and
+                      onConflict defines what happens if a Collector with the same name already exists. Skip leaves the existing Collector unchanged and
                       reports the conflict in the status.
                     enum:
                     - Skip
@@ -140,8 +140,9 @@ spec:
                     x-kubernetes-list-type: atomic
                   matchers:
                     description: |-
-                      matchers select collectors by their local and remote attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value.
-                      Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
+                      matchers select collectors by their local and remote attributes. Each matcher consists of a key, an operator (=, !=, =~ or !~) and a
+                      value. Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every
+                      matcher.
                     items:
                       maxLength: 200
                       minLength: 1

@@ -76,7 +76,7 @@ spec:
                 type: boolean
               mapping:
                 description: |-
-                  mapping defines how records become attributes. Mapped attributes take precedence over those from a Collector or
+                  mapping defines how records are converted to attributes. Mapped attributes take precedence over those from a Collector or
                   RemoteAttributePolicy.
                 properties:
                   attributeFields:
@@ -125,8 +125,8 @@ spec:
                 default: 25
                 description: |-
                   maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
-                  the percentage of collectors that would lose all their attributes. When a removal affects fewer than five collectors, the limit
-                  applies only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
+                  the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors do not require
+                  approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -134,7 +134,7 @@ spec:
               onDuplicate:
                 default: Last
                 description: |-
-                  onDuplicate defines what happens if several records have the same collector ID. Last uses the last record, First uses the first
+                  onDuplicate defines what happens if multiple records have the same collector ID. Last uses the last record, First uses the first
                   record, and Fail rejects all records. Defaults to Last.
                 enum:
                 - Last
@@ -182,8 +182,8 @@ spec:
                     type: boolean
                   matchers:
                     description: |-
-                      matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular expressions
-                      must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
+                      matchers select collectors by their attributes. Each matcher consists of a key, an operator (=, !=, =~ or !~) and a value. Regular
+                      expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
                     items:
                       maxLength: 200
                       minLength: 1
@@ -197,7 +197,7 @@ spec:
                   rule: (has(self.matchers) && size(self.matchers) > 0) || (has(self.collectorIDs)
                     && size(self.collectorIDs) > 0)
               source:
-                description: source is the server or database that contains the records.
+                description: source is the server or database to fetch records from.
                 properties:
                   http:
                     description: http configures an HTTP source that returns records
@@ -308,7 +308,7 @@ spec:
           status:
             description: |-
               status is the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user who
-              can write the status can set attributes on collectors.
+              can update the status can set attributes on collectors.
             properties:
               attributesApplied:
                 description: attributesApplied is the total number of attributes that
@@ -380,7 +380,7 @@ spec:
                 x-kubernetes-list-type: map
               duplicates:
                 description: duplicates is the number of records in the last successful
-                  fetch that repeat an earlier record's collector ID.
+                  fetch that have the same collector ID as an earlier record.
                 format: int32
                 minimum: 0
                 type: integer

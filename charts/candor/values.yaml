@@ -1,4 +1,4 @@
-# make manifests generates values.schema.json and the table in README.md from this file. Each value with a comment has
+# `make manifests` generates values.schema.json and the table in README.md from this file. Each value with a comment has
 # a row in the table. Add a comment either to a map or to each of its keys. If the map has a comment, the schema allows any keys in it.
 
 # Prefix for all resource names. Defaults to the release name. If the release name does not contain `candor`, the chart appends
@@ -42,7 +42,7 @@ fleetManagement:
   baseUrl: ""
   # ID of the Grafana Cloud stack.
   username: ""
-  # Grafana Cloud access policy token. Prefer `existingSecret`, because Helm stores all values in the cluster.
+  # Grafana Cloud access policy token. Prefer `existingSecret`, because Helm stores this value in the release history.
   password: ""
   # Secret with the Fleet Management credentials. Defaults to `candor-fleet`. You can create the Secret later. Ignored if `baseUrl` is
   # set.
@@ -87,12 +87,12 @@ openReports:
   enabled: false
 
 receiver:
-  # Accept signals that other tools send over HTTPS.
+  # Accept signals from other tools over HTTPS.
   enabled: true
 
 webhook:
   certManager:
-    # Get the webhook certificate from cert-manager. If false, the manager creates and renews the certificate.
+    # Use cert-manager to issue the webhook certificate. If false, the manager creates and renews the certificate.
     enabled: false
     # Issuer of the webhook certificate. By default, the chart creates an Issuer with its own CA.
     issuerRef: {}
@@ -123,8 +123,8 @@ grafana:
     enabled: false
 
 networkPolicy:
-  # Restrict incoming traffic to webhook requests, metrics requests from namespaces with the label `metrics: enabled`, and signals from
-  # namespaces with the label `signals: enabled`.
+  # Deny all incoming traffic except webhook requests, metrics requests from namespaces labeled `metrics: enabled`, and signals from
+  # namespaces labeled `signals: enabled`.
   enabled: false
   egress:
     # Restrict outgoing traffic to DNS and to TCP ports 443 and 6443.
@@ -138,7 +138,7 @@ crd:
 
 rbac:
   helpers:
-    # Create ClusterRoles for users. The roles for `candor.dev` are aggregated into the standard `view`, `edit` and `admin` roles.
+    # Create user-facing ClusterRoles. The roles for `candor.dev` are aggregated into the standard `view`, `edit` and `admin` roles.
     enabled: true
 
 serviceAccount:
@@ -160,9 +160,9 @@ manager:
   replicas: 1
   # Additional flags for the manager.
   args: []
-  # Additional environment variables, in the format of a container's `env`. The flag reference lists the variable for each flag.
+  # Additional environment variables, in the same format as a container's `env`. The flag reference lists the variable for each flag.
   env: []
-  # Additional environment variables, as a map from name to value.
+  # Additional environment variables, as a map of names to values.
   envOverrides: {}
   # Resource requests and limits. The chart sets `GOMEMLIMIT` to 80% of the memory limit.
   resources:

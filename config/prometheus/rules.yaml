@@ -110,7 +110,7 @@ spec:
         severity: warning
       annotations:
         summary: The cluster's LLM budget will run out within 4 hours ({{ $labels.unit }}).
-        description: "At the past hour's rate, the remaining {{ $value | humanize }} {{ $labels.unit }} will last less than 4 hours."
+        description: "At the current rate, the remaining {{ $value | humanize }} {{ $labels.unit }} will last less than 4 hours."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorSpendingFast.md
 
     # A failed notification is retried at least once an hour.
@@ -136,7 +136,7 @@ spec:
         severity: warning
       annotations:
         summary: The {{ $labels.controller }} controller has a high error rate.
-        description: "{{ $value | humanizePercentage }} of the {{ $labels.controller }} controller's reconciliations have been failing for 30 minutes."
+        description: "{{ $value | humanizePercentage }} of the {{ $labels.controller }} controller's reconciliations are failing. The error rate has been high for 30 minutes."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorReconcileErrors.md
 
     # LLM requests take up to 4 minutes, and other reconciliations at most 2 minutes. Standby replicas enqueue nothing.

@@ -30,8 +30,8 @@ func flagsPage() (string, error) {
 		}
 		t = append(t, []string{code("--" + f.Name), code(variable), code(f.DefValue), f.Usage})
 	})
-	return `Every flag except --version has a matching environment variable. If both are set, the flag takes precedence.
-Durations require a unit, as in 90s, 2h or 720h.
+	return `Every flag except --version has a corresponding environment variable. If both are set, the flag takes precedence.
+Durations require a unit, for example 90s, 2h or 720h.
 If a value is invalid or a flag is unknown, the manager exits with code 2. Unknown environment variables that start with CANDOR_ are
 logged and ignored.
 
@@ -48,8 +48,8 @@ func providersPage() (string, error) {
 }
 
 func rbacPage() (string, error) {
-	body := "The manager's ServiceAccount has these permissions.\n\n" +
-		"With `config/default`, the manager can read a single Secret, where it stores its webhook certificate. With\n" +
+	body := "The manager's ServiceAccount has the following permissions.\n\n" +
+		"With `config/default`, the manager can read only the Secret that stores its webhook certificate. With\n" +
 		"`config/default-certmanager` or OLM, it cannot read any Secrets. To use a Secret for a\n" +
 		"[source](../guides/fleet/attributes.md#the-secret), a [sink](../guides/findings/notify.md) or a\n" +
 		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read it.\n"
@@ -96,7 +96,8 @@ func apiPage() (string, error) {
 		version := schema(spec["versions"].([]any)[0].(map[string]any))
 		root := version.sub("schema").sub("openAPIV3Schema")
 		t := root.fields(table{{"Field", "Type", "Default", "Validation", "Description"}}, "", "spec", "status")
-		body += fmt.Sprintf("\n## %s\n\n%s\n\n`%s/%s`, scope %s, %s.\n\n%s", names["kind"], singleLine(root.text("description")),
+		body += fmt.Sprintf("\n## %s\n\n%s\n\nAPI version: `%s/%s`. Scope: %s. To list these resources, run %s.\n\n%s",
+			names["kind"], singleLine(root.text("description")),
 			spec["group"], version["name"], spec["scope"], commands(names), t)
 	}
 	return body, err
@@ -106,7 +107,7 @@ func apiPage() (string, error) {
 func commands(names schema) string {
 	command := "`kubectl get " + names.text("plural") + "`"
 	if short, ok := names["shortNames"].([]any); ok {
-		command += fmt.Sprintf(" or `%s`", short[0])
+		command += fmt.Sprintf(" (short name: `%s`)", short[0])
 	}
 	return command
 }
@@ -182,7 +183,8 @@ var conditionGroups = []struct{ name, constants, events string }{
 }
 
 func conditionsPage() (string, error) {
-	body := "This page lists the status conditions and reasons for Candor's custom resources. For details, see a condition's `message`.\n"
+	body := "This page lists the status conditions and reasons for Candor's custom resources. " +
+		"For details about a specific condition, see its `message`.\n"
 	for _, group := range conditionGroups {
 		tables, err := conditionTables(group.constants, group.events)
 		if err != nil {
@@ -192,8 +194,8 @@ func conditionsPage() (string, error) {
 	}
 	return body + "\n## Events\n\nCandor records an event when a condition's status or reason changes. The event has the same reason and message as the\n" +
 		"condition. No event is recorded for a Finding's first outcome or for a change to or from OutOfPolicy.\n\n" +
-		"For BudgetExhausted, LLMPaused and ReceiverFull, the event reason is the condition type. Fleet Management resources\n" +
-		"have additional events, which are listed above. The Exploited event on Findings and the OperatingPolicy lists vulnerabilities\n" +
+		"For BudgetExhausted, LLMPaused and ReceiverFull, the event reason is the condition type. Additional events for Fleet Management\n" +
+		"resources are listed above. The Exploited event, recorded on Findings and the OperatingPolicy, lists vulnerabilities\n" +
 		"that were added to the KEV catalog.\n", nil
 }
 

@@ -1,6 +1,6 @@
 # The purpose of each of the manager's permissions, in the form "<API group>/<resource> <verbs>: <purpose>". If two roles have the same
 # permission, the role name precedes the API group.
-/pods get: Find the workload that owns a Pod named in a report. Metadata only.
+/pods get: Find the workload that owns a Pod referenced in a report. Metadata only.
 /replicationcontrollers get: Check whether a Finding's workload still exists. Metadata only.
 apps/deployments get: Check whether a Finding's workload still exists. Metadata only.
 apps/daemonsets get: Check whether a Finding's workload still exists. Metadata only.
@@ -30,10 +30,10 @@ coordination.k8s.io/leases create: Create the leader election lease.
 coordination.k8s.io/leases get,update: Acquire, renew and release the leader election lease.
 /events create,patch: Record which replica became the leader.
 /secrets get,update: Store the webhook certificate.
-admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Inject the CA for the webhook certificate.
+admissionregistration.k8s.io/validatingwebhookconfigurations get,update: Inject the CA bundle into the webhook configuration.
 authentication.k8s.io/tokenreviews create: Authenticate clients of the metrics endpoint.
 metrics-auth-role authorization.k8s.io/subjectaccessreviews create: Authorize clients of the metrics endpoint.
-authorization.k8s.io/subjectaccessreviews create: Check the permissions of users who create a discovery resource if --enforce-cross-namespace-discovery-authz is set.
+authorization.k8s.io/subjectaccessreviews create: If --enforce-cross-namespace-discovery-authz is set, check the permissions of users who create discovery resources.
 /namespaces get: Identify the cluster by the UID of the kube-system namespace.
 /namespaces get,list,watch: Match namespace labels against TenantPolicies.
 fleetmanagement.grafana.com/pipelines create,delete,get,list,patch,watch: Read Pipelines, set finalizers, and update mirrors. Create and delete Pipelines for a PipelineDiscovery.
@@ -47,6 +47,6 @@ fleetmanagement.grafana.com/pipelinediscoveries/status update: Report the status
 fleetmanagement.grafana.com/collectordiscoveries get,list,watch: Determine which collectors to import.
 fleetmanagement.grafana.com/collectordiscoveries/status update: Report the status.
 fleetmanagement.grafana.com/externalattributesyncs get,list,watch: Determine which sources to fetch attributes from. Reading a source's Secret requires a Role in the Secret's namespace.
-fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status and store the fetched attributes.
+fleetmanagement.grafana.com/externalattributesyncs/status update: Update the status and store the fetched attributes.
 fleetmanagement.grafana.com/tenantpolicies get,list,watch: Determine each tenant's limits.
 fleetmanagement.grafana.com/tenantpolicies/status update: Report the status.

@@ -59,7 +59,7 @@ func (*httpsServer) NeedLeaderElection() bool { return false }
 func (s *httpsServer) Start(ctx context.Context) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", ":"+strconv.Itoa(s.port))
 	if err != nil {
-		return fmt.Errorf("--%s=%d: cannot listen: %w", s.portFlag, s.port, err)
+		return fmt.Errorf("--%s=%d: cannot listen on the port: %w", s.portFlag, s.port, err)
 	}
 	return s.serve(ctx, listener)
 }

@@ -46,9 +46,9 @@ var keySources = map[candorv1alpha1.ModelProvider]struct{ file, variable string 
 }
 
 func (o *ModelOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.Provider, "llm-provider", "", "LLM API to use if the OperatingPolicy does not set a model: anthropic or openai.")
-	fs.StringVar(&o.Model, "llm-model", "", "Name of the model for --llm-provider.")
-	fs.StringVar(&o.BaseURL, "llm-base-url", "", "URL of the API for --llm-provider. For openai, the URL usually ends with /v1. Defaults to the provider's public API.")
+	fs.StringVar(&o.Provider, "llm-provider", "", "LLM provider (anthropic or openai) to use if the OperatingPolicy does not specify a model.")
+	fs.StringVar(&o.Model, "llm-model", "", "Name of the model to use with --llm-provider.")
+	fs.StringVar(&o.BaseURL, "llm-base-url", "", "Base URL of the LLM API selected by --llm-provider. For openai, the URL usually ends with /v1. Defaults to the provider's public API.")
 	fs.StringVar(&o.KeyFolder, "llm-key-folder", "/etc/candor/llm", "Directory containing the anthropic-api-key and openai-api-key files. If a file is missing, the ANTHROPIC_API_KEY or OPENAI_API_KEY environment variable is used.")
 	fs.StringVar(&o.CABundle, "llm-ca-bundle", "", "PEM file with additional CA certificates for LLM providers.")
 	fs.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Comma-separated list of link-local or reserved networks that LLM requests can be sent to.")

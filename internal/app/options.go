@@ -123,7 +123,7 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 		return options, explain(fs, err)
 	}
 	if fs.NArg() > 0 {
-		return options, fmt.Errorf("unexpected argument %q: flags have the form --name=value", fs.Arg(0))
+		return options, fmt.Errorf("unexpected argument %q: specify flags as --name=value", fs.Arg(0))
 	}
 	return options, options.Validate()
 }
@@ -135,10 +135,10 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.DurationVar(&o.LeaseDuration, "leader-election-lease-duration", 137*time.Second, "How long standby replicas wait before acquiring a lease that has not been renewed.")
 	fs.DurationVar(&o.RenewDeadline, "leader-election-renew-deadline", 107*time.Second, "How long the leader tries to renew its lease before it exits.")
 	fs.DurationVar(&o.RetryPeriod, "leader-election-retry-period", 26*time.Second, "Time between attempts to acquire or renew the lease.")
-	fs.StringVar(&o.MetricsBindAddress, "metrics-bind-address", "0", "Address of the metrics endpoint, for example :8443. 0 disables the endpoint.")
+	fs.StringVar(&o.MetricsBindAddress, "metrics-bind-address", "0", "Address of the metrics endpoint, for example :8443. Set to 0 to disable the endpoint.")
 	fs.BoolVar(&o.MetricsSecure, "metrics-secure", true, "Serve metrics over HTTPS to clients with permission to get /metrics. If false, any client can read metrics over HTTP.")
 	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the /healthz and /readyz probes are served. 0 disables the probes.")
-	fs.StringVar(&o.PprofBindAddress, "pprof-bind-address", "0", "Address on which pprof profiles are served at /debug/pprof, for example 127.0.0.1:6060. Clients are not authenticated. 0 disables profiling.")
+	fs.StringVar(&o.PprofBindAddress, "pprof-bind-address", "0", "Address on which pprof profiles are served at /debug/pprof, for example 127.0.0.1:6060. Clients are not authenticated. Set to 0 to disable profiling.")
 	fs.IntVar(&o.WebhookPort, "webhook-port", 9443, "Port for the admission webhooks.")
 	fs.StringVar(&o.WebhookCertPath, "webhook-cert-path", "", "Directory containing the admission webhook certificate. Defaults to the certificate directory mounted by OLM, if present.")
 	fs.StringVar(&o.WebhookCertName, "webhook-cert-name", "tls.crt", "File name of the certificate in --webhook-cert-path.")
@@ -151,7 +151,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
 	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Serve HTTP/2 on the metrics port.")
 	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before it becomes Stale, from 0 to 24h.")
-	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. 0 keeps them forever.")
+	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. Set to 0 to keep Findings indefinitely.")
 	o.Models.addFlags(fs)
 	o.ExploitData.addFlags(fs)
 	o.Notify.addFlags(fs)
@@ -266,7 +266,7 @@ func (o *Options) Validate() error {
 	}
 	if o.RetryPeriod <= 0 || float64(o.RenewDeadline) <= leaderelection.JitterFactor*float64(o.RetryPeriod) {
 		bad("leader-election-retry-period", o.RetryPeriod, fmt.Sprintf(
-			"must be positive, and shorter than --leader-election-renew-deadline=%s divided by %.1f", o.RenewDeadline, leaderelection.JitterFactor))
+			"must be greater than 0 and less than --leader-election-renew-deadline=%s divided by %.1f", o.RenewDeadline, leaderelection.JitterFactor))
 	}
 	if o.LeaderElect && o.leaseNamespace() == "" {
 		bad("leader-elect", true, "outside a cluster, set --leader-election-namespace to the namespace of the lease")

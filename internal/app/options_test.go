@@ -128,7 +128,7 @@ func TestFlagErrorsContainTheNameValueAndHelp(t *testing.T) {
 		},
 		"an unknown flag":                {nil, []string{"--evidence-grase=2h"}, `flag provided but not defined: -evidence-grase; use --help to list all flags`},
 		"a flag without a value":         {nil, []string{"--webhook-port"}, `flag needs an argument: -webhook-port; use --help to list all flags`},
-		"an argument that is not a flag": {nil, []string{"--leader-elect", "false"}, `unexpected argument "false": flags have the form --name=value`},
+		"an argument that is not a flag": {nil, []string{"--leader-elect", "false"}, `unexpected argument "false": specify flags as --name=value`},
 		"an invalid variable": {
 			map[string]string{"CANDOR_WEBHOOK_PORT": "https"}, nil, `environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port for the admission webhooks.`,
 		},
@@ -174,7 +174,7 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 	}
 	retry := func(retry, renew string) string {
 		return "--leader-election-retry-period=" + retry +
-			": must be positive, and shorter than --leader-election-renew-deadline=" + renew + " divided by 1.2"
+			": must be greater than 0 and less than --leader-election-renew-deadline=" + renew + " divided by 1.2"
 	}
 	for name, test := range map[string]struct {
 		args []string

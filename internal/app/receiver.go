@@ -40,7 +40,7 @@ type ReceiverOptions struct {
 }
 
 func (o *ReceiverOptions) addFlags(fs *flag.FlagSet) {
-	fs.IntVar(&o.Port, flagReceiverPort, 0, "HTTPS port for the signal receiver, for example 9444. 0 disables the receiver.")
+	fs.IntVar(&o.Port, flagReceiverPort, 0, "HTTPS port for the signal receiver, for example 9444. Set to 0 to disable the receiver.")
 	fs.StringVar(&o.CertPath, flagReceiverCertificate, "", "Directory containing tls.crt and tls.key for the signal receiver. By default, the receiver uses the admission webhook certificate.")
 }
 

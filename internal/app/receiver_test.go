@@ -171,7 +171,7 @@ func TestAPortInUseIsReportedWithItsFlag(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	defer listener.Close()
 	port := listener.Addr().(*net.TCPAddr).Port
-	g.Expect(newReceiverServer(port).Start(t.Context())).To(MatchError(HavePrefix(fmt.Sprintf("--signal-receiver-port=%d: cannot listen: ", port))))
+	g.Expect(newReceiverServer(port).Start(t.Context())).To(MatchError(HavePrefix(fmt.Sprintf("--signal-receiver-port=%d: cannot listen on the port: ", port))))
 }
 
 func TestOneClientCannotBlockTheReceiverForOthers(t *testing.T) {

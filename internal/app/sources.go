@@ -30,10 +30,10 @@ type SourceOptions struct {
 
 func (o *SourceOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.AllowCIDRs, "external-source-allow-cidrs", "", "Comma-separated list of private networks that ExternalAttributeSyncs can connect to, for example 10.20.0.0/16. By default, only public addresses are allowed.")
-	fs.StringVar(&o.DenyCIDRs, "external-source-deny-cidrs", "", "Comma-separated list of networks that ExternalAttributeSyncs cannot connect to. Takes precedence over --external-source-allow-cidrs.")
+	fs.StringVar(&o.DenyCIDRs, "external-source-deny-cidrs", "", "Comma-separated list of networks that ExternalAttributeSyncs are not allowed to connect to. Takes precedence over --external-source-allow-cidrs.")
 	fs.StringVar(&o.SecretSelector, flagSourceSelector, "", "Label selector for the Secrets that ExternalAttributeSyncs can use, for example fleetmanagement.grafana.com/external-source=true. If empty, all Secrets are allowed.")
-	fs.Float64Var(&o.TargetRate, "controller-sync-target-rate", 0, "Maximum number of fetches per second from one HTTP server or database, across all ExternalAttributeSyncs. 0 means no limit.")
-	fs.IntVar(&o.TargetBurst, "controller-sync-target-burst", 4, "Maximum burst of fetches from one HTTP server or database. The minimum is 1.")
+	fs.Float64Var(&o.TargetRate, "controller-sync-target-rate", 0, "Maximum number of fetches per second from each HTTP server or database, across all ExternalAttributeSyncs. 0 means no limit.")
+	fs.IntVar(&o.TargetBurst, "controller-sync-target-burst", 4, "Maximum burst size for fetches from each HTTP server or database. The minimum is 1.")
 }
 
 func (o *SourceOptions) validate() error {

@@ -211,7 +211,7 @@ func Roots(bundle []byte) (*x509.CertPool, error) {
 	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
 		count++
 		if block.Type != "CERTIFICATE" {
-			return nil, fmt.Errorf("block %d is a %.40q: remove everything except certificates", count, block.Type)
+			return nil, fmt.Errorf("PEM block %d is of type %.40q: remove everything except certificates", count, block.Type)
 		}
 		certificate, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {

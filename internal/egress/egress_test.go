@@ -114,7 +114,7 @@ func TestInvalidCABundlesAreRejected(t *testing.T) {
 		"damaged first certificate":       {damaged + valid, "1 of 2 PEM blocks"},
 		"truncated second certificate":    {valid + valid[:len(valid)/2], "1 of 2 PEM blocks"},
 		"a PEM block without certificate": {valid + invalid, "certificate 2 is not valid: "},
-		"a private key":                   {valid + key, `block 2 is a "PRIVATE KEY"`},
+		"a private key":                   {valid + key, `block 2 is of type "PRIVATE KEY"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := NewClient(Options{Guard: administrator(t, netguard.Options{}), CABundle: []byte(test.bundle), MaxBody: maxBody})

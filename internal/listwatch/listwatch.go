@@ -119,7 +119,7 @@ func (s *Source) list(d *jsontext.Decoder) (*metainternalversion.List, error) {
 		}
 	})
 	if err == nil && !complete {
-		err = errors.New("the response has no items") // treating this as an empty list would clear the cache
+		err = errors.New("the response has no items field") // treating this as an empty list would clear the cache
 	}
 	return list, err
 }

@@ -129,7 +129,7 @@ func TestInvalidListsAreErrors(t *testing.T) {
 	for name, test := range map[string]struct{ body, want string }{
 		"truncated response":              {complete[:len(complete)-20], "reading a list of things"},
 		"string instead of an object":     {fmt.Sprintf(listHead, "", `"a"`), `expected an object at "/items/0", got string`},
-		"another kind":                    {`{"kind":"Status","metadata":{}}`, "the response has no items"},
+		"another kind":                    {`{"kind":"Status","metadata":{}}`, "the response has no items field"},
 		"object instead of a list":        {`{"items":{}}`, "reading a list of things"},
 		"error of the transform function": {complete, "transform failed"},
 	} {

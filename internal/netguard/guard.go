@@ -91,7 +91,7 @@ func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 	}
 	for _, denied := range g.deny {
 		if denied.Contains(target) || denied.Contains(addr) {
-			return fmt.Errorf("%w: %s is in %s, which is denied by configuration: use another address", ErrDisallowed, host, denied)
+			return fmt.Errorf("%w: %s is in %s, which is on the deny list: use another address", ErrDisallowed, host, denied)
 		}
 	}
 	network, isBlocked := findBlocked(target)

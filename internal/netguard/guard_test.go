@@ -184,7 +184,7 @@ func TestErrorsContainTheAddressTheRuleAndASolution(t *testing.T) {
 		"without a setting":     {Tenant, "", "10.1.2.3", "destination not allowed: 10.1.2.3 is in 10.0.0.0/8 (private): use another address"},
 		"cloud metadata":        {Administrator, setting, "169.254.169.254", "destination not allowed: 169.254.169.254 is in 169.254.169.254/32 (cloud metadata): use another address"},
 		"embedded IPv4 address": {Administrator, "", "64:ff9b::a9fe:101", "destination not allowed: 64:ff9b::a9fe:101 (169.254.1.1) is in 169.254.0.0/16 (link-local): use another address"},
-		"denied network":        {Administrator, setting, "10.96.0.1", "destination not allowed: 10.96.0.1 is in 10.96.0.0/12, which is denied by configuration: use another address"},
+		"denied network":        {Administrator, setting, "10.96.0.1", "destination not allowed: 10.96.0.1 is in 10.96.0.0/12, which is on the deny list: use another address"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			guard := guard(t, test.profile, Options{Setting: test.setting, Deny: []string{"10.96.0.0/12"}})

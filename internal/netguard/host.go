@@ -78,7 +78,7 @@ func checkName(name string) error {
 	labels := strings.Split(name, ".")
 	for _, label := range labels {
 		if label == "" || len(label) > 63 {
-			return errors.New("has an empty label or a label with more than 63 characters")
+			return errors.New("has an empty label or a label longer than 63 characters")
 		}
 	}
 	for _, r := range name {

@@ -121,7 +121,7 @@ func getFinding(ctx context.Context, c client.Client, namespace, name string) (*
 	var f candorv1alpha1.Finding
 	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &f)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("namespace %s has no Finding %s. To search all namespaces, run: kubectl get findings -A", namespace, name)
+		return nil, fmt.Errorf("namespace %s has no Finding named %s. To search all namespaces, run: kubectl get findings -A", namespace, name)
 	}
 	return &f, withHint(err)
 }

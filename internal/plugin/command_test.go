@@ -94,7 +94,7 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 
 	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no +No SignalPolicy in this namespace defines a notification sink\.`)))
 	g.Expect(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev")).To(ContainSubstring("you do not have permission to read Events, Suppressions, the OperatingPolicy."))
-	g.Expect(run("why", "web")).To(Equal("error: namespace default has no Finding web. To search all namespaces, run: kubectl get findings -A"))
+	g.Expect(run("why", "web")).To(Equal("error: namespace default has no Finding named web. To search all namespaces, run: kubectl get findings -A"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
 
 	suppress := []string{"suppress", "web", "-n=team-a", "--reason=accepted", "--until=90d"}

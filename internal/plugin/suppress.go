@@ -27,7 +27,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	var reason, category, until, dryRun string
 	cmd := &cobra.Command{
 		Use: "suppress FINDING --reason=REASON", Short: "Suppress a Finding until its content changes", Args: cobra.ExactArgs(1), ValidArgsFunction: o.completeFinding,
-		Long: "Create a Suppression for a Finding's current content. The Suppression ends when the content changes, for example because of a new vulnerability.",
+		Long: "Create a Suppression for a Finding's current content. The Suppression stops applying when the content changes, for example when a new vulnerability is found.",
 		Example: "  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='Only reachable from the test network' --until=2027-03-31\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -77,7 +77,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	flags.StringVar(&reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
 	flags.StringVar(&until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration in days, such as 90d. If unset, only the OperatingPolicy's maximum age applies.")
 	flags.StringVar(&category, "category", "", "Triage result: "+strings.Join(categories, ", "))
-	flags.StringVar(&dryRun, "dry-run", "none", "Must be none, client or server. With client, the Suppression is not sent to the API server. With server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
+	flags.StringVar(&dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")
 	_ = cmd.RegisterFlagCompletionFunc("category", cobra.FixedCompletions(categories, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))

@@ -187,7 +187,7 @@ func describeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy)
 	available := meta.FindStatusCondition(operatingPolicy.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable)
 	switch {
 	case operatingPolicy.Spec.ExploitData == nil || operatingPolicy.Spec.ExploitData.KEV == nil:
-		return "The OperatingPolicy has no source in spec.exploitData.kev."
+		return "The OperatingPolicy does not set spec.exploitData.kev."
 	case available == nil:
 		return "Candor has not read the exploit data yet."
 	case available.Status != metav1.ConditionTrue:
@@ -210,7 +210,7 @@ func (h *History) notified() []Step {
 		}
 	}
 	if len(steps) == 0 && h.Policies == nil {
-		return []Step{{"Notified", unknown, "This namespace has no SignalPolicy that you can read."}}
+		return []Step{{"Notified", unknown, "There are no SignalPolicies in this namespace, or you do not have permission to list them."}}
 	}
 	if len(steps) == 0 {
 		return []Step{{"Notified", no, "No SignalPolicy in this namespace defines a notification sink."}}
@@ -301,7 +301,7 @@ func (h *History) due(now time.Time) Step {
 	case meta.IsStatusConditionTrue(h.Finding.Status.Conditions, candorv1alpha1.ConditionSuppressed):
 		return Step{"Due", no, "Suppressed Findings have no deadline."}
 	default:
-		return Step{"Due", no, fmt.Sprintf("No SignalPolicy that selects this Finding has a deadline for severity %s in spec.deadlines.", h.Finding.Status.Severity)}
+		return Step{"Due", no, fmt.Sprintf("No SignalPolicy that selects this Finding sets a deadline for severity %s in spec.deadlines.", h.Finding.Status.Severity)}
 	}
 }
 

@@ -49,7 +49,7 @@ func TestEachStepHasAReason(t *testing.T) {
 		"exploited": {changes: []change{exploited(xz)}, want: Step{"Exploited", yes, xz + ", in the KEV catalog since 2026-11-30."}},
 		"without exploit data": {
 			history: History{OperatingPolicy: &candorv1alpha1.OperatingPolicy{}},
-			want:    Step{"Exploited", unknown, "The OperatingPolicy has no source in spec.exploitData.kev."},
+			want:    Step{"Exploited", unknown, "The OperatingPolicy does not set spec.exploitData.kev."},
 		},
 		"before the first download": {
 			history: History{OperatingPolicy: operatingPolicy()}, want: Step{"Exploited", unknown, "Candor has not read the exploit data yet."},
@@ -62,7 +62,7 @@ func TestEachStepHasAReason(t *testing.T) {
 			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
 			want:    Step{"Exploited", no, "No known exploits."},
 		},
-		"without a readable policy": {want: Step{"Notified", unknown, "This namespace has no SignalPolicy that you can read."}},
+		"without a readable policy": {want: Step{"Notified", unknown, "There are no SignalPolicies in this namespace, or you do not have permission to list them."}},
 		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, want: Step{"Notified", no, "No SignalPolicy in this namespace defines a notification sink."}},
 		"without a model":           {want: Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}},
 		"with an exhausted budget": {
@@ -76,7 +76,7 @@ func TestEachStepHasAReason(t *testing.T) {
 		},
 		"due":               {changes: []change{due(3)}, want: Step{"Due", "in 3d", "The deadline is 2026-12-04 12:00 UTC."}},
 		"overdue":           {changes: []change{due(-3)}, want: Step{"Due", "3d ago", "The deadline is 2026-11-28 12:00 UTC."}},
-		"without deadline":  {want: Step{"Due", no, "No SignalPolicy that selects this Finding has a deadline for severity HIGH in spec.deadlines."}},
+		"without deadline":  {want: Step{"Due", no, "No SignalPolicy that selects this Finding sets a deadline for severity HIGH in spec.deadlines."}},
 		"with recent event": {history: History{Events: []corev1.Event{{Reason: "Recurred", Message: "Detected\nagain", LastTimestamp: daysFromNoon(-1)}}}, want: Step{"Event", "24h ago", "Recurred: Detected again"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -82,7 +82,7 @@ type Entry struct {
 const (
 	// DropMalformed means that a field is missing or has an invalid value.
 	DropMalformed = "malformed"
-	// DropNoResourceName means that the report does not name a resource.
+	// DropNoResourceName means that the report does not specify a resource name.
 	DropNoResourceName = "no_resource_name"
 	// DropScanJob means that the report refers to one of the scanner's own Jobs.
 	DropScanJob = "scan_job"

@@ -21,7 +21,7 @@ const (
 	keyFile  = "tls.key"
 )
 
-var errNoCertificate = errors.New("the webhooks have no certificate yet")
+var errNoCertificate = errors.New("the webhook certificate is not available yet")
 
 // Certificate holds the webhook server's certificate and the most recent error from loading or renewing it.
 type Certificate struct {

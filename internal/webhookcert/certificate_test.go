@@ -53,9 +53,9 @@ func validUntil(notAfter time.Time) *tls.Certificate {
 func TestCheckReportsCertificateProblems(t *testing.T) {
 	g := NewWithT(t)
 	c, _, clock := newCertificate()
-	g.Expect(c.Check(nil)).To(MatchError(ContainSubstring("no certificate")))
+	g.Expect(c.Check(nil)).To(MatchError(ContainSubstring("certificate is not available")))
 	_, err := c.Get(nil)
-	g.Expect(err).To(MatchError(ContainSubstring("no certificate")))
+	g.Expect(err).To(MatchError(ContainSubstring("certificate is not available")))
 
 	c.setError(errors.New("the file is damaged"))
 	g.Expect(c.Check(nil)).To(MatchError("the file is damaged"))

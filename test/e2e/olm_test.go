@@ -76,7 +76,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		Expect(cluster.Create(ctx, builder.Policy(namespace, "default", []string{"trivy"}))).To(Succeed())
 		kubectl(ctx, "-n", namespace, "wait", "--for=condition=ProviderAvailable=false", "signalpolicy/default", "--timeout=1m")
 		Expect(kubectl(ctx, "-n", namespace, "get", "signalpolicy", "default", "-o", "jsonpath={.status.conditions}")).To(
-			ContainSubstring("install Trivy Operator"))
+			ContainSubstring("install Aqua Security's Trivy Operator"))
 		Expect(kubectl(ctx, "get", "subscriptions.operators.coreos.com", "-A", "-o", "name")).NotTo(ContainSubstring("trivy"))
 		pod = managerPod(ctx).UID
 	})

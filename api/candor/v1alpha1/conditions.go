@@ -7,7 +7,7 @@ package v1alpha1
 // LLMPaused, Expired, Suppressed and Overdue.
 const (
 	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the entire spec. On an Explanation, it
-	// is True when the LLM has returned at least one hypothesis. On a sink, it is True when all due notifications have been delivered.
+	// is True when the LLM has returned at least one hypothesis. On a sink, it is True when no notifications are awaiting delivery.
 	ConditionReady = "Ready"
 	// ConditionProviderAvailable is True when Candor is watching reports from all selected providers. Used on SignalPolicy.
 	ConditionProviderAvailable = "ProviderAvailable"
@@ -22,13 +22,14 @@ const (
 	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect. The condition is absent otherwise. Used on
 	// SignalPolicy and OperatingPolicy.
 	ConditionFieldsWithoutEffect = "FieldsWithoutEffect"
-	// ConditionBudgetExhausted is True when an exhausted budget is delaying explanations. Used on SignalPolicy and OperatingPolicy.
+	// ConditionBudgetExhausted is True when explanations are delayed because a budget is exhausted. Used on SignalPolicy and
+	// OperatingPolicy.
 	ConditionBudgetExhausted = "BudgetExhausted"
 	// ConditionLLMPaused is True while requests to the LLM provider are paused because earlier requests failed. The condition is absent
 	// otherwise. Used on OperatingPolicy.
 	ConditionLLMPaused = "LLMPaused"
 	// ConditionExploitDataAvailable is True when Candor has current data from all sources in spec.exploitData. The condition is absent if
-	// no source is set. Used on OperatingPolicy.
+	// no sources are configured. Used on OperatingPolicy.
 	ConditionExploitDataAvailable = "ExploitDataAvailable"
 	// ConditionExpired is True when the Suppression has expired. Used on Suppression.
 	ConditionExpired = "Expired"
@@ -70,7 +71,7 @@ const (
 	ReasonAvailable = "Available"
 )
 
-// Reasons for the Ready condition of a Suppression, in addition to Active. The condition is True for each of these reasons.
+// Reasons for the Ready condition of a Suppression, in addition to Active. The condition remains True in these cases.
 const (
 	// ReasonNoMatch means that the Suppression does not match any Findings.
 	ReasonNoMatch = "NoMatch"
@@ -80,7 +81,7 @@ const (
 
 // Reasons for the Notifying condition of a SignalPolicy, and for the Ready condition of its sinks.
 const (
-	// ReasonDelivering means that all due notifications have been delivered.
+	// ReasonDelivering means that no notifications are awaiting delivery.
 	ReasonDelivering = "Delivering"
 	// ReasonSummaryPending means that Candor will send a summary when the first scan of the namespace has finished.
 	ReasonSummaryPending = "SummaryPending"
@@ -111,19 +112,18 @@ const (
 // +kubebuilder:validation:MaxLength=64
 type Outcome string
 
-// Outcomes of a Finding. Each outcome is also a reason for the Verified condition.
+// Outcomes of a Finding. Each outcome is also used as a reason for the Verified condition.
 const (
 	// OutcomeStillPresent means that the latest report contains the problem.
 	OutcomeStillPresent Outcome = "StillPresent"
-	// OutcomeRecurred means that the problem returned after it had been resolved or after its workload had been deleted.
+	// OutcomeRecurred means that the problem reappeared after it was resolved or its workload was deleted.
 	OutcomeRecurred Outcome = "Recurred"
-	// OutcomeResolved means that a later report no longer contains the problem.
+	// OutcomeResolved means that the latest report no longer contains the problem.
 	OutcomeResolved Outcome = "Resolved"
 	// OutcomeWorkloadGone means that the workload was deleted.
 	OutcomeWorkloadGone Outcome = "WorkloadGone"
-	// OutcomeStale means that no valid report arrived within --evidence-grace. For the webhook provider, this outcome means that the
-	// signal was not
-	// repeated within spec.webhookReceiver.staleAfterHours.
+	// OutcomeStale means that no valid report was received within the --evidence-grace period. For the webhook provider, this outcome means
+	// that the signal was not sent again within spec.webhookReceiver.staleAfterHours.
 	OutcomeStale Outcome = "Stale"
 	// OutcomeOutOfPolicy means that the problem is no longer selected by any SignalPolicy.
 	OutcomeOutOfPolicy Outcome = "OutOfPolicy"
@@ -137,8 +137,8 @@ const (
 
 // Reasons for the Suppressed condition of a Finding.
 const (
-	// ReasonSuppressed means that Suppressions match the Finding or all of its entries. Suppressed is also a reason for the
-	// Explained condition.
+	// ReasonSuppressed means that a Suppression matches the whole Finding, or all of the Finding's entries are suppressed. Suppressed is
+	// also a reason for the Explained condition.
 	ReasonSuppressed = "Suppressed"
 	// ReasonNotSuppressed means that no Suppression has ever matched the whole Finding.
 	ReasonNotSuppressed = "NotSuppressed"
@@ -148,8 +148,8 @@ const (
 
 // Reasons for the Explained condition of a Finding, in addition to Suppressed and Failed.
 const (
-	// ReasonExplained means that an LLM explained the Finding's current content. Explained is also the reason for the Ready condition of a
-	// successful Explanation.
+	// ReasonExplained means that the LLM has explained the Finding's current content. Explained is also the reason for the Ready condition
+	// of a successful Explanation.
 	ReasonExplained = "Explained"
 	// ReasonPending means that the LLM has not responded yet. To find out why, check the status of the Explanation and the policies.
 	ReasonPending = "Pending"
@@ -161,7 +161,7 @@ const (
 
 // Reasons for the Ready condition of an Explanation, in addition to Pending, Explained and Failed.
 const (
-	// ReasonInProgress means that a request was sent and the response has not arrived yet.
+	// ReasonInProgress means that Candor has sent a request to the LLM provider and is waiting for the response.
 	ReasonInProgress = "InProgress"
 )
 
@@ -173,11 +173,11 @@ const (
 	ReasonQuotaExhausted = "QuotaExhausted"
 	// ReasonAuthFailed means that the LLM provider rejected the API key.
 	ReasonAuthFailed = "AuthFailed"
-	// ReasonModelNotFound means that the LLM provider does not offer the model.
+	// ReasonModelNotFound means that the configured model is not available from the LLM provider.
 	ReasonModelNotFound = "ModelNotFound"
 	// ReasonUnavailable means that the LLM provider is overloaded or returned an internal error.
 	ReasonUnavailable = "Unavailable"
-	// ReasonTimeout means that the response did not arrive within spec.model.timeoutSeconds.
+	// ReasonTimeout means that the LLM provider did not respond within spec.model.timeoutSeconds.
 	ReasonTimeout = "Timeout"
 	// ReasonUnreachable means that the connection to the LLM endpoint failed, or its address is blocked.
 	ReasonUnreachable = "Unreachable"
@@ -185,9 +185,9 @@ const (
 
 // Reasons for the Overdue condition of a Finding.
 const (
-	// ReasonOnTime means that more than a fifth of the allowed time remains before the deadline.
+	// ReasonOnTime means that more than 20% of the time allowed for remediation remains.
 	ReasonOnTime = "OnTime"
-	// ReasonDueSoon means that less than a fifth of the allowed time remains before the deadline.
+	// ReasonDueSoon means that less than 20% of the time allowed for remediation remains.
 	ReasonDueSoon = "DueSoon"
 	// ReasonOverdue means that the deadline has passed.
 	ReasonOverdue = "Overdue"
@@ -197,8 +197,8 @@ const (
 const (
 	// ReasonCurrent means that the data from all sources is current.
 	ReasonCurrent = "Current"
-	// ReasonOutdated means that the KEV catalog is older than 30 days, or the EPSS scores are older than 7 days. Findings still show
-	// exploits from the outdated data, but newer exploits are missing.
+	// ReasonOutdated means that the KEV catalog is more than 30 days old, or the EPSS scores are more than 7 days old. Candor continues to
+	// use the outdated data, so Findings may not show recent exploits.
 	ReasonOutdated = "Outdated"
 	// ReasonDownloadFailed means that a source could not be read. Candor retries the download and uses the previous data in the meantime.
 	ReasonDownloadFailed = "DownloadFailed"
@@ -210,7 +210,7 @@ const (
 const (
 	// ReasonLimitReached means that explanations are delayed until the budget resets.
 	ReasonLimitReached = "LimitReached"
-	// ReasonWithinBudget means that no budget is delaying explanations.
+	// ReasonWithinBudget means that explanations are not being delayed by a budget limit.
 	ReasonWithinBudget = "WithinBudget"
 )
 

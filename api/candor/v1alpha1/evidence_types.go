@@ -149,8 +149,8 @@ type Evidence struct {
 	SuppressedBy []string `json:"suppressedBy,omitempty"`
 
 	// exploited lists up to 10 unsuppressed vulnerabilities that have known exploits. The most recent additions to the KEV catalog come
-	// first. An empty list does not guarantee that no exploits exist. To check whether Candor has current data, see the OperatingPolicy's
-	// ExploitDataAvailable condition.
+	// first. An empty list does not guarantee that no exploits exist. To check whether the exploit data is up to date, see the
+	// OperatingPolicy's ExploitDataAvailable condition.
 	// +optional
 	// +listType=map
 	// +listMapKey=id

@@ -103,7 +103,7 @@ type ExplanationStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// hypotheses are the likely causes according to the LLM, most likely first.
+	// hypotheses lists the possible causes that the LLM suggested, most likely first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Hypotheses"
 	// +optional
 	// +listType=atomic
@@ -137,8 +137,8 @@ type ExplanationStatus struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// attempts are the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was not
-	// billed.
+	// attempts lists the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was
+	// not billed.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -174,7 +174,7 @@ type Explanation struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the immutable request to the LLM.
+	// spec describes the LLM request. It is immutable.
 	// +required
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec is immutable"
 	Spec ExplanationSpec `json:"spec,omitzero"`

@@ -15,7 +15,7 @@ const AnnotationSignalTime = "candor.dev/signal-time"
 // Source identifies the resource that has the problem and the report that describes it.
 // +kubebuilder:validation:XValidation:rule="self.provider == oldSelf.provider && self.kind == oldSelf.kind && self.name == oldSelf.name && has(self.container) == has(oldSelf.container) && (!has(self.container) || self.container == oldSelf.container)",message="provider, kind, name and container are immutable"
 type Source struct {
-	// provider is the name that SignalPolicies use for the type of report, such as trivy.
+	// provider identifies the type of report, such as trivy. SignalPolicies select reports by provider.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
@@ -33,7 +33,7 @@ type Source struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// container is the name of the container, if the report is about a single container.
+	// container is the name of the container, if the report applies to a single container.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Container string `json:"container,omitempty"`
@@ -52,7 +52,7 @@ type Source struct {
 
 // FindingSpec describes a problem as it was last reported.
 type FindingSpec struct {
-	// source identifies the resource that has the problem.
+	// source identifies the affected resource.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Source"
 	// +required
 	Source Source `json:"source,omitzero"`
@@ -179,7 +179,7 @@ type FindingStatus struct {
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
 	// deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. It is reset when the problem
-	// recurs, and is pushed back by any time the Finding spends suppressed.
+	// recurs, and is postponed by the amount of time that the Finding was suppressed.
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 
@@ -199,7 +199,8 @@ type FindingStatus struct {
 	// +optional
 	LastChangeTime metav1.Time `json:"lastChangeTime,omitzero"`
 
-	// fingerprint identifies the Finding's current content. To suppress this content, copy the fingerprint to a Suppression.
+	// fingerprint identifies the Finding's current content. To suppress the Finding until its content changes, copy this value to
+	// spec.fingerprint in a Suppression.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Fingerprint"
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -211,7 +212,7 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	EnrichedFingerprint string `json:"enrichedFingerprint,omitempty"`
 
-	// hypotheses are the likely causes according to an LLM, most likely first.
+	// hypotheses lists the possible causes that the LLM suggested, most likely first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Hypotheses"
 	// +optional
 	// +listType=atomic
@@ -222,8 +223,8 @@ type FindingStatus struct {
 	// +optional
 	Explanation *FindingExplanation `json:"explanation,omitempty"`
 
-	// previousState is the state that the Finding had before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that
-	// the sink was last notified about this state.
+	// previousState is the state of the Finding before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the
+	// sink was last notified about this state.
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`
 
@@ -234,9 +235,9 @@ type FindingStatus struct {
 	NotifiedStates map[string]NotifiedState `json:"notifiedStates,omitempty"`
 }
 
-// Finding is a problem reported by a scanner or another tool. The problem can be in a workload's container or in another resource. A
-// Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make
-// to the spec.
+// Finding is a problem reported by a scanner or another tool. The problem can affect a container, a workload or another resource. A
+// Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients
+// make to the spec.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fnd,categories=candor

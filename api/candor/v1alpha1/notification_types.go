@@ -82,7 +82,8 @@ type Sink struct {
 	// +optional
 	SigningKeySecretRef *SecretKeyReference `json:"signingKeySecretRef,omitempty"`
 
-	// minSeverity is the minimum severity of the Findings that the sink is notified about. Defaults to the SignalPolicy's spec.minSeverity.
+	// minSeverity is the minimum severity a Finding must have to trigger a notification to this sink. Defaults to the SignalPolicy's
+	// spec.minSeverity.
 	// +optional
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
@@ -112,7 +113,7 @@ type SinkStatus struct {
 	// +optional
 	SummaryTime metav1.Time `json:"summaryTime,omitzero"`
 
-	// lastDigestTime is the time of the sink's most recent digest notification.
+	// lastDigestTime is the time when the most recent digest was sent to the sink.
 	// +optional
 	LastDigestTime metav1.Time `json:"lastDigestTime,omitzero"`
 

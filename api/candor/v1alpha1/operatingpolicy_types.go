@@ -71,7 +71,7 @@ type OperatingPolicySpec struct {
 	Mode Mode `json:"mode,omitempty"`
 
 	// model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
-	// is configured, Candor does not explain Findings.
+	// is configured, Candor does not generate explanations.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Model"
 	// +optional
 	Model *Model `json:"model,omitempty"`
@@ -92,7 +92,7 @@ type OperatingPolicySpec struct {
 	// +optional
 	Suppression *SuppressionLimits `json:"suppression,omitempty"`
 
-	// exploitData configures the sources of data about exploited vulnerabilities. If unset, Findings show no exploits or EPSS
+	// exploitData configures the sources of data about exploited vulnerabilities. If unset, Findings do not include exploit data or EPSS
 	// scores.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Exploit data"
 	// +optional
@@ -106,8 +106,8 @@ type OperatingPolicySpec struct {
 
 // ExploitData configures the sources of data about exploited vulnerabilities. Candor reads each source once a day.
 type ExploitData struct {
-	// kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include
-	// dateReleased, and each item in vulnerabilities must have cveID and dateAdded.
+	// kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include the
+	// dateReleased field, and each item in its vulnerabilities list must include cveID and dateAdded.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="KEV catalog"
 	// +optional
 	KEV *DataSource `json:"kev,omitempty"`
@@ -199,14 +199,14 @@ type Model struct {
 	// +kubebuilder:default=JSONSchema
 	StructuredOutput StructuredOutput `json:"structuredOutput,omitempty"`
 
-	// tokenLimitParameter selects the request parameter that carries maxOutputTokens: MaxCompletionTokens (max_completion_tokens) or
+	// tokenLimitParameter selects the request parameter used to send maxOutputTokens: MaxCompletionTokens (max_completion_tokens) or
 	// MaxTokens (max_tokens). Ollama and older servers require MaxTokens. Defaults to MaxCompletionTokens. This field has no effect for
 	// Anthropic.
 	// +optional
 	// +kubebuilder:default=MaxCompletionTokens
 	TokenLimitParameter TokenLimitParameter `json:"tokenLimitParameter,omitempty"`
 
-	// prices are the model's token prices. If unset, Candor does not calculate costs.
+	// prices specifies the model's token pricing. If unset, Candor does not calculate costs.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Prices"
 	// +optional
 	Prices *Prices `json:"prices,omitempty"`

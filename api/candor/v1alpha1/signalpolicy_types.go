@@ -5,7 +5,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// UnknownSeverity is the severity that Candor assumes for entries without a severity.
+// UnknownSeverity is the severity that Candor assumes for entries that do not have one.
 // +kubebuilder:validation:Enum=Ignore;LOW;MEDIUM;HIGH;CRITICAL
 type UnknownSeverity string
 
@@ -39,7 +39,8 @@ type SignalPolicySpec struct {
 	// +optional
 	ExploitedMinSeverity Severity `json:"exploitedMinSeverity,omitempty"`
 
-	// unknownSeverity is the severity that Candor assumes for entries without a severity. Defaults to Ignore, which excludes those entries.
+	// unknownSeverity is the severity that Candor assumes for entries that do not have one. Defaults to Ignore, which excludes those
+	// entries.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Unknown severity",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Ignore","urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	// +kubebuilder:default=Ignore
@@ -51,19 +52,20 @@ type SignalPolicySpec struct {
 	// +optional
 	IgnoreUnfixed bool `json:"ignoreUnfixed,omitempty"`
 
-	// deadlines defines how many days are allowed for resolving Findings of each severity. If several SignalPolicies select a Finding, the
+	// deadlines defines the number of days allowed to resolve Findings of each severity. If several SignalPolicies select a Finding, the
 	// earliest deadline applies.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Deadlines"
 	// +optional
 	Deadlines *Deadlines `json:"deadlines,omitempty"`
 
-	// explanations configures LLM explanations. Explanations require a model in the OperatingPolicy.
+	// explanations configures LLM explanations. Explanations are generated only if a model is configured.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Explanations"
 	// +optional
 	Explanations *ExplanationPolicy `json:"explanations,omitempty"`
 
-	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
-	// does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
+	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
+	// SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
+	// defaultNamespaceBudget.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM budget"
 	// +optional
 	Budget *Budget `json:"budget,omitempty"`
@@ -98,8 +100,8 @@ type SignalPolicySpec struct {
 	PullRequestBudget *PullRequestBudget `json:"pullRequestBudget,omitempty"`
 }
 
-// Deadlines defines how many days are allowed for resolving Findings of each severity. Days are counted from when the problem is detected
-// or recurs. Time during which a Finding is suppressed does not count.
+// Deadlines defines the number of days allowed to resolve Findings of each severity. Days are counted from when the problem is detected or
+// recurs. Time during which a Finding is suppressed does not count.
 type Deadlines struct {
 	// criticalDays is the deadline in days for Findings with severity CRITICAL. If unset, these Findings have no deadline.
 	// +optional
@@ -165,8 +167,8 @@ const (
 // ExplanationPolicy configures LLM explanations. If several SignalPolicies in a namespace select the same provider, the most restrictive
 // settings apply.
 type ExplanationPolicy struct {
-	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
-	// in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends requests to the LLM. In Audit mode, Candor records
+	// requests in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Active","urn:alm:descriptor:com.tectonic.ui:select:Audit","urn:alm:descriptor:com.tectonic.ui:select:Disabled"}
 	// +optional
 	// +kubebuilder:default=Active
@@ -233,7 +235,8 @@ type WebhookReceiver struct {
 	// +kubebuilder:validation:Maximum=100000
 	MaxFindings int32 `json:"maxFindings,omitempty"`
 
-	// staleAfterHours is the number of hours after which a Finding becomes Stale if its signal is not repeated. Defaults to 168 (7 days).
+	// staleAfterHours is the number of hours after which a Finding becomes Stale unless its signal is received again. Defaults to 168 (7
+	// days).
 	// +optional
 	// +kubebuilder:default=168
 	// +kubebuilder:validation:Minimum=1
@@ -290,12 +293,12 @@ type PullRequestBudget struct {
 
 // BudgetStatus is the LLM usage within a budget's time window.
 type BudgetStatus struct {
-	// calls is the number of requests in the window.
+	// calls is the number of requests made in the budget window.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Calls int64 `json:"calls"`
 
-	// callsLeft is the number of requests that the budget still allows.
+	// callsLeft is the number of requests remaining in the budget.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	CallsLeft int64 `json:"callsLeft"`
@@ -305,12 +308,12 @@ type BudgetStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Tokens int64 `json:"tokens"`
 
-	// tokensLeft is the number of tokens that the budget still allows.
+	// tokensLeft is the number of tokens remaining in the budget.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	TokensLeft int64 `json:"tokensLeft"`
 
-	// cost is the cost of the requests in the window. This field is unset if no prices are configured.
+	// cost is the total cost of the requests made in the budget window. This field is unset if no prices are configured.
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
@@ -344,7 +347,7 @@ type SignalPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OverdueFindings int32 `json:"overdueFindings,omitempty"`
 
-	// pendingExplanations is the number of Explanations that this SignalPolicy's open Findings are waiting for.
+	// pendingExplanations is the number of pending Explanations for this SignalPolicy's open Findings.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Pending Explanations"
 	// +optional
 	// +kubebuilder:validation:Minimum=0

@@ -34,7 +34,7 @@ type WorkloadReference struct {
 	Name string `json:"name,omitempty"`
 }
 
-// SuppressionSpec selects Findings or individual entries in them. All selectors that are set must match.
+// SuppressionSpec selects the Findings or individual entries to suppress. All selectors that are set must match.
 // +kubebuilder:validation:XValidation:rule="self.reason.trim().size() > 0",message="reason must not be blank"
 // +kubebuilder:validation:XValidation:rule="has(self.fingerprint) || has(self.vulnerabilityIDs) || has(self.packages) || has(self.imageRepositories) || has(self.workload)",message="set at least one of fingerprint, vulnerabilityIDs, packages, imageRepositories and workload"
 type SuppressionSpec struct {
@@ -77,12 +77,12 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:items:MaxLength=512
 	ImageRepositories []string `json:"imageRepositories,omitempty"`
 
-	// workload selects a workload's Findings.
+	// workload selects the Findings for a specific workload.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Workload"
 	// +optional
 	Workload *WorkloadReference `json:"workload,omitempty"`
 
-	// category is the result of triage: FalsePositive, AcceptedRisk or NotAffected. The category is informational.
+	// category is the result of triage: FalsePositive, AcceptedRisk or NotAffected. This field is informational only.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Category",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:FalsePositive","urn:alm:descriptor:com.tectonic.ui:select:AcceptedRisk","urn:alm:descriptor:com.tectonic.ui:select:NotAffected"}
 	// +optional
 	Category SuppressionCategory `json:"category,omitempty"`
@@ -94,7 +94,7 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
 
-	// expiresAt is the time when the Suppression expires. If unset, the Suppression expires only if the OperatingPolicy sets a
+	// expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
 	// maximum age.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Expires at",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
@@ -136,7 +136,7 @@ type SuppressionStatus struct {
 }
 
 // Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
-// only to Findings in the same namespace. Suppressed Findings trigger no notifications and have no deadline.
+// only to Findings in the same namespace. Suppressed Findings do not trigger notifications and have no deadline.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=suppr,categories=candor
@@ -155,7 +155,7 @@ type Suppression struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec selects Findings or individual entries in them.
+	// spec selects the Findings or individual entries to suppress.
 	// +required
 	Spec SuppressionSpec `json:"spec,omitzero"`
 

@@ -54,7 +54,7 @@ type CollectorSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name,omitempty"`
 
-	// enabled controls whether the collector receives configurations. If unset, Candor keeps the collector's current setting in Fleet
+	// enabled controls whether the collector receives remote configuration. If unset, Candor keeps the collector's current setting in Fleet
 	// Management.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
@@ -77,8 +77,8 @@ type CollectorSpec struct {
 	// +kubebuilder:default=Overwrite
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
-	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts to the value that
-	// Candor replaced, and Remove deletes the attribute. Defaults to Restore.
+	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to the
+	// value it had before Candor set it, and Remove deletes the attribute. Defaults to Restore.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Release policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Restore","urn:alm:descriptor:com.tectonic.ui:select:Remove"}
 	// +optional
 	// +kubebuilder:default=Restore
@@ -87,7 +87,7 @@ type CollectorSpec struct {
 
 // AttributeOwner describes which resource sets a remote attribute.
 type AttributeOwner struct {
-	// key is the key of the remote attribute, such as team.
+	// key is the name of the remote attribute, such as team.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
@@ -147,7 +147,7 @@ type CollectorStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Name string `json:"name,omitempty"`
 
-	// enabled is true if the collector receives configurations.
+	// enabled is true if remote configuration is enabled for the collector.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 
@@ -161,7 +161,8 @@ type CollectorStatus struct {
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
 
-	// updatedAt is the time when the collector last changed in Fleet Management. Candor refreshes this field at the same time as lastPing.
+	// updatedAt is the time when the collector was last updated in Fleet Management. Candor refreshes this field at the same time as
+	// lastPing.
 	// +optional
 	UpdatedAt *metav1.Time `json:"updatedAt,omitempty"`
 
@@ -219,7 +220,7 @@ type Collector struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec selects the collector and defines its settings.
+	// spec identifies the collector and defines its settings.
 	// +required
 	Spec CollectorSpec `json:"spec,omitzero"`
 

@@ -14,8 +14,9 @@ const ConflictHandlingSkip ConflictHandling = "Skip"
 
 // CollectorDiscoverySelector selects collectors in Fleet Management. An empty selector selects all collectors.
 type CollectorDiscoverySelector struct {
-	// matchers select collectors by their local and remote attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value.
-	// Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
+	// matchers select collectors by their local and remote attributes. Each matcher consists of a key, an operator (=, !=, =~ or !~) and a
+	// value. Regular expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every
+	// matcher.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -43,7 +44,7 @@ type CollectorDiscoveryPolicy struct {
 	// +kubebuilder:default=Keep
 	OnCollectorRemoved RemovalPolicy `json:"onCollectorRemoved,omitempty"`
 
-	// onConflict defines what happens if the name for a new Collector is already taken. Skip leaves the existing Collector unchanged and
+	// onConflict defines what happens if a Collector with the same name already exists. Skip leaves the existing Collector unchanged and
 	// reports the conflict in the status.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On conflict",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Skip"}
 	// +optional
@@ -86,7 +87,7 @@ type CollectorDiscoverySpec struct {
 	Policy CollectorDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of this CollectorDiscovery's Collectors that can be deleted or marked as stale at once
-	// without approval. The limit applies to removals of five or fewer Collectors only if this field is 0 or Fleet Management returns no
+	// without approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
 	// collectors. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional

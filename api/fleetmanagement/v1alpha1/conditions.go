@@ -11,7 +11,7 @@ const (
 	ConditionReady = "Ready"
 	// ConditionSynced is True when the last synchronization with Fleet Management succeeded. Used on all resources except TenantPolicy.
 	ConditionSynced = "Synced"
-	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and none rejects it. The
+	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and none have rejected it. The
 	// condition is absent while the pipeline is disabled. Used on Pipeline.
 	ConditionApplied = "Applied"
 	// ConditionPaused is True while spec.paused is blocking changes. The condition is absent otherwise. Used on Pipeline.
@@ -22,7 +22,7 @@ const (
 	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run. The condition is present only if a dry run
 	// is requested. Used on Pipeline.
 	ConditionValidated = "Validated"
-	// ConditionAttributesInvalid is True while Candor can set only some of the attributes. The condition is absent otherwise. Used on
+	// ConditionAttributesInvalid is True while Candor cannot set one or more attributes. The condition is absent otherwise. Used on
 	// Collector.
 	ConditionAttributesInvalid = "AttributesInvalid"
 	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is truncated because it is too large. Used on
@@ -49,8 +49,8 @@ const (
 	ReasonReadOnly = "ReadOnly"
 	// ReasonSyncFailed means that a request to Fleet Management failed. Candor retries the request.
 	ReasonSyncFailed = "SyncFailed"
-	// ReasonValidationError means that the spec or an annotation is invalid, or Fleet Management rejected the spec. The message gives the
-	// cause.
+	// ReasonValidationError means that the spec or an annotation is invalid, or Fleet Management rejected the spec. See the message for
+	// details.
 	ReasonValidationError = "ValidationError"
 	// ReasonDeleteFailed means that Candor has not yet been able to delete the pipeline or release the attributes in Fleet Management.
 	// Candor retries the request.
@@ -66,11 +66,10 @@ const (
 	ReasonBaseURLWrong = "BaseURLWrong"
 	// ReasonPaused means that no changes are made because spec.paused is true.
 	ReasonPaused = "Paused"
-	// ReasonDryRun means that the dry-run annotation prevents changes.
+	// ReasonDryRun means that no changes are made because the dry-run annotation is set.
 	ReasonDryRun = "DryRun"
-	// ReasonNameInUse means that another pipeline with the same name exists in Fleet Management and cannot be adopted. The message gives
-	// the
-	// cause.
+	// ReasonNameInUse means that another pipeline with the same name exists in Fleet Management and cannot be adopted. See the message for
+	// details.
 	ReasonNameInUse = "NameInUse"
 	// ReasonManagedElsewhere means that the pipeline matches the spec but is managed by a Pipeline in another cluster.
 	ReasonManagedElsewhere = "ManagedElsewhere"
@@ -92,8 +91,8 @@ const (
 	// ReasonRemoteDeleted means that another client deleted the pipeline in Fleet Management, and the drift policy prevents Candor from
 	// recreating it.
 	ReasonRemoteDeleted = "RemoteDeleted"
-	// ReasonContended means that another client keeps reverting Candor's changes to the pipeline. Candor backs off before correcting the
-	// pipeline again.
+	// ReasonContended means that another client keeps reverting Candor's changes to the pipeline. Candor backs off before reapplying the
+	// spec.
 	ReasonContended = "Contended"
 )
 
@@ -103,9 +102,9 @@ const (
 	ReasonApplied = "Applied"
 	// ReasonApplying means that collectors have not loaded the pipeline yet. By default, collectors poll for a new configuration every minute.
 	ReasonApplying = "Applying"
-	// ReasonCollectorsFailed means that collectors are rejecting the pipeline. The errors are in status.collectors.errors.
+	// ReasonCollectorsFailed means that collectors are rejecting the pipeline. See status.collectors.errors for details.
 	ReasonCollectorsFailed = "CollectorsFailed"
-	// ReasonErrorsUnattributed means that collectors are rejecting their configuration with an error that does not name the pipeline.
+	// ReasonErrorsUnattributed means that collectors are rejecting their configuration with an error that does not mention the pipeline.
 	// Another pipeline may be the cause.
 	ReasonErrorsUnattributed = "ErrorsUnattributed"
 	// ReasonStateNotReported means that no collector reports whether it is running the pipeline. State reporting requires version 2 of the
@@ -117,7 +116,7 @@ const (
 const (
 	// ReasonValid means that Fleet Management accepted the pipeline in a dry run, or the TenantPolicy is valid.
 	ReasonValid = "Valid"
-	// ReasonAttributesRefused means that some attribute keys or values are too long or reserved, or Fleet Management rejected them.
+	// ReasonAttributesRefused means that some attributes use a reserved key, exceed a length limit or were rejected by Fleet Management.
 	ReasonAttributesRefused = "AttributesRefused"
 	// ReasonMatched means that the selector matches at least one collector.
 	ReasonMatched = "Matched"
@@ -160,8 +159,8 @@ const (
 
 // Reasons for the conditions of an ExternalAttributeSync.
 const (
-	// ReasonSourceFailed means that the source did not respond, or its response is invalid. Candor retries the request and keeps
-	// the existing attributes.
+	// ReasonSourceFailed means that the source did not respond, or its response was invalid. Candor retries the request and keeps the
+	// existing attributes.
 	ReasonSourceFailed = "SourceFailed"
 	// ReasonSecretUnreadable means that Candor cannot read the Secret that holds the credentials.
 	ReasonSecretUnreadable = "SecretUnreadable"
@@ -169,7 +168,7 @@ const (
 	ReasonStalled = "Stalled"
 	// ReasonInvalidSchedule means that the schedule or its time zone is invalid.
 	ReasonInvalidSchedule = "InvalidSchedule"
-	// ReasonDuplicateRecords means that several records have the same collector ID, and spec.onDuplicate is Fail.
+	// ReasonDuplicateRecords means that multiple records have the same collector ID, and spec.onDuplicate is Fail.
 	ReasonDuplicateRecords = "DuplicateRecords"
 	// ReasonOwnedKeysTruncated means that the attributes do not fit in status.ownedKeys.
 	ReasonOwnedKeysTruncated = "OwnedKeysTruncated"
@@ -190,7 +189,7 @@ const (
 const (
 	// EventCreated reports that Candor created the pipeline.
 	EventCreated = "Created"
-	// EventUpdated reports that a changed spec was applied to the pipeline.
+	// EventUpdated reports that Candor updated the pipeline to match the spec.
 	EventUpdated = "Updated"
 	// EventAdopted reports that Candor now manages an existing pipeline.
 	EventAdopted = "Adopted"
@@ -209,8 +208,8 @@ const (
 	EventRemoteNotOwned = "RemoteNotOwned"
 	// EventResumed reports that the Pipeline is no longer paused.
 	EventResumed = "Resumed"
-	// EventOrphaned reports that the Pipeline resource was deleted. Candor kept the pipeline in Fleet Management in accordance with
-	// spec.deletionPolicy.
+	// EventOrphaned reports that the Pipeline resource was deleted. Candor kept the pipeline in Fleet Management because of
+	// spec.deletionPolicy or the skip-remote-delete annotation.
 	EventOrphaned = "Orphaned"
 	// EventAttributesUpdated reports the number of changed attributes.
 	EventAttributesUpdated = "AttributesUpdated"
@@ -231,6 +230,6 @@ const (
 	// EventPipelineRebound reports that a pipeline was deleted and recreated with the same name. The Pipeline resource now refers to the
 	// new pipeline.
 	EventPipelineRebound = "PipelineRebound"
-	// EventPriorityTie reports that several resources with equal priority set different values for the same attribute.
+	// EventPriorityTie reports that multiple resources with the same priority set different values for the same attribute.
 	EventPriorityTie = "PriorityTie"
 )

@@ -25,7 +25,7 @@ const (
 	MethodPost HTTPMethod = "POST"
 )
 
-// DuplicatePolicy defines which record applies if several records have the same collector ID.
+// DuplicatePolicy defines which record applies if multiple records have the same collector ID.
 // +kubebuilder:validation:Enum=Last;First;Fail
 type DuplicatePolicy string
 
@@ -158,7 +158,7 @@ type AttributeMapping struct {
 
 // ExternalAttributeSyncSpec defines a source of attributes and the collectors to set them on.
 type ExternalAttributeSyncSpec struct {
-	// source is the server or database that contains the records.
+	// source is the server or database to fetch records from.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Source"
 	// +required
 	Source ExternalSource `json:"source,omitzero"`
@@ -189,13 +189,13 @@ type ExternalAttributeSyncSpec struct {
 	// +required
 	Selector PolicySelector `json:"selector"`
 
-	// mapping defines how records become attributes. Mapped attributes take precedence over those from a Collector or
+	// mapping defines how records are converted to attributes. Mapped attributes take precedence over those from a Collector or
 	// RemoteAttributePolicy.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mapping"
 	// +required
 	Mapping AttributeMapping `json:"mapping,omitzero"`
 
-	// onDuplicate defines what happens if several records have the same collector ID. Last uses the last record, First uses the first
+	// onDuplicate defines what happens if multiple records have the same collector ID. Last uses the last record, First uses the first
 	// record, and Fail rejects all records. Defaults to Last.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On duplicate",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Last","urn:alm:descriptor:com.tectonic.ui:select:First","urn:alm:descriptor:com.tectonic.ui:select:Fail"}
 	// +optional
@@ -209,8 +209,8 @@ type ExternalAttributeSyncSpec struct {
 	AllowEmptyResults bool `json:"allowEmptyResults,omitempty"`
 
 	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
-	// the percentage of collectors that would lose all their attributes. When a removal affects fewer than five collectors, the limit
-	// applies only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
+	// the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors do not require
+	// approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=25
@@ -274,7 +274,7 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	AttributesApplied int32 `json:"attributesApplied,omitempty"`
 
-	// duplicates is the number of records in the last successful fetch that repeat an earlier record's collector ID.
+	// duplicates is the number of records in the last successful fetch that have the same collector ID as an earlier record.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Duplicates int32 `json:"duplicates,omitempty"`
@@ -332,7 +332,7 @@ type ExternalAttributeSync struct {
 	Spec ExternalAttributeSyncSpec `json:"spec,omitzero"`
 
 	// status is the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user who
-	// can write the status can set attributes on collectors.
+	// can update the status can set attributes on collectors.
 	// +optional
 	Status ExternalAttributeSyncStatus `json:"status,omitempty"`
 }

@@ -64,12 +64,12 @@ const (
 // PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
 	// type is the kind of source: Git, Terraform or Grafana. Pipelines of type Grafana are mirrors, which Candor never writes to Fleet
-	// Management. The value Kubernetes has no effect.
+	// Management. The value Kubernetes is accepted but ignored.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
-	// namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool synchronizes the source, it
-	// deletes any pipelines in this namespace that the source does not contain.
+	// namespace groups pipelines from the same source, for example all pipelines in a repository. A tool that synchronizes the source to
+	// Fleet Management deletes any pipelines in this namespace that are not in the source.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Namespace string `json:"namespace,omitempty"`
@@ -79,7 +79,7 @@ type PipelineSource struct {
 // +kubebuilder:validation:XValidation:rule="(has(self.configType) && self.configType == 'OpenTelemetryCollector') || !self.contents.substring(0, size(self.contents) < 4096 ? size(self.contents) : 4096).matches('^(\\\\s|#[^\\\\n]*\\\\n)*(receivers|processors|exporters|connectors|extensions|service)\\\\s*:')",message="contents must not be YAML if configType is Alloy: set configType to OpenTelemetryCollector"
 type PipelineSpec struct {
 	// name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
-	// the existing pipeline. Defaults to the name of the Pipeline.
+	// the existing pipeline. Defaults to metadata.name.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Name",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -93,9 +93,9 @@ type PipelineSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="contents must not be blank"
 	Contents string `json:"contents,omitempty"`
 
-	// matchers use attributes to select the collectors that receive the configuration. Each matcher has a key, an operator (=, !=, =~ or
-	// !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
-	// all collectors whose type matches configType.
+	// matchers select the collectors that receive the configuration, based on their attributes. Each matcher has a key, an operator (=, !=,
+	// =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to all collectors
+	// whose type matches configType.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Matchers"
 	// +optional
 	// +listType=atomic
@@ -141,8 +141,9 @@ type PipelineSpec struct {
 	// +optional
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 
-	// driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline,
-	// Warn sets the Drifted condition, and Ignore does nothing. If unset, Candor uses --pipeline-drift-policy, which defaults to Correct.
+	// driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct reverts the change, Warn
+	// sets the Drifted condition, and Ignore does nothing. If unset, Candor uses the value of --pipeline-drift-policy, which defaults to
+	// Correct.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Drift policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Correct","urn:alm:descriptor:com.tectonic.ui:select:Warn","urn:alm:descriptor:com.tectonic.ui:select:Ignore"}
 	// +optional
 	DriftPolicy DriftPolicy `json:"driftPolicy,omitempty"`
@@ -166,8 +167,8 @@ type PipelineDrift struct {
 	// +kubebuilder:validation:Minimum=0
 	UndoneCorrections int32 `json:"undoneCorrections,omitempty"`
 
-	// retryTime is the time of the next correction. This field is set only while Candor is backing off because another client keeps
-	// reverting the corrections.
+	// retryTime is the time when Candor will next try to correct the drift. This field is set only while Candor is backing off because
+	// another client keeps reverting the corrections.
 	// +optional
 	RetryTime *metav1.Time `json:"retryTime,omitempty"`
 }
@@ -203,17 +204,17 @@ type PipelineCollectors struct {
 	// +kubebuilder:validation:Minimum=0
 	Applying *int32 `json:"applying,omitempty"`
 
-	// failed is the number of matched collectors that reject their configuration with an error that names this pipeline.
+	// failed is the number of matched collectors that rejected their configuration with an error that mentions this pipeline.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Failed *int32 `json:"failed,omitempty"`
 
-	// unattributed is the number of matched collectors that reject their configuration with an error that does not name this pipeline.
+	// unattributed is the number of matched collectors that rejected their configuration with an error that does not mention this pipeline.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Unattributed *int32 `json:"unattributed,omitempty"`
 
-	// errors lists up to 3 errors that name this pipeline, most frequent first.
+	// errors lists up to three errors that mention this pipeline, most frequent first.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=3
@@ -288,9 +289,8 @@ type PipelineStatus struct {
 	// +optional
 	Drift *PipelineDrift `json:"drift,omitempty"`
 
-	// collectors counts the collectors that receive the pipeline. Candor does not update the status for small changes, so each count can
-	// be off by up to
-	// 1% of the total.
+	// collectors summarizes the state of the collectors that receive the pipeline. Candor does not update the status for small changes, so
+	// each count can be off by up to 1% of the total.
 	// +optional
 	Collectors *PipelineCollectors `json:"collectors,omitempty"`
 

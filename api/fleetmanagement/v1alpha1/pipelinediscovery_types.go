@@ -42,13 +42,12 @@ const (
 
 // PipelineDiscoverySelector selects pipelines in Fleet Management. An empty selector selects all pipelines.
 type PipelineDiscoverySelector struct {
-	// configType selects pipelines by the language of their configuration. If unset, both Alloy and OpenTelemetry Collector pipelines are
-	// selected.
+	// configType selects pipelines by configuration language. If unset, both Alloy and OpenTelemetry Collector pipelines are selected.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Config type",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Alloy","urn:alm:descriptor:com.tectonic.ui:select:OpenTelemetryCollector"}
 	// +optional
 	ConfigType *ConfigType `json:"configType,omitempty"`
 
-	// enabled selects only enabled pipelines if true, and only disabled pipelines if false. If unset, all pipelines are selected.
+	// enabled filters pipelines by whether they are enabled (true) or disabled (false). If unset, all pipelines are selected.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 }
@@ -56,8 +55,8 @@ type PipelineDiscoverySelector struct {
 // PipelineDiscoveryPolicy defines how a discovery handles removed pipelines.
 type PipelineDiscoveryPolicy struct {
 	// onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-	// deletes the resource. With Keep, Candor marks the resource as stale. If you use Keep and the resource manages the pipeline with the
-	// Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+	// deletes the resource. With Keep, Candor marks the resource as stale. However, if a kept resource manages its pipeline and its drift
+	// policy is Correct, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
 	// Defaults to Keep.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On pipeline removed",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Keep","urn:alm:descriptor:com.tectonic.ui:select:Delete"}
 	// +optional
@@ -102,7 +101,7 @@ type PipelineDiscoverySpec struct {
 	Policy PipelineDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
-	// without approval. The limit applies to removals of five or fewer Pipelines only if this field is 0 or Fleet Management returns no
+	// without approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
 	// pipelines. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional

@@ -79,7 +79,7 @@ type RemoteAttributePolicy struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec defines attributes and the collectors to set them on.
+	// spec defines the attributes and the collectors to set them on.
 	// +required
 	Spec RemoteAttributePolicySpec `json:"spec,omitzero"`
 

@@ -6,8 +6,8 @@ package v1alpha1
 // PolicySelector selects collectors by their attributes or IDs.
 // +kubebuilder:validation:XValidation:rule="(has(self.matchers) && size(self.matchers) > 0) || (has(self.collectorIDs) && size(self.collectorIDs) > 0)",message="at least one of matchers and collectorIDs must be set"
 type PolicySelector struct {
-	// matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular expressions
-	// must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
+	// matchers select collectors by their attributes. Each matcher consists of a key, an operator (=, !=, =~ or !~) and a value. Regular
+	// expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100

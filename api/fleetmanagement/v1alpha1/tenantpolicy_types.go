@@ -63,7 +63,7 @@ type TenantPolicySpec struct {
 	AllowedAttributes []AllowedAttribute `json:"allowedAttributes,omitempty"`
 
 	// collectorMatchers select the collectors on which the tenant can set attributes. A collector must satisfy every matcher. If unset, all
-	// collectors are allowed. If several policies apply, at least one policy must allow the collector.
+	// collectors are allowed. If several policies apply, at least one of them must allow the collector.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Collector matchers"
 	// +optional
 	// +listType=atomic
@@ -101,8 +101,8 @@ type TenantPolicyStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect without the
-// --enable-tenant-policy-enforcement flag.
+// TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect unless the
+// --enable-tenant-policy-enforcement flag is set.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fmtp,categories=fleet-management,scope=Cluster
@@ -119,7 +119,7 @@ type TenantPolicy struct {
 	// +optional
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec defines tenants and their limits.
+	// spec defines the tenants and the restrictions that apply to them.
 	// +required
 	Spec TenantPolicySpec `json:"spec,omitzero"`
 

@@ -48,7 +48,7 @@ spec:
       openAPIV3Schema:
         description: |-
           Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
-          only to Findings in the same namespace. Suppressed Findings trigger no notifications and have no deadline.
+          only to Findings in the same namespace. Suppressed Findings do not trigger notifications and have no deadline.
         properties:
           apiVersion:
             description: |-
@@ -68,11 +68,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec selects Findings or individual entries in them.
+            description: spec selects the Findings or individual entries to suppress.
             properties:
               category:
                 description: 'category is the result of triage: FalsePositive, AcceptedRisk
-                  or NotAffected. The category is informational.'
+                  or NotAffected. This field is informational only.'
                 enum:
                 - FalsePositive
                 - AcceptedRisk
@@ -80,7 +80,7 @@ spec:
                 type: string
               expiresAt:
                 description: |-
-                  expiresAt is the time when the Suppression expires. If unset, the Suppression expires only if the OperatingPolicy sets a
+                  expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
                   maximum age.
                 format: date-time
                 type: string
@@ -132,7 +132,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               workload:
-                description: workload selects a workload's Findings.
+                description: workload selects the Findings for a specific workload.
                 properties:
                   kind:
                     description: kind is the kind of the workload, such as Deployment.

@@ -125,8 +125,9 @@ spec:
                 type: string
               driftPolicy:
                 description: |-
-                  driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline,
-                  Warn sets the Drifted condition, and Ignore does nothing. If unset, Candor uses --pipeline-drift-policy, which defaults to Correct.
+                  driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct reverts the change, Warn
+                  sets the Drifted condition, and Ignore does nothing. If unset, Candor uses the value of --pipeline-drift-policy, which defaults to
+                  Correct.
                 enum:
                 - Correct
                 - Warn
@@ -139,9 +140,9 @@ spec:
                 type: boolean
               matchers:
                 description: |-
-                  matchers use attributes to select the collectors that receive the configuration. Each matcher has a key, an operator (=, !=, =~ or
-                  !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
-                  all collectors whose type matches configType.
+                  matchers select the collectors that receive the configuration, based on their attributes. Each matcher has a key, an operator (=, !=,
+                  =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to all collectors
+                  whose type matches configType.
                 items:
                   maxLength: 200
                   minLength: 1
@@ -152,7 +153,7 @@ spec:
               name:
                 description: |-
                   name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
-                  the existing pipeline. Defaults to the name of the Pipeline.
+                  the existing pipeline. Defaults to metadata.name.
                 maxLength: 253
                 type: string
               paused:
@@ -165,14 +166,14 @@ spec:
                 properties:
                   namespace:
                     description: |-
-                      namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool synchronizes the source, it
-                      deletes any pipelines in this namespace that the source does not contain.
+                      namespace groups pipelines from the same source, for example all pipelines in a repository. A tool that synchronizes the source to
+                      Fleet Management deletes any pipelines in this namespace that are not in the source.
                     maxLength: 512
                     type: string
                   type:
                     description: |-
                       type is the kind of source: Git, Terraform or Grafana. Pipelines of type Grafana are mirrors, which Candor never writes to Fleet
-                      Management. The value Kubernetes has no effect.
+                      Management. The value Kubernetes is accepted but ignored.
                     enum:
                     - Git
                     - Terraform
@@ -208,9 +209,8 @@ spec:
                 type: boolean
               collectors:
                 description: |-
-                  collectors counts the collectors that receive the pipeline. Candor does not update the status for small changes, so each count can
-                  be off by up to
-                  1% of the total.
+                  collectors summarizes the state of the collectors that receive the pipeline. Candor does not update the status for small changes, so
+                  each count can be off by up to 1% of the total.
                 properties:
                   applied:
                     description: |-
@@ -226,8 +226,8 @@ spec:
                     minimum: 0
                     type: integer
                   errors:
-                    description: errors lists up to 3 errors that name this pipeline,
-                      most frequent first.
+                    description: errors lists up to three errors that mention this
+                      pipeline, most frequent first.
                     items:
                       description: PipelineError is an error that collectors report
                         for a pipeline.
@@ -257,8 +257,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   failed:
-                    description: failed is the number of matched collectors that reject
-                      their configuration with an error that names this pipeline.
+                    description: failed is the number of matched collectors that rejected
+                      their configuration with an error that mentions this pipeline.
                     format: int32
                     minimum: 0
                     type: integer
@@ -270,8 +270,8 @@ spec:
                     type: integer
                   unattributed:
                     description: unattributed is the number of matched collectors
-                      that reject their configuration with an error that does not
-                      name this pipeline.
+                      that rejected their configuration with an error that does not
+                      mention this pipeline.
                     format: int32
                     minimum: 0
                     type: integer
@@ -366,8 +366,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   retryTime:
                     description: |-
-                      retryTime is the time of the next correction. This field is set only while Candor is backing off because another client keeps
-                      reverting the corrections.
+                      retryTime is the time when Candor will next try to correct the drift. This field is set only while Candor is backing off because
+                      another client keeps reverting the corrections.
                     format: date-time
                     type: string
                   undoneCorrections:

@@ -38,8 +38,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect without the
-          --enable-tenant-policy-enforcement flag.
+          TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect unless the
+          --enable-tenant-policy-enforcement flag is set.
         properties:
           apiVersion:
             description: |-
@@ -59,7 +59,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines tenants and their limits.
+            description: spec defines the tenants and the restrictions that apply
+              to them.
             properties:
               allowedAttributes:
                 description: |-
@@ -92,7 +93,7 @@ spec:
               collectorMatchers:
                 description: |-
                   collectorMatchers select the collectors on which the tenant can set attributes. A collector must satisfy every matcher. If unset, all
-                  collectors are allowed. If several policies apply, at least one policy must allow the collector.
+                  collectors are allowed. If several policies apply, at least one of them must allow the collector.
                 items:
                   maxLength: 200
                   minLength: 1

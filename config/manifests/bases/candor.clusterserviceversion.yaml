@@ -63,7 +63,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
           maxShrinkPercent is the maximum percentage of this CollectorDiscovery's Collectors that can be deleted or marked as stale at once
-          without approval. The limit applies to removals of five or fewer Collectors only if this field is 0 or Fleet Management returns no
+          without approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
           collectors. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
@@ -82,7 +82,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Keep
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
       - description: |-
-          onConflict defines what happens if the name for a new Collector is already taken. Skip leaves the existing Collector unchanged and
+          onConflict defines what happens if a Collector with the same name already exists. Skip leaves the existing Collector unchanged and
           reports the conflict in the status.
         displayName: On conflict
         path: policy.onConflict
@@ -149,8 +149,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts to the value that
-          Candor replaced, and Remove deletes the attribute. Defaults to Restore.
+          releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to the
+          value it had before Candor set it, and Remove deletes the attribute. Defaults to Restore.
         displayName: Release policy
         path: releasePolicy
         x-descriptors:
@@ -232,8 +232,8 @@ spec:
           explanation.
         displayName: Findings
         path: findings
-      - description: hypotheses are the likely causes according to the LLM, most likely
-          first.
+      - description: hypotheses lists the possible causes that the LLM suggested,
+          most likely first.
         displayName: Hypotheses
         path: hypotheses
       - description: tokens is the total number of tokens used by the requests in
@@ -266,7 +266,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          mapping defines how records become attributes. Mapped attributes take precedence over those from a Collector or
+          mapping defines how records are converted to attributes. Mapped attributes take precedence over those from a Collector or
           RemoteAttributePolicy.
         displayName: Mapping
         path: mapping
@@ -282,14 +282,14 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
           maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
-          the percentage of collectors that would lose all their attributes. When a removal affects fewer than five collectors, the limit
-          applies only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
+          the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors do not require
+          approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          onDuplicate defines what happens if several records have the same collector ID. Last uses the last record, First uses the first
+          onDuplicate defines what happens if multiple records have the same collector ID. Last uses the last record, First uses the first
           record, and Fail rejects all records. Defaults to Last.
         displayName: On duplicate
         path: onDuplicate
@@ -314,7 +314,7 @@ spec:
           attributes.
         displayName: Selector
         path: selector
-      - description: source is the server or database that contains the records.
+      - description: source is the server or database to fetch records from.
         displayName: Source
         path: source
       - description: method is the HTTP method used to fetch the records. Requests
@@ -385,9 +385,9 @@ spec:
         path: recordsSeen
       version: v1alpha1
     - description: |-
-        Finding is a problem reported by a scanner or another tool. The problem can be in a workload's container or in another resource. A
-        Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make
-        to the spec.
+        Finding is a problem reported by a scanner or another tool. The problem can affect a container, a workload or another resource. A
+        Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients
+        make to the spec.
       displayName: Finding
       kind: Finding
       name: findings.candor.dev
@@ -430,7 +430,7 @@ spec:
       - description: severity is the highest severity of all entries.
         displayName: Severity
         path: severity
-      - description: source identifies the resource that has the problem.
+      - description: source identifies the affected resource.
         displayName: Source
         path: source
       - description: summary describes the problem in one line. Candor never uses
@@ -449,15 +449,16 @@ spec:
           if there is no deadline, or if the Finding is suppressed or no longer open.
         displayName: Due
         path: dueTime
-      - description: fingerprint identifies the Finding's current content. To suppress
-          this content, copy the fingerprint to a Suppression.
+      - description: |-
+          fingerprint identifies the Finding's current content. To suppress the Finding until its content changes, copy this value to
+          spec.fingerprint in a Suppression.
         displayName: Fingerprint
         path: fingerprint
       - description: firstSeenTime is the time when Candor first detected the problem.
         displayName: First seen
         path: firstSeenTime
-      - description: hypotheses are the likely causes according to an LLM, most likely
-          first.
+      - description: hypotheses lists the possible causes that the LLM suggested,
+          most likely first.
         displayName: Hypotheses
         path: hypotheses
       - description: lastChangeTime is the time when the Finding's outcome, severity,
@@ -549,7 +550,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          exploitData configures the sources of data about exploited vulnerabilities. If unset, Findings show no exploits or EPSS
+          exploitData configures the sources of data about exploited vulnerabilities. If unset, Findings do not include exploit data or EPSS
           scores.
         displayName: Exploit data
         path: exploitData
@@ -558,8 +559,8 @@ spec:
         displayName: EPSS scores
         path: exploitData.epss
       - description: |-
-          kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include
-          dateReleased, and each item in vulnerabilities must have cveID and dateAdded.
+          kev is the source of CISA's Known Exploited Vulnerabilities (KEV) catalog, in JSON format. A custom catalog must include the
+          dateReleased field, and each item in its vulnerabilities list must include cveID and dateAdded.
         displayName: KEV catalog
         path: exploitData.kev
       - description: |-
@@ -572,7 +573,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Audit
       - description: |-
           model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
-          is configured, Candor does not explain Findings.
+          is configured, Candor does not generate explanations.
         displayName: Model
         path: model
       - description: |-
@@ -595,8 +596,8 @@ spec:
       - description: name is the model's name in the provider's API.
         displayName: Name
         path: model.name
-      - description: prices are the model's token prices. If unset, Candor does not
-          calculate costs.
+      - description: prices specifies the model's token pricing. If unset, Candor
+          does not calculate costs.
         displayName: Prices
         path: model.prices
       - description: |-
@@ -672,7 +673,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Adopt
       - description: |-
           maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
-          without approval. The limit applies to removals of five or fewer Pipelines only if this field is 0 or Fleet Management returns no
+          without approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
           pipelines. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
@@ -683,8 +684,8 @@ spec:
         path: policy
       - description: |-
           onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-          deletes the resource. With Keep, Candor marks the resource as stale. If you use Keep and the resource manages the pipeline with the
-          Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+          deletes the resource. With Keep, Candor marks the resource as stale. However, if a kept resource manages its pipeline and its drift
+          policy is Correct, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
           Defaults to Keep.
         displayName: On pipeline removed
         path: policy.onPipelineRemoved
@@ -701,9 +702,8 @@ spec:
           If unset, all pipelines are selected.
         displayName: Selector
         path: selector
-      - description: |-
-          configType selects pipelines by the language of their configuration. If unset, both Alloy and OpenTelemetry Collector pipelines are
-          selected.
+      - description: configType selects pipelines by configuration language. If unset,
+          both Alloy and OpenTelemetry Collector pipelines are selected.
         displayName: Config type
         path: selector.configType
         x-descriptors:
@@ -769,8 +769,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
         - urn:alm:descriptor:com.tectonic.ui:select:Orphan
       - description: |-
-          driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct restores the pipeline,
-          Warn sets the Drifted condition, and Ignore does nothing. If unset, Candor uses --pipeline-drift-policy, which defaults to Correct.
+          driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct reverts the change, Warn
+          sets the Drifted condition, and Ignore does nothing. If unset, Candor uses the value of --pipeline-drift-policy, which defaults to
+          Correct.
         displayName: Drift policy
         path: driftPolicy
         x-descriptors:
@@ -784,14 +785,14 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          matchers use attributes to select the collectors that receive the configuration. Each matcher has a key, an operator (=, !=, =~ or
-          !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
-          all collectors whose type matches configType.
+          matchers select the collectors that receive the configuration, based on their attributes. Each matcher has a key, an operator (=, !=,
+          =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to all collectors
+          whose type matches configType.
         displayName: Matchers
         path: matchers
       - description: |-
           name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
-          the existing pipeline. Defaults to the name of the Pipeline.
+          the existing pipeline. Defaults to metadata.name.
         displayName: Name
         path: name
         x-descriptors:
@@ -867,8 +868,9 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
-          does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
+          budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
+          SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
+          defaultNamespaceBudget.
         displayName: LLM budget
         path: budget
       - description: maxCalls is the maximum number of requests to the LLM.
@@ -894,17 +896,17 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          deadlines defines how many days are allowed for resolving Findings of each severity. If several SignalPolicies select a Finding, the
+          deadlines defines the number of days allowed to resolve Findings of each severity. If several SignalPolicies select a Finding, the
           earliest deadline applies.
         displayName: Deadlines
         path: deadlines
-      - description: explanations configures LLM explanations. Explanations require
-          a model in the OperatingPolicy.
+      - description: explanations configures LLM explanations. Explanations are generated
+          only if a model is configured.
         displayName: Explanations
         path: explanations
       - description: |-
-          mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
-          in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+          mode controls whether requests are sent to the LLM. In Active mode, Candor sends requests to the LLM. In Audit mode, Candor records
+          requests in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
         displayName: Mode
         path: explanations.mode
         x-descriptors:
@@ -966,8 +968,9 @@ spec:
       - description: sinks lists the destinations for notifications.
         displayName: Notification sinks
         path: sinks
-      - description: unknownSeverity is the severity that Candor assumes for entries
-          without a severity. Defaults to Ignore, which excludes those entries.
+      - description: |-
+          unknownSeverity is the severity that Candor assumes for entries that do not have one. Defaults to Ignore, which excludes those
+          entries.
         displayName: Unknown severity
         path: unknownSeverity
         x-descriptors:
@@ -1009,14 +1012,14 @@ spec:
           has passed.
         displayName: Overdue Findings
         path: overdueFindings
-      - description: pendingExplanations is the number of Explanations that this SignalPolicy's
-          open Findings are waiting for.
+      - description: pendingExplanations is the number of pending Explanations for
+          this SignalPolicy's open Findings.
         displayName: Pending Explanations
         path: pendingExplanations
       version: v1alpha1
     - description: |-
         Suppression records a decision to ignore entire Findings or individual entries, such as a single vulnerability. A Suppression applies
-        only to Findings in the same namespace. Suppressed Findings trigger no notifications and have no deadline.
+        only to Findings in the same namespace. Suppressed Findings do not trigger notifications and have no deadline.
       displayName: Suppression
       kind: Suppression
       name: suppressions.candor.dev
@@ -1029,7 +1032,7 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: 'category is the result of triage: FalsePositive, AcceptedRisk
-          or NotAffected. The category is informational.'
+          or NotAffected. This field is informational only.'
         displayName: Category
         path: category
         x-descriptors:
@@ -1037,7 +1040,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:AcceptedRisk
         - urn:alm:descriptor:com.tectonic.ui:select:NotAffected
       - description: |-
-          expiresAt is the time when the Suppression expires. If unset, the Suppression expires only if the OperatingPolicy sets a
+          expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
           maximum age.
         displayName: Expires at
         path: expiresAt
@@ -1069,7 +1072,7 @@ spec:
           or check, such as CVE-2024-1234.
         displayName: Vulnerability IDs
         path: vulnerabilityIDs
-      - description: workload selects a workload's Findings.
+      - description: workload selects the Findings for a specific workload.
         displayName: Workload
         path: workload
       statusDescriptors:
@@ -1092,8 +1095,8 @@ spec:
         path: findings
       version: v1alpha1
     - description: |-
-        TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect without the
-        --enable-tenant-policy-enforcement flag.
+        TenantPolicy limits how tenants can use Fleet Management resources. TenantPolicies have no effect unless the
+        --enable-tenant-policy-enforcement flag is set.
       displayName: Tenant policy
       kind: TenantPolicy
       name: tenantpolicies.fleetmanagement.grafana.com
@@ -1109,7 +1112,7 @@ spec:
         path: allowedAttributes
       - description: |-
           collectorMatchers select the collectors on which the tenant can set attributes. A collector must satisfy every matcher. If unset, all
-          collectors are allowed. If several policies apply, at least one policy must allow the collector.
+          collectors are allowed. If several policies apply, at least one of them must allow the collector.
         displayName: Collector matchers
         path: collectorMatchers
       - description: |-
@@ -1145,16 +1148,16 @@ spec:
     Scanners such as Trivy Operator write new reports on every rescan and rollout. Candor turns these reports into one Finding
     per container or resource and tracks each Finding until it is fixed. An LLM can explain Findings within a budget that you set.
 
-    Candor can also manage Grafana Fleet Management with custom resources. You can use either part on its own.
+    Candor can also manage Grafana Fleet Management with custom resources. You can use either feature on its own.
 
     ## Features
 
     * **One Finding per container, not per scan.** Candor reads reports from Trivy Operator, Kyverno and other tools that write
       PolicyReports. Falco and CI jobs can post results over HTTPS.
-    * **Know what is fixed.** Each Finding shows whether the problem is still present, was resolved, or has returned.
-    * **Suppressions.** Accept a risk with a reason and an expiry date.
+    * **Know what is fixed.** Each Finding shows whether the problem is still present, has been resolved or has recurred.
+    * **Suppressions.** Record accepted risks, each with a reason and an expiry date.
     * **Notifications.** Get notified through Slack, Alertmanager or a webhook.
-    * **LLM explanations.** Optional. Identical results are explained once, within limits on requests, tokens and cost.
+    * **LLM explanations.** Optional. Identical results are explained only once. You can limit requests, tokens and cost.
     * **Grafana Fleet Management.** Optional. Manage the pipelines and remote attributes of Alloy and OpenTelemetry collectors
       from Git, with drift detection.
 

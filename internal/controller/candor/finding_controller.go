@@ -150,7 +150,7 @@ func (r *FindingReconciler) updateDeadline(ctx context.Context, f *candorv1alpha
 	}, period.DueSoon()
 	if !now.Before(period.Due) {
 		condition.Status, condition.Reason, check = metav1.ConditionTrue, candorv1alpha1.ReasonOverdue, time.Time{}
-		condition.Message = fmt.Sprintf("The problem should have been resolved by %s.", due)
+		condition.Message = fmt.Sprintf("The remediation deadline passed at %s.", due)
 	} else if !now.Before(check) {
 		condition.Reason, check = candorv1alpha1.ReasonDueSoon, period.Due
 	}
@@ -226,7 +226,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 	case candorv1alpha1.OutcomeStillPresent:
 		return fmt.Sprintf("Present in the latest %s.", report)
 	case candorv1alpha1.OutcomeRecurred:
-		return fmt.Sprintf("Detected again after the problem was resolved (recurrence %d).", f.Status.TimesRecurred)
+		return fmt.Sprintf("Detected again after being resolved (recurrence %d).", f.Status.TimesRecurred)
 	case candorv1alpha1.OutcomeResolved:
 		return fmt.Sprintf("Resolved according to the latest %s.", report)
 	case candorv1alpha1.OutcomeWorkloadGone:
@@ -235,12 +235,12 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 		if isSignal {
 			return fmt.Sprintf("SignalPolicy %s no longer selects this signal. Check spec.providers, spec.webhookReceiver and spec.minSeverity.", signals.IdentityOf(f).Policy())
 		}
-		return fmt.Sprintf("No SignalPolicy in this namespace selects this problem. Check that spec.providers contains %s, and check spec.minSeverity and spec.ignoreUnfixed.", source.Provider)
+		return fmt.Sprintf("No SignalPolicy in this namespace selects this problem. Check that spec.providers contains %s. Also check spec.minSeverity and spec.ignoreUnfixed.", source.Provider)
 	default:
 		if isSignal {
-			return "The signal was not received again within spec.webhookReceiver.staleAfterHours. Check that the sender is running."
+			return "The signal was not received again within the period set by spec.webhookReceiver.staleAfterHours. Check that the sender is running."
 		}
-		return fmt.Sprintf("No usable %s was found for %s %s within --evidence-grace. Check that the %s is running.", report, source.Kind, source.Name, reporter)
+		return fmt.Sprintf("No usable %s was found for %s %s within the grace period (--evidence-grace). Check that the %s is running.", report, source.Kind, source.Name, reporter)
 	}
 }
 

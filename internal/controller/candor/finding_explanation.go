@@ -103,7 +103,7 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 	case !explanation.IsOpenAndUnsuppressed(f):
 		c.Reason, c.Message = candorv1alpha1.ReasonNotOpen, "Only open Findings are explained."
 	case mode == candorv1alpha1.ExplanationModeDisabled:
-		c.Reason, c.Message = candorv1alpha1.ReasonDisabled, "Explanations are turned off because a SignalPolicy in this namespace sets spec.explanations.mode to Disabled."
+		c.Reason, c.Message = candorv1alpha1.ReasonDisabled, "Explanations are disabled because a SignalPolicy in this namespace sets spec.explanations.mode to Disabled."
 	case explanation.IsPending(e):
 		c.Reason, c.Message = candorv1alpha1.ReasonPending, fmt.Sprintf("The LLM has not responded yet. For details, see Explanation %s.", e.Name)
 	default:

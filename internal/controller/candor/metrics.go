@@ -52,7 +52,7 @@ func NewMetrics(c cache.Cache) *Metrics {
 	}
 	return &Metrics{
 		reportsIngested: counter("candor_reports_ingested_total",
-			"Number of processed reports, by effect on the Finding: created, updated, unchanged, or filtered if no Finding is needed.", "provider", "result"),
+			"Number of processed reports, by result: created, updated, unchanged or filtered (no Finding needed).", "provider", "result"),
 		reportsDropped: counter("candor_reports_dropped_total", "Number of reports that were fully or partially ignored, by reason.", "provider", "reason"),
 		transitions:    counter("candor_verification_transitions_total", "Number of Finding outcome changes, by new outcome and severity.", "outcome", "severity"),
 		resolutionTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
@@ -72,7 +72,7 @@ func NewMetrics(c cache.Cache) *Metrics {
 		notifications: counter("candor_notifications_total", "Number of events sent to notification sinks, by outcome: delivered or failed. Failed deliveries are retried.",
 			"sink_type", "event", "outcome"),
 		sinks: &sinksCollector{cache: c, count: prometheus.NewDesc(
-			"candor_notification_sinks", "Number of notification sinks, by the reason of their Ready condition.", []string{"sink_type", "reason"}, nil)},
+			"candor_notification_sinks", "Number of notification sinks, by Ready condition reason.", []string{"sink_type", "reason"}, nil)},
 		explanations: &explanationsCollector{
 			cache:           c,
 			byStatus:        prometheus.NewDesc("candor_explanations", "Number of Explanations, by status: Pending, InProgress, Explained or Failed.", []string{"status"}, nil),

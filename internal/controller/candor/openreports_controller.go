@@ -62,7 +62,7 @@ func (r *OpenReportsReconciler) Reconcile(ctx context.Context, request reconcile
 	case err != nil:
 		err = r.Client.Create(ctx, desired)
 	case !openreports.IsManaged(current):
-		logf.FromContext(ctx).Info("Cannot publish Findings because another tool's Report is named candor. Rename or delete that Report")
+		logf.FromContext(ctx).Info("Cannot publish Findings because another tool has already created a Report named candor. Rename or delete that Report")
 		return ctrl.Result{RequeueAfter: publishRetryDelay}, nil
 	case desired == nil:
 		err = client.IgnoreNotFound(r.Client.Delete(ctx, current))

@@ -122,7 +122,7 @@ var exploitedChanged = predicate.Funcs{
 func updateBudgetExhausted(o lifecycle.Object, isWaiting bool, exhausted *explanation.Budget, now time.Time) bool {
 	condition := metav1.Condition{
 		Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonWithinBudget,
-		Message: "No explanations are being delayed by the budget.",
+		Message: "No explanations are waiting for the budget to reset.",
 	}
 	if isWaiting && exhausted != nil {
 		condition.Status, condition.Reason = metav1.ConditionTrue, candorv1alpha1.ReasonLimitReached

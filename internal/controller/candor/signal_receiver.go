@@ -97,7 +97,7 @@ func (r *SignalReceiver) readCredentials(ctx context.Context, p *candorv1alpha1.
 	}
 	if len(credentials.SigningKey) == 0 && len(credentials.Token) == 0 {
 		if warning == "" {
-			warning = fmt.Sprintf("Secret %s has neither the key %s nor the key %s. Add one of these keys.", name.Name, signingKeyName, tokenKeyName)
+			warning = fmt.Sprintf("Secret %s does not contain the key %s or %s. Add one of these keys.", name.Name, signingKeyName, tokenKeyName)
 		}
 		return credentials, "", &SecretError{warning}
 	}

@@ -78,7 +78,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 	outcome.Message = fmt.Sprintf("Matches %d %s%s.", s.Status.Findings, noun, formatUntil(expiration))
 	if s.Status.Findings == 0 {
 		outcome.Reason = candorv1alpha1.ReasonNoMatch
-		outcome.Message = "No Findings in this namespace match the Suppression. All selectors in spec must match; copy their values from kubectl get finding -o yaml."
+		outcome.Message = "No Findings in this namespace match the Suppression. All selectors in spec must match. Copy the values from the output of kubectl get finding -o yaml."
 	}
 	return outcome, nil
 }
@@ -86,7 +86,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 func (r *SuppressionReconciler) updateExpired(s *candorv1alpha1.Suppression, isExpired bool, maxAge time.Duration) {
 	condition := metav1.Condition{Type: candorv1alpha1.ConditionExpired, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonActive, Message: "The Suppression has not expired."}
 	if isExpired {
-		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExpired, "spec.expiresAt is in the past. To renew the Suppression, set a later time."
+		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExpired, "spec.expiresAt is in the past. To renew the Suppression, set the field to a future time."
 		if !suppression.ExpirationTime(s, maxAge).Equal(suppression.ExpirationTime(s, 0)) {
 			condition.Message = fmt.Sprintf("The Suppression is older than the OperatingPolicy's spec.suppression.maxDays (%d days). To renew it, delete and recreate it.", int(maxAge.Hours()/24))
 		}

@@ -189,7 +189,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	switch {
 	case conflict:
 		failed(fleetmanagementv1alpha1.ReasonAttributeConflict, fmt.Sprintf(
-			"Another client set %s, so no attributes were changed. Remove the conflicting attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", list(plan.Conflicts)))
+			"Another client has already set %s, so no attributes were changed. Remove the conflicting attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", list(plan.Conflicts)))
 	case notAllowed != "":
 		failed(fleetmanagementv1alpha1.ReasonTenantForbidden, "No attributes were set. "+notAllowed)
 	case settingsRejected:

@@ -429,7 +429,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		patch(ctx, env.newCollector("edge", ""), `{"spec": {"remoteAttributes": {"restored": null, "c": "2"}}}`)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		message := env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)
-		Expect(message).To(match.Substrings(`"c" from Collector`, "100 attributes", "99 from other clients"))
+		Expect(message).To(match.Substrings(`"c" from Collector`, "100 attributes", "99 set by other clients"))
 		Expect(message).NotTo(ContainSubstring("é"))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "no request exceeds the limit")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })

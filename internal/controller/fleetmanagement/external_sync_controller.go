@@ -171,7 +171,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	case !state.HasFetched(o):
 		return lifecycle.Outcome{}, &fault.Fault{
 			Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonRateLimited, After: recheck, Unclear: true,
-			Err: errors.New("the first fetch is delayed because --controller-sync-target-rate limits requests to the source's server or database"),
+			Err: errors.New("the first fetch is delayed because requests to the source are rate limited (see --controller-sync-target-rate)"),
 		}
 	}
 	outcome := describeResult(o, state, plan, selected, isUpdated)
@@ -327,7 +327,7 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 	case err != nil:
 		return nil, unreadable("reading Secret %s: %w", ref.Name, err)
 	case s.SecretSelector != nil && !s.SecretSelector.Matches(labels.Set(secret.Labels)):
-		return nil, unreadable("Secret %s does not have the labels that --external-source-secret-label-selector requires: %s",
+		return nil, unreadable("Secret %s does not have the labels required by --external-source-secret-label-selector: %s",
 			ref.Name, s.SecretSelector)
 	}
 	return secret.Data, nil
@@ -495,13 +495,13 @@ func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[st
 		}
 	}
 	if plan.NeedsApproval {
-		approval = fmt.Sprintf("The removal would need approval: %s.", describeRemoval(plan.Removal))
+		approval = fmt.Sprintf("The removal would require approval: %s.", describeRemoval(plan.Removal))
 	}
 	return sentences("Dry run: no attributes were changed.", result, cause, approval, records.DescribeSkipped())
 }
 
 func describeRemoval(r extsync.Removal) string {
-	return fmt.Sprintf("%d of %s would lose all attributes, and %d of %s would be removed, for example from %q, but spec.maxShrinkPercent is %d",
+	return fmt.Sprintf("%d of %s would lose all attributes, and %d of %s would be removed (affected collectors include %q), but spec.maxShrinkPercent is %d",
 		r.LosingAll, count(r.Collectors, "collector"), r.Lost, count(r.Attributes, "attribute"), r.IDs, r.MaxPercent)
 }
 

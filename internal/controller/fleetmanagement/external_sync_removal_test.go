@@ -317,7 +317,7 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 		},
 		"requiredKeys": {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"site"} },
-			"No record contains all fields in spec.mapping.requiredKeys." + fields + " Skipped records that lack a field in mapping.requiredKeys: 1.",
+			"No record contains all of the fields listed in spec.mapping.requiredKeys." + fields + " Skipped records that lack a field in mapping.requiredKeys: 1.",
 		},
 		"selector": {matchers("os=linux"), "spec.selector does not match any Collector that the records refer to."},
 	} {

@@ -71,7 +71,7 @@ func NewMetrics() *Metrics {
 		}, []string{"kind", "reason"}),
 		drift: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_pipeline_drift_total",
-			Help: "Number of changes that other clients made to pipelines, by field and action. The action is corrected, warned or contended.",
+			Help: "Number of pipeline changes made by other clients, by field and action. The action is corrected, warned or contended.",
 		}, []string{"field", "action"}),
 		renames: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "fleet_pipeline_name_migrations_total",

@@ -654,7 +654,7 @@ func (s *PipelineSyncer) Check(ctx context.Context, p *fleetmanagementv1alpha1.P
 func ClusterID(ctx context.Context, reader client.Reader) (string, error) {
 	var namespace corev1.Namespace
 	if err := reader.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &namespace); err != nil {
-		return "", fmt.Errorf("reading the cluster ID, which is the UID of the %s namespace: %w", metav1.NamespaceSystem, err)
+		return "", fmt.Errorf("reading the cluster ID (the UID of the %s namespace): %w", metav1.NamespaceSystem, err)
 	}
 	return string(namespace.UID), nil
 }

@@ -69,7 +69,7 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	if last := p.Status.SyncedHash; last != "" && last != pipelines.Hash(shown) && last != pipelines.Hash(pipelines.Desired(p, p.Status.SyncedName)) {
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Status: metav1.ConditionFalse,
-			Message: "The spec of this mirror was edited, which has no effect in Fleet Management. Revert the edit, or set the " +
+			Message: "The spec was edited, but changes to a mirror are not applied to Fleet Management. Revert the edit, or set the " +
 				fleetmanagementv1alpha1.AnnotationImportMode + " annotation to " + fleetmanagementv1alpha1.ImportModeAdopt + " to manage the pipeline.",
 		}, nil
 	}
@@ -104,9 +104,9 @@ func (s *PipelineSyncer) mirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetcli
 func (s *PipelineSyncer) missingMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 	annotation := fleetmanagementv1alpha1.AnnotationPipelineID
 	if id := cmp.Or(p.Annotations[annotation], p.Status.ID); id != "" {
-		return fmt.Sprintf("Fleet Management has no pipeline with the ID %q. Correct the %s annotation, or delete the Pipeline.", id, annotation)
+		return fmt.Sprintf("No pipeline with ID %q exists in Fleet Management. Correct the %s annotation, or delete the Pipeline.", id, annotation)
 	}
-	return fmt.Sprintf("Fleet Management has no pipeline named %q. Set the %s annotation to the pipeline's ID.", s.name(p), annotation)
+	return fmt.Sprintf("No pipeline named %q exists in Fleet Management. Set the %s annotation to the pipeline's ID.", s.name(p), annotation)
 }
 
 // copySpec copies live into p's spec. The change triggers another reconciliation, which updates the status.

@@ -125,7 +125,7 @@ func (t *Tenancy) checkAdoption(ctx context.Context, namespace string, live flee
 		return err
 	}
 	if err := rules.CheckMatchers(live.Matchers); err != nil {
-		return forbidden(fmt.Errorf("cannot adopt existing pipeline %q with its current matchers: %w: choose another spec.name", live.Name, err))
+		return forbidden(fmt.Errorf("cannot adopt existing pipeline %q with its current matchers: %w; choose a different spec.name", live.Name, err))
 	}
 	return nil
 }

@@ -85,9 +85,9 @@ func (l Limits) Check(key, value string) string {
 	case !utf8.ValidString(key) || !utf8.ValidString(value):
 		return "keys and values must be valid UTF-8"
 	case utf8.RuneCountInString(key) > l.Key:
-		return fmt.Sprintf("a key must have at most %d characters (got %d)", l.Key, utf8.RuneCountInString(key))
+		return fmt.Sprintf("a key must be at most %d characters long (got %d)", l.Key, utf8.RuneCountInString(key))
 	case utf8.RuneCountInString(value) > l.Value:
-		return fmt.Sprintf("a value must have at most %d characters (got %d)", l.Value, utf8.RuneCountInString(value))
+		return fmt.Sprintf("a value must be at most %d characters long (got %d)", l.Value, utf8.RuneCountInString(value))
 	case l.Forbidden != nil:
 		return l.Forbidden(key, value)
 	default:
@@ -151,7 +151,7 @@ func Merge(layers []Layer, limits Limits) Merged {
 			winner, defined := winners[key]
 			reason := limits.Check(key, value)
 			if reason == "" && !defined && len(merged.Attributes)+limits.Others >= limits.Total {
-				reason = fmt.Sprintf("a collector can have at most %d attributes, including %d from other clients", limits.Total, limits.Others)
+				reason = fmt.Sprintf("a collector can have at most %d attributes, including the %d set by other clients", limits.Total, limits.Others)
 			}
 			switch {
 			case reason != "":

@@ -157,7 +157,7 @@ func TestMergeLimitsTheNumberOfAttributes(t *testing.T) {
 	g.Expect(limits.Others).To(Equal(7), "attributes of other clients, restored ones, and changed ones")
 	merged = Merge(layers, limits)
 	g.Expect(merged.Attributes).To(HaveLen(93))
-	g.Expect(merged.Invalid[0].Reason).To(ContainSubstring("7 from other clients"))
+	g.Expect(merged.Invalid[0].Reason).To(ContainSubstring("7 set by other clients"))
 	g.Expect(DefaultLimits().WithOthers(live, owned, layers, fleetmanagementv1alpha1.ReleaseRemove).Others).To(Equal(6), "nothing is restored")
 	g.Expect(Merge(layers, DefaultLimits().WithOthers(numbered("other", 200), nil, nil, "")).Attributes).To(BeEmpty())
 }

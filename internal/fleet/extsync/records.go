@@ -222,7 +222,7 @@ func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 		names := slices.Compact(slices.Sorted(maps.Values(r.mapping.AttributeFields)))
 		return fmt.Sprintf("No record contains a usable value in any of the fields %q (spec.mapping.attributeFields).", names[:min(len(names), maxExamples)]) + fields
 	case len(r.hashes) == 0:
-		return "No record contains all fields in spec.mapping.requiredKeys." + fields
+		return "No record contains all of the fields listed in spec.mapping.requiredKeys." + fields
 	}
 	for id := range registered {
 		if len(r.Attributes[id]) > 0 {

@@ -56,7 +56,7 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	}
 	zone, err := time.LoadLocation(timeZone)
 	if err != nil || zone == time.Local {
-		return Schedule{}, fmt.Errorf("timeZone: %q is unknown: use a name such as Europe/Berlin, or omit timeZone to use UTC", timeZone)
+		return Schedule{}, fmt.Errorf("timeZone: %q is not a known time zone: use a name such as Europe/Berlin, or omit timeZone to use UTC", timeZone)
 	}
 	if interval, err := time.ParseDuration(text); err == nil {
 		if interval <= 0 {

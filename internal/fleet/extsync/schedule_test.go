@@ -46,9 +46,9 @@ func TestSchedulesAreParsed(t *testing.T) {
 		"February 30":                       {schedule: "0 0 30 2 *", wrong: "never occurs"},
 		"February 29":                       {schedule: "0 0 29 2 *"},
 		"an empty schedule":                 {wrong: "schedule"},
-		"an unknown time zone":              {schedule: "10m", zone: "Europe/Bonn", wrong: `timeZone: "Europe/Bonn" is unknown`},
-		"the local time zone":               {schedule: "10m", zone: "Local", wrong: `timeZone: "Local" is unknown`},
-		"a path as time zone":               {schedule: "10m", zone: "../etc/passwd", wrong: "is unknown"},
+		"an unknown time zone":              {schedule: "10m", zone: "Europe/Bonn", wrong: `timeZone: "Europe/Bonn" is not a known time zone`},
+		"the local time zone":               {schedule: "10m", zone: "Local", wrong: `timeZone: "Local" is not a known time zone`},
+		"a path as time zone":               {schedule: "10m", zone: "../etc/passwd", wrong: "is not a known time zone"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -18,7 +18,7 @@ import (
 // expressions such as (a?){1000} could take a hundred times longer per collector.
 const maxInstructions = 3000
 
-var errTooLarge = errors.New("the regular expression is too large: reduce large repetition counts such as {1000}")
+var errTooLarge = errors.New("the regular expression is too large: avoid high repetition counts such as {1000}")
 
 // otherEscape matches text with an escape sequence other than \\, \" and \n.
 var otherEscape = regexp.MustCompile(`^([^\\]|\\[\\"n])*\\[^\\"n]`)
@@ -32,7 +32,7 @@ func Parse(text string) (Matcher, error) {
 	case !utf8.ValidString(text):
 		return Matcher{}, errors.New("a matcher must be valid UTF-8")
 	case length > MaxLength:
-		return Matcher{}, fmt.Errorf("a matcher must have at most %d characters (got %d)", MaxLength, length)
+		return Matcher{}, fmt.Errorf("a matcher must be at most %d characters long (got %d)", MaxLength, length)
 	}
 	name, rest, err := parseName(text)
 	if err != nil {
@@ -141,7 +141,7 @@ func parseLiteral(text string) (value, rest string, err error) {
 	}
 	end := closingQuote(text)
 	if end < 0 {
-		return "", "", errors.New("has no closing double quote")
+		return "", "", errors.New("is missing a closing double quote")
 	}
 	// Reject Go's other escape sequences because Fleet Management may interpret them differently. TenantPolicy checks must see the same
 	// value that Fleet Management does.

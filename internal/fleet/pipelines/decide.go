@@ -193,7 +193,7 @@ func (in Input) resolveName(d Decision, want, named fleetclient.Pipeline) Decisi
 	case policy == fleetmanagementv1alpha1.AdoptNever:
 		return d.nameInUse("An unmanaged pipeline named %q already exists, and spec.adoptionPolicy is Never. Choose a different spec.name, or set spec.adoptionPolicy to IfIdentical or IfUnmanaged.", want.Name)
 	case policy == fleetmanagementv1alpha1.AdoptIfIdentical && len(fields) > 0:
-		return d.nameInUse("An unmanaged pipeline named %q already exists and differs from the spec in %s. Choose a different spec.name, or set spec.adoptionPolicy to IfUnmanaged to overwrite the pipeline.",
+		return d.nameInUse("An unmanaged pipeline named %q already exists and does not match the spec (differences: %s). Choose a different spec.name, or set spec.adoptionPolicy to IfUnmanaged to overwrite the pipeline.",
 			want.Name, strings.Join(fields, ", "))
 	}
 	d.Live, d.Adopted = &named, in.existedBefore(named)

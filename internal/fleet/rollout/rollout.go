@@ -135,7 +135,7 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 		condition.Message = fmt.Sprintf("%d of %d collectors are running the pipeline.", *c.Applied, c.Matched)
 	case *c.Unattributed > *c.Applying:
 		condition.Status, condition.Reason = metav1.ConditionUnknown, fleetmanagementv1alpha1.ReasonErrorsUnattributed
-		condition.Message = fmt.Sprintf("%d of %d collectors rejected their configuration with an error that does not name this pipeline. Check the collectors in Grafana for details.",
+		condition.Message = fmt.Sprintf("%d of %d collectors rejected their configuration with an error that does not mention this pipeline. Check the collectors in Grafana for details.",
 			*c.Unattributed, c.Matched)
 	default:
 		condition.Reason = fleetmanagementv1alpha1.ReasonApplying

@@ -276,7 +276,7 @@ func TestErrorsNameTheInvalidField(t *testing.T) {
 		"a reserved attribute":                               {allows("collector.os", ""), "spec.allowedAttributes[0].key"},
 		"an invalid value pattern":                           {allows("a", "", "b", "("), "spec.allowedAttributes[1].valuePattern"},
 		"a value pattern that is valid only between anchors": {allows("a", "x)|(y"), "spec.allowedAttributes[0].valuePattern"},
-		"a value pattern that is too large":                  {allows("a", "((a?){1000}){3}"), "spec.allowedAttributes[0].valuePattern"},
+		"a value pattern that is too large":                  {allows("a", strings.Repeat("(x?){1000}", 18)), "spec.allowedAttributes[0].valuePattern"},
 		"an invalid collector matcher":                       {collectors("a=b", "{a=b}"), "spec.collectorMatchers[1]"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -137,7 +137,7 @@ func checkSource(p pipeline, f *findings) {
 		f.reject(annotation(mode), fleetmanagementv1alpha1.ImportModeAdopt,
 			"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source")
 	case hasNamespace && (source.Type == fleetmanagementv1alpha1.SourceGit || source.Type == fleetmanagementv1alpha1.SourceTerraform):
-		f.warn(path, fmt.Sprintf("a tool that synchronizes this source namespace from %[1]s will delete this pipeline unless the pipeline is also defined in %[1]s",
+		f.warn(path, fmt.Sprintf("a tool that synchronizes this source namespace from %[1]s will delete this pipeline unless it is also defined in %[1]s",
 			source.Type))
 	}
 }

@@ -265,8 +265,8 @@ func TestCollectorValidation(t *testing.T) {
 		"invalid attributes": {nil, newCollector("edge-1", attributes{"": "x", "collector.os": "x", strings.Repeat("k", 101): "x", "v": long}), []string{
 			"spec.remoteAttributes[]: Invalid value: a key must not be empty",
 			`spec.remoteAttributes[collector.os]: Invalid value: a key must not start with "collector."`,
-			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must have at most 100 characters",
-			"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters",
+			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must be at most 100 characters long",
+			"spec.remoteAttributes[v]: Invalid value: a value must be at most 20 characters long",
 		}},
 		"too many attributes": {nil, newCollector("edge-1", numbered(101)), []string{"spec.remoteAttributes: Too many: 101: must have at most 100 items"}},
 		"an additional attribute beside a value that is too long": {
@@ -274,7 +274,7 @@ func TestCollectorValidation(t *testing.T) {
 		},
 		"another value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long + "ä"}),
-			[]string{"spec.remoteAttributes[v]: Invalid value: a value must have at most 20 characters"},
+			[]string{"spec.remoteAttributes[v]: Invalid value: a value must be at most 20 characters long"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

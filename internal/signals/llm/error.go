@@ -13,7 +13,7 @@ const (
 	RateLimited Class = "RateLimited"
 	// QuotaExhausted means that the account has no credit or quota left.
 	QuotaExhausted Class = "QuotaExhausted"
-	// AuthFailed means that the API key is missing or invalid, or has no access to the model.
+	// AuthFailed means that the API key is missing or invalid, or does not grant access to the model.
 	AuthFailed Class = "AuthFailed"
 	// ConfigInvalid means that the LLM provider rejected the request as invalid.
 	ConfigInvalid Class = "ConfigInvalid"
@@ -23,13 +23,13 @@ const (
 	Refused Class = "Refused"
 	// Truncated means that the response reached the maximum number of output tokens.
 	Truncated Class = "Truncated"
-	// InvalidOutput means that the response does not have the requested format.
+	// InvalidOutput means that the response was not in the requested format.
 	InvalidOutput Class = "InvalidOutput"
 	// TooLarge means that the response exceeded 1 MiB.
 	TooLarge Class = "TooLarge"
 	// Unavailable means that the LLM provider, or a gateway in front of it, is overloaded or has failed.
 	Unavailable Class = "Unavailable"
-	// Timeout means that the response did not arrive in time.
+	// Timeout means that the request timed out.
 	Timeout Class = "Timeout"
 	// Unreachable means that the request did not reach the API: the connection failed, the address was blocked, or the server returned a
 	// redirect.

@@ -20,7 +20,7 @@ type Metrics struct {
 func NewMetrics() *Metrics {
 	m := &Metrics{
 		calls: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "candor_llm_calls_total", Help: "Number of requests to the LLM, by outcome: Succeeded, or the reason for the failure.",
+			Name: "candor_llm_calls_total", Help: "Number of requests to the LLM, by outcome (Succeeded or the failure reason).",
 		}, []string{"model", "outcome"}),
 		tokens: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "candor_llm_tokens_total", Help: "Number of tokens used, as reported by the LLM provider, by direction: input or output.",

@@ -74,7 +74,7 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 		"no resource and no scope":           {kyverno("odd", "fail", "high"), signals.DropNoResourceName, "no scope"},
 		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.DropNoResourceName, "kind or name"},
 		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.DropNoResourceName, "kind or name"},
-		"a resource is a string":             {odd("web"), signals.DropMalformed, "not an object"},
+		"a resource is a string":             {odd("web"), signals.DropMalformed, "not a JSON object"},
 		"the kind of a resource is a number": {odd(map[string]any{"kind": int64(1), "name": "web"}), signals.DropMalformed, "kind is not a string"},
 		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.DropMalformed, "../../secrets"},
 		"a kind contains a slash":            {odd(builder.Object("team-a", "apps/Pod", "web")), signals.DropMalformed, "apps/Pod"},

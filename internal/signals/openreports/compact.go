@@ -122,7 +122,7 @@ func (c *compactor) add(references []any, offset string) bool {
 	for _, each := range references {
 		reference, ok := each.(map[string]any)
 		if !ok {
-			c.recordDrop(signals.DropMalformed, "a resource is not an object")
+			c.recordDrop(signals.DropMalformed, "a resource reference is not a JSON object")
 			continue
 		}
 		f := packed.NewItem(reference)
@@ -131,7 +131,7 @@ func (c *compactor) add(references []any, offset string) bool {
 		case f.Problem() != "":
 			c.recordDrop(signals.DropMalformed, "in a resource, "+f.Problem())
 		case kind == "" || name == "":
-			c.recordDrop(signals.DropNoResourceName, "a resource is missing its kind or name")
+			c.recordDrop(signals.DropNoResourceName, "a resource reference is missing a kind or name")
 		case !signals.ValidObject(kind, name):
 			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid name for kind %q", name, kind))
 		case namespace != "" && namespace != c.namespace:

@@ -68,7 +68,7 @@ func TestInvalidCloudEvents(t *testing.T) {
 		"unknown format":                     {[]string{"Content-Type", "application/cloudevents+avro"}, diskFull, event},
 		"no data":                            {structuredMode, `{"specversion":"1.0","id":"1","source":"/s","type":"t"}`, "data: the body"},
 		"invalid field":                      {structuredMode, cloudEvent(`{}`), "data: severity:"},
-		"unsigned subject":                   {slices.Concat(binaryMode, signed), withoutID, "id: must have a length of 1 to 128 bytes"},
+		"unsigned subject":                   {slices.Concat(binaryMode, signed), withoutID, "id: must be between 1 and 128 bytes long"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseSignal(newHeader(test.header...), []byte(test.body))

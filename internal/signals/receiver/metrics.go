@@ -29,7 +29,7 @@ func NewMetrics(isUp func() bool) *Metrics {
 			Name: "candor_signals_received_total", Help: "Number of signals received from other tools, by format and result.",
 		}, []string{"format", "result"}),
 		refused: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "candor_signals_refused_total", Help: "Number of requests that the signal receiver refused, by reason.",
+			Name: "candor_signals_refused_total", Help: "Number of requests rejected by the signal receiver, by reason.",
 		}, []string{"reason"}),
 		up: prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 			Name: "candor_webhook_receiver_up", Help: "1 if the signal receiver is listening and has a valid certificate, 0 otherwise.",

@@ -17,9 +17,9 @@ const (
 	ReasonSignature Reason = "signature"
 	// ReasonSize means that the body was incomplete or larger than 64 KiB.
 	ReasonSize Reason = "size"
-	// ReasonToken means that the token is wrong.
+	// ReasonToken means that the token is invalid.
 	ReasonToken Reason = "token"
-	// ReasonUnavailable means that the Kubernetes API was not available.
+	// ReasonUnavailable means that the Kubernetes API server was unavailable.
 	ReasonUnavailable Reason = "unavailable"
 	// ReasonUnknown means that no SignalPolicy accepts signals at the requested path, or the SignalPolicy's Secret lacks the key or token.
 	ReasonUnknown Reason = "unknown"

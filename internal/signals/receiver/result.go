@@ -9,7 +9,7 @@ type Result string
 const (
 	// Created means that the signal created a Finding.
 	Created Result = "created"
-	// Updated means that the signal changed a Finding or reopened it.
+	// Updated means that the signal updated or reopened a Finding.
 	Updated Result = "updated"
 	// Unchanged means that the Finding already matched the signal, or there was no open Finding to resolve.
 	Unchanged Result = "unchanged"
@@ -17,7 +17,7 @@ const (
 	Filtered Result = "filtered"
 	// Resolved means that the signal resolved a Finding.
 	Resolved Result = "resolved"
-	// Full means that the signal was rejected because the SignalPolicy has too many Findings.
+	// Full means that the signal was rejected because the SignalPolicy has reached its Finding limit.
 	Full Result = "full"
 	// Late means that a newer signal for the same Finding has already been received.
 	Late Result = "late"

@@ -56,11 +56,11 @@ func parseSignal(h http.Header, body []byte) (Signal, error) {
 	s.Summary = signals.Clean(s.Summary, maxSummaryBytes)
 	switch {
 	case !signals.ValidObject(s.Kind, "name"):
-		return Signal{}, fmt.Errorf("kind: must be the kind of an object, such as Deployment, with at most %d letters and digits", signals.MaxKind)
+		return Signal{}, fmt.Errorf("kind: must be a valid kind, such as Deployment, of at most %d alphanumeric characters", signals.MaxKind)
 	case !signals.ValidObject(s.Kind, s.Name):
-		return Signal{}, fmt.Errorf("name: must be the name of an object, with at most %d characters", signals.MaxName)
+		return Signal{}, fmt.Errorf("name: must be a valid object name of at most %d characters", signals.MaxName)
 	case s.ID == "" || len(s.ID) > maxIDBytes:
-		return Signal{}, fmt.Errorf("id: must have a length of 1 to %d bytes", maxIDBytes)
+		return Signal{}, fmt.Errorf("id: must be between 1 and %d bytes long", maxIDBytes)
 	case len(s.Container) > maxContainerBytes:
 		return Signal{}, fmt.Errorf("container: must be at most %d bytes", maxContainerBytes)
 	}

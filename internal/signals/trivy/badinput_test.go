@@ -82,11 +82,11 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 
 		"a name is too long": {
 			builder.VulnerabilityReport("team-a", "ReplicaSet", strings.Repeat("x", 254), "c", []any{}, builder.HashNamed),
-			malformed("name has 254"),
+			malformed("name (254 characters)"),
 		},
 		"a kind is too long": {
 			web([]any{}, put(strings.Repeat("K", 64), "metadata", "labels", "trivy-operator.resource.kind")),
-			malformed("kind has 64"),
+			malformed("kind (64 characters)"),
 		},
 		"no name": {web(nil, builder.HashNamed, unannotate, disown), &signals.Drop{Reason: signals.DropNoResourceName, Detail: nameless}},
 		"no kind": {

@@ -12,8 +12,8 @@ import (
 )
 
 // install names the vendor because OpenShift's catalog contains a different product with a similar name.
-const install = "install Trivy Operator by Aqua Security (https://github.com/aquasecurity/trivy-operator; " +
-	"the community-trivy-operator in OpenShift's catalog is a different product)"
+const install = "install Aqua Security's Trivy Operator (https://github.com/aquasecurity/trivy-operator; " +
+	"community-trivy-operator in the OpenShift catalog is a separate project)"
 
 // Vulnerabilities returns the class for the "trivy" provider. Each entry is a vulnerability in a package. Each container in a workload has
 // its own report.

@@ -103,7 +103,7 @@ func subjectOf(report *unstructured.Unstructured) (signals.Subject, *signals.Dro
 			"the report has no %s label or annotation, and no controller owner reference", labelName)}
 	case len(subject.Kind) > signals.MaxKind || len(subject.Name) > signals.MaxName:
 		return subject, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
-			"the kind has %d characters and the name has %d; the limits are %d and %d", len(subject.Kind), len(subject.Name), signals.MaxKind, signals.MaxName)}
+			"the kind (%d characters) or name (%d characters) is too long; the limits are %d and %d, respectively", len(subject.Kind), len(subject.Name), signals.MaxKind, signals.MaxName)}
 	case !signals.ValidObject(subject.Kind, subject.Name):
 		return signals.Subject{}, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
 			"%q is not a valid name for kind %q", subject.Name, subject.Kind)}

@@ -40,7 +40,7 @@ func Suppression(s *candorv1alpha1.Suppression, maxAge time.Duration, now time.T
 		warnings = append(warnings, "spec."+field+": "+fmt.Sprintf(format, args...))
 	}
 	if f := s.Spec.Fingerprint; f != "" && !fingerprintFormat.MatchString(f) {
-		warn("fingerprint", "%q will never match: a fingerprint has 64 hexadecimal digits; to get a Finding's fingerprint, run: kubectl get finding NAME -o jsonpath='{.status.fingerprint}'", f)
+		warn("fingerprint", "%q will never match: a fingerprint must be 64 hexadecimal digits; to get a Finding's fingerprint, run: kubectl get finding NAME -o jsonpath='{.status.fingerprint}'", f)
 	}
 	for i, id := range s.Spec.VulnerabilityIDs {
 		if hint := checkID(id); hint != "" {
@@ -64,7 +64,7 @@ func Suppression(s *candorv1alpha1.Suppression, maxAge time.Duration, now time.T
 				hint = "; did you mean " + kind + "?"
 			}
 		}
-		warn("workload.kind", "%q is not a kind that reports usually refer to%s", w.Kind, hint)
+		warn("workload.kind", "%q is not a commonly scanned kind%s", w.Kind, hint)
 	}
 	if hint := checkExpiration(s, maxAge, now); hint != "" {
 		warn("expiresAt", "%s", hint)

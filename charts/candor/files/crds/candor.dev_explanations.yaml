@@ -74,7 +74,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the immutable request to the LLM.
+            description: spec describes the LLM request. It is immutable.
             properties:
               model:
                 description: model is the name of the requested model.
@@ -133,8 +133,8 @@ spec:
             properties:
               attempts:
                 description: |-
-                  attempts are the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was not
-                  billed.
+                  attempts lists the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was
+                  not billed.
                 items:
                   description: ExplanationAttempt is a request that was sent, or is
                     about to be sent, to the LLM provider.
@@ -264,7 +264,7 @@ spec:
                 minimum: 0
                 type: integer
               hypotheses:
-                description: hypotheses are the likely causes according to the LLM,
+                description: hypotheses lists the possible causes that the LLM suggested,
                   most likely first.
                 items:
                   description: Hypothesis is a likely but unverified cause suggested

@@ -87,8 +87,9 @@ spec:
             properties:
               budget:
                 description: |-
-                  budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
-                  does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
+                  budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
+                  SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
+                  defaultNamespaceBudget.
                 properties:
                   maxCalls:
                     description: maxCalls is the maximum number of requests to the
@@ -119,7 +120,7 @@ spec:
                 type: object
               deadlines:
                 description: |-
-                  deadlines defines how many days are allowed for resolving Findings of each severity. If several SignalPolicies select a Finding, the
+                  deadlines defines the number of days allowed to resolve Findings of each severity. If several SignalPolicies select a Finding, the
                   earliest deadline applies.
                 properties:
                   criticalDays:
@@ -162,13 +163,13 @@ spec:
                 type: object
               explanations:
                 description: explanations configures LLM explanations. Explanations
-                  require a model in the OperatingPolicy.
+                  are generated only if a model is configured.
                 properties:
                   mode:
                     default: Active
                     description: |-
-                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
-                      in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends requests to the LLM. In Audit mode, Candor records
+                      requests in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
                     enum:
                     - Active
                     - Audit
@@ -312,8 +313,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     minSeverity:
-                      description: minSeverity is the minimum severity of the Findings
-                        that the sink is notified about. Defaults to the SignalPolicy's
+                      description: |-
+                        minSeverity is the minimum severity a Finding must have to trigger a notification to this sink. Defaults to the SignalPolicy's
                         spec.minSeverity.
                       enum:
                       - LOW
@@ -336,9 +337,9 @@ spec:
                         field is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
                       properties:
                         key:
-                          description: |-
-                            key is the name of the entry to read from the Secret's data. Defaults to "url" in urlSecretRef, and to "secret" in
-                            signingKeySecretRef.
+                          description: key is the name of the entry to read from the
+                            Secret's data. Defaults to "url" for urlSecretRef and
+                            "secret" for signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:
@@ -369,9 +370,9 @@ spec:
                         the URL. By default, Candor reads the Secret's "url" key.
                       properties:
                         key:
-                          description: |-
-                            key is the name of the entry to read from the Secret's data. Defaults to "url" in urlSecretRef, and to "secret" in
-                            signingKeySecretRef.
+                          description: key is the name of the entry to read from the
+                            Secret's data. Defaults to "url" for urlSecretRef and
+                            "secret" for signingKeySecretRef.
                           maxLength: 253
                           type: string
                         name:
@@ -397,8 +398,8 @@ spec:
                 x-kubernetes-list-type: map
               unknownSeverity:
                 default: Ignore
-                description: unknownSeverity is the severity that Candor assumes for
-                  entries without a severity. Defaults to Ignore, which excludes those
+                description: |-
+                  unknownSeverity is the severity that Candor assumes for entries that do not have one. Defaults to Ignore, which excludes those
                   entries.
                 enum:
                 - Ignore
@@ -445,9 +446,9 @@ spec:
                     type: object
                   staleAfterHours:
                     default: 168
-                    description: staleAfterHours is the number of hours after which
-                      a Finding becomes Stale if its signal is not repeated. Defaults
-                      to 168 (7 days).
+                    description: |-
+                      staleAfterHours is the number of hours after which a Finding becomes Stale unless its signal is received again. Defaults to 168 (7
+                      days).
                     format: int32
                     maximum: 8784
                     minimum: 1
@@ -466,19 +467,20 @@ spec:
                   if no model is configured.
                 properties:
                   calls:
-                    description: calls is the number of requests in the window.
+                    description: calls is the number of requests made in the budget
+                      window.
                     format: int64
                     minimum: 0
                     type: integer
                   callsLeft:
-                    description: callsLeft is the number of requests that the budget
-                      still allows.
+                    description: callsLeft is the number of requests remaining in
+                      the budget.
                     format: int64
                     minimum: 0
                     type: integer
                   cost:
-                    description: cost is the cost of the requests in the window. This
-                      field is unset if no prices are configured.
+                    description: cost is the total cost of the requests made in the
+                      budget window. This field is unset if no prices are configured.
                     maxLength: 16
                     pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                     type: string
@@ -494,8 +496,8 @@ spec:
                     minimum: 0
                     type: integer
                   tokensLeft:
-                    description: tokensLeft is the number of tokens that the budget
-                      still allows.
+                    description: tokensLeft is the number of tokens remaining in the
+                      budget.
                     format: int64
                     minimum: 0
                     type: integer
@@ -588,8 +590,8 @@ spec:
                 minimum: 0
                 type: integer
               pendingExplanations:
-                description: pendingExplanations is the number of Explanations that
-                  this SignalPolicy's open Findings are waiting for.
+                description: pendingExplanations is the number of pending Explanations
+                  for this SignalPolicy's open Findings.
                 format: int32
                 minimum: 0
                 type: integer
@@ -667,8 +669,8 @@ spec:
                       - type
                       x-kubernetes-list-type: map
                     lastDigestTime:
-                      description: lastDigestTime is the time of the sink's most recent
-                        digest notification.
+                      description: lastDigestTime is the time when the most recent
+                        digest was sent to the sink.
                       format: date-time
                       type: string
                     name:

@@ -64,7 +64,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec selects the collector and defines its settings.
+            description: spec identifies the collector and defines its settings.
             properties:
               conflictPolicy:
                 default: Overwrite
@@ -78,7 +78,7 @@ spec:
                 type: string
               enabled:
                 description: |-
-                  enabled controls whether the collector receives configurations. If unset, Candor keeps the collector's current setting in Fleet
+                  enabled controls whether the collector receives remote configuration. If unset, Candor keeps the collector's current setting in Fleet
                   Management.
                 type: boolean
               id:
@@ -100,8 +100,8 @@ spec:
               releasePolicy:
                 default: Restore
                 description: |-
-                  releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts to the value that
-                  Candor replaced, and Remove deletes the attribute. Defaults to Restore.
+                  releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to the
+                  value it had before Candor set it, and Remove deletes the attribute. Defaults to Restore.
                 enum:
                 - Restore
                 - Remove
@@ -138,7 +138,7 @@ spec:
                     attribute.
                   properties:
                     key:
-                      description: key is the key of the remote attribute, such as
+                      description: key is the name of the remote attribute, such as
                         team.
                       maxLength: 1024
                       minLength: 1
@@ -259,7 +259,8 @@ spec:
                 maxProperties: 256
                 type: object
               enabled:
-                description: enabled is true if the collector receives configurations.
+                description: enabled is true if remote configuration is enabled for
+                  the collector.
                 type: boolean
               health:
                 description: |-
@@ -307,9 +308,9 @@ spec:
                   Fleet Management.
                 type: boolean
               updatedAt:
-                description: updatedAt is the time when the collector last changed
-                  in Fleet Management. Candor refreshes this field at the same time
-                  as lastPing.
+                description: |-
+                  updatedAt is the time when the collector was last updated in Fleet Management. Candor refreshes this field at the same time as
+                  lastPing.
                 format: date-time
                 type: string
             type: object

@@ -86,7 +86,7 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
-                  without approval. The limit applies to removals of five or fewer Pipelines only if this field is 0 or Fleet Management returns no
+                  without approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
                   pipelines. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
@@ -100,8 +100,8 @@ spec:
                     default: Keep
                     description: |-
                       onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-                      deletes the resource. With Keep, Candor marks the resource as stale. If you use Keep and the resource manages the pipeline with the
-                      Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+                      deletes the resource. With Keep, Candor marks the resource as stale. However, if a kept resource manages its pipeline and its drift
+                      policy is Correct, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
                       Defaults to Keep.
                     enum:
                     - Keep
@@ -125,17 +125,16 @@ spec:
                   Management. If unset, all pipelines are selected.
                 properties:
                   configType:
-                    description: |-
-                      configType selects pipelines by the language of their configuration. If unset, both Alloy and OpenTelemetry Collector pipelines are
+                    description: configType selects pipelines by configuration language.
+                      If unset, both Alloy and OpenTelemetry Collector pipelines are
                       selected.
                     enum:
                     - Alloy
                     - OpenTelemetryCollector
                     type: string
                   enabled:
-                    description: enabled selects only enabled pipelines if true, and
-                      only disabled pipelines if false. If unset, all pipelines are
-                      selected.
+                    description: enabled filters pipelines by whether they are enabled
+                      (true) or disabled (false). If unset, all pipelines are selected.
                     type: boolean
                 type: object
               targetNamespace:

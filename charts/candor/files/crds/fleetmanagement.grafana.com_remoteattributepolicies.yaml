@@ -58,7 +58,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec defines attributes and the collectors to set them on.
+            description: spec defines the attributes and the collectors to set them
+              on.
             properties:
               attributes:
                 additionalProperties:
@@ -110,8 +111,8 @@ spec:
                     type: boolean
                   matchers:
                     description: |-
-                      matchers select collectors by their attributes. A matcher has a key, an operator (=, !=, =~ or !~) and a value. Regular expressions
-                      must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
+                      matchers select collectors by their attributes. Each matcher consists of a key, an operator (=, !=, =~ or !~) and a value. Regular
+                      expressions must match the entire value. Missing attributes are treated as empty. A collector must satisfy every matcher.
                     items:
                       maxLength: 200
                       minLength: 1

@@ -20,11 +20,11 @@ func ParseURL(address string, credentials bool) (*url.URL, error) {
 	case err != nil:
 		return nil, errors.New("is not a valid URL: use a URL such as https://cmdb.example.com/api/hosts")
 	case u.Scheme != "https" && u.Scheme != "http":
-		return nil, errors.New("must start with https://, or with http:// if there are no credentials")
+		return nil, errors.New("must start with https:// (or http:// if secretRef is not set)")
 	case u.Hostname() == "":
 		return nil, errors.New("must contain a host, for example https://cmdb.example.com/api/hosts")
 	case u.User != nil:
-		return nil, errors.New("must not contain a username or password: use the username and password keys of the Secret that secretRef refers to")
+		return nil, errors.New("must not contain a username or password: use the username and password keys in the Secret referenced by secretRef")
 	case credentials && u.Scheme != "https":
 		return nil, errors.New("must start with https:// because secretRef is set")
 	}
@@ -62,9 +62,9 @@ func CheckRecordsPath(path string) error {
 	}
 	plain = strings.Trim(plain, ".")
 	if plain == "" {
-		return errors.New("is JSONPath, which is not supported: omit recordsPath if the response itself is the list of records")
+		return errors.New("uses JSONPath syntax, which is not supported: omit recordsPath if the response itself is the list of records")
 	}
-	return fmt.Errorf("is JSONPath, which is not supported: use %s", plain)
+	return fmt.Errorf("uses JSONPath syntax, which is not supported: use %s", plain)
 }
 
 // targetOf returns the scheme, host and port of a URL.

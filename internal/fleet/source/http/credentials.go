@@ -46,6 +46,6 @@ func readCredentials(secret map[string][]byte) (credentials, error) {
 		basic := base64.StdEncoding.EncodeToString([]byte(username + ":" + password))
 		return credentials{authorization: "Basic " + basic, secrets: []string{password, basic}}, nil
 	default:
-		return credentials{}, source.SecretUnreadable("the Secret must contain the %s key, or the %s and %s keys; remove secretRef if the server needs no credentials", tokenKey, usernameKey, passwordKey)
+		return credentials{}, source.SecretUnreadable("the Secret must contain the %s key, or the %s and %s keys; remove secretRef if the server does not require authentication", tokenKey, usernameKey, passwordKey)
 	}
 }

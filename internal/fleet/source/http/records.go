@@ -104,7 +104,7 @@ func (d *decoder) findList(path []string) error {
 		token, err = d.next()
 	}
 	if err == nil && token != json.Delim('[') {
-		return problemf("%s is %s, but the records must be a list: check recordsPath", where, describe(token))
+		return problemf("%s is %s, but must be a list of records: check recordsPath", where, describe(token))
 	}
 	return err
 }

@@ -43,7 +43,7 @@ func openMySQL(dsn string, roots *x509.CertPool) (database, error) {
 		return nil, errors.New("is invalid: use user:password@tcp(host:3306)/database?tls=true, where tls is true, false, skip-verify or preferred")
 	}
 	if config.Net != "tcp" {
-		return nil, errors.New("must contain the server address in the form tcp(host:3306): other networks and sockets are not supported")
+		return nil, errors.New("must contain the server address in the form tcp(host:3306): only TCP connections are supported")
 	}
 	if err := config.Apply(mysql.Charset("utf8mb4", "")); err != nil {
 		return nil, errors.New("cannot be read")

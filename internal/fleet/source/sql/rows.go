@@ -71,7 +71,7 @@ func (r *rowReader) addRow(value func(column int) (any, error)) error {
 	return nil
 }
 
-var errBinary = errors.New("contains data that is not UTF-8: convert it to text, for example with encode() or hex()")
+var errBinary = errors.New("contains invalid UTF-8: convert it to text, for example with encode() or hex()")
 
 func parseText(raw []byte) (any, error) {
 	if !utf8.Valid(raw) {

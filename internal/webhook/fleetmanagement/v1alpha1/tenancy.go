@@ -106,7 +106,7 @@ func (r tenantRule[T]) violations(old, now T, rules tenant.Rules) field.ErrorLis
 
 // checkFailed returns the error for a check that could not be completed. The API server then rejects the request.
 func checkFailed(subject string, err error) error {
-	return apierrors.NewInternalError(fmt.Errorf("cannot check %s, try again: %w", subject, err))
+	return apierrors.NewInternalError(fmt.Errorf("cannot check %s (try again later): %w", subject, err))
 }
 
 var spec = field.NewPath("spec")
