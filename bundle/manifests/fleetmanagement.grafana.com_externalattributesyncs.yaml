@@ -124,9 +124,10 @@ spec:
               maxShrinkPercent:
                 default: 25
                 description: |-
-                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
-                  the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors do not require
-                  approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
+                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
+                  limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
+                  collectors do not require approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never
+                  required. Defaults to 25.
                 format: int32
                 maximum: 100
                 minimum: 0

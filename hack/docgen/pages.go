@@ -44,7 +44,8 @@ func providersPage() (string, error) {
 		t = append(t, []string{code(c.Provider), c.Kind.Kind + " (" + c.Kind.GroupVersion().String() + ")", code(c.CRD), c.Many, c.Install})
 	}
 	return "You can use these providers in a SignalPolicy's `spec.providers`.\n\n" + t.String() +
-		"\n" + code(signals.ProviderWebhook) + " does not read reports. It receives [signals from other tools](../guides/findings/receive.md).\n", nil
+		"\nThe " + code(signals.ProviderWebhook) + " provider does not read reports. " +
+		"It receives [signals from other tools](../guides/findings/receive.md).\n", nil
 }
 
 func rbacPage() (string, error) {

@@ -125,12 +125,12 @@ func (o *FleetOptions) validate() error {
 	switch o.NameScope {
 	case fleetmanagementv1alpha1.NameScopeNone, fleetmanagementv1alpha1.NameScopeNamespace, fleetmanagementv1alpha1.NameScopeCluster:
 	default:
-		bad("pipeline-name-scope", o.NameScope, "must be none, namespace or cluster")
+		bad("pipeline-name-scope", o.NameScope, `must be one of "none", "namespace" or "cluster"`)
 	}
 	switch o.WebhookRemoteValidate {
 	case remoteOff, remoteWarn, remoteEnforce:
 	default:
-		bad("webhook-remote-validate", o.WebhookRemoteValidate, "must be off, warn or enforce")
+		bad("webhook-remote-validate", o.WebhookRemoteValidate, `must be one of "off", "warn" or "enforce"`)
 	}
 	if o.MaxPipelineBytes < 1 || o.MaxPipelineBytes > 1<<20 {
 		bad("max-pipeline-bytes", o.MaxPipelineBytes, "must be between 1 and 1048576")

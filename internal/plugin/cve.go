@@ -31,8 +31,8 @@ func (o *options) newCVECommand() *cobra.Command {
 		Use: "cve ID", Short: "Show which workloads are affected by a vulnerability", Args: cobra.ExactArgs(1), ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Show which workloads are affected by a vulnerability, and the installed and fixed versions of each vulnerable package.
 
-The command searches Trivy Operator's VulnerabilityReports, which also contain vulnerabilities that no SignalPolicy selects, and the open
-Findings, which list up to 25 vulnerabilities each.`,
+The command searches open Findings and Trivy Operator's VulnerabilityReports. Each Finding lists up to 25 vulnerabilities. The reports also
+include vulnerabilities that no SignalPolicy selects.`,
 		Example: "  kubectl candor cve CVE-2024-3094 -A",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := o.connect()

@@ -208,9 +208,10 @@ type ExternalAttributeSyncSpec struct {
 	// +optional
 	AllowEmptyResults bool `json:"allowEmptyResults,omitempty"`
 
-	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
-	// the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors do not require
-	// approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
+	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
+	// limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
+	// collectors do not require approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never
+	// required. Defaults to 25.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=25

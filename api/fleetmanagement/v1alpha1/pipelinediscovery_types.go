@@ -100,8 +100,8 @@ type PipelineDiscoverySpec struct {
 	// +kubebuilder:default={}
 	Policy PipelineDiscoveryPolicy `json:"policy,omitzero"`
 
-	// maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
-	// without approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
+	// maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
+	// requiring approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
 	// pipelines. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional

@@ -85,8 +85,8 @@ spec:
               maxShrinkPercent:
                 default: 20
                 description: |-
-                  maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
-                  without approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
+                  maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
+                  requiring approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
                   pipelines. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100

@@ -62,8 +62,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          maxShrinkPercent is the maximum percentage of this CollectorDiscovery's Collectors that can be deleted or marked as stale at once
-          without approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
+          maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
+          requiring approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
           collectors. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
@@ -281,9 +281,10 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          maxShrinkPercent is the maximum percentage of attributes that Candor can remove at once without approval. This limit also applies to
-          the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors do not require
-          approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to 25.
+          maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
+          limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
+          collectors do not require approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never
+          required. Defaults to 25.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -672,8 +673,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:ReadOnly
         - urn:alm:descriptor:com.tectonic.ui:select:Adopt
       - description: |-
-          maxShrinkPercent is the maximum percentage of this PipelineDiscovery's Pipelines that can be deleted or marked as stale at once
-          without approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
+          maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
+          requiring approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
           pipelines. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent

@@ -90,7 +90,7 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 	values := map[string][]byte{}
 	for _, key := range keys {
 		if len(secret.Data[key]) > maxValueBytes {
-			secretErr := &SecretError{fmt.Sprintf("The value of the key %s in Secret %s is longer than %d KiB.", key, name.Name, maxValueBytes>>10)}
+			secretErr := &SecretError{fmt.Sprintf("The value of key %s in Secret %s exceeds %d KiB.", key, name.Name, maxValueBytes>>10)}
 			s.cache.Add(cacheKey, secretErr, secretErrorTTL)
 			return nil, secretErr
 		}

@@ -132,7 +132,7 @@ func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
 		"a password":                 {"https://user:secret@hooks.example/x", ""},
 		"surrounding line breaks":    {"\n https://hooks.example/secret\r\n", ""},
 		"a line break":               {"https://hooks.example/\nsecret", invalid},
-		"a very long URL":            {"https://hooks.example/secret" + strings.Repeat("x", 1<<20), "longer than 8 KiB"},
+		"a very long URL":            {"https://hooks.example/secret" + strings.Repeat("x", 1<<20), "exceeds 8 KiB"},
 		"whitespace":                 {" \n", invalid},
 		"no host":                    {"https:///secret", invalid},
 		"another scheme":             {"file:///etc/passwd", invalid},

@@ -66,8 +66,8 @@ func (r Rules) checkLater(what string, filter func(Policy) bool) error {
 	if slices.ContainsFunc(r.policies, func(p Policy) bool { return p.selector != nil && (filter == nil || filter(p)) }) {
 		return nil
 	}
-	return fmt.Errorf("%s: cannot check %s at admission time, and checking later requires a namespaceSelector in the policy; "+
-		"ask an administrator to add a selector that matches this namespace", r.describePolicies(filter), what)
+	return fmt.Errorf("%s: cannot check %s at admission time, and the check cannot be deferred unless the policy has a namespaceSelector; "+
+		"ask an administrator to add one that matches this namespace", r.describePolicies(filter), what)
 }
 
 func textOf(err error) string {

@@ -48,7 +48,7 @@ func main() {
 	os.Exit(1)
 }
 
-// testEndpoints returns the handler for port 8080.
+// testEndpoints returns the handler for the test-only endpoints served on port 8080.
 func testEndpoints(fake *fleetserver.Server) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /pipelines", show(func() ([]byte, error) {
