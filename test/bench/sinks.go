@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -40,6 +41,8 @@ func (b *bench) startWithSinks(ctx context.Context) (*process, error) {
 
 // awaitSummaries waits until each sink has received a summary.
 func (b *bench) awaitSummaries(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
+	defer cancel()
 	return b.manager.await(ctx, `candor_notifications_total{event="Summary",outcome="delivered"`, float64(sinksPerPolicy*b.size.namespaces))
 }
 

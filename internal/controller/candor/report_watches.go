@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -189,15 +190,22 @@ func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string)
 	if err := r.Client.List(ctx, &policies, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to list SignalPolicies")
 	}
+	var ids []signals.Identity
 	for i := range policies.Items {
 		if !slices.Contains(policies.Items[i].Spec.Providers, provider) {
 			continue
 		}
 		for _, id := range r.identitiesForPolicy(ctx, &policies.Items[i]) {
 			if id.Provider == provider {
-				r.queue.Add(id)
+				ids = append(ids, id)
 			}
 		}
+	}
+	// Mix the namespaces. If one had to wait for all the others, its first scan would look finished, and its sinks would receive a
+	// notification for each Finding instead of a summary.
+	rand.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
+	for _, id := range ids {
+		r.queue.Add(id)
 	}
 }
 
