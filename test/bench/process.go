@@ -83,8 +83,8 @@ func (p *process) await(ctx context.Context, prefix string, want float64) error 
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-tick.C:
-		case <-p.exited:
-			return errors.New("the manager exited unexpectedly")
+		case err := <-p.exited:
+			return errors.Join(errors.New("the manager exited unexpectedly"), err)
 		}
 	}
 }
