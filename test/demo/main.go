@@ -33,7 +33,7 @@ func main() {
 	if *recordTo != "" {
 		out = &terminal{out: io.MultiWriter(os.Stdout, recorded)}
 	}
-	err := run(ctx, *tour, started, *controlPlaneOnly, *once || *recordTo != "" || !isTerminal(os.Stdin), out)
+	err := run(ctx, *tour, started, *controlPlaneOnly, *once || *recordTo != "" || !*controlPlaneOnly && !isTerminal(os.Stdin), out)
 	if err == nil && *recordTo != "" {
 		err = os.WriteFile(*recordTo, recorded.SVG(), 0o644)
 	}
