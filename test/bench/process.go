@@ -53,7 +53,7 @@ func (b *bench) startManager(ctx context.Context, arguments ...string) (*process
 		return nil, fmt.Errorf("creating the log file: %w", err)
 	}
 	command.Stdout, command.Stderr = log, log
-	command.Env = append(os.Environ(), "GOGC=20", "GOMEMLIMIT=410MiB") // as in config/manager
+	command.Env = append(os.Environ(), "GOGC=25", "GOMEMLIMIT=410MiB") // as in config/manager
 	if err := command.Start(); err != nil {
 		return nil, fmt.Errorf("starting Candor: %w", err)
 	}
@@ -73,16 +73,19 @@ func freeAddress() (string, error) {
 
 // await waits until the sum of the series that start with prefix is at least want.
 func (p *process) await(ctx context.Context, prefix string, want float64) error {
-	tick := time.NewTicker(time.Second)
-	defer tick.Stop()
 	for {
-		if sum, err := p.metric(ctx, prefix); err == nil && sum >= want {
+		sum, err := p.metric(ctx, prefix)
+		if err == nil && sum >= want {
 			return nil
+		}
+		interval := time.Second
+		if err == nil && want-sum > 2000 {
+			interval = 5 * time.Second // scrapes take CPU time away from the work that is being measured
 		}
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-tick.C:
+		case <-time.After(interval):
 		case err := <-p.exited:
 			return errors.Join(errors.New("the manager exited unexpectedly"), err)
 		}

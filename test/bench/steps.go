@@ -206,7 +206,8 @@ func (b *bench) recreateReports(ctx context.Context) error {
 	return b.manager.await(ctx, "candor_reports_ingested_total{", before+float64(b.size.reports))
 }
 
-// createExplanations configures an LLM and waits until every Finding has an Explanation. It uses Audit mode, so no LLM requests are sent.
+// createExplanations configures an LLM and waits until Candor has created every Explanation and written its status. It uses Audit mode, so
+// no LLM requests are sent.
 func (b *bench) createExplanations(ctx context.Context) error {
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
 	policy.Spec.Mode = candorv1alpha1.ModeAudit
@@ -214,21 +215,14 @@ func (b *bench) createExplanations(ctx context.Context) error {
 	if err := b.cluster.Client.Create(ctx, policy); err != nil {
 		return fmt.Errorf("creating the OperatingPolicy: %w", err)
 	}
-	tick := time.NewTicker(time.Second)
-	defer tick.Stop()
+	if err := b.manager.await(ctx, `candor_explanations{status="Pending"`, float64(b.size.reports)); err != nil {
+		return err
+	}
 	for {
-		explanations := &metav1.PartialObjectMetadataList{}
-		explanations.SetGroupVersionKind(candorv1alpha1.GroupVersion.WithKind("ExplanationList"))
-		if err := b.cluster.Client.List(ctx, explanations, client.Limit(1)); err != nil {
-			return fmt.Errorf("counting Explanations: %w", err)
+		served, err := b.served(ctx)
+		if err != nil || served.writes("explanations/status") >= float64(b.size.reports) {
+			return err
 		}
-		if remaining := explanations.RemainingItemCount; remaining != nil && int(*remaining)+1 >= b.size.reports {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-tick.C:
-		}
+		time.Sleep(3 * time.Second)
 	}
 }
