@@ -1065,7 +1065,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
           values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
@@ -1092,7 +1093,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
           values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: defaultNamespaceBudget.windowSeconds
@@ -1438,7 +1440,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
           values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
@@ -1998,7 +2001,7 @@ spec:
                 - name: CANDOR_ENABLE_POLICY_CONTROLLER
                   value: "false"
                 - name: GOGC
-                  value: "20"
+                  value: "25"
                 - name: GOMEMLIMIT
                   value: 410MiB
                 - name: CANDOR_POD_NAME

@@ -43,7 +43,7 @@ spec:
         env:
         # Earlier garbage collection reduces the peak memory usage, but needs more CPU time when the manager starts.
         - name: GOGC
-          value: "20"
+          value: "25"
         # 80% of the memory limit.
         - name: GOMEMLIMIT
           value: 410MiB

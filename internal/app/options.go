@@ -163,7 +163,11 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 		c := &ControllerOptions{}
 		o.Controllers[s.name] = c
 		fs.BoolVar(&c.Enabled, "enable-"+s.name+"-controller", !s.isOptional, "Run the "+s.name+" controller: "+s.does+".")
-		fs.IntVar(&c.Workers, s.workersFlag(), s.workers, "Maximum number of concurrent reconciliations for the "+s.name+" controller, from 1 to 64.")
+		usage := "Maximum number of concurrent reconciliations for the " + s.name + " controller, from 1 to 64."
+		if s.name == "explanation" {
+			usage += " To limit concurrent LLM requests, set spec.model.maxConcurrent in the OperatingPolicy instead."
+		}
+		fs.IntVar(&c.Workers, s.workersFlag(), s.workers, usage)
 	}
 	o.zap.BindFlags(fs)
 }

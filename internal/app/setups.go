@@ -80,7 +80,7 @@ func setups() []setup {
 	return []setup{
 		{name: "report", group: findings, does: "create and update Findings from reports", workers: 8, reports: Classes(), add: addReports},
 		{name: "finding", group: findings, does: "determine the outcome of Findings and delete them after --finding-retention", workers: 8, add: addFindings},
-		{name: "explanation", group: findings, does: "send pending LLM requests and delete unused Explanations", workers: 1, add: addExplanations},
+		{name: "explanation", group: findings, does: "send pending LLM requests and delete unused Explanations", workers: 8, add: addExplanations},
 		{name: "signalpolicy", group: findings, does: "report the status of SignalPolicies", workers: 1, add: addSignalPolicies, webhook: serveSignalPolicies},
 		{name: "operatingpolicy", group: findings, does: "report the status of the OperatingPolicy and read exploit data", workers: 1, add: addOperatingPolicies},
 		{name: "suppression", group: findings, does: "report the status of Suppressions", workers: 1, add: addSuppressions, webhook: serveSuppressions},
@@ -136,7 +136,7 @@ func newBuilder(mgr manager.Manager, options Options, parts Parts) (*builder, er
 	b := &builder{
 		mgr: mgr, options: options, parts: parts, fleet: fleet, reportLimit: reportLimit,
 		providers: &candorcontroller.Providers{Classes: classes, Gates: map[string]*crdgate.Gate{}},
-		workloads: candorcontroller.NewWorkloadResolver(mgr.GetClient(), mgr.GetAPIReader(), parts.Clock),
+		workloads: candorcontroller.NewWorkloadResolver(mgr.GetCache(), mgr.GetAPIReader(), parts.Clock),
 		metrics:   candorcontroller.NewMetrics(mgr.GetCache()),
 		exploits:  &exploits.Store{},
 	}
@@ -155,7 +155,7 @@ func (b *builder) setUp(ctx context.Context) error {
 	if err := register(b.parts.Registry, slices.Concat(b.metrics.Collectors(), b.fleet.metrics.Collectors(), b.fleet.calls.Collectors())); err != nil {
 		return err
 	}
-	if err := candorcontroller.AddIndexes(ctx, b.mgr.GetFieldIndexer()); err != nil {
+	if err := candorcontroller.AddIndexes(ctx, b.mgr.GetCache()); err != nil {
 		return fmt.Errorf("adding indexes: %w", err)
 	}
 	for _, s := range setups() {

@@ -34,7 +34,7 @@ const (
 	Absent
 	// Starting means that the initial list has not completed yet.
 	Starting
-	// Serving means that the cache has synced and is available from Reader.
+	// Serving means that the cache has synced.
 	Serving
 )
 
@@ -97,8 +97,8 @@ func (g *Gate) State() State {
 	return g.state
 }
 
-// Reader returns the cache. The second result is false until the cache has synced.
-func (g *Gate) Reader() (client.Reader, bool) {
+// Cache returns the cache of custom resources. The second result is false until the cache has synced.
+func (g *Gate) Cache() (cache.Cache, bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.active == nil || g.state.Phase != Serving {

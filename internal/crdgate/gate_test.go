@@ -128,8 +128,8 @@ func (cluster *fakeCluster) phases() []Phase {
 	return phases
 }
 
-func (cluster *fakeCluster) hasReader() bool {
-	_, ok := cluster.Reader()
+func (cluster *fakeCluster) hasCache() bool {
+	_, ok := cluster.Cache()
 	return ok
 }
 
@@ -158,7 +158,7 @@ func TestMissingCRDIsAbsent(t *testing.T) {
 	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}), "the CRD is not established")
 	g.Expect(cluster.phases()).To(Equal([]Phase{Absent}), "the handler is called once")
 	g.Expect(cluster.caches).To(BeEmpty())
-	g.Expect(cluster.hasReader()).To(BeFalse())
+	g.Expect(cluster.hasCache()).To(BeFalse())
 }
 
 func TestInstalledCRDIsServedAfterTheFirstList(t *testing.T) {
@@ -168,16 +168,16 @@ func TestInstalledCRDIsServedAfterTheFirstList(t *testing.T) {
 	cluster.setCRD("first")
 	g.Expect(cluster.reconcile(t.Context())).To(Succeed())
 	g.Expect(cluster.State()).To(Equal(State{Phase: Starting}))
-	g.Expect(cluster.hasReader()).To(BeFalse(), "missing reports would appear as deleted")
+	g.Expect(cluster.hasCache()).To(BeFalse(), "missing reports would appear as deleted")
 
 	cluster.caches[0].failed(errUnavailable)
 	g.Expect(cluster.State()).To(Equal(State{Phase: Starting, Err: errUnavailable}))
 
 	close(cluster.caches[0].synced)
 	g.Eventually(cluster.State).Should(Equal(State{Phase: Serving}))
-	reader, ok := cluster.Reader()
+	c, ok := cluster.Cache()
 	g.Expect(ok).To(BeTrue())
-	g.Expect(reader).To(BeIdenticalTo(cluster.caches[0]))
+	g.Expect(c).To(BeIdenticalTo(cluster.caches[0]))
 	cluster.caches[0].failed(errUnavailable)
 	g.Expect(cluster.State()).To(Equal(State{Phase: Serving}), "the watch is retried without a state change")
 	for range 3 {
@@ -196,7 +196,7 @@ func TestDeletedCRDStopsTheWatch(t *testing.T) {
 	g.Expect(first.stopped).To(BeClosed())
 	g.Expect(first.ctx.Err()).To(MatchError(context.Canceled), "the context of Activate is canceled")
 	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}))
-	g.Expect(cluster.hasReader()).To(BeFalse())
+	g.Expect(cluster.hasCache()).To(BeFalse())
 
 	first.failed(errUnavailable)
 	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}), "errors of the previous watch are ignored")
@@ -241,7 +241,7 @@ func TestUnavailableAPIServerDoesNotMeanAbsent(t *testing.T) {
 		cluster.readErr = errUnavailable
 		g.Expect(cluster.reconcile(t.Context())).To(MatchError(errUnavailable))
 		g.Expect(cluster.State()).To(Equal(State{Phase: Serving}))
-		g.Expect(cluster.hasReader()).To(BeTrue())
+		g.Expect(cluster.hasCache()).To(BeTrue())
 		g.Expect(c.stopped).NotTo(BeClosed())
 	})
 }
@@ -258,7 +258,7 @@ func TestFailedWatchIsRetried(t *testing.T) {
 			change(cluster, errUnavailable)
 			g.Expect(cluster.reconcile(t.Context())).To(MatchError(match.Substrings("watch", crdName, errUnavailable.Error())))
 			g.Expect(cluster.State()).To(Equal(State{Phase: Unreachable, Err: errUnavailable}))
-			g.Expect(cluster.hasReader()).To(BeFalse())
+			g.Expect(cluster.hasCache()).To(BeFalse())
 			change(cluster, nil)
 			cluster.serve(t)
 		})

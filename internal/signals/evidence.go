@@ -4,8 +4,6 @@
 package signals
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"strings"
 	"unicode/utf8"
@@ -34,11 +32,11 @@ type Evidence struct {
 
 // Digest returns a hash of the entries. Messages are excluded because they can differ between scans of the same content.
 func (e Evidence) Digest() string {
-	h := sha256.New()
+	data := make([]byte, 0, hashBufferBytes)
 	for _, entry := range e.Entries {
-		writeFields(h, entry.ID, entry.Package, entry.Installed, entry.Fixed, entry.Rank.String())
+		data = appendFields(data, entry.ID, entry.Package, entry.Installed, entry.Fixed, entry.Rank.String())
 	}
-	return hex.EncodeToString(h.Sum(nil))
+	return sha256Hex(data)
 }
 
 // Counts returns the number of entries for each severity. Entries without a severity count as unknown.
@@ -80,11 +78,11 @@ func (e Evidence) top(original, renamed string, room int) []candorv1alpha1.Entry
 
 // HashTopEntries returns a hash of a Finding's top entries. Messages are excluded because a new scanner version may reword them.
 func HashTopEntries(top []candorv1alpha1.Entry) string {
-	h := sha256.New()
+	data := make([]byte, 0, hashBufferBytes)
 	for _, e := range top {
-		writeFields(h, e.ID, e.Severity, e.Package, e.InstalledVersion, e.FixedVersion)
+		data = appendFields(data, e.ID, e.Severity, e.Package, e.InstalledVersion, e.FixedVersion)
 	}
-	return hex.EncodeToString(h.Sum(nil))[:16]
+	return sha256Hex(data)[:16]
 }
 
 // TruncateEntry converts an entry to its API type, truncating long values.

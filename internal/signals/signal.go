@@ -6,7 +6,6 @@ package signals
 import (
 	"crypto/sha256"
 	"encoding/hex"
-	"hash"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
@@ -56,16 +55,23 @@ func Of(f *candorv1alpha1.Finding) Signal {
 	}
 }
 
-// digest returns a hash of fields. Each field is followed by a NUL byte so that different lists have different hashes.
+// hashBufferBytes is large enough for most hash inputs, which then stay on the stack.
+const hashBufferBytes = 2048
+
+// digest returns a hash of fields.
 func digest(fields ...string) string {
-	h := sha256.New()
-	writeFields(h, fields...)
-	return hex.EncodeToString(h.Sum(nil))
+	return sha256Hex(appendFields(make([]byte, 0, hashBufferBytes), fields...))
 }
 
-func writeFields(h hash.Hash, fields ...string) {
+// appendFields appends fields to data. Each field is followed by a NUL byte so that different lists have different hashes.
+func appendFields(data []byte, fields ...string) []byte {
 	for _, field := range fields {
-		h.Write([]byte(field))
-		h.Write([]byte{0})
+		data = append(append(data, field...), 0)
 	}
+	return data
+}
+
+func sha256Hex(data []byte) string {
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:])
 }

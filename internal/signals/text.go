@@ -31,6 +31,8 @@ func ValidObject(kind, name string) bool {
 func Clean(text string, limit int) string {
 	mapped := strings.Map(func(r rune) rune {
 		switch {
+		case r >= ' ' && r <= '~': // skip the slow Unicode tables for printable ASCII
+			return r
 		case r == '\n' || r == '\t' || r == '\r':
 			return ' '
 		case unicode.IsControl(r) || unicode.In(r, unicode.Cf, unicode.Zl, unicode.Zp) || r == unicode.ReplacementChar:
@@ -39,7 +41,10 @@ func Clean(text string, limit int) string {
 			return r
 		}
 	}, text)
-	return strings.Clone(Truncate(strings.TrimSpace(mapped), limit))
+	if cleaned := Truncate(strings.TrimSpace(mapped), limit); cleaned != text {
+		return strings.Clone(cleaned) // a substring would keep the whole text in memory
+	}
+	return text
 }
 
 // FormatWorkloads formats a workload count, for example "2 workloads".

@@ -105,15 +105,26 @@ func enter(d *jsontext.Decoder, kind jsontext.Kind) error {
 }
 
 func (f Fields) object(d *jsontext.Decoder) (any, error) {
+	if err := enter(d, '{'); err != nil {
+		return nil, err
+	}
 	object := map[string]any{}
-	err := Each(d, func(name string) (err error) {
-		children, selected := f[name]
-		if !selected && len(f) > 0 {
-			return d.SkipValue()
+	for d.PeekKind() != '}' { // avoid Each here, because it allocates the name of every skipped field
+		token, err := d.ReadToken()
+		if err != nil {
+			return nil, err
 		}
-		object[name], err = children.Decode(d)
-		return err
-	})
+		if children, selected := f[token.String()]; selected || len(f) == 0 {
+			name := token.String()
+			object[name], err = children.Decode(d)
+		} else {
+			err = d.SkipValue()
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	_, err := d.ReadToken()
 	return object, err
 }
 

@@ -203,7 +203,8 @@ type Budget struct {
 	// +optional
 	MaxCost *Amount `json:"maxCost,omitempty"`
 
-	// windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+	// windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+	// defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
 	// values in a SignalPolicy are capped at the maximum.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Window in seconds",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional

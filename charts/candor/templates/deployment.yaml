@@ -90,7 +90,7 @@ spec:
         {{- end }}
         env:
         - name: GOGC
-          value: "20"
+          value: "25"
         {{- with dig "limits" "memory" "" .Values.manager.resources | include "candor.goMemoryLimit" }}
         - name: GOMEMLIMIT
           value: {{ . }}

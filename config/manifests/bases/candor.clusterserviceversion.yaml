@@ -517,7 +517,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
           values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
@@ -544,7 +545,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
           values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: defaultNamespaceBudget.windowSeconds
@@ -890,7 +892,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
           values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds

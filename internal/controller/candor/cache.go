@@ -7,9 +7,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/utils/lru"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -30,22 +34,22 @@ const (
 	indexExploited = "exploited"
 	// indexAttempted indexes Explanations with at least one attempt under the key "true". Only attempts count towards a budget.
 	indexAttempted = "attempted"
-	// indexController indexes ReplicaSets and Jobs by the kind and name of their controller.
+	// indexController indexes ReplicaSets and Jobs by their controller. Query it with listByInformerIndex.
 	indexController = "controller"
 )
 
 // AddIndexes adds the indexes that the controllers in this package use.
-func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
+func AddIndexes(ctx context.Context, c cache.Cache) error {
 	add := func(object client.Object, name string, keys client.IndexerFunc) error {
-		if err := indexer.IndexField(ctx, object, name, keys); err != nil {
+		if err := c.IndexField(ctx, object, name, keys); err != nil {
 			return fmt.Errorf("indexing %T by %s: %w", object, name, err)
 		}
 		return nil
 	}
 	for kind := range intermediateKinds {
-		err := add(intermediateMetadata(kind), indexController, func(o client.Object) []string {
+		err := addInformerIndex(ctx, c, intermediateMetadata(kind), indexController, func(o *metav1.PartialObjectMetadata) []string {
 			if owner := metav1.GetControllerOfNoCopy(o); owner != nil {
-				return []string{objectRef{owner.Kind, owner.Name}.indexKey()}
+				return []string{objectRef{owner.Kind, owner.Name}.indexKey(o.Namespace)}
 			}
 			return nil
 		})
@@ -81,6 +85,56 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 	return add(&candorv1alpha1.Explanation{}, indexAttempted, func(o client.Object) []string {
 		return boolIndexKeys(len(o.(*candorv1alpha1.Explanation).Status.Attempts) > 0)
 	})
+}
+
+// addInformerIndex adds an index for use with listByInformerIndex. Keys must include the namespace. IndexField would use twice as much
+// memory, because it stores every key both with and without the namespace.
+func addInformerIndex[T client.Object](ctx context.Context, c cache.Cache, object T, index string, keys func(T) []string) error {
+	informer, err := c.GetInformer(ctx, object, cache.BlockUntilSynced(false))
+	if err != nil {
+		return err
+	}
+	return informer.AddIndexers(toolscache.Indexers{index: func(o any) ([]string, error) { return keys(o.(T)), nil }})
+}
+
+// listByInformerIndex returns the cached objects that have the given key in an informer index. The caller must not modify them.
+func listByInformerIndex[T client.Object](ctx context.Context, c cache.Cache, object T, index, key string) ([]T, error) {
+	indexer, err := getIndexer(ctx, c, object)
+	if err != nil {
+		return nil, err
+	}
+	items, err := indexer.ByIndex(index, key)
+	return asObjects[T](items), err
+}
+
+// listCachedObjects returns all cached objects of a kind. The caller must not modify them. List would copy the objects, which takes several
+// megabytes in a large cluster.
+func listCachedObjects[T client.Object](ctx context.Context, c cache.Cache, object T) ([]T, error) {
+	indexer, err := getIndexer(ctx, c, object)
+	if err != nil {
+		return nil, err
+	}
+	return asObjects[T](indexer.List()), nil
+}
+
+func getIndexer(ctx context.Context, c cache.Cache, object client.Object) (toolscache.Indexer, error) {
+	informer, err := c.GetInformer(ctx, object)
+	if err != nil {
+		return nil, err
+	}
+	shared, ok := informer.(toolscache.SharedIndexInformer)
+	if !ok || !shared.HasSynced() {
+		return nil, fmt.Errorf("the cache for %T is not available", object)
+	}
+	return shared.GetIndexer(), nil
+}
+
+func asObjects[T client.Object](items []any) []T {
+	objects := make([]T, len(items))
+	for i, item := range items {
+		objects[i] = item.(T)
+	}
+	return objects
 }
 
 func boolIndexKeys(condition bool) []string {
@@ -141,16 +195,25 @@ func TransformIntermediate(object any) (any, error) {
 		return object, nil
 	}
 	slim := &metav1.PartialObjectMetadata{TypeMeta: full.TypeMeta, ObjectMeta: metav1.ObjectMeta{
-		Namespace: full.Namespace, Name: full.Name, UID: full.UID, ResourceVersion: full.ResourceVersion,
-		Generation: full.Generation, CreationTimestamp: full.CreationTimestamp, DeletionTimestamp: full.DeletionTimestamp,
+		Namespace: full.Namespace, Name: full.Name, ResourceVersion: full.ResourceVersion,
 	}}
 	if owner := metav1.GetControllerOfNoCopy(full); owner != nil {
-		slim.OwnerReferences = []metav1.OwnerReference{*owner}
+		slim.OwnerReferences = []metav1.OwnerReference{{Kind: owner.Kind, Name: owner.Name, Controller: owner.Controller}}
 	}
-	for _, key := range signals.RevisionAnnotations {
-		if value, ok := full.Annotations[key]; ok {
-			metav1.SetMetaDataAnnotation(&slim.ObjectMeta, key, value)
-		}
+	if number := signals.RevisionNumber(full); number != 0 {
+		slim.Annotations = revisionAnnotations(number)
 	}
 	return slim, nil
+}
+
+// annotationsByRevision holds one annotation map per revision number. Cached ReplicaSets share these maps, so do not modify them.
+var annotationsByRevision = lru.New(1024)
+
+func revisionAnnotations(number int) map[string]string {
+	annotations, ok := annotationsByRevision.Get(number)
+	if !ok {
+		annotations = map[string]string{signals.RevisionAnnotations[0]: strconv.Itoa(number)}
+		annotationsByRevision.Add(number, annotations)
+	}
+	return annotations.(map[string]string)
 }

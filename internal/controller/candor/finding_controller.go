@@ -10,6 +10,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -261,10 +263,16 @@ func (r *FindingReconciler) SetupWithManager(mgr manager.Manager, options contro
 		}), specChanged).
 		Watches(&candorv1alpha1.OperatingPolicy{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{})
-		}), specChanged)
+		}), builder.WithPredicates(modelOrMaxAgeChanged))
 	b = r.watchExplanations(b)
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
+
+// modelOrMaxAgeChanged skips OperatingPolicy updates that do not affect the status of Findings, such as a new budget.
+var modelOrMaxAgeChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	before, after := e.ObjectOld.(*candorv1alpha1.OperatingPolicy), e.ObjectNew.(*candorv1alpha1.OperatingPolicy)
+	return !equality.Semantic.DeepEqual(before.Spec.Model, after.Spec.Model) || suppression.MaxAge(before) != suppression.MaxAge(after)
+}}
 
 // requestsForSuppression maps a Suppression to the Findings that it can select. It skips Suppressions of individual entries, which the
 // report controller handles.

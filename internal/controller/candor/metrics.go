@@ -5,14 +5,11 @@ package candor
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
-	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/signals"
@@ -125,24 +122,6 @@ func (m *Metrics) countNotification(message notify.Message, err error) {
 	for _, event := range message.Events {
 		m.notifications.WithLabelValues(string(message.Sink.Type), string(event.Type), outcome).Inc()
 	}
-}
-
-// listCachedObjects returns pointers to all cached objects of a kind. The caller must not modify them. List would copy the objects, which takes
-// several megabytes per scrape in a large cluster.
-func listCachedObjects[T client.Object](ctx context.Context, c cache.Cache, kind T) ([]T, error) {
-	informer, err := c.GetInformer(ctx, kind)
-	if err != nil {
-		return nil, err
-	}
-	shared, ok := informer.(toolscache.SharedInformer)
-	if !ok || !shared.HasSynced() {
-		return nil, fmt.Errorf("the cache for %T is not available", kind)
-	}
-	var objects []T
-	for _, o := range shared.GetStore().List() {
-		objects = append(objects, o.(T))
-	}
-	return objects, nil
 }
 
 // sinksCollector counts the sinks of the cached SignalPolicies.

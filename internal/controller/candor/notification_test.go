@@ -119,6 +119,8 @@ var _ = Describe("Notifications", func() {
 		Expect(t.writes()).NotTo(ContainElement("patch findings/status"), "the first scan does not update each Finding")
 
 		t.scan(ctx, "web", []any{})
+		settle(ctx)
+		clock.Step(options.Notify.Window)
 		Eventually(t.kinds(sinkserver.Webhook)).Should(Equal([]string{"Summary", "FindingResolved"}))
 		Eventually(t.kinds(sinkserver.CloudEvents)).Should(Equal([]string{"dev.candor.policy.summary.v1", "FindingResolved"}))
 		Eventually(t.kinds(sinkserver.Slack)).Should(Equal([]string{"prod-eu: Findings in " + t.name, "prod-eu: 1 resolved in " + t.name}))

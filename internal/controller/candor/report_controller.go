@@ -18,6 +18,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -101,7 +102,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	}
 
 	if snapshot.Selected {
-		reports, isServing := r.Providers.Reader(id.Provider)
+		reports, isServing := r.Providers.Cache(id.Provider)
 		if state, _ := r.Providers.State(id.Provider); !isServing && state.Phase != crdgate.Absent {
 			return ctrl.Result{}, nil // the reports are still being listed; watchProviders enqueues the identity again
 		}
@@ -215,19 +216,19 @@ func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1
 
 // selectReport returns the report for id, or nil if there is none. If several revisions of the workload have a report, as happens during a
 // rollout, the newest revision is used. If several tools report on the workload, their entries are combined.
-func (r *ReportReconciler) selectReport(ctx context.Context, reader client.Reader, class signals.Class, id signals.Identity) (*signals.Report, error) {
+func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.Cache, class signals.Class, id signals.Identity) (*signals.Report, error) {
 	type candidate struct {
 		signals.Report
 		revision int
 	}
-	revisions, err := r.revisions(ctx, reader, class, id)
+	revisions, err := r.revisions(ctx, reportCache, class, id)
 	if err != nil {
 		return nil, err
 	}
 	var candidates []candidate
 	newest := 0
 	for _, revision := range revisions {
-		reports, err := listReports(ctx, reader, class, id.Namespace, revision.objectRef)
+		reports, err := listReports(ctx, reportCache, class, id.Namespace, revision.objectRef)
 		if err != nil {
 			return nil, err
 		}
@@ -264,7 +265,7 @@ func (r *ReportReconciler) selectReport(ctx context.Context, reader client.Reade
 }
 
 // revisions returns the workload in id and those of its ReplicaSets, Jobs and pods that can be the subject of a report.
-func (r *ReportReconciler) revisions(ctx context.Context, reader client.Reader, class signals.Class, id signals.Identity) ([]revision, error) {
+func (r *ReportReconciler) revisions(ctx context.Context, reportCache cache.Cache, class signals.Class, id signals.Identity) ([]revision, error) {
 	workload := objectRef{id.Kind, id.Name}
 	top, exists, err := r.Workloads.resolve(ctx, id.Namespace, workload)
 	if err != nil || !exists || top != workload {
@@ -278,7 +279,7 @@ func (r *ReportReconciler) revisions(ctx context.Context, reader client.Reader, 
 	for _, revision := range revisions {
 		numbers[revision.objectRef] = revision.number
 	}
-	pods, err := listReportedPods(ctx, reader, class, id.Namespace)
+	pods, err := listReportedPods(ctx, reportCache, class, id.Namespace)
 	if err != nil {
 		return nil, err
 	}

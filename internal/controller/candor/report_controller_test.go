@@ -95,6 +95,32 @@ var _ = Describe("Report controller", func() {
 		Entry("entries without a severity", vulnerabilities("UNKNOWN", "CVE-2026-1")),
 	)
 
+	It("keeps workloads with the same name in different namespaces apart", func(ctx SpecContext) {
+		bySeverity := map[string]*team{"HIGH": newTeam(ctx), "CRITICAL": newTeam(ctx)}
+		for severity, t := range bySeverity {
+			web := builder.Deployment(t.name, "web")
+			t.apply(ctx, web)
+			t.apply(ctx, builder.ReplicaSet(web, t.name, "web-1", 1),
+				builder.VulnerabilityReport(t.name, "ReplicaSet", "web-1", "web", vulnerabilities(severity, "CVE-2026-1")))
+		}
+		restartManager(ctx)
+		settle(ctx)
+		for severity, t := range bySeverity {
+			Eventually(t.findings).WithContext(ctx).Should(ConsistOf(HaveField("Spec.Severity", BeEquivalentTo(severity))))
+		}
+	})
+
+	It("attributes the report of a Job to its CronJob", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		job := parse(`{apiVersion: batch/v1, kind: Job,
+  metadata: {name: backup-1, ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: backup, uid: backup, controller: true}]},
+  spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}`)
+		job.SetNamespace(t.name)
+		t.apply(ctx, job, builder.VulnerabilityReport(t.name, "Job", "backup-1", "app", vulnerabilities("HIGH", "CVE-2026-1")))
+		finding := t.findingOf(ctx, signals.Identity{Provider: "trivy", Kind: "CronJob", Name: "backup", Container: "app"})
+		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+	})
+
 	It("uses the report of the newest revision during a rollout", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		web := builder.Deployment(t.name, "web")

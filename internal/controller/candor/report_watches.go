@@ -16,6 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -43,13 +45,13 @@ type Providers struct {
 	Gates map[string]*crdgate.Gate
 }
 
-// Reader returns a reader for a provider's reports. The second result is false until the cache has synced.
-func (p *Providers) Reader(provider string) (client.Reader, bool) {
+// Cache returns the cache of a provider's reports. The second result is false until the cache has synced.
+func (p *Providers) Cache(provider string) (cache.Cache, bool) {
 	gate, ok := p.Gates[provider]
 	if !ok {
 		return nil, false
 	}
-	return gate.Reader()
+	return gate.Cache()
 }
 
 // State returns the state of a provider. It returns false if the provider is unknown, or if the report controller is disabled.
@@ -68,8 +70,8 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 	// Watches on reports start and stop with their CRDs, independently of the controller, so the queue must exist up front.
 	r.queue = options.NewQueue("report", workqueue.NewTypedItemExponentialFailureRateLimiter[signals.Identity](5*time.Millisecond, 15*time.Minute))
 	options.NewQueue = func(string, workqueue.TypedRateLimiter[signals.Identity]) identityQueue { return r.queue }
+	log := mgr.GetLogger().WithValues("controller", "report")
 	options.LogConstructor = func(id *signals.Identity) logr.Logger {
-		log := mgr.GetLogger().WithValues("controller", "report")
 		if id == nil {
 			return log
 		}
@@ -119,9 +121,9 @@ func generationChanged[T client.Object](before, after T) bool {
 // WatchReports starts a watch on the reports of the given class. The watch runs until ctx is canceled. c must be a dedicated cache for
 // these reports.
 func (r *ReportReconciler) WatchReports(ctx context.Context, class signals.Class, c cache.Cache) error {
-	report := &unstructured.Unstructured{}
-	report.SetGroupVersionKind(class.Kind)
-	if err := c.IndexField(ctx, report, indexSubject, func(o client.Object) []string { return subjectKeys(class, o.(*unstructured.Unstructured)) }); err != nil {
+	report := emptyReportObject(class)
+	keys := func(report *unstructured.Unstructured) []string { return subjectKeys(class, report) }
+	if err := addInformerIndex(ctx, c, report, indexSubject, keys); err != nil {
 		return fmt.Errorf("indexing %s: %w", class.Kind.Kind, err)
 	}
 	enqueue := func(ctx context.Context, report *unstructured.Unstructured, queue identityQueue) {
@@ -190,21 +192,22 @@ func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string)
 	if err := r.Client.List(ctx, &policies, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to list SignalPolicies")
 	}
-	var ids []signals.Identity
+	ids := sets.New[signals.Identity]()
 	for i := range policies.Items {
 		if !slices.Contains(policies.Items[i].Spec.Providers, provider) {
 			continue
 		}
 		for _, id := range r.identitiesForPolicy(ctx, &policies.Items[i]) {
 			if id.Provider == provider {
-				ids = append(ids, id)
+				ids.Insert(id)
 			}
 		}
 	}
 	// Mix the namespaces. If one had to wait for all the others, its first scan would look finished, and its sinks would receive a
 	// notification for each Finding instead of a summary.
-	rand.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
-	for _, id := range ids {
+	shuffled := ids.UnsortedList()
+	rand.Shuffle(len(shuffled), func(i, j int) { shuffled[i], shuffled[j] = shuffled[j], shuffled[i] })
+	for _, id := range shuffled {
 		r.queue.Add(id)
 	}
 }
@@ -219,7 +222,7 @@ func (r *ReportReconciler) identitiesForFinding(_ context.Context, f *candorv1al
 }
 
 func (r *ReportReconciler) identitiesForPolicy(ctx context.Context, p *candorv1alpha1.SignalPolicy) []signals.Identity {
-	ids := r.identitiesForReports(ctx, client.InNamespace(p.Namespace))
+	ids := r.identitiesForReports(ctx, toolscache.NamespaceIndex, p.Namespace)
 	for _, f := range listCachedFindings(ctx, r.Client, p.Namespace) {
 		ids = append(ids, r.identitiesForFinding(ctx, &f)...)
 	}
@@ -259,7 +262,7 @@ func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.C
 	return func(ctx context.Context, object *metav1.PartialObjectMetadata) []signals.Identity {
 		self := objectRef{kind, object.Name}
 		workload := controllerOf(object, self)
-		ids := r.identitiesForReports(ctx, client.InNamespace(object.Namespace), client.MatchingFields{indexSubject: self.indexKey()})
+		ids := r.identitiesForReports(ctx, indexSubject, self.indexKey(object.Namespace))
 		for _, f := range listCachedFindings(ctx, r.Client, object.Namespace) {
 			if f.Spec.Source.Kind == workload.kind && f.Spec.Source.Name == workload.name {
 				ids = append(ids, r.identitiesForFinding(ctx, &f)...)
@@ -269,20 +272,20 @@ func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.C
 	}
 }
 
-// identitiesForReports returns the identities in all reports that match options. The result can contain duplicates.
-func (r *ReportReconciler) identitiesForReports(ctx context.Context, options ...client.ListOption) []signals.Identity {
+// identitiesForReports returns the identities in all reports that have the given index key. The result can contain duplicates.
+func (r *ReportReconciler) identitiesForReports(ctx context.Context, index, key string) []signals.Identity {
 	var ids []signals.Identity
 	for _, class := range r.Providers.Classes {
-		reader, isServing := r.Providers.Reader(class.Provider)
+		reportCache, isServing := r.Providers.Cache(class.Provider)
 		if !isServing {
 			continue
 		}
-		list := newReportList(class)
-		if err := reader.List(ctx, list, append(options, client.UnsafeDisableDeepCopy)...); err != nil {
+		objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(class), index, key)
+		if err != nil {
 			logf.FromContext(ctx).Error(err, "Failed to list reports", "kind", class.Kind.Kind)
 		}
-		for i := range list.Items {
-			subjects, _ := class.Subjects(&list.Items[i])
+		for _, o := range objects {
+			subjects, _ := class.Subjects(o)
 			ids = append(ids, r.resolveSubjects(ctx, class, subjects)...)
 		}
 	}
@@ -310,40 +313,39 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Cl
 	return ids
 }
 
-// indexSubject indexes reports by the kind and name of their subjects.
+// indexSubject indexes reports by their subjects. Query it with listByInformerIndex.
 const indexSubject = "subject"
 
-// anyPod is an extra indexSubject key that is shared by all reports about pods.
-var anyPod = objectRef{kind: podKind}.indexKey()
+// anyPod is a placeholder subject. Every report about a pod is also indexed under anyPod.
+var anyPod = objectRef{kind: podKind}
 
 func subjectKeys(class signals.Class, report *unstructured.Unstructured) []string {
 	subjects, _ := class.Subjects(report)
 	keys, isAboutPod := make([]string, 0, len(subjects)), false
 	for _, subject := range subjects {
-		keys = append(keys, objectRef{subject.Kind, subject.Name}.indexKey())
+		keys = append(keys, objectRef{subject.Kind, subject.Name}.indexKey(report.GetNamespace()))
 		isAboutPod = isAboutPod || subject.Kind == podKind
 	}
 	if isAboutPod {
-		keys = append(keys, anyPod)
+		keys = append(keys, anyPod.indexKey(report.GetNamespace()))
 	}
 	return keys
 }
 
 // listReports returns the valid reports about an object.
-func listReports(ctx context.Context, reader client.Reader, class signals.Class, namespace string, object objectRef) ([]signals.Report, error) {
-	list := newReportList(class)
-	err := reader.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{indexSubject: object.indexKey()}, client.UnsafeDisableDeepCopy)
+func listReports(ctx context.Context, reportCache cache.Cache, class signals.Class, namespace string, object objectRef) ([]signals.Report, error) {
+	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(class), indexSubject, object.indexKey(namespace))
 	if err != nil {
 		return nil, fmt.Errorf("listing the reports about %s %s/%s: %w", object.kind, namespace, object.name, err)
 	}
 	var reports []signals.Report
-	for i := range list.Items {
-		subjects, _ := class.Subjects(&list.Items[i])
+	for _, o := range objects {
+		subjects, _ := class.Subjects(o)
 		for _, subject := range subjects {
 			if subject.Kind != object.kind || subject.Name != object.name {
 				continue
 			}
-			if report, err := class.Translate(&list.Items[i], subject); err == nil {
+			if report, err := class.Translate(o, subject); err == nil {
 				reports = append(reports, report)
 			}
 		}
@@ -352,15 +354,14 @@ func listReports(ctx context.Context, reader client.Reader, class signals.Class,
 }
 
 // listReportedPods returns the names of the pods that the reports in namespace refer to.
-func listReportedPods(ctx context.Context, reader client.Reader, class signals.Class, namespace string) ([]string, error) {
-	list := newReportList(class)
-	err := reader.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{indexSubject: anyPod}, client.UnsafeDisableDeepCopy)
+func listReportedPods(ctx context.Context, reportCache cache.Cache, class signals.Class, namespace string) ([]string, error) {
+	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(class), indexSubject, anyPod.indexKey(namespace))
 	if err != nil {
 		return nil, fmt.Errorf("listing the reports about pods in %s: %w", namespace, err)
 	}
 	names := map[string]struct{}{}
-	for i := range list.Items {
-		subjects, _ := class.Subjects(&list.Items[i])
+	for _, o := range objects {
+		subjects, _ := class.Subjects(o)
 		for _, subject := range subjects {
 			if subject.Kind == podKind {
 				names[subject.Name] = struct{}{}
@@ -370,8 +371,8 @@ func listReportedPods(ctx context.Context, reader client.Reader, class signals.C
 	return slices.Sorted(maps.Keys(names)), nil
 }
 
-func newReportList(class signals.Class) *unstructured.UnstructuredList {
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(class.Kind.GroupVersion().WithKind(class.Kind.Kind + "List"))
-	return list
+func emptyReportObject(class signals.Class) *unstructured.Unstructured {
+	report := &unstructured.Unstructured{}
+	report.SetGroupVersionKind(class.Kind)
+	return report
 }

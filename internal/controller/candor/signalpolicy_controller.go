@@ -265,19 +265,11 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 	uncountedOfNamespace := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return slices.DeleteFunc(ofNamespace(ctx, o), func(request reconcile.Request) bool {
 			var p candorv1alpha1.SignalPolicy
-			err := r.Client.Get(ctx, request.NamespacedName, &p, client.DisableReadYourWritesConsistency)
+			err := r.Client.Get(ctx, request.NamespacedName, &p, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 			return err != nil || p.Status.Findings > 0
 		})
 	}
-	countChanged := builder.WithPredicates(predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		before, after := e.ObjectOld.(*candorv1alpha1.Finding), e.ObjectNew.(*candorv1alpha1.Finding)
-		return before.Spec.Severity != after.Spec.Severity || before.Status.Severity != after.Status.Severity ||
-			before.Status.VerificationOutcome != after.Status.VerificationOutcome ||
-			before.Status.ExploitedDate != after.Status.ExploitedDate ||
-			conditionReason(before, candorv1alpha1.ConditionOverdue) != conditionReason(after, candorv1alpha1.ConditionOverdue) ||
-			conditionReason(before, candorv1alpha1.ConditionSuppressed) != conditionReason(after, candorv1alpha1.ConditionSuppressed) ||
-			conditionReason(before, candorv1alpha1.ConditionExplained) != conditionReason(after, candorv1alpha1.ConditionExplained)
-	}})
+	countChanged := builder.WithPredicates(findingCountChanged)
 	b := lifecycle.BuilderFor(mgr, options, "signalpolicy", &candorv1alpha1.SignalPolicy{}).
 		Watches(&candorv1alpha1.Finding{}, enqueueAfter(countDelay, uncountedOfNamespace), countChanged).
 		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, ofNamespace), countChanged).
@@ -285,6 +277,21 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(recountDelay, r.policiesForExplanation)).
 		WatchesRawSource(source.Func(r.watchProviders))
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
+}
+
+// findingCountChanged matches the Finding events that can affect the counts in a SignalPolicy's status. It skips the initial list,
+// because all SignalPolicies are reconciled at startup.
+var findingCountChanged = predicate.Funcs{
+	CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList },
+	UpdateFunc: func(e event.UpdateEvent) bool {
+		before, after := e.ObjectOld.(*candorv1alpha1.Finding), e.ObjectNew.(*candorv1alpha1.Finding)
+		return before.Spec.Severity != after.Spec.Severity || before.Status.Severity != after.Status.Severity ||
+			before.Status.VerificationOutcome != after.Status.VerificationOutcome ||
+			before.Status.ExploitedDate != after.Status.ExploitedDate ||
+			conditionReason(before, candorv1alpha1.ConditionOverdue) != conditionReason(after, candorv1alpha1.ConditionOverdue) ||
+			conditionReason(before, candorv1alpha1.ConditionSuppressed) != conditionReason(after, candorv1alpha1.ConditionSuppressed) ||
+			conditionReason(before, candorv1alpha1.ConditionExplained) != conditionReason(after, candorv1alpha1.ConditionExplained)
+	},
 }
 
 // watchProviders enqueues all SignalPolicies whenever a provider's state changes.

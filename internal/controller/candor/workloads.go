@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/internal/signals"
@@ -50,12 +51,12 @@ const (
 // objectRef identifies an object within a namespace.
 type objectRef struct{ kind, name string }
 
-func (r objectRef) indexKey() string { return r.kind + "/" + r.name }
+func (r objectRef) indexKey(namespace string) string { return namespace + "/" + r.kind + "/" + r.name }
 
 // WorkloadResolver finds the workloads that ReplicaSets, Jobs and pods belong to.
 type WorkloadResolver struct {
 	// cached holds the metadata of ReplicaSets and Jobs.
-	cached client.Reader
+	cached cache.Cache
 	// live reads pods and workloads from the API server. Watching all pods would use too much memory.
 	live client.Reader
 	// podOwners caches each pod's controller, since it rarely changes. Deleted pods map to an empty objectRef.
@@ -63,7 +64,7 @@ type WorkloadResolver struct {
 }
 
 // NewWorkloadResolver returns a WorkloadResolver with an empty cache of pod owners.
-func NewWorkloadResolver(cached, live client.Reader, clk clock.PassiveClock) *WorkloadResolver {
+func NewWorkloadResolver(cached cache.Cache, live client.Reader, clk clock.PassiveClock) *WorkloadResolver {
 	return &WorkloadResolver{cached: cached, live: live, podOwners: lru.NewLRUExpireCacheWithClock(maxPodOwners, clk)}
 }
 
@@ -81,7 +82,7 @@ func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object
 		return object, true, nil
 	}
 	metadata := intermediateMetadata(object.kind)
-	err := r.cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: object.name}, metadata)
+	err := r.cached.Get(ctx, client.ObjectKey{Namespace: namespace, Name: object.name}, metadata, client.UnsafeDisableDeepCopy)
 	if apierrors.IsNotFound(err) {
 		return objectRef{}, false, nil
 	} else if err != nil {
@@ -153,15 +154,13 @@ type revision struct {
 // revisions returns the workload itself, its ReplicaSets and its Jobs.
 func (r *WorkloadResolver) revisions(ctx context.Context, namespace string, workload objectRef) ([]revision, error) {
 	all := []revision{{objectRef: workload}}
-	for kind, gvk := range intermediateKinds {
-		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(kind + "List"))
-		err := r.cached.List(ctx, list, client.InNamespace(namespace), client.MatchingFields{indexController: workload.indexKey()}, client.UnsafeDisableDeepCopy)
+	for kind := range intermediateKinds {
+		owned, err := listByInformerIndex(ctx, r.cached, intermediateMetadata(kind), indexController, workload.indexKey(namespace))
 		if err != nil {
 			return nil, fmt.Errorf("listing the %ss of %s %s/%s: %w", kind, workload.kind, namespace, workload.name, err)
 		}
-		for i := range list.Items {
-			all = append(all, revision{objectRef{kind, list.Items[i].Name}, signals.RevisionNumber(&list.Items[i])})
+		for _, o := range owned {
+			all = append(all, revision{objectRef{kind, o.Name}, signals.RevisionNumber(o)})
 		}
 	}
 	return all, nil

@@ -142,6 +142,18 @@ func TestNamespaceBudget(t *testing.T) {
 	}
 }
 
+func TestNamespaceBudgetInheritsTheDefaultWindow(t *testing.T) {
+	const day = 24 * time.Hour
+	operatingPolicy := &candorv1alpha1.OperatingPolicy{}
+	operatingPolicy.Spec.DefaultNamespaceBudget = &candorv1alpha1.Budget{WindowSeconds: int32(7 * day / time.Second)}
+	policies := []candorv1alpha1.SignalPolicy{newPolicy("a", &candorv1alpha1.Budget{MaxCalls: ptr.To[int32](5)})}
+	spent := []candorv1alpha1.Explanation{attempted("a", start)}
+	for age, callsLeft := range map[time.Duration]int64{6 * day: 4, 8 * day: 5} {
+		budget := NewBudgets(operatingPolicy, policies, spent, start.Add(age)).Namespace("a")[0]
+		NewWithT(t).Expect(budget.Status().CallsLeft).To(Equal(callsLeft), "after %s", age)
+	}
+}
+
 func TestMaxCostLimitsRequestsWithPrices(t *testing.T) {
 	g := NewWithT(t)
 	policy := &candorv1alpha1.OperatingPolicy{}

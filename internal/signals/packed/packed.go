@@ -6,7 +6,6 @@
 package packed
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -78,16 +77,16 @@ func ReadHeader(text string, n int) (fields []string, lines string, ok bool) {
 
 // Lines encodes entries, one per line. It sorts and deduplicates them so that the result does not depend on their order in the report.
 func Lines(entries []signals.Entry) string {
-	var b strings.Builder
+	lines := make([]string, 0, len(entries))
 	for _, e := range signals.SortEntries(entries) {
-		b.WriteString(Line(e))
+		lines = append(lines, Line(e))
 	}
-	return b.String()
+	return strings.Join(lines, "")
 }
 
 // Line returns an entry as a line of text, including the newline.
 func Line(e signals.Entry) string {
-	return fmt.Sprintf("%d\t%s\t%s\t%s\t%s\t%s\t%s\n", e.Rank, e.ID, e.Package, e.Installed, e.Fixed, e.Source, e.Message)
+	return strings.Join([]string{strconv.Itoa(int(e.Rank)), e.ID, e.Package, e.Installed, e.Fixed, e.Source, e.Message + "\n"}, "\t")
 }
 
 // Entries parses the output of Lines and reports whether it is valid. The returned entries share memory with lines.
@@ -105,13 +104,18 @@ func Entries(lines string) ([]signals.Entry, bool) {
 
 // Entry parses the output of Line and reports whether it is valid. The caller must strip the trailing newline.
 func Entry(line string) (signals.Entry, bool) {
-	f := strings.SplitN(line, "\t", 7)
-	rank, err := strconv.Atoi(f[0])
-	if err != nil || len(f) != 7 || rank < int(signals.Unknown) || rank > int(signals.Critical) {
+	var fields [6]string
+	var ok bool
+	rest := line
+	for i := range fields {
+		fields[i], rest, ok = strings.Cut(rest, "\t")
+	}
+	rank, err := strconv.Atoi(fields[0])
+	if err != nil || !ok || rank < int(signals.Unknown) || rank > int(signals.Critical) {
 		return signals.Entry{}, false
 	}
 	return signals.Entry{
-		Rank: signals.Rank(rank), ID: f[1], Package: f[2], Installed: f[3], Fixed: f[4], Source: f[5], Message: f[6],
+		Rank: signals.Rank(rank), ID: fields[1], Package: fields[2], Installed: fields[3], Fixed: fields[4], Source: fields[5], Message: rest,
 	}, true
 }
 

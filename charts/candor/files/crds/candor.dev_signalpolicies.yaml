@@ -112,7 +112,8 @@ spec:
                     type: integer
                   windowSeconds:
                     description: |-
-                      windowSeconds is the length of the budget window in seconds. Defaults to 86400 (24 hours). The maximum is 2678400 (31 days). Larger
+                      windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
+                      defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
                       values in a SignalPolicy are capped at the maximum.
                     format: int32
                     minimum: 60
