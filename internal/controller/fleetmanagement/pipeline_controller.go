@@ -633,7 +633,9 @@ func (s *PipelineSyncer) Taken(ctx context.Context, p *fleetmanagementv1alpha1.P
 		return "", nil
 	}
 	var list fleetmanagementv1alpha1.PipelineList
-	if err := s.Client.List(ctx, &list, client.MatchingFields{indexPipelineName: s.name(p)}, client.UnsafeDisableDeepCopy); err != nil {
+	// The webhook must not wait for the controller's writes, because those writes wait for the webhook.
+	err := s.Client.List(ctx, &list, client.MatchingFields{indexPipelineName: s.name(p)}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+	if err != nil {
 		return "", fmt.Errorf("listing the Pipelines with the same name: %w", err)
 	}
 	for i := range list.Items {

@@ -541,6 +541,14 @@ var _ = Describe("The name of a pipeline", func() {
 		Expect(user.Patch(ctx, env.newPipeline("two"), mergePatch(`{"spec": {"name": "shared"}}`))).To(inUse)
 	})
 
+	It("is checked at admission while the controller adds finalizers to other Pipelines", func(ctx SpecContext) {
+		env := newEnvironment(ctx)
+		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
+		for i := range 60 {
+			Expect(user.Create(ctx, env.newPipeline(fmt.Sprintf("p%d", i)))).To(Succeed())
+		}
+	})
+
 	It("follows --pipeline-name-scope and the name-scope annotation without recreating the pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.options.Fleet.ClusterID = "blue"
