@@ -103,6 +103,28 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).To(ContainSubstring("/tmp/k8s-webhook-server/serving-certs"))
 	})
 
+	It("keeps users with the edit role from creating Pipelines after the documented hardening", func(ctx SpecContext) {
+		kubectl(ctx, "-n", namespace, "create", "rolebinding", "jane", "--clusterrole=edit", "--user=jane")
+		createAs := func(flags string) func() string {
+			const pipeline = `{"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline", "metadata": {"name": "logs"},
+				"spec": {"contents": "prometheus.exporter.self \"logs\" { }"}}`
+			return func() string {
+				return runWithInput(ctx, pipeline, "bash", "-c", `"$0" create -n "$1" --dry-run=server -f - $2 2>&1 || true`, kubectlName(), namespace, flags)
+			}
+		}
+		beCreated := ContainSubstring("/logs created")
+		Eventually(createAs("--as=jane")).Should(beCreated)
+
+		shell(ctx, documented("hardening", "With OLM")[0])
+		cleanup(func(ctx SpecContext) {
+			kubectl(ctx, "delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", "candor-fleet-access")
+		})
+		Eventually(createAs("--as=jane")).Should(ContainSubstring("candor-fleet-access"))
+		Expect(createAs("--as=jane --as-group=fleet-admins")()).To(beCreated)
+		Expect(createAs("--as=system:serviceaccount:" + system + ":candor-controller-manager")()).To(beCreated)
+		Expect(createAs("")()).To(beCreated)
+	})
+
 	It("keeps all Findings unchanged during an upgrade", func(ctx SpecContext) {
 		before, err := finding(ctx)
 		Expect(err).NotTo(HaveOccurred())

@@ -209,8 +209,6 @@ pages:
     NAME -n NAMESPACE: stack -n imported
 
 - files: docs/guides/fleet/git.md
-  before:
-    kubectl get fmp -n pipelines: kubectl apply -n pipelines -f pipelines; kubectl wait fmp --all -n pipelines --for=condition=Ready --timeout=2m
 
 - files: docs/guides/fleet/pipelines.md
   before:
@@ -263,11 +261,9 @@ pages:
   before:
     kubectl create rolebinding: kubectl delete fmpd,fmcd,fmp,fmcol --all -A --timeout=2m # the page blocks access to the fake
     kubectl apply -k config/network-policy: wait_for_rollout
-  replace:
-    # OLM creates the roles that the page looks for.
-    grep fleetmanagement.grafana.com: grep candor-pipeline
-    clusterrole NAME: clusterrole candor-pipeline-editor-role
-  after: kubectl delete networkpolicies -n candor-system --all
+  after: |
+    kubectl delete networkpolicies -n candor-system --all
+    kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding candor-fleet-access
 
 - files: docs/operations/upgrade.md
   before:
