@@ -263,13 +263,13 @@ func (r *FindingReconciler) SetupWithManager(mgr manager.Manager, options contro
 		}), specChanged).
 		Watches(&candorv1alpha1.OperatingPolicy{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{})
-		}), builder.WithPredicates(modelOrMaxAgeChanged))
+		}), builder.WithPredicates(modelOrSuppressionLimitChanged))
 	b = r.watchExplanations(b)
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
 
-// modelOrMaxAgeChanged skips OperatingPolicy updates that do not affect the status of Findings, such as a new budget.
-var modelOrMaxAgeChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+// modelOrSuppressionLimitChanged skips OperatingPolicy updates that do not affect the status of Findings, such as a new budget.
+var modelOrSuppressionLimitChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*candorv1alpha1.OperatingPolicy), e.ObjectNew.(*candorv1alpha1.OperatingPolicy)
 	return !equality.Semantic.DeepEqual(before.Spec.Model, after.Spec.Model) || suppression.MaxAge(before) != suppression.MaxAge(after)
 }}

@@ -541,7 +541,7 @@ var _ = Describe("The name of a pipeline", func() {
 		Expect(user.Patch(ctx, env.newPipeline("two"), mergePatch(`{"spec": {"name": "shared"}}`))).To(inUse)
 	})
 
-	It("is checked at admission while the controller adds finalizers to other Pipelines", func(ctx SpecContext) {
+	It("does not block admission while the controller adds finalizers to other Pipelines", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		for i := range 60 {

@@ -55,7 +55,7 @@ func (v suppressionValidator) ValidateDelete(context.Context, *candorv1alpha1.Su
 func (v suppressionValidator) warnings(ctx context.Context, s *candorv1alpha1.Suppression) admission.Warnings {
 	var maxAge time.Duration
 	var operating candorv1alpha1.OperatingPolicy
-	if err := v.reader.Get(ctx, client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, &operating); err == nil {
+	if err := v.reader.Get(ctx, client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, &operating, client.DisableReadYourWritesConsistency); err == nil {
 		maxAge = suppression.MaxAge(&operating)
 	}
 	return validation.Suppression(s, maxAge, v.clock.Now())
