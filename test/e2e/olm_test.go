@@ -103,26 +103,33 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).To(ContainSubstring("/tmp/k8s-webhook-server/serving-certs"))
 	})
 
-	It("keeps users with the edit role from creating Pipelines after the documented hardening", func(ctx SpecContext) {
-		kubectl(ctx, "-n", namespace, "create", "rolebinding", "jane", "--clusterrole=edit", "--user=jane")
-		createAs := func(flags string) func() string {
-			const pipeline = `{"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline", "metadata": {"name": "logs"},
+	It("keeps users with the edit role from changing Pipelines after the documented hardening", func(ctx SpecContext) {
+		const (
+			team     = "restricted-team"
+			pipeline = `{"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline", "metadata": {"name": "logs"},
 				"spec": {"contents": "prometheus.exporter.self \"logs\" { }"}}`
-			return func() string {
-				return runWithInput(ctx, pipeline, "bash", "-c", `"$0" create -n "$1" --dry-run=server -f - $2 2>&1 || true`, kubectlName(), namespace, flags)
-			}
+		)
+		kubectl(ctx, "create", "namespace", team)
+		kubectl(ctx, "-n", team, "create", "rolebinding", "jane", "--clusterrole=edit", "--user=jane")
+		try := func(args string) string {
+			return runWithInput(ctx, pipeline, "bash", "-c", `"$0" -n "$1" $2 -f - 2>&1 || true`, kubectlName(), team, args)
 		}
-		beCreated := ContainSubstring("/logs created")
-		Eventually(createAs("--as=jane")).Should(beCreated)
+		beCreated, beDenied := ContainSubstring("/logs created"), ContainSubstring("You are not allowed")
+		Eventually(try).WithArguments("create --dry-run=server --as=jane").Should(beCreated)
 
 		shell(ctx, documented("hardening", "With OLM")[0])
 		cleanup(func(ctx SpecContext) {
 			kubectl(ctx, "delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", "candor-fleet-access")
 		})
-		Eventually(createAs("--as=jane")).Should(ContainSubstring("candor-fleet-access"))
-		Expect(createAs("--as=jane --as-group=fleet-admins")()).To(beCreated)
-		Expect(createAs("--as=system:serviceaccount:" + system + ":candor-controller-manager")()).To(beCreated)
-		Expect(createAs("")()).To(beCreated)
+		Eventually(try).WithArguments("create --dry-run=server --as=jane").Should(beDenied)
+		Expect(try("create --dry-run=server --as=jane --as-group=fleet-admins")).To(beCreated)
+		Expect(try("create --dry-run=server --as=system:serviceaccount:" + system + ":candor-controller-manager")).To(beCreated)
+		Expect(try("create")).To(beCreated)
+		Expect(try("label team=a --as=jane")).To(beDenied)
+		Expect(try("delete --as=jane")).To(beDenied)
+
+		By("checking that the policy does not block namespace deletion")
+		kubectl(ctx, "delete", "namespace", team, "--timeout=2m")
 	})
 
 	It("keeps all Findings unchanged during an upgrade", func(ctx SpecContext) {
@@ -187,11 +194,12 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 	It("keeps the Findings after the documented removal, until the CRDs are deleted", func(ctx SpecContext) {
 		commands := documented("uninstall", "Uninstall with OLM")
 		shell(ctx, commands[0])
+		// A Pod that is created during the removal can take more than two minutes to terminate.
 		Eventually(func(g Gomega) {
 			var pods corev1.PodList
 			g.Expect(cluster.List(ctx, &pods)).To(Succeed())
 			g.Expect(pods.Items).NotTo(ContainElement(HaveField("Namespace", system)))
-		}).Should(Succeed())
+		}).WithTimeout(4 * time.Minute).Should(Succeed())
 		_, err := finding(ctx)
 		Expect(err).NotTo(HaveOccurred())
 		shell(ctx, commands[1])
