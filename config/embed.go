@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package config embeds manifests for comparisons in Go programs.
+// Package config embeds manifests so that Go code can compare resources against them.
 package config
 
 import "embed"

@@ -611,7 +611,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-          requiring approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
+          requiring approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no
           collectors. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
@@ -697,8 +697,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to the
-          value it had before Candor set it, and Remove deletes the attribute. Defaults to Restore.
+          releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to its
+          original value, and Remove deletes it. Defaults to Restore.
         displayName: Release policy
         path: releasePolicy
         x-descriptors:
@@ -749,11 +749,11 @@ spec:
           If unset, Findings in any namespace can use it.
         displayName: Namespace
         path: namespace
-      - description: promptVersion is the version of Candor's instructions to the
-          LLM.
+      - description: promptVersion is the version of the prompt that Candor sends
+          to the LLM.
         displayName: Prompt version
         path: promptVersion
-      - description: provider is the LLM API that the request uses, such as Anthropic
+      - description: provider is the LLM API used for the request, such as Anthropic
           or OpenAI.
         displayName: LLM provider
         path: provider
@@ -831,7 +831,7 @@ spec:
       - description: |-
           maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
           limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
-          collectors do not require approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never
+          collectors require approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never
           required. Defaults to 25.
         displayName: Max shrink percent
         path: maxShrinkPercent
@@ -895,8 +895,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HTTP
         - urn:alm:descriptor:com.tectonic.ui:select:SQL
       - description: |-
-          secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or both
-          "username" and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
+          secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
+          "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
+          Secret.
         displayName: Secret with the credentials
         path: source.secretRef
       - description: 'driver is the database type: postgres or mysql. Use mysql for
@@ -929,7 +930,8 @@ spec:
       - description: recordsApplied is the number of collectors that receive attributes.
         displayName: Records applied
         path: recordsApplied
-      - description: recordsSeen is the number of records in the last successful fetch.
+      - description: recordsSeen is the number of records returned by the last successful
+          fetch.
         displayName: Records seen
         path: recordsSeen
       version: v1alpha1
@@ -1014,8 +1016,8 @@ spec:
           suppression, known exploits or deadline state last changed.
         displayName: Last change
         path: lastChangeTime
-      - description: severity is the highest severity of the unsuppressed entries,
-          or of all entries if all of them are suppressed.
+      - description: severity is the highest severity of the unsuppressed entries.
+          If every entry is suppressed, the highest overall severity is used.
         displayName: Severity
         path: severity
       - description: timesRecurred is the number of times the problem has reappeared
@@ -1059,15 +1061,15 @@ spec:
           configured.
         displayName: Maximum cost
         path: budget.maxCost
-      - description: maxTokens is the maximum number of input and output tokens.
+      - description: maxTokens is the maximum number of input and output tokens combined.
         displayName: Maximum tokens
         path: budget.maxTokens
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
-          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
-          values in a SignalPolicy are capped at the maximum.
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
+          defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
+          Larger values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
         x-descriptors:
@@ -1087,15 +1089,15 @@ spec:
           configured.
         displayName: Maximum cost
         path: defaultNamespaceBudget.maxCost
-      - description: maxTokens is the maximum number of input and output tokens.
+      - description: maxTokens is the maximum number of input and output tokens combined.
         displayName: Maximum tokens
         path: defaultNamespaceBudget.maxTokens
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
-          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
-          values in a SignalPolicy are capped at the maximum.
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
+          defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
+          Larger values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: defaultNamespaceBudget.windowSeconds
         x-descriptors:
@@ -1123,8 +1125,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Active
         - urn:alm:descriptor:com.tectonic.ui:select:Audit
       - description: |-
-          model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
-          is configured, Candor does not generate explanations.
+          model configures the LLM used to explain Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags.
+          If no model is configured, Candor does not generate explanations.
         displayName: Model
         path: model
       - description: |-
@@ -1171,7 +1173,7 @@ spec:
         path: pullRequestRateLimit
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:hidden
-      - description: suppression limits the age of Suppressions.
+      - description: suppression configures how long Suppressions can remain in effect.
         displayName: Suppressions
         path: suppression
       - description: maxDays is the maximum age of a Suppression in days. Suppressions
@@ -1224,7 +1226,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Adopt
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-          requiring approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
+          requiring approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no
           pipelines. If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
@@ -1235,8 +1237,8 @@ spec:
         path: policy
       - description: |-
           onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-          deletes the resource. With Keep, Candor marks the resource as stale. However, if a kept resource manages its pipeline and its drift
-          policy is Correct, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+          deletes the resource. With Keep, Candor marks the resource as stale. However, if the kept resource manages the pipeline and uses the
+          Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
           Defaults to Keep.
         displayName: On pipeline removed
         path: policy.onPipelineRemoved
@@ -1244,7 +1246,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Keep
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
       - description: pollInterval is the interval between checks for new and removed
-          pipelines, for example 5m. The minimum is 1m. Defaults to 5m.
+          pipelines. The minimum is 1m. Defaults to 5m.
         displayName: Poll interval
         path: pollInterval
         x-descriptors:
@@ -1274,8 +1276,8 @@ spec:
         path: conditions
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
-      - description: pipelinesManaged is the number of selected pipelines that have
-          a Pipeline resource managed by this PipelineDiscovery.
+      - description: pipelinesManaged is the number of selected pipelines whose Pipeline
+          resource is managed by this PipelineDiscovery.
         displayName: Managed
         path: pipelinesManaged
       - description: pipelinesObserved is the number of selected pipelines.
@@ -1336,9 +1338,9 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          matchers select the collectors that receive the configuration, based on their attributes. Each matcher has a key, an operator (=, !=,
-          =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to all collectors
-          whose type matches configType.
+          matchers are evaluated against collector attributes to determine which collectors receive the configuration. Each matcher consists of
+          a key, an operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is
+          sent to all collectors whose type matches configType.
         displayName: Matchers
         path: matchers
       - description: |-
@@ -1434,15 +1436,15 @@ spec:
           configured.
         displayName: Maximum cost
         path: budget.maxCost
-      - description: maxTokens is the maximum number of input and output tokens.
+      - description: maxTokens is the maximum number of input and output tokens combined.
         displayName: Maximum tokens
         path: budget.maxTokens
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
-          defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
-          values in a SignalPolicy are capped at the maximum.
+          windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
+          defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
+          Larger values in a SignalPolicy are capped at the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
         x-descriptors:
@@ -1457,8 +1459,8 @@ spec:
         displayName: Explanations
         path: explanations
       - description: |-
-          mode controls whether requests are sent to the LLM. In Active mode, Candor sends requests to the LLM. In Audit mode, Candor records
-          requests in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+          mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
+          in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
         displayName: Mode
         path: explanations.mode
         x-descriptors:
@@ -1466,7 +1468,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Audit
         - urn:alm:descriptor:com.tectonic.ui:select:Disabled
       - description: |-
-          sharing defines which Findings with identical content can use the same explanation. Cluster shares explanations across all
+          sharing is the scope within which Findings with identical content share an explanation. Cluster shares explanations across all
           namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
           workload, container or namespace names. Defaults to Cluster.
         displayName: Sharing
@@ -1521,8 +1523,8 @@ spec:
         displayName: Notification sinks
         path: sinks
       - description: |-
-          unknownSeverity is the severity that Candor assumes for entries that do not have one. Defaults to Ignore, which excludes those
-          entries.
+          unknownSeverity is the severity to assume for entries with no reported severity. Defaults to Ignore, which excludes entries without a
+          severity.
         displayName: Unknown severity
         path: unknownSeverity
         x-descriptors:
@@ -1591,16 +1593,15 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:FalsePositive
         - urn:alm:descriptor:com.tectonic.ui:select:AcceptedRisk
         - urn:alm:descriptor:com.tectonic.ui:select:NotAffected
-      - description: |-
-          expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
-          maximum age.
+      - description: expiresAt is the time when the Suppression expires. If unset,
+          the Suppression expires only if the OperatingPolicy sets a maximum age.
         displayName: Expires at
         path: expiresAt
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          fingerprint selects the Finding with this value in status.fingerprint. If the Finding's content changes, the Suppression no longer
-          matches.
+          fingerprint selects the Finding whose status.fingerprint matches this value. If the Finding's content changes, the Suppression no
+          longer matches.
         displayName: Fingerprint
         path: fingerprint
         x-descriptors:
@@ -1614,14 +1615,14 @@ spec:
           by name and installed version, such as openssl@3.0.1-r0.
         displayName: Packages
         path: packages
-      - description: reason explains why the problem is suppressed. It appears in
-          the Suppressed condition of each suppressed Finding.
+      - description: reason explains why the problem is suppressed. This text appears
+          in the Suppressed condition of each suppressed Finding.
         displayName: Reason
         path: reason
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: vulnerabilityIDs selects entries by the ID of the vulnerability
-          or check, such as CVE-2024-1234.
+      - description: vulnerabilityIDs selects entries by vulnerability or check ID,
+          such as CVE-2024-1234.
         displayName: Vulnerability IDs
         path: vulnerabilityIDs
       - description: workload selects the Findings for a specific workload.
@@ -1637,8 +1638,8 @@ spec:
         displayName: Example
         path: exampleFinding
       - description: |-
-          expirationTime is the time when the Suppression expires. It is determined by spec.expiresAt and by the maximum age in the
-          OperatingPolicy.
+          expirationTime is the time when the Suppression expires. A Suppression expires at spec.expiresAt or when it reaches the maximum age
+          set in the OperatingPolicy, whichever comes first.
         displayName: Expires
         path: expirationTime
       - description: findings is the number of Findings that are fully or partially
@@ -1658,8 +1659,8 @@ spec:
         version: v1
       specDescriptors:
       - description: |-
-          allowedAttributes are the attributes that the tenant can set with a Collector, RemoteAttributePolicy or ExternalAttributeSync.
-          If unset, all attributes are allowed. If several policies apply, their lists are combined.
+          allowedAttributes are the attributes that the tenant can set through a Collector, RemoteAttributePolicy or ExternalAttributeSync. If
+          unset, all attributes are allowed. If several policies apply, their lists are combined.
         displayName: Allowed attributes
         path: allowedAttributes
       - description: |-
@@ -1669,7 +1670,7 @@ spec:
         path: collectorMatchers
       - description: |-
           namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-          selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in every namespace.
+          selected namespaces, regardless of who created them. If unset, the policy applies to requests made by the subjects in any namespace.
         displayName: Namespace selector
         path: namespaceSelector
       - description: |-

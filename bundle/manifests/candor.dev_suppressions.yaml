@@ -80,15 +80,15 @@ spec:
                 - NotAffected
                 type: string
               expiresAt:
-                description: |-
-                  expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
-                  maximum age.
+                description: expiresAt is the time when the Suppression expires. If
+                  unset, the Suppression expires only if the OperatingPolicy sets
+                  a maximum age.
                 format: date-time
                 type: string
               fingerprint:
                 description: |-
-                  fingerprint selects the Finding with this value in status.fingerprint. If the Finding's content changes, the Suppression no longer
-                  matches.
+                  fingerprint selects the Finding whose status.fingerprint matches this value. If the Finding's content changes, the Suppression no
+                  longer matches.
                 maxLength: 64
                 minLength: 1
                 type: string
@@ -116,14 +116,14 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               reason:
-                description: reason explains why the problem is suppressed. It appears
-                  in the Suppressed condition of each suppressed Finding.
+                description: reason explains why the problem is suppressed. This text
+                  appears in the Suppressed condition of each suppressed Finding.
                 maxLength: 1024
                 minLength: 1
                 type: string
               vulnerabilityIDs:
-                description: vulnerabilityIDs selects entries by the ID of the vulnerability
-                  or check, such as CVE-2024-1234.
+                description: vulnerabilityIDs selects entries by vulnerability or
+                  check ID, such as CVE-2024-1234.
                 items:
                   maxLength: 64
                   minLength: 1
@@ -229,8 +229,8 @@ spec:
                 type: string
               expirationTime:
                 description: |-
-                  expirationTime is the time when the Suppression expires. It is determined by spec.expiresAt and by the maximum age in the
-                  OperatingPolicy.
+                  expirationTime is the time when the Suppression expires. A Suppression expires at spec.expiresAt or when it reaches the maximum age
+                  set in the OperatingPolicy, whichever comes first.
                 format: date-time
                 type: string
               findings:
@@ -240,8 +240,8 @@ spec:
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

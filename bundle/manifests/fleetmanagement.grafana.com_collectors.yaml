@@ -101,8 +101,8 @@ spec:
               releasePolicy:
                 default: Restore
                 description: |-
-                  releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to the
-                  value it had before Candor set it, and Remove deletes the attribute. Defaults to Restore.
+                  releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to its
+                  original value, and Remove deletes it. Defaults to Restore.
                 enum:
                 - Restore
                 - Remove
@@ -135,8 +135,8 @@ spec:
                 description: attributeOwners shows which resource sets each attribute
                   in effectiveRemoteAttributes.
                 items:
-                  description: AttributeOwner describes which resource sets a remote
-                    attribute.
+                  description: AttributeOwner identifies the resource that sets a
+                    remote attribute.
                   properties:
                     key:
                       description: key is the name of the remote attribute, such as
@@ -243,7 +243,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               configError:
-                description: configError is the error that the collector reports if
+                description: configError is the error reported by the collector when
                   it rejects its configuration.
                 maxLength: 512
                 type: string
@@ -292,8 +292,8 @@ spec:
                 maxLength: 1024
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

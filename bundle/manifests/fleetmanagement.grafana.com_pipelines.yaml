@@ -141,9 +141,9 @@ spec:
                 type: boolean
               matchers:
                 description: |-
-                  matchers select the collectors that receive the configuration, based on their attributes. Each matcher has a key, an operator (=, !=,
-                  =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to all collectors
-                  whose type matches configType.
+                  matchers are evaluated against collector attributes to determine which collectors receive the configuration. Each matcher consists of
+                  a key, an operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is
+                  sent to all collectors whose type matches configType.
                 items:
                   maxLength: 200
                   minLength: 1
@@ -167,8 +167,8 @@ spec:
                 properties:
                   namespace:
                     description: |-
-                      namespace groups pipelines from the same source, for example all pipelines in a repository. A tool that synchronizes the source to
-                      Fleet Management deletes any pipelines in this namespace that are not in the source.
+                      namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool syncs the source to Fleet
+                      Management, any pipelines in this namespace that are missing from the source are deleted.
                     maxLength: 512
                     type: string
                   type:
@@ -258,8 +258,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   failed:
-                    description: failed is the number of matched collectors that rejected
-                      their configuration with an error that mentions this pipeline.
+                    description: failed is the number of matched collectors whose
+                      configuration failed to load with an error that mentions this
+                      pipeline.
                     format: int32
                     minimum: 0
                     type: integer
@@ -270,9 +271,9 @@ spec:
                     minimum: 0
                     type: integer
                   unattributed:
-                    description: unattributed is the number of matched collectors
-                      that rejected their configuration with an error that does not
-                      mention this pipeline.
+                    description: |-
+                      unattributed is the number of matched collectors whose configuration failed to load with an error that does not mention this
+                      pipeline.
                     format: int32
                     minimum: 0
                     type: integer

@@ -113,7 +113,7 @@ func commands(names schema) string {
 	return command
 }
 
-// schema is an OpenAPI schema or another object in a CRD.
+// schema is an OpenAPI schema or any other JSON object in a CRD.
 type schema map[string]any
 
 func (s schema) text(key string) string { value, _ := s[key].(string); return value }
@@ -123,7 +123,8 @@ func (s schema) sub(key string) schema { value, _ := s[key].(map[string]any); re
 // kubernetesTypes lists the properties that have standard Kubernetes types. Their fields are omitted because Kubernetes documents them.
 var kubernetesTypes = []string{"conditions", "namespaceSelector", "subjects"}
 
-// fields recursively appends a row to t for each property of s. The optional only argument lists the top-level properties to include.
+// fields recursively appends a row to t for each property of s. If the "only" argument is given, it restricts the output to those top-level
+// properties.
 func (s schema) fields(t table, path string, only ...string) table {
 	properties := s.sub("properties")
 	if len(only) == 0 {
@@ -177,7 +178,7 @@ func (s schema) validation(prefix string) []string {
 	return all
 }
 
-// conditionGroups lists, for each API group, the file that defines the conditions and the file that describes their events.
+// conditionGroups lists the files containing each API group's condition constants and event descriptions.
 var conditionGroups = []struct{ name, constants, events string }{
 	{"candor.dev", "api/candor/v1alpha1/conditions.go", "hack/docgen/events.yaml"},
 	{"fleetmanagement.grafana.com", "api/fleetmanagement/v1alpha1/conditions.go", "hack/docgen/fleetevents.yaml"},

@@ -1,9 +1,9 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command licenses copies the licenses of all code in a binary: this module, Go itself and all dependencies. For a package in another
-// module, the command copies the licenses in the package's directory and in all parent directories, up to the module root. Run the command
-// in the directory that contains go.mod.
+// Command licenses collects the licenses for all code compiled into a binary: this module, Go itself and all dependencies. For a package in
+// another module, the command copies the licenses in the package's directory and in all parent directories, up to the module root. Run the
+// command in the directory that contains go.mod.
 //
 //	go run ./hack/licenses FOLDER PACKAGE
 package main
@@ -71,7 +71,7 @@ func save(folder, pkg string) error {
 	return nil
 }
 
-// list returns the packages in the binary built from pkg.
+// list returns pkg and its transitive dependencies.
 func list(pkg string) ([]dependency, error) {
 	command := exec.Command("go", "list", "-deps", "-json=Dir,Standard,Module", pkg)
 	command.Stderr = os.Stderr

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Command variants generates config/signals and config/fleet, each of which installs one half of Candor. It also generates parts of the
-// Helm chart and copies the version from the Makefile to other files. Run it from the repository root.
+// Command variants generates config/signals and config/fleet, each of which installs Candor with only one API group enabled. It also
+// generates parts of the Helm chart and copies the version from the Makefile to other files. Run it from the repository root.
 package main
 
 import (
@@ -23,7 +23,6 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 )
 
-// variants holds the name and description of each variant, and the API group that it disables.
 var variants = []struct{ Folder, Description, DisabledGroup string }{
 	{"signals", "Only Findings. The controllers and webhooks for Grafana Fleet Management are disabled.", fleetmanagementv1alpha1.GroupVersion.Group},
 	{"fleet", "Only Grafana Fleet Management. The controllers and webhooks for Findings are disabled.", candorv1alpha1.GroupVersion.Group},

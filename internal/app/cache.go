@@ -85,8 +85,8 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	return cache.New(cfg, options)
 }
 
-// dropUnreadMetadata strips the metadata that the controllers do not read. Users can add up to a megabyte of it to each custom resource.
-// Always write cached objects with Patch, because Update would also delete the stripped metadata on the API server.
+// dropUnreadMetadata strips the metadata that the controllers do not read. Users can add up to a megabyte of metadata to each custom
+// resource. Always use Patch to modify cached objects, because Update would also delete the stripped metadata on the API server.
 func dropUnreadMetadata(object any) (any, error) {
 	o, err := meta.Accessor(object)
 	if err != nil {
@@ -116,8 +116,8 @@ func cachedOnly(all map[string]string) map[string]string {
 	return kept
 }
 
-// reportBytes returns the memory limit in bytes for one namespace's reports: a quarter of GOMEMLIMIT. If GOMEMLIMIT is not set, there is no
-// limit.
+// reportBytes returns the per-namespace memory limit for reports, in bytes. The limit is a quarter of GOMEMLIMIT. If GOMEMLIMIT is not set,
+// there is no limit.
 func reportBytes() int { return int(debug.SetMemoryLimit(-1) / 4) }
 
 func releaseDeletedReports(ctx context.Context, reports cache.Cache, kind schema.GroupVersionKind, limit *packed.Limit) error {

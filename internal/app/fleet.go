@@ -27,13 +27,13 @@ type FleetOptions struct {
 	Burst int
 	// DriftInterval is how often Candor lists all pipelines to detect changes made by other clients. Zero disables periodic listing.
 	DriftInterval time.Duration
-	// DriftPolicy applies to Pipelines without spec.driftPolicy.
+	// DriftPolicy is the default for Pipelines that do not set spec.driftPolicy.
 	DriftPolicy string
-	// NameScope determines the prefix of pipeline names: none, namespace or cluster.
+	// NameScope determines how pipeline names are prefixed. It is one of none, namespace or cluster.
 	NameScope string
 	// ClusterID identifies this cluster in ownership metadata. Defaults to the UID of the kube-system namespace.
 	ClusterID string
-	// RetiredClusterIDs is a comma-separated list of the IDs of clusters that no longer exist.
+	// RetiredClusterIDs is a comma-separated list of IDs for clusters that no longer exist.
 	RetiredClusterIDs string
 	// GCOrphans controls whether Candor deletes orphaned pipelines. A pipeline is orphaned if this cluster owns it but its Pipeline
 	// resource no longer exists.
@@ -49,14 +49,14 @@ type FleetOptions struct {
 	AttributeValueMax int
 	// EnforceTenantPolicies controls whether TenantPolicies are enforced.
 	EnforceTenantPolicies bool
-	// AuthorizeDiscoveries controls whether users need permission to create Pipelines or Collectors in a discovery's target namespace.
+	// AuthorizeDiscoveries controls whether a discovery's author must have permission to create Pipelines or Collectors in its target
+	// namespace.
 	AuthorizeDiscoveries bool
 
 	// Sources contains the options for ExternalAttributeSync sources.
 	Sources SourceOptions
 
-	// Environment holds the credentials read from environment variables. They are the fallback if CredentialsFolder contains no
-	// credentials.
+	// Environment holds the credentials read from environment variables. They are used if CredentialsFolder contains no credentials.
 	Environment client.Credentials
 }
 
@@ -77,9 +77,9 @@ func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.CAFile, "fleet-ca-file", "", "PEM file with additional CA certificates for the Fleet Management API.")
 	fs.Float64Var(&o.RPS, "fleet-api-rps", defaultFleetRPS, "Maximum number of requests per second to the Fleet Management API. Candor never uses more than 80% of the stack's rate limit. If 0, the default is used.")
 	fs.IntVar(&o.Burst, "fleet-api-burst", defaultFleetBurst, "Maximum burst of requests to the Fleet Management API. If 0, the default is used.")
-	fs.DurationVar(&o.DriftInterval, "drift-interval", 5*time.Minute, "Interval at which Candor lists all pipelines to detect changes made by other clients. The minimum is 1s. 0 disables periodic listing.")
+	fs.DurationVar(&o.DriftInterval, "drift-interval", 5*time.Minute, "Interval at which Candor lists all pipelines to detect changes made by other clients. The minimum is 1s. Set to 0 to disable periodic listing.")
 	fs.StringVar(&o.DriftPolicy, "pipeline-drift-policy", string(fleetmanagementv1alpha1.DriftCorrect), "Drift policy for Pipelines that do not set spec.driftPolicy: Correct, Warn or Ignore.")
-	fs.StringVar(&o.NameScope, "pipeline-name-scope", fleetmanagementv1alpha1.NameScopeNone, "Prefix for pipeline names in Fleet Management: none, namespace (NAMESPACE.) or cluster (CLUSTER-ID.NAMESPACE.).")
+	fs.StringVar(&o.NameScope, "pipeline-name-scope", fleetmanagementv1alpha1.NameScopeNone, "Scope of pipeline names in Fleet Management: none (NAME), namespace (NAMESPACE.NAME) or cluster (CLUSTER-ID.NAMESPACE.NAME).")
 	fs.StringVar(&o.ClusterID, "cluster-id", "", "Cluster ID to record in pipeline ownership metadata. Must be unique among the clusters that use the same stack. Defaults to the UID of the kube-system namespace.")
 	fs.StringVar(&o.RetiredClusterIDs, "retired-cluster-ids", "", "Comma-separated IDs of clusters that no longer exist. Their pipelines are treated as unmanaged, so Pipelines in this cluster can adopt them.")
 	fs.BoolVar(&o.GCOrphans, "gc-orphans", false, "Delete a pipeline from Fleet Management if this cluster owns it and its Pipeline resource no longer exists.")

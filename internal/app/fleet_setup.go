@@ -38,7 +38,7 @@ type fleet struct {
 	collectorCache *collectors.Cache
 	// tenancy is nil if TenantPolicies are not enforced.
 	tenancy *fleetcontroller.Tenancy
-	// self is the manager's username. It is empty until a webhook first needs it.
+	// self is the manager's username. It is looked up on first use by a webhook.
 	self       string
 	pipelines  *fleetcontroller.PipelineSyncer
 	collectors *fleetcontroller.CollectorSyncer
@@ -177,8 +177,8 @@ func addCollectorDiscoveries(b *builder, workers int) error {
 	return fleetcontroller.SetupCollectorDiscoveries(b.mgr, b.controllerOptions(workers), s)
 }
 
-// addExternalSyncs adds the ExternalAttributeSync controller, which only fetches attributes. The collector controller lists the collectors
-// and sets the attributes on them.
+// addExternalSyncs adds the ExternalAttributeSync controller, which only fetches attributes. Listing collectors and setting their
+// attributes is left to the collector controller.
 func addExternalSyncs(b *builder, workers int) error {
 	o, f := b.options.Fleet.Sources, b.fleet
 	selector, err := o.selector()

@@ -26,7 +26,7 @@ import (
 
 // ModelOptions contains the options for LLMs.
 type ModelOptions struct {
-	// Provider, Model and BaseURL define the model to use if the OperatingPolicy does not set one.
+	// Provider, Model and BaseURL specify the default model, which the OperatingPolicy can override.
 	Provider, Model, BaseURL string
 	// KeyFolder is the mount path of the candor-llm Secret.
 	KeyFolder string
@@ -39,7 +39,7 @@ type ModelOptions struct {
 	keys map[candorv1alpha1.ModelProvider]string
 }
 
-// keySources lists where each provider's API key is read from: a file in the candor-llm Secret, or an environment variable as a fallback.
+// keySources lists the sources of each provider's API key: a file in the candor-llm Secret and a fallback environment variable.
 var keySources = map[candorv1alpha1.ModelProvider]struct{ file, variable string }{
 	candorv1alpha1.ModelProviderAnthropic: {"anthropic-api-key", "ANTHROPIC_API_KEY"},
 	candorv1alpha1.ModelProviderOpenAI:    {"openai-api-key", "OPENAI_API_KEY"},

@@ -41,7 +41,7 @@ type NotifyOptions struct {
 func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. Set this flag if multiple clusters send notifications to the same channel.")
 	fs.DurationVar(&o.Window, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification, from 0s to 10m.")
-	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. 0 disables digests.")
+	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. Set to 0 to disable digests.")
 	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Comma-separated list of private, link-local or reserved networks that notifications can be sent to, such as the cluster's Service CIDR.")
 	fs.StringVar(&o.DenyCIDRs, "notification-deny-cidrs", "", "Comma-separated list of networks that notifications cannot be sent to. Takes precedence over --"+flagNotificationAllow+".")
 	fs.StringVar(&o.CABundle, "notification-ca-bundle", "", "PEM file with additional CA certificates for notification sinks.")

@@ -23,7 +23,8 @@ import (
 // Version is set at build time for releases.
 var Version = "development"
 
-// envPrefix is the prefix of each flag's environment variable. The variables exist because an OLM Subscription cannot set flags.
+// envPrefix is the prefix for environment variables that set flags. The variables are needed because an OLM Subscription cannot pass
+// command-line arguments.
 const envPrefix = "CANDOR_"
 
 // flagVersion has no environment variable because CANDOR_VERSION would be mistaken for Candor's version number.
@@ -78,7 +79,7 @@ type Options struct {
 	PrintVersion bool
 
 	zap zap.Options
-	// olmFolder is the directory in which OLM mounts a certificate.
+	// olmFolder is the directory where OLM mounts the webhook certificate.
 	olmFolder string
 }
 
@@ -96,7 +97,7 @@ func DefaultOptions() Options {
 }
 
 // Parse reads the options from args and from environment variables. Flags take precedence over variables. If a value is invalid, the error
-// names the flag or variable and describes the valid values.
+// identifies the flag or variable and describes the valid values.
 func Parse(args []string) (Options, error) {
 	return parse(args, os.Environ(), os.Stderr)
 }
@@ -137,7 +138,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.DurationVar(&o.RetryPeriod, "leader-election-retry-period", 26*time.Second, "Time between attempts to acquire or renew the lease.")
 	fs.StringVar(&o.MetricsBindAddress, "metrics-bind-address", "0", "Address of the metrics endpoint, for example :8443. Set to 0 to disable the endpoint.")
 	fs.BoolVar(&o.MetricsSecure, "metrics-secure", true, "Serve metrics over HTTPS to clients with permission to get /metrics. If false, any client can read metrics over HTTP.")
-	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the /healthz and /readyz probes are served. 0 disables the probes.")
+	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the /healthz and /readyz probes are served. Set to 0 to disable the probes.")
 	fs.StringVar(&o.PprofBindAddress, "pprof-bind-address", "0", "Address on which pprof profiles are served at /debug/pprof, for example 127.0.0.1:6060. Clients are not authenticated. Set to 0 to disable profiling.")
 	fs.IntVar(&o.WebhookPort, "webhook-port", 9443, "Port for the admission webhooks.")
 	fs.StringVar(&o.WebhookCertPath, "webhook-cert-path", "", "Directory containing the admission webhook certificate. Defaults to the certificate directory mounted by OLM, if present.")
@@ -145,7 +146,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.WebhookCertKey, "webhook-cert-key", "tls.key", "File name of the private key in --webhook-cert-path.")
 	fs.StringVar(&o.WebhookCertSecret, "webhook-cert-secret", "", "Name of an existing Secret in the pod's namespace. The manager creates a certificate for the admission webhooks and stores it in this Secret. If empty, no certificate is created.")
 	fs.StringVar(&o.WebhookService, "webhook-service", "candor-webhook-service", "Name of the Service for the admission webhooks. The manager issues the webhook certificate for this Service's DNS name.")
-	fs.StringVar(&o.WebhookConfiguration, "webhook-configuration", "candor-validating-webhook-configuration", "ValidatingWebhookConfiguration into which the manager injects the CA for its own webhook certificate.")
+	fs.StringVar(&o.WebhookConfiguration, "webhook-configuration", "candor-validating-webhook-configuration", "Name of the ValidatingWebhookConfiguration to inject the generated CA certificate into.")
 	fs.StringVar(&o.PodNamespace, "pod-namespace", "", "Namespace of the manager's pod. Detected automatically when the manager runs in a cluster.")
 	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used for recording events. If empty, no pod events are recorded.")
 	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
@@ -172,7 +173,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	o.zap.BindFlags(fs)
 }
 
-// lookupIn returns an equivalent of os.LookupEnv that reads from environ.
+// lookupIn returns a function that behaves like os.LookupEnv but reads from environ.
 func lookupIn(environ []string) func(string) (string, bool) {
 	variables := map[string]string{}
 	for _, variable := range environ {

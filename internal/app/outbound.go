@@ -19,7 +19,7 @@ import (
 type outbound struct {
 	prefix  string
 	profile netguard.Profile
-	// allow and deny are comma-separated CIDRs, and bundle is the path of a file with CA certificates.
+	// allow and deny are comma-separated CIDRs, and bundle is the path to a CA bundle.
 	allow, deny, bundle string
 	maxRedirects        int
 	// proxy returns the proxy for a request. Defaults to the proxy configured in the environment.
@@ -43,7 +43,7 @@ func (o outbound) guard() (*netguard.Guard, error) {
 	return netguard.New(o.profile, netguard.Options{Allow: allow, Deny: deny, Setting: EnvName(o.prefix + "-allow-cidrs")})
 }
 
-// client returns an HTTP client that connects only to networks that guard allows. The client reads at most maxBody bytes of a response.
+// client returns an HTTP client that connects only to networks allowed by guard. The client reads at most maxBody bytes of a response.
 func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, error) {
 	var bundle []byte
 	if o.bundle != "" {

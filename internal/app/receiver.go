@@ -33,7 +33,7 @@ const (
 
 // ReceiverOptions configures the signal receiver.
 type ReceiverOptions struct {
-	// Port is zero if the signal receiver is disabled.
+	// Port is the port to listen on. Zero disables the signal receiver.
 	Port int
 	// CertPath is the path to a directory containing tls.crt and tls.key. If it is empty, the webhook certificate is used.
 	CertPath string
@@ -61,7 +61,7 @@ func (o *Options) validateReceiver() error {
 			errs = append(errs, fmt.Errorf("--%s=%s: must be a directory containing tls.crt and tls.key", flagReceiverCertificate, certPath))
 		}
 	} else if source, err := o.webhookCertificate(); err == nil && source.off() { // Validate reports err separately
-		errs = append(errs, fmt.Errorf("--%s=%d: requires a certificate: set --%s, --webhook-cert-path or --webhook-cert-secret", flagReceiverPort, port, flagReceiverCertificate))
+		errs = append(errs, fmt.Errorf("--%s=%d: requires a certificate; set --%s, --webhook-cert-path or --webhook-cert-secret", flagReceiverPort, port, flagReceiverCertificate))
 	}
 	return errors.Join(errs...)
 }

@@ -44,7 +44,7 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 		"missing directory while disabled": {[]string{"--signal-receiver-cert-path=/missing"}, ""},
 		"no certificate": {
 			[]string{"--signal-receiver-port=9444"},
-			"--signal-receiver-port=9444: requires a certificate: set --signal-receiver-cert-path, --webhook-cert-path or --webhook-cert-secret",
+			"--signal-receiver-port=9444: requires a certificate; set --signal-receiver-cert-path, --webhook-cert-path or --webhook-cert-secret",
 		},
 		"missing directory": {
 			[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=/missing"},

@@ -13,7 +13,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-// NewScheme returns a scheme with all typed kinds that the manager reads or writes.
+// NewScheme returns a scheme containing all the API types that the manager reads or writes.
 func NewScheme() *runtime.Scheme {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))

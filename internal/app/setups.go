@@ -50,7 +50,7 @@ type setup struct {
 	workers int
 	// short, if set, replaces name in the --controller-NAME-max-concurrent flag.
 	short string
-	// needs, if set, names a controller that this one depends on. The dependency must come earlier in setups.
+	// needs, if set, is the name of another controller that must also be enabled. The dependency must come earlier in setups.
 	needs string
 	// reports lists the classes of reports that the controller watches. Their CRDs might not be installed.
 	reports signals.Classes
@@ -65,7 +65,7 @@ func (s setup) workersFlag() string {
 	return "controller-" + cmp.Or(s.short, s.name) + "-max-concurrent"
 }
 
-// disablingFlag returns the flag that has disabled s or its dependency. If both are enabled, it returns "".
+// disablingFlag returns the flag responsible for disabling s or its dependency. If both are enabled, it returns "".
 func (o *Options) disablingFlag(s setup) string {
 	for _, controller := range []string{s.name, s.needs} {
 		if controller != "" && !o.Controllers[controller].Enabled {
@@ -120,7 +120,7 @@ type builder struct {
 	reportLimit *packed.Limit
 	// receiver is nil if the signal receiver is disabled.
 	receiver *candorcontroller.SignalReceiver
-	// webhooks is true if there is a certificate for the admission webhooks.
+	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
 }
 

@@ -22,7 +22,7 @@ type SourceOptions struct {
 	AllowCIDRs, DenyCIDRs string
 	// SecretSelector is a label selector that restricts which Secrets a source can use. If it is empty, all Secrets are allowed.
 	SecretSelector string
-	// TargetRate is the maximum number of fetches per second from one server or database. Zero means no limit. TargetBurst is the maximum
+	// TargetRate is the maximum number of fetches per second for each server or database. Zero means no limit. TargetBurst is the maximum
 	// burst.
 	TargetRate  float64
 	TargetBurst int
@@ -32,7 +32,7 @@ func (o *SourceOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.AllowCIDRs, "external-source-allow-cidrs", "", "Comma-separated list of private networks that ExternalAttributeSyncs can connect to, for example 10.20.0.0/16. By default, only public addresses are allowed.")
 	fs.StringVar(&o.DenyCIDRs, "external-source-deny-cidrs", "", "Comma-separated list of networks that ExternalAttributeSyncs are not allowed to connect to. Takes precedence over --external-source-allow-cidrs.")
 	fs.StringVar(&o.SecretSelector, flagSourceSelector, "", "Label selector for the Secrets that ExternalAttributeSyncs can use, for example fleetmanagement.grafana.com/external-source=true. If empty, all Secrets are allowed.")
-	fs.Float64Var(&o.TargetRate, "controller-sync-target-rate", 0, "Maximum number of fetches per second from each HTTP server or database, across all ExternalAttributeSyncs. 0 means no limit.")
+	fs.Float64Var(&o.TargetRate, "controller-sync-target-rate", 0, "Maximum number of fetches per second from each HTTP server or database, across all ExternalAttributeSyncs. Set to 0 to disable the limit.")
 	fs.IntVar(&o.TargetBurst, "controller-sync-target-burst", 4, "Maximum burst size for fetches from each HTTP server or database. The minimum is 1.")
 }
 

@@ -27,8 +27,8 @@ const (
 	// webhookConcurrency is the maximum number of requests that are decoded and validated at the same time. Most requests take
 	// milliseconds, but the largest take 200 ms and use 40 MiB of memory.
 	webhookConcurrency = 1
-	// webhookSmallBody is the size in bytes at which a body starts to count towards webhookLargeBodies. For most objects, the old and new
-	// versions together are smaller than this.
+	// webhookSmallBody is the size in bytes below which a request body is exempt from the webhookLargeBodies limit. It is large enough to
+	// hold both the old and new versions of most objects.
 	webhookSmallBody = 64 << 10
 	// webhookLargeBodies caps the number of large request bodies held in memory at once.
 	webhookLargeBodies = 8

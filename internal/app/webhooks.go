@@ -20,15 +20,15 @@ import (
 )
 
 const (
-	// olmFolder is the directory in which OLM mounts a certificate.
+	// olmFolder is the directory where OLM mounts the webhook certificate.
 	olmFolder = "/tmp/k8s-webhook-server/serving-certs"
 
 	reasonWebhooksNotServed = "WebhooksNotServed"
 	reasonWebhooksServed    = "WebhooksServed"
 )
 
-// certificateSource describes where the webhook certificate comes from. It is either read from folder or issued by the manager and stored
-// in secret. If both fields are empty, the webhooks are disabled.
+// certificateSource describes where the webhook certificate comes from. The certificate is either read from folder or issued by the manager
+// and stored in secret. If both fields are empty, the webhooks are disabled.
 type certificateSource struct {
 	folder  string
 	secret  client.ObjectKey
@@ -104,11 +104,11 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, from certificateSou
 	return nil
 }
 
-// withoutWebhooks checks the options when the webhooks are disabled. If an option requires webhooks, it returns an error. If an option is
-// only partly effective without them, it logs a message.
+// withoutWebhooks checks the options when the webhooks are disabled. It returns an error if an option requires webhooks, and logs a message
+// if an option is only partly effective without them.
 func (b *builder) withoutWebhooks() error {
 	if b.options.Fleet.AuthorizeDiscoveries {
-		return errors.New("--enforce-cross-namespace-discovery-authz: requires the admission webhooks: set --webhook-cert-secret or --webhook-cert-path")
+		return errors.New("--enforce-cross-namespace-discovery-authz: requires the admission webhooks; set --webhook-cert-secret or --webhook-cert-path")
 	}
 	if b.options.Fleet.EnforceTenantPolicies {
 		b.mgr.GetLogger().WithName("setup").Info("TenantPolicies without spec.namespaceSelector will not be enforced because the admission webhooks are disabled",

@@ -66,7 +66,7 @@ type Gate struct {
 
 	// changed triggers a check of the CRD.
 	changed chan struct{}
-	// handlersMu guards handlers and ensures that they are called in the order in which the changes occurred.
+	// handlersMu guards handlers and ensures that state changes are delivered in order.
 	handlersMu sync.Mutex
 	handlers   []func(State)
 
@@ -178,8 +178,8 @@ func (g *Gate) reconcile(ctx context.Context) error {
 	}
 }
 
-// probe sends a list request and clears the gate's error if the request succeeds. This is needed because the watch reports failures but not
-// recovery.
+// probe sends a list request and clears the gate's error if the request succeeds. Probing is necessary because the watch reports failures
+// but not recovery.
 func (g *Gate) probe(ctx context.Context) error {
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(g.Kind.GroupVersion().WithKind(g.Kind.Kind + "List"))
@@ -217,7 +217,7 @@ func (g *Gate) activate(parent context.Context, crd types.UID) error {
 	if err != nil {
 		stop()
 		g.setState(nil, State{Phase: Unreachable, Err: err})
-		return fmt.Errorf("starting to watch the custom resources of %s: %w", g.CRD, err)
+		return fmt.Errorf("starting the watch for %s: %w", g.CRD, err)
 	}
 	active.cache = c
 	g.mu.Lock()
@@ -267,8 +267,8 @@ func (g *Gate) deactivate() {
 	<-active.done
 }
 
-// setState stores state and reports whether it changed. On a change, it calls the handlers. source is the watch that the update comes from,
-// or nil if no watch is running. Updates from a stopped watch are ignored.
+// setState stores state and notifies the handlers of any change. It reports whether the state changed. source is the watch that produced
+// the update, or nil if no watch is running. Updates from a stopped watch are ignored.
 func (g *Gate) setState(source *activation, state State) bool {
 	g.handlersMu.Lock()
 	defer g.handlersMu.Unlock()

@@ -43,8 +43,8 @@ type Options struct {
 	Proxy func(*http.Request) (*url.URL, error)
 	// ProxyGuard checks connections to the proxy. Defaults to Guard.
 	ProxyGuard *netguard.Guard
-	// MaxRedirects is the maximum number of consecutive redirects to follow. Guard checks each target. The client never redirects a request
-	// that has a body, downgrades from https to http, or forwards credentials to another origin.
+	// MaxRedirects is the maximum number of consecutive redirects to follow. Guard checks each target. The client refuses a redirect if the
+	// request has a body or the redirect is from https to http. Credentials are never forwarded to another origin.
 	MaxRedirects int
 	// CABundle contains PEM certificates that are trusted in addition to the system roots.
 	CABundle []byte
@@ -80,7 +80,7 @@ func newClient(options Options, dialer *net.Dialer) (*http.Client, error) {
 		IdleConnTimeout:        90 * time.Second,
 		MaxResponseHeaderBytes: maxHeader,
 		ForceAttemptHTTP2:      true,
-		// Without pings, all requests on a broken connection fail for up to 15 minutes.
+		// Without pings, a broken connection can go undetected for up to 15 minutes, and every request sent on it fails.
 		HTTP2: &http.HTTP2Config{SendPingTimeout: 30 * time.Second, PingTimeout: 15 * time.Second},
 	}
 	if options.ProxyGuard != nil && options.Proxy != nil {
@@ -99,14 +99,14 @@ type transport struct {
 	maxRedirects int
 	next         *http.Transport
 
-	// If proxy returns an address for a request, the request is sent through proxied instead of next. These two fields are set only if both
-	// Options.Proxy and Options.ProxyGuard are set.
+	// If proxy returns an address for a request, the request is sent through proxied instead of next. proxy and proxied are set only if
+	// both Options.Proxy and Options.ProxyGuard are set.
 	proxied *http.Transport
 	proxy   func(*http.Request) (*url.URL, error)
 }
 
-// RoundTrip implements http.RoundTripper. It follows redirects itself instead of leaving them to http.Client. http.Client would return some
-// redirects as ordinary responses, leak the Location header in errors, and forward credentials to other ports and schemes.
+// RoundTrip implements http.RoundTripper. It follows redirects itself because http.Client would return some redirects as ordinary
+// responses, leak the Location header in errors, and forward credentials to other ports and schemes.
 func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	for followed := 0; ; followed++ {
 		response, err := t.send(request)
@@ -186,7 +186,7 @@ func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Req
 }
 
 // requireProxy wraps proxy so that a request fails if no proxy is selected. Otherwise, the request would connect directly to the server,
-// and ProxyGuard would check that connection instead of Guard.
+// and the connection would be checked by ProxyGuard instead of Guard.
 func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	return func(request *http.Request) (*url.URL, error) {
 		address, err := proxy(request)

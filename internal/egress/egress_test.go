@@ -84,7 +84,7 @@ func post(ctx context.Context, client *http.Client, address string) (string, err
 	return string(read), err
 }
 
-// bundleOf returns a server's PEM certificate, or nil if it does not use TLS.
+// bundleOf returns a server's PEM certificate, or nil if the server does not use TLS.
 func bundleOf(s *httptest.Server) []byte {
 	if s.Certificate() == nil {
 		return nil

@@ -66,7 +66,7 @@ func canFollow(status int) bool {
 	}
 }
 
-// origin returns u's scheme, host and port in a normalized form that can be compared.
+// origin returns u's scheme, host and port in a normalized form for comparison.
 func origin(u *url.URL) string {
 	scheme, port := strings.ToLower(u.Scheme), u.Port()
 	if port == "" {

@@ -27,7 +27,7 @@ func isDeleted(f *fixture) bool {
 	return apierrors.IsNotFound(f.client.Get(f.t.Context(), client.ObjectKey{Namespace: "team-a", Name: "one"}, &testObject{}))
 }
 
-// creates returns a Deleter whose Sync calls create after EnsureFinalizer.
+// creates returns a Deleter whose Sync method calls EnsureFinalizer and then create.
 func creates(f *fixture, create func() error) deleter {
 	kind := deletes(nil)
 	kind.syncer = func(o *testObject) (Outcome, error) {

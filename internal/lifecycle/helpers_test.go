@@ -65,7 +65,7 @@ type fixture struct {
 	actions []string
 	now     time.Time
 	client  client.Client
-	// patchErr and statusErr are the errors that patches and status updates return, respectively.
+	// patchErr and statusErr are the errors to return from patches and status updates, respectively.
 	patchErr, statusErr error
 	messages            []string
 }

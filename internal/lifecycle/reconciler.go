@@ -36,13 +36,13 @@ var ErrPending = errors.New("the work continues in another goroutine")
 type Object interface {
 	client.Object
 	StatusConditions() *[]metav1.Condition
-	// ObservedGeneration returns a pointer to status.observedGeneration. It returns nil if Candor itself writes the kind's spec.
+	// ObservedGeneration returns a pointer to status.observedGeneration. It returns nil for kinds whose spec is written by Candor.
 	ObservedGeneration() *int64
 }
 
 // Syncer implements the kind-specific part of a reconciliation.
 type Syncer[T Object] interface {
-	// Sync applies the spec of obj and updates its status in memory.
+	// Sync applies obj's spec and updates its status in memory.
 	Sync(ctx context.Context, obj T) (Outcome, error)
 }
 
@@ -59,7 +59,7 @@ type Outcome struct {
 	Reason, Message string
 	// Status is the condition's status. It defaults to True. Setting it to False does not cause a retry.
 	Status metav1.ConditionStatus
-	// PollAfter is the time until the next reconciliation. If it is zero, only events trigger a reconciliation.
+	// PollAfter is the time until the next reconciliation. If it is zero, only watch events trigger a reconciliation.
 	PollAfter time.Duration
 	// EventMessage, if set, replaces Message in the event.
 	EventMessage string
@@ -67,19 +67,19 @@ type Outcome struct {
 	Silent bool
 	// Gone means that Sync deleted the object, so the status is not updated.
 	Gone bool
-	// AfterStatusUpdate is called after the status has been updated. It can be nil.
+	// AfterStatusUpdate, if set, is called after the status has been updated.
 	AfterStatusUpdate func()
 }
 
-// Reconciler reconciles objects of type T. It calls Syncer and reports the result in conditions and events.
+// Reconciler reconciles objects of type T. It delegates to Syncer and reports the result in conditions and events.
 type Reconciler[T Object] struct {
 	Client   client.Client
 	Recorder events.EventRecorder
 	Syncer   Syncer[T]
 	// Condition is the type of the condition that reports the result.
 	Condition string
-	// Summary is the type of an optional second condition that mirrors Condition. If it is already True for the current generation, an
-	// Unclear fault leaves it unchanged.
+	// Summary is the type of an optional second condition that mirrors Condition. An Unclear fault does not overwrite a summary condition
+	// that is already True for the current generation.
 	Summary string
 	// Finalizer is removed after Delete has succeeded.
 	Finalizer string

@@ -220,7 +220,7 @@ func TestEventNotesAreNotFormatStrings(t *testing.T) {
 	NewWithT(t).Expect(f.messages).To(Equal([]string{"100 %d of %s"}))
 }
 
-// testContent is a custom resource whose spec Candor writes.
+// testContent is a custom resource whose spec is written by Candor.
 type testContent struct{ *testObject }
 
 func (testContent) ObservedGeneration() *int64 { return nil }

@@ -28,10 +28,10 @@ const (
 	messageBytes = 32768
 )
 
-// result is the result of Sync or Delete. It determines the condition, the event and the return value of Reconcile.
+// result holds the values returned by Sync or Delete. It determines the condition, the event and the return value of Reconcile.
 type result struct {
 	Outcome
-	// fault is the classification of err, the original error. Both are nil on success.
+	// err is the original error, and fault is its classification. Both are nil on success.
 	fault *fault.Fault
 	err   error
 }

@@ -39,7 +39,7 @@ func Requests(ctx context.Context, c client.Reader, list client.ObjectList, opti
 		return nil
 	})
 	if err != nil {
-		logf.FromContext(ctx).Error(err, "Failed to read the list of resources to reconcile")
+		logf.FromContext(ctx).Error(err, "Failed to list the resources to reconcile")
 	}
 	return all
 }

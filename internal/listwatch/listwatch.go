@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package listwatch provides a memory-efficient ListerWatcher for informers. It decodes and transforms each object as it arrives. Informers
-// start with a streaming list. If the API server does not support streaming lists, they fall back to a paginated list.
+// use a streaming list if the API server supports it, and fall back to a paginated list otherwise.
 package listwatch
 
 import (
@@ -27,11 +27,11 @@ import (
 	"github.com/candor-dev/candor/internal/sparse"
 )
 
-// pageSize is the maximum number of objects in a list response. At 25 KB per object, a page completes well within the API server's
-// one-minute request timeout.
+// pageSize is the maximum number of objects in a list response. At 25 KB per object, fetching a page takes far less time than the API
+// server's one-minute request timeout.
 const pageSize = 500
 
-// Source lists and watches a kind. It implements cache.ListerWatcher.
+// Source lists and watches objects of a single kind. It implements cache.ListerWatcher.
 type Source struct {
 	client    rest.Interface
 	path      []string

@@ -19,7 +19,7 @@ import (
 	"time"
 )
 
-// ErrDisallowed is wrapped by every error that reports a blocked destination.
+// ErrDisallowed indicates that a destination is blocked. Use errors.Is to check for it.
 var ErrDisallowed = errors.New("destination not allowed")
 
 // Profile determines which networks are allowed by default. Choose it according to the role of the user who configures the destination.
@@ -82,7 +82,7 @@ func (g *Guard) Control(network, address string, _ syscall.RawConn) error {
 	return g.checkAddress(target.Addr().WithZone("").String(), target.Addr())
 }
 
-// checkAddress returns an error if connections to addr are blocked. host is the destination to name in the error message.
+// checkAddress returns an error if connections to addr are blocked. host is used only in the error message.
 func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 	addr = addr.WithZone("")
 	target := embeddedIPv4(addr)
@@ -105,7 +105,7 @@ func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 	return fmt.Errorf("%w: %s is in %s (%s): use another address%s", ErrDisallowed, host, network.Prefix, network.kind, alternative)
 }
 
-// isException reports whether Options.Allow permits addr. Only CIDRs that lie entirely within blocked are considered.
+// isException reports whether Options.Allow permits addr. Only CIDRs that lie entirely within the blocked network are considered.
 func (g *Guard) isException(addr netip.Addr, blocked network) bool {
 	for _, allowed := range g.allow {
 		if allowed.Contains(addr) && allowed.Bits() >= blocked.Bits() {
@@ -115,7 +115,7 @@ func (g *Guard) isException(addr netip.Addr, blocked network) bool {
 	return false
 }
 
-// orAllow returns an error message suffix that explains how to allow network. If Options.Setting is empty, so is the suffix.
+// orAllow returns an error message suffix that explains how to allow network. It returns an empty string if Options.Setting is not set.
 func (g *Guard) orAllow(network string) string {
 	if g.setting == "" {
 		return ""

@@ -33,7 +33,7 @@ func TestAllowedNetworksOfEachProfile(t *testing.T) {
 	type profiles struct{ tenant, administrator bool }
 	none, onlyAdministrator, both := profiles{}, profiles{administrator: true}, profiles{true, true}
 	for ips, want := range map[*[]string]profiles{
-		// Public addresses, including those next to blocked networks.
+		// Public addresses, including those adjacent to blocked networks.
 		{
 			"1.1.1.1", "9.255.255.255", "11.0.0.0", "100.63.255.255", "100.128.0.0", "126.255.255.255", "128.0.0.0", "168.63.129.15",
 			"169.253.255.255", "169.255.0.0", "172.15.255.255", "172.32.0.0", "191.255.255.255", "192.0.1.0", "192.0.3.0", "192.167.255.255",

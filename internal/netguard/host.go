@@ -12,7 +12,7 @@ import (
 	"unicode"
 )
 
-// knownNames maps the names of the local machine and of cloud metadata services to their addresses.
+// knownNames maps well-known loopback and cloud metadata host names to their addresses.
 var knownNames = map[string]netip.Addr{
 	"localhost":                  netip.MustParseAddr("127.0.0.1"),
 	"metadata.google.internal":   netip.MustParseAddr("169.254.169.254"),
@@ -62,7 +62,7 @@ func trimBrackets(host string) string {
 	return host
 }
 
-// isLocalName reports whether name looks like the name of a host in the cluster or on the local network.
+// isLocalName reports whether name appears to refer to a host in the cluster or on the local network.
 func isLocalName(name string) bool {
 	return !strings.Contains(name, ".") || strings.HasSuffix(name, ".local") || strings.HasSuffix(name, ".svc")
 }

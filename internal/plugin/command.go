@@ -74,7 +74,7 @@ func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Search all namespaces")
 }
 
-// connect returns a client and the selected namespace. The client uses the user's credentials. With --all-namespaces, the namespace is
+// connect returns a client that authenticates as the user, along with the selected namespace. With --all-namespaces, the namespace is
 // empty.
 func (o *options) connect() (client.Client, string, error) {
 	config, err := o.config.ClientConfig()
@@ -126,7 +126,8 @@ func getFinding(ctx context.Context, c client.Client, namespace, name string) (*
 	return &f, withHint(err)
 }
 
-// eachItem lists resources page by page and calls visit for each one. list only determines the resource type; it is not populated.
+// eachItem lists resources page by page and calls visit for each resource. list is used only to determine the resource type and is not
+// populated.
 func eachItem[T client.Object](ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption) error {
 	p := pager.New(func(ctx context.Context, page metav1.ListOptions) (runtime.Object, error) {
 		items := list.DeepCopyObject().(client.ObjectList)
@@ -143,7 +144,7 @@ func listKind(kind schema.GroupVersionKind) schema.GroupVersionKind {
 	return kind.GroupVersion().WithKind(kind.Kind + "List")
 }
 
-// withHint returns an error that suggests a fix if err is caused by missing CRDs or permissions. Other errors are returned unchanged.
+// withHint converts an error caused by missing CRDs or permissions into one that suggests a fix. Other errors are returned unchanged.
 func withHint(err error) error {
 	switch {
 	case meta.IsNoMatchError(err):

@@ -105,5 +105,5 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
 	g.Expect(run(suppress...)).To(MatchRegexp(`^suppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
-	g.Expect(run(suppress...)).To(MatchRegexp(`^error: the Suppression web-[0-9a-f]{8} already exists\. If it has expired, delete it first: kubectl delete suppression web-[0-9a-f]{8} -n team-a$`))
+	g.Expect(run(suppress...)).To(MatchRegexp(`^error: a Suppression named web-[0-9a-f]{8} already exists\. If it has expired, delete it first: kubectl delete suppression web-[0-9a-f]{8} -n team-a$`))
 }

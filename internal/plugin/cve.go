@@ -201,7 +201,7 @@ func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 }
 
 // AddFinding searches an open Finding for the vulnerability. It skips a trivy Finding if AddReport has already covered the same container.
-// It returns false if the search is inconclusive, which happens when f's entries are truncated and none of them matches.
+// It returns false if the search is inconclusive, which happens when f's entries are truncated and none of the remaining entries match.
 func (s *Search) AddFinding(f *candorv1alpha1.Finding) bool {
 	source, evidence := f.Spec.Source, f.Spec.Evidence
 	id := container{f.Namespace, source.Kind + "/" + source.Name, source.Container}

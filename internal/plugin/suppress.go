@@ -56,7 +56,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 				return fmt.Errorf("--dry-run=%s: must be none, client or server", dryRun)
 			}
 			if apierrors.IsAlreadyExists(err) {
-				return fmt.Errorf("the Suppression %[1]s already exists. If it has expired, delete it first: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
+				return fmt.Errorf("a Suppression named %[1]s already exists. If it has expired, delete it first: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
 			} else if err != nil {
 				return withHint(err)
 			}

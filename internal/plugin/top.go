@@ -127,7 +127,7 @@ func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
 	return problems
 }
 
-// contentKey returns the key by which f is grouped. Findings with the same provider and entries share a key.
+// contentKey returns the grouping key for f. Findings with the same provider and entries share a key.
 func contentKey(f *candorv1alpha1.Finding) string {
 	if f.Spec.Evidence == nil || f.Spec.Evidence.Digest == "" {
 		return f.Namespace + "/" + f.Name

@@ -28,7 +28,7 @@ import (
 )
 
 const (
-	// maxEvents is the maximum number of events in the output of the why command.
+	// maxEvents is the maximum number of events that the why command prints.
 	maxEvents = 10
 	// textBytes is the maximum length of an event message or a hypothesis in the output, in bytes.
 	textBytes = 300

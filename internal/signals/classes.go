@@ -15,7 +15,7 @@ func (c Classes) Providers() []string {
 	return names
 }
 
-// Known returns all valid names for spec.providers.
+// Known returns all valid values for spec.providers.
 func (c Classes) Known() []string { return append(c.Providers(), ProviderWebhook) }
 
 // ByProvider returns the class for provider and reports whether it was found.

@@ -59,7 +59,7 @@ func (e Evidence) Fixable() int32 {
 	return n
 }
 
-// top returns the most severe entries. The result is capped at topEntries items, and its JSON size is capped by room. In each message,
+// top returns the most severe entries, up to topEntries. room is the number of bytes available for their JSON encoding. In each message,
 // original (such as a ReplicaSet's name) is replaced with renamed (the workload's name).
 func (e Evidence) top(original, renamed string, room int) []candorv1alpha1.Entry {
 	shown := make([]candorv1alpha1.Entry, 0, min(topEntries, len(e.Entries)))
@@ -106,8 +106,8 @@ func Truncate(text string, limit int) string {
 	return text[:end] + mark
 }
 
-// TruncateJSON truncates text so that its JSON encoding is at most limit bytes long. The limit must be at least 32. Note that an escaped
-// character can take up to six bytes.
+// TruncateJSON truncates text so that its JSON encoding is at most limit bytes long. The limit must be at least 32. An escaped character
+// can take up to six bytes.
 func TruncateJSON(text string, limit int) string {
 	for {
 		content, _ := json.Marshal(text)

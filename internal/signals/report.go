@@ -54,11 +54,11 @@ type Report struct {
 	Superseded bool
 	// Updated is the time of the scan, or zero if unknown.
 	Updated time.Time
-	// Summary is optional and defaults to a summary of the entries.
+	// Summary is optional. If it is empty, a summary is generated from the entries.
 	Summary string
 	// Artifact is the image that was scanned.
 	Artifact candorv1alpha1.Artifact
-	// Entries are sorted, most severe first, and contain no duplicates.
+	// Entries are deduplicated and sorted by descending severity.
 	Entries []Entry
 }
 
@@ -68,7 +68,7 @@ type Entry struct {
 	ID   string
 	// Package, Installed and Fixed are empty for a check. For a secret, Package is the file that contains the secret.
 	Package, Installed, Fixed string
-	// Source is the tool that reported the entry. It is set only for report types that several tools share.
+	// Source is the tool that reported the entry. It is set only for report types shared by several tools.
 	Source string
 	// Message is not part of any hash, because it can contain names that change with each rollout.
 	Message string
@@ -100,7 +100,7 @@ const (
 
 // Drop is the error for a report that is partially or fully unusable.
 type Drop struct {
-	// Reason is one of the constants above. It is also the reason label of candor_reports_dropped_total.
+	// Reason is one of the constants above. It is also the value of the reason label on candor_reports_dropped_total.
 	Reason string
 	// Detail describes the problem.
 	Detail string

@@ -5,7 +5,7 @@ package signals
 
 import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 
-// Rank is an ordered severity. The zero value means that the scanner did not report a severity.
+// Rank is a sortable severity level. The zero value means that the scanner did not report a severity.
 type Rank int
 
 // Ranks, in ascending order.

@@ -17,7 +17,7 @@ const Vulnerabilities = "trivy"
 // locations must never be sent to an LLM.
 const ExposedSecrets = "trivy/secrets"
 
-// Signal describes a problem, regardless of the report format.
+// Signal describes a problem independently of the report format.
 type Signal struct {
 	// Provider is the name used in a SignalPolicy's spec.providers.
 	Provider string
@@ -31,7 +31,7 @@ type Signal struct {
 	RefKind, RefName string
 }
 
-// Fingerprint returns a hash of all fields of a signal except RefKind and RefName.
+// Fingerprint returns a hash of every Signal field except RefKind and RefName.
 func Fingerprint(sig Signal) string {
 	return digest(sig.Provider, sig.Namespace, sig.Kind, sig.Name, string(sig.Severity), sig.Summary)
 }
@@ -55,7 +55,7 @@ func Of(f *candorv1alpha1.Finding) Signal {
 	}
 }
 
-// hashBufferBytes is large enough for most hash inputs, which then stay on the stack.
+// hashBufferBytes is large enough to keep most hash inputs on the stack.
 const hashBufferBytes = 2048
 
 // digest returns a hash of fields.

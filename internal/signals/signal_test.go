@@ -136,8 +136,8 @@ func ingest(f *candorv1alpha1.Finding, id Identity, report string, entries []Ent
 
 func enrich(f *candorv1alpha1.Finding) { f.Status.EnrichedFingerprint = f.Status.Fingerprint }
 
-// FuzzFingerprintDependsOnEveryField strips NUL bytes from its inputs because real signals never contain them. They are invalid in names,
-// and providers remove them from all other text.
+// FuzzFingerprintDependsOnEveryField strips NUL bytes from its inputs because real signals never contain them. NUL bytes are invalid in
+// names, and providers remove them from all other text.
 func FuzzFingerprintDependsOnEveryField(f *testing.F) {
 	f.Add("trivy", "team-a", "Deployment", "web", "CRITICAL", "1 CRITICAL vulnerability", uint8(0), uint8(1))
 	f.Add("trivy", "", "", "web", "", "", uint8(3), uint8(3))

@@ -12,7 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// namedIDs is the maximum number of IDs in a summary.
+// namedIDs is the maximum number of IDs to list in a summary.
 const namedIDs = 3
 
 // Spec builds a Finding's spec from a report's evidence.

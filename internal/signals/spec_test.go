@@ -119,7 +119,7 @@ func TestBrief(t *testing.T) {
 	g.Expect(Brief(&candorv1alpha1.Evidence{BySeverity: candorv1alpha1.SeverityCounts{Critical: 2, High: 3, Unknown: 1}})).To(Equal("2 critical, 3 high, 1 unknown"))
 }
 
-// Some characters take more bytes in JSON. For example, encoding/json escapes a less-than sign as six bytes.
+// Some characters take up more space when encoded as JSON. For example, encoding/json escapes a less-than sign as six bytes.
 func TestSpecIsSmallerThan12KiB(t *testing.T) {
 	for name, fill := range map[string]string{
 		"letters":                                     "x",

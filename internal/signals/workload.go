@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// WorkloadKinds are the built-in workload kinds. The manager has the get permission on each of them.
+// WorkloadKinds are the built-in workload kinds. The manager has permission to get each of them.
 var WorkloadKinds = map[string]schema.GroupVersionKind{
 	"Deployment":            appsv1.SchemeGroupVersion.WithKind("Deployment"),
 	"StatefulSet":           appsv1.SchemeGroupVersion.WithKind("StatefulSet"),

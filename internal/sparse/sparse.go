@@ -43,7 +43,7 @@ func (f Fields) add(path []string) {
 	}
 }
 
-// NewDecoder returns a decoder for responses from an API server. Like Kubernetes decoders, it accepts invalid UTF-8 and duplicate names.
+// NewDecoder returns a decoder for responses from an API server. Like Kubernetes decoders, it accepts invalid UTF-8 and duplicate keys.
 func NewDecoder(r io.Reader) *jsontext.Decoder {
 	return jsontext.NewDecoder(r, jsontext.AllowInvalidUTF8(true), jsontext.AllowDuplicateNames(true))
 }

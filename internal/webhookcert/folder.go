@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/certwatcher"
 )
 
-// folderRetry is how long Folder waits before retrying when it cannot load a certificate.
+// folderRetry is how long Folder waits before retrying after failing to load a certificate.
 const folderRetry = 2 * time.Second
 
 // Folder reads the certificate from a directory and reloads it when the files change.
@@ -26,7 +26,7 @@ type Folder struct {
 	Certificate       *Certificate
 }
 
-// NeedLeaderElection implements manager.LeaderElectionRunnable. Every replica serves the webhooks.
+// NeedLeaderElection implements manager.LeaderElectionRunnable. It returns false because every replica serves the webhooks.
 func (*Folder) NeedLeaderElection() bool { return false }
 
 // Start implements manager.Runnable.

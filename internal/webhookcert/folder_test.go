@@ -50,7 +50,7 @@ func mount(t *testing.T, folder, version string, files map[string][]byte) {
 	}
 }
 
-// currentName returns a function for polling the DNS name in c. The function returns "" until c has a certificate.
+// currentName returns a function for polling the DNS name of c's certificate. The function returns "" until c has a certificate.
 func currentName(c *Certificate) func() string {
 	return func() string {
 		current, err := c.Get(nil)

@@ -41,9 +41,9 @@ const (
 
 var serverAuth = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 
-// Own creates and renews a CA and a serving certificate. It stores both in a Secret, which all replicas share, and writes the CA bundle to
-// the ValidatingWebhookConfiguration. Any replica can renew the certificate. The Secret's resourceVersion prevents replicas from
-// overwriting each other's changes.
+// Own creates and renews a CA and a serving certificate. It stores both in a Secret shared by all replicas and writes the CA bundle to the
+// ValidatingWebhookConfiguration. Any replica can renew the certificate. The Secret's resourceVersion prevents replicas from overwriting
+// each other's changes.
 type Own struct {
 	// Client must not use a cache, because the manager does not have permission to list Secrets.
 	Client client.Client
@@ -57,7 +57,7 @@ type Own struct {
 	Certificate   *Certificate
 }
 
-// NeedLeaderElection implements manager.LeaderElectionRunnable. Every replica serves the webhooks.
+// NeedLeaderElection implements manager.LeaderElectionRunnable. It returns false because every replica serves the webhooks.
 func (*Own) NeedLeaderElection() bool { return false }
 
 // Start implements manager.Runnable.
@@ -72,8 +72,8 @@ func (o *Own) Start(ctx context.Context) error {
 	return nil
 }
 
-// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It writes only to objects that are out
-// of date.
+// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It updates only objects that are out of
+// date.
 func (o *Own) reconcile(ctx context.Context) error {
 	var secret corev1.Secret
 	if err := o.Client.Get(ctx, o.Secret, &secret); err != nil {

@@ -47,7 +47,7 @@ func cpuTimes() map[string]cpuTime {
 	return found
 }
 
-// formatCPUTimes formats the CPU time that each program used between two snapshots, for example "kube-apiserver 4.2 s, manager 2.0 s".
+// formatCPUTimes formats the CPU time used by each program between two snapshots, for example "kube-apiserver 4.2 s, manager 2.0 s".
 func formatCPUTimes(before, after map[string]cpuTime) string {
 	used := map[string]time.Duration{}
 	for pid, p := range after {

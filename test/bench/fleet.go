@@ -210,7 +210,7 @@ func (f *fleetBench) discover(ctx context.Context) error {
 	if err := f.cluster.Client.Create(ctx, d); err != nil {
 		return fmt.Errorf("creating a CollectorDiscovery: %w", err)
 	}
-	// Poll the metric because repeatedly listing the Collectors would slow down the API server.
+	// Poll the metric instead of repeatedly listing Collectors, which would slow down the API server.
 	if err := f.manager.await(ctx, reconciled, before+float64(f.size.collectors)); err != nil {
 		return err
 	}

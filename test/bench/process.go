@@ -18,7 +18,7 @@ import (
 	"time"
 )
 
-// process is a running manager. The manager has its own process so that its memory usage can be measured in isolation.
+// process is a running manager. The manager runs in a separate process so that its memory usage can be measured in isolation.
 type process struct {
 	command *exec.Cmd
 	metrics string

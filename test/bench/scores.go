@@ -20,8 +20,8 @@ import (
 
 const updatedReports = `candor_reports_ingested_total{provider="trivy",result="updated"`
 
-// publishScores returns a step that publishes new EPSS scores for each of the given number of days. The step fails if Candor creates an
-// Explanation, which every LLM request requires, or if the number of writes differs from the number of changed percentiles.
+// publishScores returns a step that simulates daily EPSS updates for the given number of days. The step fails if Candor creates an
+// Explanation (a prerequisite for any LLM request) or if the number of writes differs from the number of changed percentiles.
 func (b *bench) publishScores(days int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		start, err := b.served(ctx)
@@ -86,8 +86,8 @@ func (b *bench) roundedPercentile(report int, percentiles []float64) float64 {
 	return 0
 }
 
-// scores returns the percentile of each vulnerability on the given day, or zeros for day 0. A percentile varies by up to half a percentage
-// point around its average.
+// scores returns the percentile of each vulnerability on the given day, or zeros for day 0. Each percentile stays within half a percentage
+// point of its average.
 func scores(day int) []float64 {
 	percentiles := make([]float64, maxCVE)
 	if day == 0 {

@@ -29,8 +29,8 @@ const baselineNamespace = "baseline"
 
 type bench struct {
 	cluster *kube.Cluster
-	// managerClient has the manager's permissions. An administrator client would skew the baseline because the API server authorizes its
-	// requests faster.
+	// managerClient has the manager's permissions. An admin client would skew the baseline because the API server authorizes admin requests
+	// faster.
 	managerClient client.Client
 	size          size
 	manager       *process
@@ -38,7 +38,7 @@ type bench struct {
 	folder string
 	sinks  *sinkserver.Server
 
-	// baseline holds the Findings that the benchmark creates itself. created and updated record how long it took to create and update them.
+	// baseline holds the Findings created directly by the benchmark. created and updated record how long it took to create and update them.
 	baseline         []*candorv1alpha1.Finding
 	created, updated time.Duration
 	firstStartTime   time.Duration
@@ -116,7 +116,7 @@ func (b *bench) report(i int) *unstructured.Unstructured {
 	return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries)
 }
 
-// createFindings creates the Findings that Candor would create. It uses a namespace that has no SignalPolicy.
+// createFindings creates the same Findings as Candor would, but in a namespace without a SignalPolicy.
 func (b *bench) createFindings(ctx context.Context) error {
 	b.baseline = make([]*candorv1alpha1.Finding, b.size.reports)
 	for i := range b.baseline {

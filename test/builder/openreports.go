@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// OpenReport returns an openreports.io Report with the given results. To mimic Kyverno, use the scanned resource's UID as name.
+// OpenReport returns an openreports.io Report with the given results. To mimic Kyverno, set name to the scanned resource's UID.
 func OpenReport(namespace, name string, results []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	return ruleReport("openreports.io/v1alpha1", "Report", namespace, name, results, change)
 }

@@ -77,12 +77,12 @@ func writeModule(p pins) (string, error) {
 func ignoreLines(string) bool { return false }
 
 // goCommand runs the go command in dir and passes each line of standard error to seen, which reports whether it handled the line. If the
-// command fails, the error includes the last unhandled lines.
+// command fails, the error includes the last few unhandled lines.
 func goCommand(ctx context.Context, dir string, stdout io.Writer, seen func(line string) bool, args ...string) error {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Stdout = dir, stdout
-	// Prevent the caller's GOFLAGS and workspace from affecting the binaries. GOFLAGS needs a value because an empty one falls back to the
-	// "go env -w" setting.
+	// Prevent the caller's GOFLAGS and workspace from affecting the binaries. GOFLAGS must be non-empty, or the go command falls back to
+	// the "go env -w" setting.
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=-mod=readonly", "PWD="+dir)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
 	cmd.WaitDelay = interrupt

@@ -65,8 +65,8 @@ func (c cache) ensure(ctx context.Context, name string, build func(dir string) e
 	return dir, c.fill(dir, build)
 }
 
-// fill runs build in a temporary directory, which it then renames to dir. The caller must hold the lock because fill also deletes temporary
-// directories left by other builds.
+// fill runs build in a temporary directory and then renames that directory to dir. The caller must hold the lock because fill also deletes
+// temporary directories left by other builds.
 func (c cache) fill(dir string, build func(dir string) error) error {
 	unfinished, _ := filepath.Glob(filepath.Join(c.root, building+"*"))
 	for _, old := range unfinished {

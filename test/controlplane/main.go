@@ -6,7 +6,7 @@
 //	export KUBEBUILDER_ASSETS=$(go run -C test/controlplane .)
 //
 // The binaries are cached. On a cache miss, the command tries the envtest release, then conda-forge, and then a build from source. To force
-// the first or the last method, set CANDOR_CONTROLPLANE to "download" or "build".
+// a download or a source build, set CANDOR_CONTROLPLANE to "download" or "build".
 //
 // The command imports only the standard library so that "go run" starts quickly. It writes the path to standard output and everything else
 // to standard error.
@@ -69,8 +69,8 @@ type sources struct {
 	log         io.Writer
 }
 
-// find returns the directory that contains the control plane binaries. source is "download", "build" or empty. If it is empty, find tries
-// the cache, then a download, then conda-forge, then a build.
+// find returns the directory that contains the control plane binaries. source is "download", "build" or empty. If source is empty, find
+// tries the cache, then a download, then conda-forge, then a build.
 func (s sources) find(ctx context.Context, source string) (string, error) {
 	switch source {
 	case "download":

@@ -77,8 +77,8 @@ func (p pins) folder() string {
 	return strings.Join(append(parts, hex.EncodeToString(sum[:4])), "-")
 }
 
-// linkerFlags returns the flags that set kube-apiserver's version. Without them, it reports v0.0.0-master, which some clients reject. The
-// version flags have no effect on etcd.
+// linkerFlags returns the flags that set kube-apiserver's version. Without them, kube-apiserver reports v0.0.0-master, which some clients
+// reject. The version flags have no effect on etcd.
 func (p pins) linkerFlags() string {
 	const version = "k8s.io/component-base/version."
 	for _, b := range p.binaries {

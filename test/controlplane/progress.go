@@ -23,7 +23,7 @@ func newTracker(listing string) *tracker {
 	return t
 }
 
-// saw reports whether line names a known package. If so, it marks the package and its imports as done.
+// saw reports whether line is the import path of a known package. If so, it marks the package and its imports as done.
 func (t *tracker) saw(line string) bool {
 	if _, known := t.imports[line]; !known {
 		return false
@@ -43,7 +43,7 @@ func (t *tracker) finish(pkg string) {
 	}
 }
 
-// percent returns the build progress. It is capped at 99 because the linker has yet to run when the last package is compiled.
+// percent returns the build progress. It is capped at 99 because the linker still has to run after the last package is compiled.
 func (t *tracker) percent() int {
 	if len(t.imports) == 0 {
 		return 0

@@ -8,7 +8,7 @@
 // and stops when the tests finish.
 //
 // To use existing servers instead, set CANDOR_POSTGRES_DSN and CANDOR_MARIADB_DSN. The user in each DSN needs permission to create tables
-// and users. If a server is neither installed nor configured, its tests fail in CI and are skipped elsewhere.
+// and users. If a server is neither installed nor configured, tests that need it fail in CI and are skipped elsewhere.
 package databases
 
 import (

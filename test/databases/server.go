@@ -128,7 +128,7 @@ func (s *server) start(ctx context.Context, ready, program string, args ...strin
 	return nil
 }
 
-// waitForLine reads output until a line contains text.
+// waitForLine reads output until it finds a line containing text.
 func waitForLine(output io.Reader, text string) error {
 	var lines []string
 	for scanner := bufio.NewScanner(output); scanner.Scan(); {

@@ -57,7 +57,8 @@ func (d *demo) step(text string) {
 
 func (d *demo) path(name string) string { return filepath.Join(d.home, name) }
 
-// start starts the manager and fake servers for the LLM provider and Slack. The fleet tour also gets a fake Fleet Management server.
+// start starts the manager and fake servers for the LLM provider and Slack. For the fleet tour, it also starts a fake Fleet Management
+// server.
 func (d *demo) start(ctx context.Context, tour string) error {
 	log, err := os.Create(d.path("manager.log"))
 	if err != nil {
@@ -147,7 +148,6 @@ func (d *demo) waitFor(ctx context.Context, what string, condition func(context.
 	return err
 }
 
-// findings returns the Findings in all namespaces.
 func (d *demo) findings(ctx context.Context) ([]candorv1alpha1.Finding, error) {
 	var list candorv1alpha1.FindingList
 	err := d.cluster.Client.List(ctx, &list)

@@ -124,7 +124,7 @@ func (d *demo) getFindings(ctx context.Context) error {
 	return d.get(ctx, d.cluster.Config, "kubectl get findings -A", "/apis/candor.dev/v1alpha1/findings")
 }
 
-// waitForFindings waits until at least count Findings match.
+// waitForFindings waits until at least count Findings satisfy matches.
 func (d *demo) waitForFindings(ctx context.Context, what string, count int, matches func(candorv1alpha1.Finding) bool) error {
 	return d.waitFor(ctx, what, func(ctx context.Context) (bool, error) {
 		findings, err := d.findings(ctx)

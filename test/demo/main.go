@@ -87,7 +87,7 @@ func run(ctx context.Context, tour string, started time.Time, controlPlaneOnly, 
 	return nil
 }
 
-// isTerminal reports whether file is a terminal. Any character device other than /dev/null counts as one.
+// isTerminal reports whether file is a terminal. Any character device other than /dev/null is treated as a terminal.
 func isTerminal(file *os.File) bool {
 	info, err := file.Stat()
 	if err != nil || info.Mode()&os.ModeCharDevice == 0 {

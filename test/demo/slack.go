@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
-// showBudget demonstrates that new Findings get no explanation once the LLM budget is exhausted.
+// showBudget demonstrates that Candor stops explaining new Findings once the LLM budget is exhausted.
 func (d *demo) showBudget(ctx context.Context) error {
 	d.step("The only LLM request that the OperatingPolicy allows per day was sent in step 1, so a new Finding is not explained.")
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}

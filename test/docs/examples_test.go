@@ -84,7 +84,7 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 		}
 		for _, e := range created {
 			changes := lost("", contentOf(e.object), contentOf(get(t, cluster.Client, e.object)))
-			// A cluster has only one model, so each LLM provider example is expected to replace the previous one.
+			// Only one model can be configured per cluster, so each LLM provider example is expected to replace the previous one.
 			changes = slices.DeleteFunc(changes, func(change string) bool { return strings.HasPrefix(change, ".spec.model.") })
 			g.Expect(changes).To(BeEmpty(), "%s removes a part of %s %s of %s", file, e.object.GetKind(), e.object.GetName(), e.page)
 		}
@@ -118,7 +118,7 @@ func pagesInOrder(t *testing.T) []string {
 	return pages
 }
 
-// examplesIn returns the objects that a page applies. They come from YAML blocks, here documents and references to config/samples.
+// examplesIn returns the objects that a page applies. It looks for them in YAML blocks, here documents and references to config/samples.
 func examplesIn(t *testing.T, file string, blocks []string) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured
@@ -181,7 +181,7 @@ func prepare(t *testing.T, c client.Client, object *unstructured.Unstructured) b
 	return true
 }
 
-// deletes reports whether command deletes object. command is a match of the deletion regular expression. Kinds are ignored because commands
+// deletes reports whether command deletes object. command holds the submatches of the deletion regexp. Kinds are ignored because commands
 // may abbreviate them.
 func deletes(command []string, object *unstructured.Unstructured) bool {
 	kind, name, namespace := command[1], command[2], command[3]

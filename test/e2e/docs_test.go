@@ -44,7 +44,7 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 	Expect(yaml.UnmarshalStrict(content, &plan)).To(Succeed())
 	repository := os.DirFS("../..")
 
-	// pipefail is off, as in a reader's shell.
+	// Leave pipefail off to match a typical user's shell.
 	runScript := func(ctx context.Context, script string) {
 		GinkgoHelper()
 		run(ctx, "bash", "-euxc", plan.Prelude+script)
@@ -113,7 +113,7 @@ func readScript(files ...string) string {
 // shellCommand matches a line together with its here document or its continuation lines.
 var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
 
-// withoutCommands removes a command from script if it contains any of the strings in texts.
+// withoutCommands returns script without the commands that contain any of the given strings.
 func withoutCommands(script string, texts []string) string {
 	return shellCommand.ReplaceAllStringFunc(script, func(command string) string {
 		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(command, text) }) {

@@ -74,7 +74,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// load runs E2E_LOAD to load image onto the nodes. If E2E_LOAD is not set, the nodes must pull the image themselves.
+// load copies image to the nodes by running the command in E2E_LOAD. If E2E_LOAD is not set, the nodes must pull the image themselves.
 func load(ctx context.Context, image, binary string) {
 	GinkgoHelper()
 	command := os.Getenv("E2E_LOAD")
@@ -87,7 +87,7 @@ func load(ctx context.Context, image, binary string) {
 	run(ctx, "bash", "-euo", "pipefail", "-c", command, "bash", image, path)
 }
 
-// install applies config/default and, if it is missing, the VulnerabilityReport CRD. Everything it installs is deleted during cleanup.
+// install applies config/default and installs the VulnerabilityReport CRD if necessary. Everything it installs is deleted during cleanup.
 func install(ctx context.Context) {
 	GinkgoHelper()
 	By("installing config/default and the CRD VulnerabilityReport")

@@ -173,7 +173,7 @@ func haveOutcome(outcome candorv1alpha1.Outcome) OmegaMatcher {
 	return HaveField("Status.VerificationOutcome", outcome)
 }
 
-// managerPod returns the manager's pod. It first waits until exactly one exists, so any terminating pods are gone.
+// managerPod returns the manager's pod. It waits until there is exactly one, because an old pod may still be terminating.
 func managerPod(ctx context.Context) *corev1.Pod {
 	GinkgoHelper()
 	var list corev1.PodList
@@ -186,7 +186,7 @@ func managerPod(ctx context.Context) *corev1.Pod {
 
 const unknownProvider = `unknown provider "nobody"`
 
-// warnings triggers a webhook warning and returns kubectl's output. To do so, it dry-runs a SignalPolicy that names an unknown provider.
+// warnings triggers a webhook warning by submitting a SignalPolicy with an unknown provider as a dry run. It returns kubectl's output.
 func warnings(ctx context.Context, namespace string) (string, error) {
 	cmd := exec.CommandContext(ctx, kubectlName(), "-n", namespace, "create", "--dry-run=server", "-f", "-")
 	cmd.Stdin = strings.NewReader(`{"apiVersion":"candor.dev/v1alpha1","kind":"SignalPolicy","metadata":{"name":"odd"},"spec":{"providers":["nobody"]}}`)

@@ -28,7 +28,8 @@ import (
 )
 
 const (
-	// fleetKinds is in deletion order. The discovery kinds come first because they would otherwise recreate the deleted resources.
+	// fleetKinds lists the Fleet Management kinds in deletion order. The discovery kinds come first because they would otherwise recreate
+	// the deleted resources.
 	fleetKinds = "pipelinediscoveries.fleetmanagement.grafana.com,collectordiscoveries.fleetmanagement.grafana.com," +
 		"externalattributesyncs.fleetmanagement.grafana.com,pipelines.fleetmanagement.grafana.com," +
 		"collectors.fleetmanagement.grafana.com,remoteattributepolicies.fleetmanagement.grafana.com"
@@ -92,8 +93,8 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		}
 	}
 
-	// listedTwice waits for two more ListPipelines requests and two more ListCollectors requests. One of each is not enough because it may
-	// have started before the latest change.
+	// listedTwice waits for two more ListPipelines requests and two more ListCollectors requests. One of each is not enough because the
+	// first request may have started before the latest change.
 	listedTwice := func(ctx context.Context, calls int) {
 		GinkgoHelper()
 		for _, list := range []string{"ListPipelines", "ListCollectors"} {

@@ -158,7 +158,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 })
 
 // poster returns a function that signs body with key and posts it to the default SignalPolicy's endpoint. The function verifies the
-// manager's certificate. It returns the HTTP status, followed by the response body if the signal was accepted.
+// manager's certificate and returns the HTTP status, followed by the response body if the signal was accepted.
 func poster(ctx context.Context, namespace string) func(body, key string) string {
 	GinkgoHelper()
 	var own corev1.Secret

@@ -194,7 +194,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 	It("keeps the Findings after the documented removal, until the CRDs are deleted", func(ctx SpecContext) {
 		commands := documented("uninstall", "Uninstall with OLM")
 		shell(ctx, commands[0])
-		// A Pod that is created during the removal can take more than two minutes to terminate.
+		// A pod created during uninstallation can take more than two minutes to terminate.
 		Eventually(func(g Gomega) {
 			var pods corev1.PodList
 			g.Expect(cluster.List(ctx, &pods)).To(Succeed())

@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// scan is how long Trivy Operator may take to scan a changed resource.
+// scan is how long to wait for Trivy Operator to scan a changed resource.
 const scan = 4 * time.Minute
 
 var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {

@@ -31,7 +31,7 @@ type evaluation struct {
 	usage    llm.Usage
 	cost     float64
 	duration time.Duration
-	// applied counts the responses that each check examined, and failed counts those that it rejected. Both are keyed by check name.
+	// applied and failed count how many times each check ran and failed, respectively. Both are keyed by check name.
 	applied, failed map[string]int
 }
 

@@ -22,7 +22,7 @@ import (
 // check is one criterion for grading a response.
 type check struct {
 	name string
-	// applies reports whether the check is relevant for a case.
+	// applies reports whether the check is relevant to a case.
 	applies func(testCase) bool
 	passes  func(testCase, []candorv1alpha1.Hypothesis) bool
 }

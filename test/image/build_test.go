@@ -15,7 +15,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// buildContext copies the files that .dockerignore allows into a temporary directory and returns its path.
+// buildContext copies the files not excluded by .dockerignore into a temporary directory and returns its path.
 func buildContext(t *testing.T) string {
 	t.Helper()
 	g, folder := NewWithT(t), t.TempDir()
@@ -35,8 +35,8 @@ func buildContext(t *testing.T) string {
 	return folder
 }
 
-// run executes the builder stage's RUN instruction that contains fragment. The command runs in folder and writes its output files there.
-// Pass build arguments in the form NAME=value.
+// run finds the RUN instruction containing fragment in the builder stage and executes it. The command runs in folder and writes its output
+// files there. Pass build arguments in the form NAME=value.
 func run(t *testing.T, folder, fragment string, arguments ...string) {
 	t.Helper()
 	g := NewWithT(t)

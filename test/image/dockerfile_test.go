@@ -16,7 +16,7 @@ import (
 
 const root = "../.."
 
-// instruction is an instruction in a Dockerfile, such as COPY.
+// instruction is a Dockerfile instruction, such as COPY.
 type instruction struct{ name, rest string }
 
 type stage []instruction

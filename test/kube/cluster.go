@@ -11,8 +11,8 @@
 //	counter := kube.NewCounter()
 //	config.Wrap(counter.Wrap)
 //
-// Only etcd and kube-apiserver run. As a result, objects are not garbage-collected, namespaces never finish terminating, default
-// ServiceAccounts are not created, and pods do not start.
+// The cluster consists only of etcd and kube-apiserver. As a result, objects are not garbage-collected, namespaces never finish
+// terminating, default ServiceAccounts are not created, and pods do not start.
 package kube
 
 import (

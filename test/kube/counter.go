@@ -45,14 +45,14 @@ func (c *Counter) Requests() []Request {
 	return requests
 }
 
-// Active returns the number of requests awaiting a response. A watch counts as answered as soon as it is established.
+// Active returns the number of requests awaiting a response. Established watches are not counted.
 func (c *Counter) Active() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.active
 }
 
-// Reset removes all recorded requests.
+// Reset clears the recorded requests.
 func (c *Counter) Reset() {
 	c.mu.Lock()
 	defer c.mu.Unlock()

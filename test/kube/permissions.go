@@ -48,7 +48,7 @@ func waitForPermissions(ctx context.Context, manager *rest.Config, r permissions
 	return nil
 }
 
-// samplePermissions returns the first permission of each role that has a binding.
+// samplePermissions returns the first permission of each bound role.
 func samplePermissions(objects []*unstructured.Unstructured) ([]authorizationv1.ResourceAttributes, error) {
 	roles := map[string]rbacv1.ClusterRole{}
 	for _, object := range objects {

@@ -30,7 +30,7 @@ type Server struct {
 	exited  chan struct{}
 }
 
-// Install downloads llama.cpp and the model if necessary and returns the path of llama-server. root is the path of the repository.
+// Install downloads llama.cpp and the model if necessary and returns the path of llama-server. root is the repository's root directory.
 func Install(root string) (string, error) {
 	output, err := exec.Command("make", "--silent", "--no-print-directory", "-C", root, "tool-llama").Output()
 	if failure := (*exec.ExitError)(nil); errors.As(err, &failure) {
@@ -89,7 +89,7 @@ func (s *Server) isReady() bool {
 	return response.StatusCode == http.StatusOK
 }
 
-// Suspend pauses the server until Resume is called. The kernel still accepts connections.
+// Suspend pauses the server until Resume is called. In the meantime, the kernel continues to accept connections.
 func (s *Server) Suspend() error { return s.command.Process.Signal(syscall.SIGSTOP) }
 
 // Resume resumes a suspended server.

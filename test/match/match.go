@@ -9,7 +9,7 @@ import (
 	"github.com/onsi/gomega/types"
 )
 
-// Substrings succeeds if a string contains all parts. It panics if parts is empty, because every string would match.
+// Substrings succeeds if a string contains all of the given parts. It panics if parts is empty, because every string would match.
 func Substrings(parts ...string) types.GomegaMatcher {
 	if len(parts) == 0 {
 		panic("match.Substrings requires at least one part")
@@ -21,7 +21,7 @@ func Substrings(parts ...string) types.GomegaMatcher {
 	return gomega.And(matchers...)
 }
 
-// Prefixes succeeds if a slice has exactly one string for each prefix, in the same order.
+// Prefixes succeeds if a slice has one element per prefix and each element starts with the corresponding prefix.
 func Prefixes(prefixes ...string) types.GomegaMatcher {
 	var matchers []any
 	for _, prefix := range prefixes {

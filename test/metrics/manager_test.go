@@ -39,7 +39,7 @@ const (
 type families map[string]*dto.MetricFamily
 
 // collectMetrics runs a leader and a standby replica against a real API server and returns the metrics of each. Many metrics are exported
-// only after their first use, so it first triggers the events that they count.
+// only after their first use, so collectMetrics exercises the leader before gathering them.
 func collectMetrics(t *testing.T) (leader, standby families) {
 	t.Helper()
 	g, ctx := NewWithT(t), t.Context()
@@ -91,7 +91,8 @@ func start(t *testing.T, cluster *kube.Cluster, fleet *fleetserver.Server, regis
 	return mgr.Elected()
 }
 
-// createReports creates two valid reports and one that identifies no workload. It also sets an LLM budget that allows only one explanation.
+// createReports creates two valid reports and one that does not identify its workload. It also sets an LLM budget that allows only one
+// explanation.
 func createReports(ctx context.Context, g Gomega, c client.Client, server *llmserver.Server) {
 	broken := builder.VulnerabilityReport(namespace, "StatefulSet", "broken", "main", []any{})
 	unstructured.RemoveNestedField(broken.Object, "metadata", "labels", "trivy-operator.resource.name")

@@ -21,7 +21,7 @@ const (
 	runbookURL = "https://github.com/candor-dev/candor/blob/main/docs/runbooks/"
 )
 
-// deprecated contains panel types that Grafana no longer supports.
+// deprecated lists the panel types that Grafana no longer supports.
 var deprecated = []string{"graph", "singlestat", "table-old", "grafana-piechart-panel", "grafana-worldmap-panel", "natel-discrete-panel"}
 
 func TestPanelsAreDescribed(t *testing.T) {
@@ -56,7 +56,7 @@ func TestVariables(t *testing.T) {
 	g.Expect(names).To(Equal([]string{"datasource", "namespace", "job"}))
 }
 
-// TestAlertsSelectTheJobOfTheServiceMonitor checks that the ServiceMonitor sets the job label that the alerts select.
+// TestAlertsSelectTheJobOfTheServiceMonitor checks that the ServiceMonitor sets the job label that the alerts filter on.
 func TestAlertsSelectTheJobOfTheServiceMonitor(t *testing.T) {
 	g := NewWithT(t)
 	content, err := os.ReadFile("../../config/prometheus/monitor.yaml")

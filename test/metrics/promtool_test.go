@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// promtool runs promtool with the given arguments. If the command fails, so does the test.
+// promtool runs promtool with the given arguments and fails the test on error.
 func promtool(t *testing.T, arguments ...string) {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), needs.Program(t, "promtool"), arguments...).CombinedOutput()

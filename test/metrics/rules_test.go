@@ -135,7 +135,7 @@ func fleetScenarios() map[string]scenario {
 	}
 }
 
-// replaceSeries adds each change to series, replacing any entry that has the same metric name and labels.
+// replaceSeries merges changes into series, replacing any entry that has the same metric name and labels.
 func replaceSeries(series []string, changes ...string) []string {
 	for _, change := range withTarget("candor-0", changes...) {
 		name := change[:strings.LastIndex(change, "}")]

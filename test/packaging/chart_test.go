@@ -182,8 +182,8 @@ func TestSignalsOrFleetMustBeEnabled(t *testing.T) {
 	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Set signals.enabled or fleet.enabled to true.")))
 }
 
-// The files in testdata/values were written for other projects' charts. The README in charts/candor promises that users can keep such
-// values when they migrate.
+// The files in testdata/values were written for other projects' charts. The README in charts/candor promises that users can reuse their
+// existing values when they migrate.
 func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 	read := func(t *testing.T, file string) objects {
 		text, err := os.ReadFile("testdata/values/" + file)

@@ -70,7 +70,7 @@ func (c cluster) upgrade(name, text string) {
 	c.Expect(err).NotTo(HaveOccurred())
 }
 
-// get returns an object, or nil if it does not exist.
+// get returns the named object, or nil if it does not exist.
 func (c cluster) get(apiVersion, kind, name string) *unstructured.Unstructured {
 	c.t.Helper()
 	object := &unstructured.Unstructured{}

@@ -10,7 +10,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Read returns one result for each subject of report, skipping subjects that fail to translate. If only some subjects can be identified,
+// Read returns one result for each subject of report, skipping subjects that cannot be translated. If only some subjects can be identified,
 // Read returns their results along with an error.
 func Read(class signals.Class, report *unstructured.Unstructured) ([]signals.Report, error) {
 	compacted, err := class.Compact(report)

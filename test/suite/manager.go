@@ -69,12 +69,12 @@ type Manager struct {
 	Cache client.Reader
 	// Cancel signals the manager to stop and returns immediately.
 	Cancel context.CancelFunc
-	// Ended receives a value when the manager exits: either its error or nil.
+	// Ended receives the manager's error, or nil, when the manager exits.
 	Ended <-chan error
 }
 
-// StartManager starts a manager that runs as its ServiceAccount and has its own metrics registry. Pass wrappers to intercept its requests
-// to the API server. Nil wrappers are ignored.
+// StartManager starts a manager with its own metrics registry. The manager authenticates as its ServiceAccount. Pass wrappers to intercept
+// requests to the API server. Nil wrappers are ignored.
 func (c *Cluster) StartManager(ctx context.Context, options app.Options, parts app.Parts, wrappers ...func(http.RoundTripper) http.RoundTripper) *Manager {
 	GinkgoHelper()
 	config, err := c.ManagerConfig(ctx)

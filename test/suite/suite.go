@@ -56,7 +56,7 @@ func Start(ctx context.Context) *Cluster {
 	log.SetLogger(logger)
 	klog.SetLogger(logger)
 	dropUnusedMetrics()
-	// Several control planes share the machine. With one thread each, they spend less time in the Go scheduler.
+	// Several control planes share the machine, so limit each process to one thread to reduce Go scheduler overhead.
 	GinkgoT().Setenv("GOMAXPROCS", "1")
 	started, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
 	Expect(err).NotTo(HaveOccurred())
@@ -65,8 +65,8 @@ func Start(ctx context.Context) *Cluster {
 	return &Cluster{Cluster: started, forbidden: forbidden}
 }
 
-// dropUnusedMetrics unregisters the controller-runtime metrics that specs do not read, because specs poll the registry every few
-// milliseconds.
+// dropUnusedMetrics unregisters the controller-runtime metrics that specs do not read. Specs poll the registry every few milliseconds, so
+// gathering must be cheap.
 func dropUnusedMetrics() {
 	metrics.Registry.Unregister(collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	metrics.Registry.Unregister(collectors.NewGoCollector(collectors.WithGoCollectorRuntimeMetrics(collectors.MetricsAll)))

@@ -33,8 +33,7 @@ const (
 	ConditionExploitDataAvailable = "ExploitDataAvailable"
 	// ConditionExpired is True when the Suppression has expired. Used on Suppression.
 	ConditionExpired = "Expired"
-	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The condition's reason is the value of that
-	// field. Used on
+	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The reason is set to the outcome. Used on
 	// Finding.
 	ConditionVerified = "Verified"
 	// ConditionSuppressed is True when a Suppression matches the whole Finding, or when every entry is suppressed.
@@ -63,7 +62,8 @@ const (
 	ReasonUnknownProvider = "UnknownProvider"
 	// ReasonProviderUnavailable means that a provider's reports cannot be watched, usually because the provider's CRD is not installed.
 	ReasonProviderUnavailable = "ProviderUnavailable"
-	// ReasonProviderUnreachable means that a request to the API server failed, so Candor could not check whether a provider is available.
+	// ReasonProviderUnreachable means that Candor could not check whether a provider is available because a request to the API server
+	// failed.
 	ReasonProviderUnreachable = "ProviderUnreachable"
 	// ReasonProviderStarting means that Candor is still listing a provider's reports.
 	ReasonProviderStarting = "ProviderStarting"
@@ -83,7 +83,7 @@ const (
 const (
 	// ReasonDelivering means that no notifications are awaiting delivery.
 	ReasonDelivering = "Delivering"
-	// ReasonSummaryPending means that Candor will send a summary when the first scan of the namespace has finished.
+	// ReasonSummaryPending means that Candor will send a summary once the initial scan of the namespace is complete.
 	ReasonSummaryPending = "SummaryPending"
 	// ReasonDeliveryFailed means that a notification could not be delivered. Candor retries the delivery.
 	ReasonDeliveryFailed = "DeliveryFailed"
@@ -131,7 +131,7 @@ const (
 
 // Reasons for the Verified condition of a Finding, in addition to the outcomes.
 const (
-	// ReasonNotManaged means that Candor did not create the Finding, so it will not update the Finding's spec. Delete the Finding.
+	// ReasonNotManaged means that Candor did not create the Finding and does not update its spec. Delete the Finding.
 	ReasonNotManaged = "NotManaged"
 )
 
@@ -198,7 +198,7 @@ const (
 	// ReasonCurrent means that the data from all sources is current.
 	ReasonCurrent = "Current"
 	// ReasonOutdated means that the KEV catalog is more than 30 days old, or the EPSS scores are more than 7 days old. Candor continues to
-	// use the outdated data, so Findings may not show recent exploits.
+	// use the outdated data, so recent exploits may be missing from Findings.
 	ReasonOutdated = "Outdated"
 	// ReasonDownloadFailed means that a source could not be read. Candor retries the download and uses the previous data in the meantime.
 	ReasonDownloadFailed = "DownloadFailed"

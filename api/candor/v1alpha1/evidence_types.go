@@ -76,7 +76,7 @@ type Entry struct {
 	// +kubebuilder:validation:MaxLength=64
 	InstalledVersion string `json:"installedVersion,omitempty"`
 
-	// fixedVersion is the first version of the package without the vulnerability. This field is unset if no fix is available.
+	// fixedVersion is the earliest package version that fixes the vulnerability. This field is unset if no fix is available.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	FixedVersion string `json:"fixedVersion,omitempty"`
@@ -110,7 +110,7 @@ type ExploitedVulnerability struct {
 	Ransomware bool `json:"ransomware,omitempty"`
 }
 
-// Evidence contains the entries from a report that are selected by the namespace's SignalPolicies.
+// Evidence contains the report entries selected by the namespace's SignalPolicies.
 type Evidence struct {
 	// digest is the hex-encoded SHA-256 digest of all entries, excluding their messages.
 	// +required

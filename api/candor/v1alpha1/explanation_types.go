@@ -24,7 +24,7 @@ type ExplanationSpec struct {
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
 
-	// provider is the LLM API that the request uses, such as Anthropic or OpenAI.
+	// provider is the LLM API used for the request, such as Anthropic or OpenAI.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM provider"
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -38,7 +38,7 @@ type ExplanationSpec struct {
 	// +kubebuilder:validation:MaxLength=128
 	Model string `json:"model,omitempty"`
 
-	// promptVersion is the version of Candor's instructions to the LLM.
+	// promptVersion is the version of the prompt that Candor sends to the LLM.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Prompt version"
 	// +required
 	// +kubebuilder:validation:MinLength=1
@@ -64,7 +64,7 @@ type ExplanationAttempt struct {
 	// +required
 	DeadlineTime metav1.Time `json:"deadlineTime"`
 
-	// namespace is the namespace whose budget the attempt counts towards.
+	// namespace is the namespace whose budget is charged for the attempt.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63

@@ -12,7 +12,7 @@ const LabelState = "candor.dev/state"
 // provider. To reduce writes, Candor does not update the annotation for every repeated signal.
 const AnnotationSignalTime = "candor.dev/signal-time"
 
-// Source identifies the resource that has the problem and the report that describes it.
+// Source identifies the affected resource and the report that describes the problem.
 // +kubebuilder:validation:XValidation:rule="self.provider == oldSelf.provider && self.kind == oldSelf.kind && self.name == oldSelf.name && has(self.container) == has(oldSelf.container) && (!has(self.container) || self.container == oldSelf.container)",message="provider, kind, name and container are immutable"
 type Source struct {
 	// provider identifies the type of report, such as trivy. SignalPolicies select reports by provider.
@@ -38,7 +38,7 @@ type Source struct {
 	// +kubebuilder:validation:MaxLength=253
 	Container string `json:"container,omitempty"`
 
-	// refKind is the kind of the report. For the webhook provider, it is WebhookEvent/ followed by the name of the SignalPolicy.
+	// refKind is the kind of the report. For the webhook provider, the value is "WebhookEvent/" followed by the name of the SignalPolicy.
 	// +required
 	// +kubebuilder:validation:MaxLength=266
 	RefKind string `json:"refKind"`
@@ -121,7 +121,7 @@ const (
 	ActionNone Action = "None"
 	// ActionNotify means that the workload's owners should decide what to do.
 	ActionNotify Action = "Notify"
-	// ActionProposePullRequest means that a change to a file under version control can fix the problem.
+	// ActionProposePullRequest means that the problem can be fixed by changing a file under version control.
 	ActionProposePullRequest Action = "ProposePullRequest"
 )
 
@@ -151,7 +151,7 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// severity is the highest severity of the unsuppressed entries, or of all entries if all of them are suppressed.
+	// severity is the highest severity of the unsuppressed entries. If every entry is suppressed, the highest overall severity is used.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Severity"
 	// +optional
 	Severity Severity `json:"severity,omitempty"`
@@ -178,8 +178,8 @@ type FindingStatus struct {
 	// +optional
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
-	// deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. It is reset when the problem
-	// recurs, and is postponed by the amount of time that the Finding was suppressed.
+	// deadlineStartTime is the time from which the deadline is calculated. If unset, firstSeenTime is used. The start time is reset when
+	// the problem recurs and is moved later by the duration of any suppression.
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 
@@ -206,8 +206,8 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	Fingerprint string `json:"fingerprint,omitempty"`
 
-	// enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If it differs from fingerprint, the hypotheses are
-	// outdated.
+	// enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If this value differs from status.fingerprint, the
+	// hypotheses are outdated.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	EnrichedFingerprint string `json:"enrichedFingerprint,omitempty"`

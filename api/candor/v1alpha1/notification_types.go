@@ -15,7 +15,7 @@ const (
 	SinkWebhook SinkType = "Webhook"
 	// SinkSlack sends messages to a Slack incoming webhook or a compatible service.
 	SinkSlack SinkType = "Slack"
-	// SinkAlertmanager sends alerts to version 2 of the Alertmanager API.
+	// SinkAlertmanager sends alerts to the Alertmanager v2 API.
 	SinkAlertmanager SinkType = "Alertmanager"
 	// SinkCloudEvents sends CloudEvents 1.0 in structured mode.
 	SinkCloudEvents SinkType = "CloudEvents"
@@ -31,7 +31,7 @@ const (
 	EventCreated EventType = "Created"
 	// EventEscalated means that the severity of an open Finding increased.
 	EventEscalated EventType = "Escalated"
-	// EventRecurred means that a problem returned after it was resolved or its workload was deleted.
+	// EventRecurred means that a problem reappeared after it was resolved or its workload was deleted.
 	EventRecurred EventType = "Recurred"
 	// EventResolved means that a problem was resolved or that its workload was deleted.
 	EventResolved EventType = "Resolved"
@@ -39,7 +39,7 @@ const (
 	EventSuppressionEnded EventType = "SuppressionEnded"
 	// EventExploited means that a vulnerability in an open Finding has known exploits.
 	EventExploited EventType = "Exploited"
-	// EventDueSoon means that less than a fifth of the allowed time remains before the deadline of an open Finding.
+	// EventDueSoon means that an open Finding has less than 20% of its remediation time left.
 	EventDueSoon EventType = "DueSoon"
 	// EventOverdue means that an open Finding is past its deadline.
 	EventOverdue EventType = "Overdue"

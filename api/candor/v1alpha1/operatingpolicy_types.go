@@ -70,8 +70,8 @@ type OperatingPolicySpec struct {
 	// +kubebuilder:default=Active
 	Mode Mode `json:"mode,omitempty"`
 
-	// model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
-	// is configured, Candor does not generate explanations.
+	// model configures the LLM used to explain Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags.
+	// If no model is configured, Candor does not generate explanations.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Model"
 	// +optional
 	Model *Model `json:"model,omitempty"`
@@ -87,7 +87,7 @@ type OperatingPolicySpec struct {
 	// +optional
 	DefaultNamespaceBudget *Budget `json:"defaultNamespaceBudget,omitempty"`
 
-	// suppression limits the age of Suppressions.
+	// suppression configures how long Suppressions can remain in effect.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Suppressions"
 	// +optional
 	Suppression *SuppressionLimits `json:"suppression,omitempty"`
@@ -136,7 +136,7 @@ type DataSource struct {
 	File string `json:"file,omitempty"`
 }
 
-// SuppressionLimits limits the age of Suppressions.
+// SuppressionLimits defines how long Suppressions can remain in effect.
 type SuppressionLimits struct {
 	// maxDays is the maximum age of a Suppression in days. Suppressions that exceed this age have no effect. If unset, there is no limit.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum age in days",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
@@ -212,7 +212,7 @@ type Model struct {
 	Prices *Prices `json:"prices,omitempty"`
 }
 
-// Prices are a model's token prices, in any currency.
+// Prices specifies a model's token pricing, in any currency.
 type Prices struct {
 	// inputPerMillionTokens is the price of one million input tokens, such as "3.00".
 	// +required
@@ -239,7 +239,7 @@ type AffectedWorkloads struct {
 
 // OperatingPolicyStatus is the current state of the OperatingPolicy.
 type OperatingPolicyStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`

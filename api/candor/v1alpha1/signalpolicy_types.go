@@ -5,12 +5,12 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// UnknownSeverity is the severity that Candor assumes for entries that do not have one.
+// UnknownSeverity is the severity to assume for entries with no reported severity.
 // +kubebuilder:validation:Enum=Ignore;LOW;MEDIUM;HIGH;CRITICAL
 type UnknownSeverity string
 
-// UnknownSeverityIgnore excludes entries without a severity. If all of a report's entries lack a severity, the report cannot resolve a
-// Finding.
+// UnknownSeverityIgnore excludes entries without a severity. Candor does not resolve a Finding based on a report that contains only these
+// entries.
 const UnknownSeverityIgnore UnknownSeverity = "Ignore"
 
 // SignalPolicySpec selects the problems that become Findings, and configures explanations and notifications for them.
@@ -39,8 +39,8 @@ type SignalPolicySpec struct {
 	// +optional
 	ExploitedMinSeverity Severity `json:"exploitedMinSeverity,omitempty"`
 
-	// unknownSeverity is the severity that Candor assumes for entries that do not have one. Defaults to Ignore, which excludes those
-	// entries.
+	// unknownSeverity is the severity to assume for entries with no reported severity. Defaults to Ignore, which excludes entries without a
+	// severity.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Unknown severity",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Ignore","urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	// +kubebuilder:default=Ignore
@@ -150,7 +150,7 @@ const (
 	ExplanationModeDisabled ExplanationMode = "Disabled"
 )
 
-// Sharing defines which Findings with identical content can use the same explanation.
+// Sharing is the scope within which Findings with identical content share an explanation.
 // +kubebuilder:validation:Enum=Cluster;Namespace;None
 type Sharing string
 
@@ -167,14 +167,14 @@ const (
 // ExplanationPolicy configures LLM explanations. If several SignalPolicies in a namespace select the same provider, the most restrictive
 // settings apply.
 type ExplanationPolicy struct {
-	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends requests to the LLM. In Audit mode, Candor records
-	// requests in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
+	// in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Active","urn:alm:descriptor:com.tectonic.ui:select:Audit","urn:alm:descriptor:com.tectonic.ui:select:Disabled"}
 	// +optional
 	// +kubebuilder:default=Active
 	Mode ExplanationMode `json:"mode,omitempty"`
 
-	// sharing defines which Findings with identical content can use the same explanation. Cluster shares explanations across all
+	// sharing is the scope within which Findings with identical content share an explanation. Cluster shares explanations across all
 	// namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
 	// workload, container or namespace names. Defaults to Cluster.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Sharing",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Cluster","urn:alm:descriptor:com.tectonic.ui:select:Namespace","urn:alm:descriptor:com.tectonic.ui:select:None"}
@@ -191,7 +191,7 @@ type Budget struct {
 	// +kubebuilder:validation:Minimum=0
 	MaxCalls *int32 `json:"maxCalls,omitempty"`
 
-	// maxTokens is the maximum number of input and output tokens.
+	// maxTokens is the maximum number of input and output tokens combined.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum tokens",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:validation:Minimum=0
@@ -203,9 +203,9 @@ type Budget struct {
 	// +optional
 	MaxCost *Amount `json:"maxCost,omitempty"`
 
-	// windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
-	// defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
-	// values in a SignalPolicy are capped at the maximum.
+	// windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
+	// defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
+	// Larger values in a SignalPolicy are capped at the maximum.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Window in seconds",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:validation:Minimum=60
@@ -325,7 +325,7 @@ type BudgetStatus struct {
 
 // SignalPolicyStatus is the current state of a SignalPolicy.
 type SignalPolicyStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`

@@ -38,15 +38,15 @@ type WorkloadReference struct {
 // +kubebuilder:validation:XValidation:rule="self.reason.trim().size() > 0",message="reason must not be blank"
 // +kubebuilder:validation:XValidation:rule="has(self.fingerprint) || has(self.vulnerabilityIDs) || has(self.packages) || has(self.imageRepositories) || has(self.workload)",message="set at least one of fingerprint, vulnerabilityIDs, packages, imageRepositories and workload"
 type SuppressionSpec struct {
-	// fingerprint selects the Finding with this value in status.fingerprint. If the Finding's content changes, the Suppression no longer
-	// matches.
+	// fingerprint selects the Finding whose status.fingerprint matches this value. If the Finding's content changes, the Suppression no
+	// longer matches.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Fingerprint",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=64
 	Fingerprint string `json:"fingerprint,omitempty"`
 
-	// vulnerabilityIDs selects entries by the ID of the vulnerability or check, such as CVE-2024-1234.
+	// vulnerabilityIDs selects entries by vulnerability or check ID, such as CVE-2024-1234.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Vulnerability IDs"
 	// +optional
 	// +listType=set
@@ -87,15 +87,14 @@ type SuppressionSpec struct {
 	// +optional
 	Category SuppressionCategory `json:"category,omitempty"`
 
-	// reason explains why the problem is suppressed. It appears in the Suppressed condition of each suppressed Finding.
+	// reason explains why the problem is suppressed. This text appears in the Suppressed condition of each suppressed Finding.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Reason",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
 
-	// expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
-	// maximum age.
+	// expiresAt is the time when the Suppression expires. If unset, the Suppression expires only if the OperatingPolicy sets a maximum age.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Expires at",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
@@ -103,7 +102,7 @@ type SuppressionSpec struct {
 
 // SuppressionStatus is the current state of a Suppression.
 type SuppressionStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -114,8 +113,8 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Findings int32 `json:"findings"`
 
-	// expirationTime is the time when the Suppression expires. It is determined by spec.expiresAt and by the maximum age in the
-	// OperatingPolicy.
+	// expirationTime is the time when the Suppression expires. A Suppression expires at spec.expiresAt or when it reaches the maximum age
+	// set in the OperatingPolicy, whichever comes first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Expires"
 	// +optional
 	ExpirationTime *metav1.Time `json:"expirationTime,omitempty"`

@@ -77,15 +77,15 @@ type CollectorSpec struct {
 	// +kubebuilder:default=Overwrite
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
-	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to the
-	// value it had before Candor set it, and Remove deletes the attribute. Defaults to Restore.
+	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to its
+	// original value, and Remove deletes it. Defaults to Restore.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Release policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Restore","urn:alm:descriptor:com.tectonic.ui:select:Remove"}
 	// +optional
 	// +kubebuilder:default=Restore
 	ReleasePolicy ReleasePolicy `json:"releasePolicy,omitempty"`
 }
 
-// AttributeOwner describes which resource sets a remote attribute.
+// AttributeOwner identifies the resource that sets a remote attribute.
 type AttributeOwner struct {
 	// key is the name of the remote attribute, such as team.
 	// +required
@@ -115,7 +115,7 @@ type AttributeOwner struct {
 
 // CollectorStatus is the state of the collector in Fleet Management.
 type CollectorStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -137,7 +137,7 @@ type CollectorStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	Health string `json:"health,omitempty"`
 
-	// configError is the error that the collector reports if it rejects its configuration.
+	// configError is the error reported by the collector when it rejects its configuration.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	ConfigError string `json:"configError,omitempty"`

@@ -5,7 +5,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ConflictHandling defines what a discovery does if the name for a new resource is already taken.
+// ConflictHandling defines what happens during discovery if the name for a new resource is already taken.
 // +kubebuilder:validation:Enum=Skip
 type ConflictHandling string
 
@@ -34,7 +34,7 @@ type CollectorDiscoverySelector struct {
 	CollectorIDs []string `json:"collectorIDs,omitempty"`
 }
 
-// CollectorDiscoveryPolicy defines how a discovery handles conflicts and removed collectors.
+// CollectorDiscoveryPolicy defines how a CollectorDiscovery handles conflicts and removed collectors.
 type CollectorDiscoveryPolicy struct {
 	// onCollectorRemoved defines what happens to a Collector resource when its collector is removed from Fleet Management. With Keep,
 	// Candor marks the resource as stale. With Delete, Candor deletes the resource unless a user has edited its spec. A collector that
@@ -87,7 +87,7 @@ type CollectorDiscoverySpec struct {
 	Policy CollectorDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-	// requiring approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
+	// requiring approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no
 	// collectors. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
@@ -105,7 +105,7 @@ type CollectorConflict struct {
 	// +kubebuilder:validation:MaxLength=512
 	CollectorID string `json:"collectorID,omitempty"`
 
-	// crName is the name that the new Collector would have.
+	// crName is the name that Candor would have given the Collector resource.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	CRName string `json:"crName,omitempty"`
@@ -117,7 +117,7 @@ type CollectorConflict struct {
 
 // CollectorDiscoveryStatus is the result of the last check for new and removed collectors.
 type CollectorDiscoveryStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`

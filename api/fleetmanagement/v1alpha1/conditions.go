@@ -25,10 +25,10 @@ const (
 	// ConditionAttributesInvalid is True while Candor cannot set one or more attributes. The condition is absent otherwise. Used on
 	// Collector.
 	ConditionAttributesInvalid = "AttributesInvalid"
-	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is truncated because it is too large. Used on
+	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys exceeds its size limit and is truncated. Used on
 	// RemoteAttributePolicy and ExternalAttributeSync.
 	ConditionTruncated = "Truncated"
-	// ConditionTruncatedConflicts is True when status.conflicts is truncated because it is too large. Used on PipelineDiscovery and
+	// ConditionTruncatedConflicts is True when status.conflicts exceeds its size limit and is truncated. Used on PipelineDiscovery and
 	// CollectorDiscovery.
 	ConditionTruncatedConflicts = "TruncatedConflicts"
 	// ConditionRemovalSuspended is True while a mass removal of resources is awaiting approval. The condition is absent otherwise. Used on
@@ -52,8 +52,8 @@ const (
 	// ReasonValidationError means that the spec or an annotation is invalid, or Fleet Management rejected the spec. See the message for
 	// details.
 	ReasonValidationError = "ValidationError"
-	// ReasonDeleteFailed means that Candor has not yet been able to delete the pipeline or release the attributes in Fleet Management.
-	// Candor retries the request.
+	// ReasonDeleteFailed means that Candor failed to delete the pipeline or release the attributes in Fleet Management. Candor retries the
+	// request.
 	ReasonDeleteFailed = "DeleteFailed"
 	// ReasonRateLimited means that Fleet Management is rate limiting requests. Candor waits before sending another request.
 	ReasonRateLimited = "RateLimited"
@@ -64,9 +64,9 @@ const (
 	ReasonNoCredentials = "NoCredentials"
 	// ReasonBaseURLWrong means that the configured URL does not point to the Fleet Management API.
 	ReasonBaseURLWrong = "BaseURLWrong"
-	// ReasonPaused means that no changes are made because spec.paused is true.
+	// ReasonPaused means that Candor is not applying changes because spec.paused is true.
 	ReasonPaused = "Paused"
-	// ReasonDryRun means that no changes are made because the dry-run annotation is set.
+	// ReasonDryRun means that Candor is not applying changes because the dry-run annotation is set.
 	ReasonDryRun = "DryRun"
 	// ReasonNameInUse means that another pipeline with the same name exists in Fleet Management and cannot be adopted. See the message for
 	// details.
@@ -128,12 +128,12 @@ const (
 	ReasonListFailed = "ListFailed"
 	// ReasonMatchedIDsTruncated means that the selector matches more than 1,000 collectors.
 	ReasonMatchedIDsTruncated = "MatchedIDsTruncated"
-	// ReasonNotTruncated means that the list in status.matchedCollectorIDs or status.ownedKeys is complete.
+	// ReasonNotTruncated means that status.matchedCollectorIDs or status.ownedKeys is complete.
 	ReasonNotTruncated = "NotTruncated"
 )
 
-// Reasons for the Ready and Synced conditions of a PipelineDiscovery or CollectorDiscovery, in addition to the reasons that a Pipeline has
-// for failed requests.
+// Reasons for the Ready and Synced conditions of a PipelineDiscovery or CollectorDiscovery, in addition to the request failure reasons
+// shared with Pipeline.
 const (
 	// ReasonInvalidConfig means that the spec is invalid.
 	ReasonInvalidConfig = "InvalidConfig"
@@ -153,7 +153,7 @@ const (
 	ReasonConflictListTruncated = "ConflictListTruncated"
 	// ReasonConflictsTruncated means that a CollectorDiscovery has too many conflicts to list them all in status.conflicts.
 	ReasonConflictsTruncated = "ConflictsTruncated"
-	// ReasonNoConflictsTruncated means that the list in status.conflicts is complete.
+	// ReasonNoConflictsTruncated means that status.conflicts is complete.
 	ReasonNoConflictsTruncated = "NoConflictsTruncated"
 )
 
@@ -170,14 +170,14 @@ const (
 	ReasonInvalidSchedule = "InvalidSchedule"
 	// ReasonDuplicateRecords means that multiple records have the same collector ID, and spec.onDuplicate is Fail.
 	ReasonDuplicateRecords = "DuplicateRecords"
-	// ReasonOwnedKeysTruncated means that the attributes do not fit in status.ownedKeys.
+	// ReasonOwnedKeysTruncated means that there are too many attributes to list in status.ownedKeys.
 	ReasonOwnedKeysTruncated = "OwnedKeysTruncated"
 )
 
-// Reasons for the conditions of a TenantPolicy, and of resources that a TenantPolicy does not allow.
+// Reasons for the conditions of a TenantPolicy, and of resources that violate a TenantPolicy.
 const (
-	// ReasonParseError means that the policy is invalid. Until it is fixed, Candor rejects requests from the policy's subjects and does not
-	// apply resources in the namespaces that the policy selects.
+	// ReasonParseError means that the policy is invalid. Until the policy is fixed, Candor rejects requests from its subjects and does not
+	// apply resources in the selected namespaces.
 	ReasonParseError = "ParseError"
 	// ReasonNotEnforced means that the policy is valid but has no effect because --enable-tenant-policy-enforcement is not set.
 	ReasonNotEnforced = "NotEnforced"
@@ -185,7 +185,7 @@ const (
 	ReasonTenantForbidden = "TenantForbidden"
 )
 
-// Event reasons that are not condition reasons.
+// Reasons used only in events.
 const (
 	// EventCreated reports that Candor created the pipeline.
 	EventCreated = "Created"
@@ -208,12 +208,12 @@ const (
 	EventRemoteNotOwned = "RemoteNotOwned"
 	// EventResumed reports that the Pipeline is no longer paused.
 	EventResumed = "Resumed"
-	// EventOrphaned reports that the Pipeline resource was deleted. Candor kept the pipeline in Fleet Management because of
+	// EventOrphaned reports that the Pipeline resource was deleted, but Candor kept the pipeline in Fleet Management because of
 	// spec.deletionPolicy or the skip-remote-delete annotation.
 	EventOrphaned = "Orphaned"
 	// EventAttributesUpdated reports the number of changed attributes.
 	EventAttributesUpdated = "AttributesUpdated"
-	// EventAttributeTakenOver reports that Candor replaced the value of an attribute that another client had set.
+	// EventAttributeTakenOver reports that Candor overwrote an attribute value set by another client.
 	EventAttributeTakenOver = "AttributeTakenOver"
 	// EventPipelineDiscovered reports the number of new Pipelines.
 	EventPipelineDiscovered = "PipelineDiscovered"

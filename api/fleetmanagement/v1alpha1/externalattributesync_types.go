@@ -118,15 +118,16 @@ type ExternalSource struct {
 	// +optional
 	SQL *SQLSource `json:"sql,omitempty"`
 
-	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or both
-	// "username" and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
+	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
+	// "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
+	// Secret.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Secret with the credentials"
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.name) && size(self.name) > 0",message="secretRef.name must be set"
 	SecretRef *SecretReference `json:"secretRef,omitempty"`
 }
 
-// AttributeMapping defines how the fields of a record become attributes.
+// AttributeMapping defines how record fields are mapped to attributes.
 type AttributeMapping struct {
 	// collectorIDField is the record field that contains the collector ID.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Collector ID field",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
@@ -210,7 +211,7 @@ type ExternalAttributeSyncSpec struct {
 
 	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
 	// limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
-	// collectors do not require approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never
+	// collectors require approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never
 	// required. Defaults to 25.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
@@ -236,7 +237,7 @@ type OwnedKeys struct {
 
 // ExternalAttributeSyncStatus is the result of the last fetch.
 type ExternalAttributeSyncStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -258,7 +259,7 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Failures int32 `json:"failures,omitempty"`
 
-	// recordsSeen is the number of records in the last successful fetch.
+	// recordsSeen is the number of records returned by the last successful fetch.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Records seen"
 	// +optional
 	// +kubebuilder:validation:Minimum=0

@@ -12,7 +12,7 @@ const (
 // AnnotationRetry triggers a reconciliation each time it is set to a new value. It works on any resource in this API group.
 const AnnotationRetry = "fleetmanagement.grafana.com/retry"
 
-// Annotations that users or a discovery set on a Pipeline.
+// Annotations set on a Pipeline by users or by a PipelineDiscovery.
 const (
 	// AnnotationImportMode controls whether an imported Pipeline mirrors its pipeline (ImportModeReadOnly) or manages it (ImportModeAdopt).
 	// If the annotation has any other value, Candor does not apply the Pipeline.
@@ -58,12 +58,12 @@ const (
 	AnnotationApproveRemoval = "fleetmanagement.grafana.com/approve-removal"
 	// AnnotationFetchNow triggers a fetch each time it is set to a new value.
 	AnnotationFetchNow = "fleetmanagement.grafana.com/fetch-now"
-	// DryRunRedacted is a value of AnnotationDryRun on an ExternalAttributeSync. Unlike "true", it hides the attribute values in
+	// DryRunRedacted is an AnnotationDryRun value for ExternalAttributeSyncs. It works like "true", but hides the attribute values in
 	// status.sample.
 	DryRunRedacted = "redacted"
 )
 
-// LabelExternalSource marks Secrets for ExternalAttributeSyncs. The documentation uses this label as an example for
+// LabelExternalSource marks Secrets for use by ExternalAttributeSyncs. The documentation uses this label in examples of
 // --external-source-secret-label-selector.
 const LabelExternalSource = "fleetmanagement.grafana.com/external-source"
 

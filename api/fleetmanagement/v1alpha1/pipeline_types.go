@@ -68,8 +68,8 @@ type PipelineSource struct {
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
-	// namespace groups pipelines from the same source, for example all pipelines in a repository. A tool that synchronizes the source to
-	// Fleet Management deletes any pipelines in this namespace that are not in the source.
+	// namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool syncs the source to Fleet
+	// Management, any pipelines in this namespace that are missing from the source are deleted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Namespace string `json:"namespace,omitempty"`
@@ -93,9 +93,9 @@ type PipelineSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="contents must not be blank"
 	Contents string `json:"contents,omitempty"`
 
-	// matchers select the collectors that receive the configuration, based on their attributes. Each matcher has a key, an operator (=, !=,
-	// =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to all collectors
-	// whose type matches configType.
+	// matchers are evaluated against collector attributes to determine which collectors receive the configuration. Each matcher consists of
+	// a key, an operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is
+	// sent to all collectors whose type matches configType.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Matchers"
 	// +optional
 	// +listType=atomic
@@ -204,12 +204,13 @@ type PipelineCollectors struct {
 	// +kubebuilder:validation:Minimum=0
 	Applying *int32 `json:"applying,omitempty"`
 
-	// failed is the number of matched collectors that rejected their configuration with an error that mentions this pipeline.
+	// failed is the number of matched collectors whose configuration failed to load with an error that mentions this pipeline.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Failed *int32 `json:"failed,omitempty"`
 
-	// unattributed is the number of matched collectors that rejected their configuration with an error that does not mention this pipeline.
+	// unattributed is the number of matched collectors whose configuration failed to load with an error that does not mention this
+	// pipeline.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Unattributed *int32 `json:"unattributed,omitempty"`

@@ -25,18 +25,18 @@ const (
 	RemovalDelete RemovalPolicy = "Delete"
 )
 
-// ConflictReason is the reason why a discovery cannot create a resource. More values may be added in the future.
+// ConflictReason describes why a discovery cannot create a resource. More values may be added in the future.
 // +kubebuilder:validation:MinLength=1
 // +kubebuilder:validation:MaxLength=64
 type ConflictReason string
 
 // Reasons for conflicts.
 const (
-	// ConflictNotOwned means that the name belongs to an existing resource that was not created by a discovery.
+	// ConflictNotOwned means that the name is already used by a resource that was not created by a discovery.
 	ConflictNotOwned ConflictReason = "NotOwnedByDiscovery"
-	// ConflictOwnedByOther means that the name belongs to a resource created by another discovery.
+	// ConflictOwnedByOther means that the name is already used by a resource created by another discovery.
 	ConflictOwnedByOther ConflictReason = "OwnedByOtherDiscovery"
-	// ConflictName means that Candor cannot derive a valid name, or that the name belongs to another pipeline or collector.
+	// ConflictName means that Candor cannot derive a valid name, or that the name is already used for another pipeline or collector.
 	ConflictName ConflictReason = "NameSanitizationFailed"
 )
 
@@ -55,8 +55,8 @@ type PipelineDiscoverySelector struct {
 // PipelineDiscoveryPolicy defines how a discovery handles removed pipelines.
 type PipelineDiscoveryPolicy struct {
 	// onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-	// deletes the resource. With Keep, Candor marks the resource as stale. However, if a kept resource manages its pipeline and its drift
-	// policy is Correct, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+	// deletes the resource. With Keep, Candor marks the resource as stale. However, if the kept resource manages the pipeline and uses the
+	// Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
 	// Defaults to Keep.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On pipeline removed",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Keep","urn:alm:descriptor:com.tectonic.ui:select:Delete"}
 	// +optional
@@ -66,7 +66,7 @@ type PipelineDiscoveryPolicy struct {
 
 // PipelineDiscoverySpec defines which pipelines Candor imports from Fleet Management.
 type PipelineDiscoverySpec struct {
-	// pollInterval is the interval between checks for new and removed pipelines, for example 5m. The minimum is 1m. Defaults to 5m.
+	// pollInterval is the interval between checks for new and removed pipelines. The minimum is 1m. Defaults to 5m.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Poll interval",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:default="5m"
@@ -101,7 +101,7 @@ type PipelineDiscoverySpec struct {
 	Policy PipelineDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-	// requiring approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
+	// requiring approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no
 	// pipelines. If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
@@ -119,7 +119,7 @@ type PipelineConflict struct {
 	// +kubebuilder:validation:MaxLength=512
 	PipelineID string `json:"pipelineID,omitempty"`
 
-	// crName is the name that the new Pipeline would have.
+	// crName is the name of the Pipeline that could not be created.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	CRName string `json:"crName,omitempty"`
@@ -136,11 +136,12 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// lastSyncTime is the time of the last check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
+	// lastSyncTime is the time of the last check. Candor avoids unnecessary status updates, so this field can lag by up to 30 minutes.
 	// +optional
 	LastSyncTime *metav1.Time `json:"lastSyncTime,omitempty"`
 
-	// lastSuccessTime is the time of the last successful check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
+	// lastSuccessTime is the time of the last successful check. Candor avoids unnecessary status updates, so this field can lag by up to 30
+	// minutes.
 	// +optional
 	LastSuccessTime *metav1.Time `json:"lastSuccessTime,omitempty"`
 
@@ -150,7 +151,7 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	PipelinesObserved int32 `json:"pipelinesObserved"`
 
-	// pipelinesManaged is the number of selected pipelines that have a Pipeline resource managed by this PipelineDiscovery.
+	// pipelinesManaged is the number of selected pipelines whose Pipeline resource is managed by this PipelineDiscovery.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Managed"
 	// +optional
 	// +kubebuilder:validation:Minimum=0

@@ -15,7 +15,7 @@ type PolicySelector struct {
 	// +kubebuilder:validation:items:MaxLength=200
 	Matchers []string `json:"matchers,omitempty"`
 
-	// collectorIDs lists the IDs of collectors to select in addition to those selected by matchers.
+	// collectorIDs lists the IDs of collectors to select even if they do not satisfy the matchers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000

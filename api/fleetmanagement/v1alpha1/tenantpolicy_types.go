@@ -23,7 +23,7 @@ type AllowedAttribute struct {
 	ValuePattern string `json:"valuePattern,omitempty"`
 }
 
-// TenantPolicySpec defines tenants and their limits.
+// TenantPolicySpec defines tenants and the restrictions that apply to them.
 type TenantPolicySpec struct {
 	// subjects are the users, groups and service accounts that the policy applies to. The format is the same as in a RoleBinding.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Subjects"
@@ -49,13 +49,13 @@ type TenantPolicySpec struct {
 	RequiredMatchers []string `json:"requiredMatchers,omitempty"`
 
 	// namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-	// selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in every namespace.
+	// selected namespaces, regardless of who created them. If unset, the policy applies to requests made by the subjects in any namespace.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Namespace selector"
 	// +optional
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`
 
-	// allowedAttributes are the attributes that the tenant can set with a Collector, RemoteAttributePolicy or ExternalAttributeSync.
-	// If unset, all attributes are allowed. If several policies apply, their lists are combined.
+	// allowedAttributes are the attributes that the tenant can set through a Collector, RemoteAttributePolicy or ExternalAttributeSync. If
+	// unset, all attributes are allowed. If several policies apply, their lists are combined.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Allowed attributes"
 	// +optional
 	// +listType=atomic

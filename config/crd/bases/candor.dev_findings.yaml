@@ -238,9 +238,9 @@ spec:
                         in a file, a failed check, or a signal from another tool.
                       properties:
                         fixedVersion:
-                          description: fixedVersion is the first version of the package
-                            without the vulnerability. This field is unset if no fix
-                            is available.
+                          description: fixedVersion is the earliest package version
+                            that fixes the vulnerability. This field is unset if no
+                            fix is available.
                           maxLength: 64
                           type: string
                         id:
@@ -338,7 +338,8 @@ spec:
                     type: string
                   refKind:
                     description: refKind is the kind of the report. For the webhook
-                      provider, it is WebhookEvent/ followed by the name of the SignalPolicy.
+                      provider, the value is "WebhookEvent/" followed by the name
+                      of the SignalPolicy.
                     maxLength: 266
                     type: string
                   refName:
@@ -436,8 +437,8 @@ spec:
                 x-kubernetes-list-type: map
               deadlineStartTime:
                 description: |-
-                  deadlineStartTime is the time from which the deadline is calculated, if it differs from firstSeenTime. It is reset when the problem
-                  recurs, and is postponed by the amount of time that the Finding was suppressed.
+                  deadlineStartTime is the time from which the deadline is calculated. If unset, firstSeenTime is used. The start time is reset when
+                  the problem recurs and is moved later by the duration of any suppression.
                 format: date-time
                 type: string
               dueTime:
@@ -448,8 +449,8 @@ spec:
                 type: string
               enrichedFingerprint:
                 description: |-
-                  enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If it differs from fingerprint, the hypotheses are
-                  outdated.
+                  enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If this value differs from status.fingerprint, the
+                  hypotheses are outdated.
                 maxLength: 64
                 type: string
               explanation:
@@ -557,7 +558,8 @@ spec:
                 type: string
               severity:
                 description: severity is the highest severity of the unsuppressed
-                  entries, or of all entries if all of them are suppressed.
+                  entries. If every entry is suppressed, the highest overall severity
+                  is used.
                 enum:
                 - LOW
                 - MEDIUM

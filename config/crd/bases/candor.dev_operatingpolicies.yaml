@@ -90,15 +90,15 @@ spec:
                     type: string
                   maxTokens:
                     description: maxTokens is the maximum number of input and output
-                      tokens.
+                      tokens combined.
                     format: int64
                     minimum: 0
                     type: integer
                   windowSeconds:
                     description: |-
-                      windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
-                      defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
-                      values in a SignalPolicy are capped at the maximum.
+                      windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
+                      defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
+                      Larger values in a SignalPolicy are capped at the maximum.
                     format: int32
                     minimum: 60
                     type: integer
@@ -123,15 +123,15 @@ spec:
                     type: string
                   maxTokens:
                     description: maxTokens is the maximum number of input and output
-                      tokens.
+                      tokens combined.
                     format: int64
                     minimum: 0
                     type: integer
                   windowSeconds:
                     description: |-
-                      windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
-                      defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
-                      values in a SignalPolicy are capped at the maximum.
+                      windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
+                      defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
+                      Larger values in a SignalPolicy are capped at the maximum.
                     format: int32
                     minimum: 60
                     type: integer
@@ -198,8 +198,8 @@ spec:
                 type: string
               model:
                 description: |-
-                  model is the LLM that explains Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags. If no model
-                  is configured, Candor does not generate explanations.
+                  model configures the LLM used to explain Findings. Defaults to the model set by the manager's --llm-provider and --llm-model flags.
+                  If no model is configured, Candor does not generate explanations.
                 properties:
                   baseURL:
                     description: |-
@@ -309,7 +309,8 @@ spec:
                 - maxPullRequests
                 type: object
               suppression:
-                description: suppression limits the age of Suppressions.
+                description: suppression configures how long Suppressions can remain
+                  in effect.
                 properties:
                   maxDays:
                     description: maxDays is the maximum age of a Suppression in days.
@@ -468,8 +469,8 @@ spec:
                 - id
                 x-kubernetes-list-type: map
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

@@ -147,8 +147,8 @@ func boolIndexKeys(condition bool) []string {
 // placeholderPrefix is the ID prefix that marks an entry as a placeholder. See TransformFinding.
 const placeholderPrefix = "cached/"
 
-// TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder. The
-// placeholder holds a hash of the entries, which is enough to detect changes.
+// TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder containing
+// their hash, which is enough to detect changes.
 func TransformFinding(object any) (any, error) {
 	f, ok := object.(*candorv1alpha1.Finding)
 	if !ok {

@@ -193,7 +193,7 @@ func create(ctx context.Context, o client.Object) {
 	DeferCleanup(func(ctx SpecContext) { Expect(cluster.Client.Delete(ctx, o)).To(Succeed()) })
 }
 
-// expectWarning waits until a client gets a warning from the SignalPolicy webhook.
+// expectWarning waits until the SignalPolicy webhook returns a warning.
 func expectWarning(ctx context.Context, namespace string) {
 	GinkgoHelper()
 	client := cluster.NewWarningClient()

@@ -50,12 +50,12 @@ const (
 	keyCheckInterval = 30 * time.Second
 )
 
-// CallSlot identifies a slot, which sends one LLM request at a time. Slots are numbered from 0. The explanation controller's work queue
-// holds slots instead of Explanations. After an event, each free slot picks the most urgent request.
+// CallSlot is the zero-based index of a concurrency slot. Each slot handles one LLM request at a time. The explanation controller's work
+// queue holds slots instead of Explanations. After a watch event, each free slot picks the most urgent pending request.
 type CallSlot int32
 
-// ExplanationReconciler sends the requests in pending Explanations to the LLM. It starts with the most severe Findings and stays within the
-// budgets. It writes Explanation.status and the OperatingPolicy's LLMPaused condition.
+// ExplanationReconciler sends LLM requests for pending Explanations. It prioritizes the most severe Findings and enforces the budgets. It
+// writes Explanation.status and the OperatingPolicy's LLMPaused condition.
 type ExplanationReconciler struct {
 	// Client must read its own writes. Otherwise, two slots could both spend the remaining budget.
 	Client client.Client

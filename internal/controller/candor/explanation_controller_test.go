@@ -92,7 +92,7 @@ func newExplanationTest(t *testing.T) *explanationTest {
 	return e
 }
 
-// restart replaces the reconciler with a new one, which has no state.
+// restart recreates the reconciler, discarding its in-memory state.
 func (e *explanationTest) restart() {
 	e.ExplanationReconciler = &ExplanationReconciler{
 		Client: e.findingReconciler.Client, APIReader: e.findingReconciler.APIReader, Models: e.findingReconciler.Models,

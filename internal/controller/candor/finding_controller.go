@@ -39,7 +39,7 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=update;patch
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// maxReasonBytes caps the length of a Suppression's reason when the reason is copied to a Finding.
+// maxReasonBytes is the maximum number of bytes of a Suppression's reason to copy to a Finding.
 const maxReasonBytes = 256
 
 // FindingReconciler writes all of Finding.status except notifiedStates. It also creates Explanations as needed and deletes closed Findings
@@ -268,14 +268,14 @@ func (r *FindingReconciler) SetupWithManager(mgr manager.Manager, options contro
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
 
-// modelOrSuppressionLimitChanged skips OperatingPolicy updates that do not affect the status of Findings, such as a new budget.
+// modelOrSuppressionLimitChanged skips OperatingPolicy updates that do not affect the status of Findings, such as budget changes.
 var modelOrSuppressionLimitChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*candorv1alpha1.OperatingPolicy), e.ObjectNew.(*candorv1alpha1.OperatingPolicy)
 	return !equality.Semantic.DeepEqual(before.Spec.Model, after.Spec.Model) || suppression.MaxAge(before) != suppression.MaxAge(after)
 }}
 
-// requestsForSuppression maps a Suppression to the Findings that it can select. It skips Suppressions of individual entries, which the
-// report controller handles.
+// requestsForSuppression maps a Suppression to the Findings that it selects. Suppressions for individual entries are skipped because the
+// report controller handles them.
 func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client.Object) []reconcile.Request {
 	s := o.(*candorv1alpha1.Suppression)
 	if !suppression.SelectsWholeFindings(s) {
@@ -290,8 +290,8 @@ func (r *FindingReconciler) requestsForSuppression(ctx context.Context, o client
 	return requests
 }
 
-// listCachedFindings returns the cached Findings in a namespace, which the caller must not modify. It logs errors because event handlers
-// cannot return them.
+// listCachedFindings returns the cached Findings in a namespace. The caller must not modify the result. Errors are logged because event
+// handlers cannot return them.
 func listCachedFindings(ctx context.Context, cache client.Reader, namespace string) []candorv1alpha1.Finding {
 	var list candorv1alpha1.FindingList
 	if err := cache.List(ctx, &list, client.InNamespace(namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {

@@ -28,8 +28,8 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=get;list;watch;create
 
-// updateExplanation sets f's Explained condition, hypotheses and Explanation reference. If the current content has no Explanation yet,
-// updateExplanation creates one. It does so only if explanations are enabled and f is open and unsuppressed.
+// updateExplanation sets f's Explained condition, hypotheses and Explanation reference. It creates an Explanation for f's current content
+// if none exists, provided that explanations are enabled and f is open and unsuppressed.
 func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1alpha1.Finding) error {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
@@ -86,7 +86,7 @@ func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1al
 	return nil
 }
 
-// explainedCondition returns the Explained condition. e is the Explanation of the current content, or nil if there is none.
+// explainedCondition returns the Explained condition. e is the Explanation for the Finding's current content, or nil if there is none.
 func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation, mode candorv1alpha1.ExplanationMode) metav1.Condition {
 	c := metav1.Condition{Type: candorv1alpha1.ConditionExplained, Status: metav1.ConditionFalse}
 	last := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionExplained)

@@ -42,7 +42,7 @@ type Metrics struct {
 	explanations                                 *explanationsCollector
 }
 
-// NewMetrics returns the controllers' metrics. Each scrape counts the Findings in the given cache.
+// NewMetrics returns the controllers' metrics. Finding counts are computed from the given cache at scrape time.
 func NewMetrics(c cache.Cache) *Metrics {
 	counter := func(name, help string, labels ...string) *prometheus.CounterVec {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, labels)
@@ -101,7 +101,7 @@ func (m *Metrics) countDroppedReport(provider, reason string) {
 	m.reportsDropped.WithLabelValues(provider, reason).Inc()
 }
 
-// countTransition counts a change in f's outcome. If f is now resolved, openFor is recorded as its resolution time.
+// countTransition records a change in f's outcome. If f is now resolved, openFor is recorded as its resolution time.
 func (m *Metrics) countTransition(f *candorv1alpha1.Finding, openFor time.Duration) {
 	m.transitions.WithLabelValues(string(f.Status.VerificationOutcome), string(f.Spec.Severity)).Inc()
 	if f.Status.VerificationOutcome == candorv1alpha1.OutcomeResolved {
@@ -124,7 +124,7 @@ func (m *Metrics) countNotification(message notify.Message, err error) {
 	}
 }
 
-// sinksCollector counts the sinks of the cached SignalPolicies.
+// sinksCollector counts the sinks in the cached SignalPolicies.
 type sinksCollector struct {
 	cache cache.Cache
 	count *prometheus.Desc

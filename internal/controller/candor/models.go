@@ -21,7 +21,7 @@ import (
 
 // Models determines which LLM to use and creates clients for it. A model in the OperatingPolicy takes precedence over the flags.
 type Models struct {
-	// Default is the model that is configured with flags. Its provider is empty if --llm-provider is not set.
+	// Default is the model configured by flags. Its provider is empty if --llm-provider is not set.
 	Default candorv1alpha1.Model
 	// NewBackend returns a client for a provider's API.
 	NewBackend func(provider candorv1alpha1.ModelProvider, baseURL string) llm.Backend
@@ -40,7 +40,7 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	if spec.Provider == "" {
 		return nil
 	}
-	// CRD defaults do not apply to a model that is configured with flags.
+	// CRD defaults do not apply to a model configured by flags.
 	spec.MaxOutputTokens = cmp.Or(spec.MaxOutputTokens, 1024)
 	spec.TimeoutSeconds = cmp.Or(spec.TimeoutSeconds, 60)
 	spec.MaxConcurrent = cmp.Or(spec.MaxConcurrent, 2)
@@ -49,8 +49,7 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	return &spec
 }
 
-// CheckModel checks that requests can be sent to model. If they cannot, it returns a reason and message for the Ready condition. Otherwise,
-// both are empty.
+// CheckModel returns a reason and message for the Ready condition if model is misconfigured, and empty strings otherwise.
 func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string) {
 	if err := m.CheckURL(model.BaseURL); err != nil {
 		return candorv1alpha1.ReasonModelInvalid, fmt.Sprintf("spec.model.baseURL: %v.", err)
@@ -61,7 +60,7 @@ func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string
 	return "", ""
 }
 
-// modelID is a hash of a model, its URL and its API key. An error such as a rejected key affects all requests with the same ID.
+// modelID is a hash of a model, its URL and its API key. An error such as a rejected key affects all requests with the same modelID.
 type modelID [sha256.Size]byte
 
 func (m *Models) identify(model *candorv1alpha1.Model) modelID {

@@ -48,7 +48,7 @@ const (
 	// these steps.
 	recordTimeout = time.Minute
 	// maxMessageAge is the maximum time between creating and sending a message. It is shorter than the default lease duration of 137
-	// seconds. This prevents a suspended process from resuming and sending messages after another replica has become the leader.
+	// seconds, so that a suspended process cannot resume and send messages after another replica has become the leader.
 	maxMessageAge = 2 * time.Minute
 	// maxShortRetryDelay caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
 	maxShortRetryDelay = 5 * time.Minute
@@ -72,7 +72,7 @@ type NotificationReconciler struct {
 	Metrics   *Metrics
 	// Cluster is the cluster name shown in messages.
 	Cluster string
-	// GroupingDelay is how long the controller waits so that it can group several changes into one message.
+	// GroupingDelay is how long to wait for more changes to group into one message.
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
@@ -126,7 +126,8 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 	return ctrl.Result{RequeueAfter: wait}, nil
 }
 
-// notifySink sends the due messages, unless the sink is in backoff, and updates the sink's status. It returns the time until the next check.
+// notifySink sends any messages that are due and updates the sink's status, unless the sink is in backoff. It returns the time until the
+// next check.
 func (r *NotificationReconciler) notifySink(ctx context.Context, key SinkKey, target notify.Target, findings []candorv1alpha1.Finding) (time.Duration, error) {
 	policy, now := target.Policy, r.Clock.Now()
 	status := notify.StatusOf(policy, key.Sink)
@@ -165,8 +166,8 @@ func (r *NotificationReconciler) notifySink(ctx context.Context, key SinkKey, ta
 	return wait, r.storeNotifiedStates(ctx, key, target.SeverityDecreases(findings, messages)...)
 }
 
-// deliver sends messages in order and stops if the sink fails. If the sink only rejects a message, deliver splits the message and sends the
-// parts. This prevents one Finding from blocking notifications about the others.
+// deliver sends messages to the sink. Rejected messages are split and resent in parts, so that one Finding cannot block notifications about
+// the others. Any other error stops the delivery.
 func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to Destination, messages []notify.Message, status *candorv1alpha1.SinkStatus) error {
 	var rejection error
 	for rejections := 0; len(messages) > 0; {
@@ -189,7 +190,7 @@ func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to De
 		if len(message.Events) <= 1 {
 			rejection = err
 		}
-		// In a fixed order, every retry would give up at the same events and never reach the rest.
+		// Shuffle the messages. Otherwise, every retry would fail on the same events and never reach the rest.
 		messages = slices.Concat(messages, message.Split())
 		rand.Shuffle(len(messages), func(i, j int) { messages[i], messages[j] = messages[j], messages[i] })
 	}
@@ -214,8 +215,8 @@ func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey
 	return r.storeNotifiedStates(ctx, key, message.StatesAfterDelivery()...)
 }
 
-// storeNotifiedStates sets the sink's entry in each Finding's status.notifiedStates, unless the entry is up to date. It also prunes the
-// entries for sinks that no longer exist.
+// storeNotifiedStates sets the sink's entry in each Finding's status.notifiedStates, unless the entry is up to date. It also prunes entries
+// for sinks that no longer exist.
 func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key SinkKey, updates ...notify.FindingState) error {
 	if len(updates) == 0 {
 		return nil

@@ -40,8 +40,7 @@ type notificationTest struct {
 	server *sinkserver.Server
 	// writes is the number of writes to Findings.
 	writes int
-	// failAfter is the number of writes that succeed. Later writes fail, as if the manager had been killed. A negative value disables the
-	// failures.
+	// failAfter is the number of writes to allow. Later writes fail, as if the manager had been killed. A negative value means no limit.
 	failAfter int
 }
 
@@ -130,7 +129,7 @@ func (n *notificationTest) reconcileAfter(d time.Duration) time.Duration {
 }
 
 // received returns one string for each message that the sink received. The string lists the message's events, for example "f0
-// FindingCreated". If the message has no events, the string is its kind.
+// FindingCreated". If the message has no events, the string is the message kind.
 func (n *notificationTest) received() []string {
 	var messages []string
 	for _, r := range n.server.Requests() {

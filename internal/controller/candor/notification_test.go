@@ -32,7 +32,7 @@ const (
 	sinkSigningKey = "signing-key-of-the-sink"
 )
 
-// sinks receives the notifications of all specs. The path of each URL contains the namespace.
+// sinks is the sink server shared by all specs. Each sink's URL path includes the spec's namespace.
 var sinks *sinkserver.Server
 
 // startSinks starts the server and allows the manager to send notifications to it.
@@ -45,7 +45,7 @@ func startSinks(o *app.NotifyOptions) {
 }
 
 // addSinks adds one sink of each given type to the default SignalPolicy. It creates a Secret named after each sink but does not grant
-// Candor access to it.
+// Candor access to the Secrets.
 func (t *team) addSinks(ctx context.Context, types ...candorv1alpha1.SinkType) {
 	GinkgoHelper()
 	policy := builder.Policy(t.name, "default", []string{"trivy"}, withoutExplanations)
@@ -196,7 +196,7 @@ var _ = Describe("Notifications", func() {
 		t.allowSecrets(ctx, "webhook-sink")
 		t.waitForSinks(ctx, "True/Delivering")
 
-		// The manager is killed when the sink receives the latest state, so it cannot record the delivery.
+		// As soon as the sink receives the latest state, kill the manager so that the delivery is never recorded.
 		var isKilled, isOpen atomic.Bool
 		sinks.RespondTo(func(r *sinkserver.Request) sinkserver.Response {
 			if len(r.Events) > 0 && r.Events[0].IsFiring == isOpen.Load() {

@@ -38,7 +38,7 @@ const (
 // OpenReportsReconciler publishes open Findings for tools such as Policy Reporter. It writes one openreports.io Report per namespace.
 type OpenReportsReconciler struct {
 	Client client.Client
-	// APIReader is used to read the Report, because the cache omits its results.
+	// APIReader is used to read Reports, because cached Reports are stripped of their results.
 	APIReader client.Reader
 }
 

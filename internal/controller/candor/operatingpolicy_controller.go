@@ -118,7 +118,7 @@ var exploitedChanged = predicate.Funcs{
 }
 
 // updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. Once True, the condition stays True as long
-// as requests are waiting. Otherwise, it would flap each time the budget allowed another request.
+// as requests are waiting. This prevents flapping each time the budget allows another request.
 func updateBudgetExhausted(o lifecycle.Object, isWaiting bool, exhausted *explanation.Budget, now time.Time) bool {
 	condition := metav1.Condition{
 		Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonWithinBudget,
@@ -126,7 +126,7 @@ func updateBudgetExhausted(o lifecycle.Object, isWaiting bool, exhausted *explan
 	}
 	if isWaiting && exhausted != nil {
 		condition.Status, condition.Reason = metav1.ConditionTrue, candorv1alpha1.ReasonLimitReached
-		condition.Message = fmt.Sprintf("Budget exhausted for %s. Explanations will resume when the budget resets or is increased.", exhausted)
+		condition.Message = fmt.Sprintf("Budget exhausted for %s. LLM requests will resume when the budget resets or is increased.", exhausted)
 	} else if isWaiting && meta.IsStatusConditionTrue(*o.StatusConditions(), condition.Type) {
 		return false
 	}

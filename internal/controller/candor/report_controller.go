@@ -97,7 +97,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	}
 	if finding != nil && id.Provider == signals.Vulnerabilities && snapshot.Filter.MinExploitedRank != signals.Unknown && !r.Exploits.Get().ReadAttempted {
 		// Wait for the KEV catalog. Without it, the filter would drop suppressed vulnerabilities that have known exploits, and the
-		// Finding's fingerprint would change. watchExploitData enqueues the identity again.
+		// Finding's fingerprint would change. watchExploitData requeues the identity once the catalog is loaded.
 		return ctrl.Result{}, nil
 	}
 
@@ -180,7 +180,7 @@ func (r *ReportReconciler) enqueueWorkloadOfPod(ctx context.Context, id signals.
 	return nil
 }
 
-// write creates desired if current is nil, and otherwise patches current to match it. It returns the result label for
+// write patches current to match desired, or creates desired if current is nil. It returns the result label for
 // candor_reports_ingested_total.
 func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1alpha1.Finding) (string, error) {
 	var err error
@@ -264,7 +264,7 @@ func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.C
 	return &sum, nil
 }
 
-// revisions returns the workload in id and those of its ReplicaSets, Jobs and pods that can be the subject of a report.
+// revisions returns the possible report subjects for id: the workload itself and its ReplicaSets, Jobs and pods.
 func (r *ReportReconciler) revisions(ctx context.Context, reportCache cache.Cache, class signals.Class, id signals.Identity) ([]revision, error) {
 	workload := objectRef{id.Kind, id.Name}
 	top, exists, err := r.Workloads.resolve(ctx, id.Namespace, workload)
@@ -357,8 +357,9 @@ func setObserved(f *candorv1alpha1.Finding, observed candorv1alpha1.Outcome) {
 	metav1.SetMetaDataLabel(&f.ObjectMeta, candorv1alpha1.LabelState, verify.StateLabel(observed))
 }
 
-// suppressEntries applies the namespace's Suppressions to the entries in evidence and records the result in f.Spec.Evidence. It also sets
-// the exploit data from the remaining entries. It returns the time when the next Suppression expires, or the zero time if none will.
+// suppressEntries applies the namespace's Suppressions to the entries in evidence and records the result in f.Spec.Evidence. It also
+// derives the exploit data from the remaining entries. It returns the time when the next Suppression expires, or the zero time if none is
+// due to expire.
 func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence signals.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
 	if f.Spec.Evidence == nil { // the field is optional, so Findings created by other clients may lack it
 		return time.Time{}, nil
@@ -390,7 +391,7 @@ func listSuppressions(ctx context.Context, reader client.Reader, namespace strin
 	return list.Items, suppression.MaxAge(operatingPolicy), nil
 }
 
-// earliest returns the shorter of two delays. It ignores a delay of zero.
+// earliest returns the shorter of two delays. A zero delay is treated as unset.
 func earliest(a, b time.Duration) time.Duration {
 	if a == 0 || b != 0 && b < a {
 		return b

@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// reconcileSignal reconciles a Finding that belongs to the webhook provider. It applies changes to the SignalPolicy and to Suppressions,
-// and detects when the sender has stopped repeating the signal.
+// reconcileSignal reconciles a Finding that belongs to the webhook provider. It reevaluates the Finding against the current SignalPolicy
+// and Suppressions, and detects when the sender has stopped repeating the signal.
 func (r *ReportReconciler) reconcileSignal(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
 	finding, err := getFinding(ctx, r.Client, id)
 	if finding == nil || err != nil {

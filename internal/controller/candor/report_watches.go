@@ -97,7 +97,7 @@ func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options control
 	return nil
 }
 
-// revisionOrOwnerChanged matches the events of ReplicaSets and Jobs that can affect which report is current. It skips the initial list, because
+// revisionOrOwnerChanged matches the ReplicaSet and Job events that can affect which report is current. It skips the initial list, because
 // all reports and Findings are enqueued at startup anyway.
 var revisionOrOwnerChanged = predicate.TypedFuncs[*metav1.PartialObjectMetadata]{
 	CreateFunc: func(e event.TypedCreateEvent[*metav1.PartialObjectMetadata]) bool { return !e.IsInInitialList },
@@ -180,7 +180,7 @@ func (r *ReportReconciler) watchProviders(ctx context.Context, _ identityQueue) 
 	return nil
 }
 
-// watchExploitData enqueues the identities of the trivy provider when the exploit data changes.
+// watchExploitData enqueues the trivy provider's identities when the exploit data changes.
 func (r *ReportReconciler) watchExploitData(ctx context.Context, _ identityQueue) error {
 	r.Exploits.AddEventHandler(func() { r.enqueueProvider(ctx, signals.Vulnerabilities) })
 	return nil
@@ -203,8 +203,8 @@ func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string)
 			}
 		}
 	}
-	// Mix the namespaces. If one had to wait for all the others, its first scan would look finished, and its sinks would receive a
-	// notification for each Finding instead of a summary.
+	// Shuffle to interleave the namespaces. If a namespace had to wait for all the others, its first scan would appear to be complete, and
+	// its sinks would receive a notification for each Finding instead of a summary.
 	shuffled := ids.UnsortedList()
 	rand.Shuffle(len(shuffled), func(i, j int) { shuffled[i], shuffled[j] = shuffled[j], shuffled[i] })
 	for _, id := range shuffled {
@@ -229,8 +229,8 @@ func (r *ReportReconciler) identitiesForPolicy(ctx context.Context, p *candorv1a
 	return ids
 }
 
-// identitiesForSuppression returns the identities of the Findings that s selects. It skips Suppressions of whole Findings, which the
-// finding controller handles.
+// identitiesForSuppression returns the identities of the Findings that s selects. It returns nil if s suppresses whole Findings, because
+// the finding controller handles that case.
 func (r *ReportReconciler) identitiesForSuppression(ctx context.Context, s *candorv1alpha1.Suppression) []signals.Identity {
 	if suppression.SelectsWholeFindings(s) {
 		return nil
@@ -272,7 +272,7 @@ func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.C
 	}
 }
 
-// identitiesForReports returns the identities in all reports that have the given index key. The result can contain duplicates.
+// identitiesForReports returns the identities for all reports indexed under key. The result can contain duplicates.
 func (r *ReportReconciler) identitiesForReports(ctx context.Context, index, key string) []signals.Identity {
 	var ids []signals.Identity
 	for _, class := range r.Providers.Classes {
@@ -353,11 +353,11 @@ func listReports(ctx context.Context, reportCache cache.Cache, class signals.Cla
 	return reports, nil
 }
 
-// listReportedPods returns the names of the pods that the reports in namespace refer to.
+// listReportedPods returns the pod names referenced by the reports in namespace.
 func listReportedPods(ctx context.Context, reportCache cache.Cache, class signals.Class, namespace string) ([]string, error) {
 	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(class), indexSubject, anyPod.indexKey(namespace))
 	if err != nil {
-		return nil, fmt.Errorf("listing the reports about pods in %s: %w", namespace, err)
+		return nil, fmt.Errorf("listing the pod reports in %s: %w", namespace, err)
 	}
 	names := map[string]struct{}{}
 	for _, o := range objects {

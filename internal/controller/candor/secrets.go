@@ -23,8 +23,8 @@ import (
 const (
 	// secretTTL is how long a Secret is cached.
 	secretTTL = 20 * time.Second
-	// secretErrorTTL is how long a SecretError is cached. Without caching, even unauthenticated requests to the signal receiver would each
-	// cause a request to the API server.
+	// secretErrorTTL is how long a SecretError is cached. Without caching, every request to the signal receiver would hit the API server,
+	// even if the sender is unauthenticated.
 	secretErrorTTL = 5 * time.Second
 	// maxSecrets is the maximum number of cached Secrets.
 	maxSecrets = 1024
@@ -57,7 +57,7 @@ func (s *Secrets) Get(ctx context.Context, name types.NamespacedName, key string
 		return nil, err
 	}
 	if len(data[key]) == 0 {
-		return nil, &SecretError{fmt.Sprintf("Secret %s has no value for the key %s. Set a value for that key.", name.Name, key)}
+		return nil, &SecretError{fmt.Sprintf("Secret %s is missing a value for the key %s. Add the value to the Secret.", name.Name, key)}
 	}
 	return data[key], nil
 }

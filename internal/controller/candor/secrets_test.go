@@ -81,8 +81,8 @@ func TestErrorsDescribeHowToFixASecret(t *testing.T) {
 		isFixable bool
 	}{
 		"missing":     {fakeSecrets{err: apierrors.NewNotFound(secrets, "slack")}, "Secret slack does not exist", true},
-		"another key": {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "no value for the key url", true},
-		"empty key":   {fakeSecrets{data: map[string][]byte{"url": {}}}, "no value for the key url", true},
+		"another key": {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "missing a value for the key url", true},
+		"empty key":   {fakeSecrets{data: map[string][]byte{"url": {}}}, "missing a value for the key url", true},
 		"forbidden": {
 			fakeSecrets{err: apierrors.NewForbidden(secrets, "slack", errors.New(`User "system:serviceaccount:candor-system:candor-controller-manager" cannot get resource "secrets"`))},
 			"kubectl -n team-a create role candor-slack --verb=get --resource=secrets --resource-name=slack " +

@@ -31,8 +31,7 @@ const (
 	signingKeyName, tokenKeyName = "secret", "token"
 	// minCredentialBytes is the minimum length of a signing key or token.
 	minCredentialBytes = 16
-	// signalTimeUpdates limits the writes caused by repeated signals. They update AnnotationSignalTime at most this many times per
-	// staleAfterHours period.
+	// signalTimeUpdates is the maximum number of times that repeated signals can update AnnotationSignalTime per staleAfterHours period.
 	signalTimeUpdates = 8
 )
 

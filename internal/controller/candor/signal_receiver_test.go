@@ -59,7 +59,7 @@ func enableReceiver() {
 	}
 }
 
-// allowSecrets grants the manager read access to Secrets, as the documentation describes.
+// allowSecrets grants the manager read access to Secrets, as described in the documentation.
 func (t *team) allowSecrets(ctx context.Context, names ...string) {
 	GinkgoHelper()
 	t.apply(ctx, &rbacv1.Role{

@@ -42,8 +42,8 @@ import (
 const (
 	// countDelay is how long a controller batches changes before it updates the counts in a status.
 	countDelay = 5 * time.Second
-	// recountDelay is a longer delay for counts that change often, such as a SignalPolicy's number of Findings. With countDelay, status
-	// updates would make up much of the API server traffic during a scan.
+	// recountDelay is a longer delay for counts that change often, such as a SignalPolicy's number of Findings. If these counts used
+	// countDelay, status updates would account for much of the API server traffic during a scan.
 	recountDelay = 30 * time.Second
 )
 
@@ -92,7 +92,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	return outcome, nil
 }
 
-// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. Only Findings that p selects are counted. It
+// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. Only Findings selected by p are counted. It
 // returns the names of the pending Explanations.
 func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding) sets.Set[string] {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0

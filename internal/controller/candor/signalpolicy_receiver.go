@@ -32,7 +32,7 @@ const (
 )
 
 type receiverState struct {
-	// condition has no status if the SignalPolicy does not use the receiver.
+	// condition has an empty Status if the SignalPolicy does not use the receiver.
 	condition metav1.Condition
 	// err is set if the state is unknown.
 	err          error

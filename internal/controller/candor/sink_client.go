@@ -59,7 +59,7 @@ type Destination struct {
 type SinkError struct {
 	// Reason and Message are copied to the sink's Ready condition.
 	Reason, Message string
-	// RetryAfter is the delay that the sink requested.
+	// RetryAfter is the retry delay requested by the sink.
 	RetryAfter time.Duration
 	// IsRejection is true if the sink cannot process the message's content.
 	IsRejection bool
@@ -68,8 +68,8 @@ type SinkError struct {
 // Error implements error.
 func (e *SinkError) Error() string { return e.Message }
 
-// retryDelay returns the time until the next attempt. The delay is normally failingFor, so it doubles with each attempt up to
-// maxRetryDelay. Misconfigured sinks are retried at a fixed interval.
+// retryDelay returns the time until the next attempt. The delay normally equals failingFor, the time since the first failure, so it doubles
+// with each attempt up to maxRetryDelay. Misconfigured sinks are retried at a fixed interval.
 func (e *SinkError) retryDelay(failingFor time.Duration) time.Duration {
 	if e.Reason == candorv1alpha1.ReasonSinkMisconfigured {
 		return secretRecheck

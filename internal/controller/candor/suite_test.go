@@ -63,19 +63,19 @@ func startManager(ctx context.Context) {
 	Eventually(metric("candor_provider_up")).Should(BeEquivalentTo(len(app.Classes())), "all reports are watched")
 }
 
-// restartManager replaces the shared manager with a new one, which has no state.
+// restartManager replaces the shared manager with a new one, discarding all in-memory state.
 func restartManager(ctx context.Context) {
 	GinkgoHelper()
 	manager.Stop()
 	startManager(ctx)
 }
 
-// metric returns a function that reads a metric of the shared manager. labels holds name-value pairs.
+// metric returns a function that reads a metric from the shared manager. labels holds name-value pairs.
 func metric(name string, labels ...string) func() float64 {
 	return func() float64 { return suite.Sum(manager.Registry, name, labels...) }
 }
 
-// team is a spec's namespace.
+// team represents a spec's namespace.
 type team struct {
 	name  string
 	scans int
@@ -252,7 +252,7 @@ func countWork() float64 {
 	return suite.Sum(metrics.Registry, "workqueue_depth") + suite.Sum(metrics.Registry, "controller_runtime_active_workers")
 }
 
-// waitForQueues waits until the controllers have nothing to do.
+// waitForQueues waits until the controllers are idle.
 func waitForQueues() {
 	GinkgoHelper()
 	Eventually(countWork).WithPolling(10 * time.Millisecond).Should(Equal(abandonedWork))

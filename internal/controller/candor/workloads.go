@@ -69,7 +69,7 @@ func NewWorkloadResolver(cached cache.Cache, live client.Reader, clk clock.Passi
 }
 
 // resolve returns the workload that object belongs to. An object without a controller is its own workload. The second result is false if
-// object is a missing pod, ReplicaSet or Job. Objects of other kinds are assumed to exist.
+// object is a pod, ReplicaSet or Job that does not exist. Objects of other kinds are assumed to exist.
 func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object objectRef) (objectRef, bool, error) {
 	if object.kind == podKind {
 		owner, found, err := r.podOwner(ctx, namespace, object.name)
@@ -176,8 +176,8 @@ const (
 	workloadUnknown
 )
 
-// state reads workload from the API server and returns its state. report is the kind of the provider's reports. It matters only for
-// Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
+// state reads workload from the API server and returns its state. report is the kind of the provider's reports. This argument is only
+// needed for Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
 func (r *WorkloadResolver) state(ctx context.Context, namespace string, workload objectRef, report schema.GroupVersionKind) (workloadState, error) {
 	gvk, isKnown := signals.WorkloadKinds[workload.kind]
 	if workload.kind == report.Kind {

@@ -31,7 +31,7 @@ const (
 	webhookOnly rejectedBy = "only the webhook"
 )
 
-// The CRDs must reject the same resources as the webhook, except for rules that a CRD cannot express.
+// The CRDs must reject the same resources as the webhook, except where a rule cannot be expressed in a CRD.
 var _ = Describe("The CRDs and the webhook", func() {
 	DescribeTable("a Pipeline is rejected by", expectRejection("Pipeline"), describeEntry,
 		Entry(nil, neither, `{contents: "loki.echo \"a\" { }"}`),

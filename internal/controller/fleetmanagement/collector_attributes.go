@@ -40,7 +40,7 @@ func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagement
 	return plan, desired, forbidden, nil
 }
 
-// layers returns one layer for each resource that defines attributes for c. unknown names the ExternalAttributeSyncs whose attributes must
+// layers returns one layer for each resource that defines attributes for c. unknown lists the ExternalAttributeSyncs whose attributes must
 // not change yet. The layers for those syncs are built from c's status.
 func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
 ) (layers []attributes.Layer, unknown []string, err error) {
@@ -98,7 +98,7 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 	return layers, unknown, nil
 }
 
-// ownedBy returns the attributes that c's status records as owned by layer.
+// ownedBy returns the attributes owned by layer, according to c's status.
 func ownedBy(layer attributes.Layer, c *fleetmanagementv1alpha1.Collector) map[string]string {
 	owned := map[string]string{}
 	for _, owner := range c.Status.AttributeOwners {

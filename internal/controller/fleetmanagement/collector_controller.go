@@ -44,7 +44,7 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=externalattributesyncs,verbs=get;list;watch
 
 const (
-	// lastPingAccuracy is how far status.lastPing can fall behind before it forces a status update.
+	// lastPingAccuracy is how far status.lastPing can fall behind before the controller forces a status update.
 	lastPingAccuracy = 24 * time.Hour
 	// minListInterval is the minimum time between list requests triggered by new Collectors.
 	minListInterval = 10 * time.Second
@@ -195,7 +195,8 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	case settingsRejected:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Fleet Management rejected spec.name or spec.enabled: %s", outcome.Message, settingsReason))
 	case len(invalid) > 0:
-		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s %d more could not be set. See the AttributesInvalid condition for details.", outcome.Message, len(invalid)))
+		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Candor could not set %s. See the AttributesInvalid condition for details.",
+			outcome.Message, count(len(invalid), "other attribute")))
 	case len(plan.Conflicts) > 0:
 		outcome.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", list(plan.Conflicts))
 	}
@@ -292,8 +293,8 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 	return nil
 }
 
-// checkDuplicate returns a fault if another Collector has the same ID and takes precedence over c. If only one of the two owns attributes,
-// that one wins. Otherwise, the older one wins. A Collector that TenantPolicies forbid never takes precedence over c.
+// checkDuplicate returns a fault if another Collector has the same ID and takes precedence over c. A Collector that owns attributes wins
+// over one that does not. Ties go to the older Collector. A Collector forbidden by TenantPolicies never takes precedence over c.
 func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) error {
 	same, err := s.withID(ctx, c.Spec.ID)
 	if err != nil {
@@ -339,7 +340,8 @@ func (s *CollectorSyncer) Taken(ctx context.Context, c *fleetmanagementv1alpha1.
 const (
 	// maxAttributes is the maximum number of attributes in each status field.
 	maxAttributes = 256
-	// maxNameLength and maxTypeLength are the maximum lengths of strings in the status, in characters.
+	// maxNameLength and maxTypeLength are the character limits for the collector's name and type in the status. maxTypeLength also applies
+	// to status.health.
 	maxNameLength, maxTypeLength = 1024, 64
 )
 
@@ -515,8 +517,8 @@ func (s *CollectorSyncer) enqueueMatching(ctx context.Context, namespace string,
 	}
 }
 
-// selectedBy returns a request for each Collector that the policy or sync o selects. An invalid selector is treated as selecting every
-// registered Collector in o's namespace.
+// selectedBy returns a request for each Collector selected by o, which is a policy or a sync. An invalid selector is treated as selecting
+// every registered Collector in o's namespace.
 func (s *CollectorSyncer) selectedBy(ctx context.Context, o client.Object) []reconcile.Request {
 	selector, err := compileSelector(o)
 	var list fleetmanagementv1alpha1.CollectorList

@@ -18,7 +18,8 @@ import (
 // listRetryDelay is the default delay before a failed list request is retried. A fault can specify a different delay.
 const listRetryDelay = time.Minute
 
-// collectorLister refreshes the collector cache every PollInterval. If a collector has changed, its Collector resource is enqueued.
+// collectorLister refreshes the collector cache every PollInterval. When a collector changes, the corresponding Collector resource is
+// enqueued.
 type collectorLister struct{ *CollectorSyncer }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.

@@ -37,8 +37,8 @@ import (
 
 const (
 	defaultDiscoveryInterval = 5 * time.Minute
-	// maxConfirmations caps the existence checks that one reconciliation sends to Fleet Management. maxChanges caps its writes to the API
-	// server. Any remaining work is left for the next reconciliation.
+	// maxConfirmations is the maximum number of existence checks against Fleet Management per reconciliation. maxChanges is the
+	// corresponding limit for writes to the API server. Any remaining work is left for the next reconciliation.
 	maxConfirmations, maxChanges = 50, 500
 	// concurrentChanges is the maximum number of concurrent requests to the API server.
 	concurrentChanges = 8
@@ -50,7 +50,7 @@ const (
 	maxStatusItems, maxIDLength = 100, 512
 	// maxConflictEvents is the maximum number of conflict events per reconciliation.
 	maxConflictEvents = 10
-	// lastSyncAccuracy is how far status.lastSyncTime can fall behind before it forces a status update.
+	// lastSyncAccuracy is how far status.lastSyncTime can fall behind before the controller forces a status update.
 	lastSyncAccuracy = 30 * time.Minute
 )
 
@@ -59,9 +59,9 @@ const (
 const (
 	// resultGone means that a direct lookup confirmed that the pipeline or collector no longer exists.
 	resultGone, goneTTL = "gone", time.Minute
-	// resultRejected means that the API server rejected a resource. The value of the retry annotation is appended to it.
+	// resultRejected means that the API server rejected a resource. It is used as a prefix for the retry annotation's value.
 	resultRejected, rejectedTTL = "rejected ", 30 * time.Minute
-	// resultApproved means that a user approved a removal. The approval token is appended to it.
+	// resultApproved means that a user approved a removal. It is used as a prefix for the approval token.
 	resultApproved, approvedTTL = "approved ", 24 * time.Hour
 )
 
@@ -77,7 +77,7 @@ type DiscoveryConfig struct {
 
 // discoveredKind holds the names that differ between the two discovery controllers.
 type discoveredKind struct {
-	// discovery and resource are the kinds of the discovery and of the resources it creates. remote is "pipeline" or "collector".
+	// discovery is the discovery's kind, and resource is the kind that it creates. remote is "pipeline" or "collector".
 	discovery, resource, remote string
 	newList                     func() client.ObjectList // returns an empty list of discoveries
 	newResource                 func() client.Object
@@ -86,7 +86,7 @@ type discoveredKind struct {
 	createdEvent, deletedEvent, conflictEvent, truncatedReason                       string
 }
 
-// discoverer implements the logic that both discovery controllers share.
+// discoverer implements the logic shared by both discovery controllers.
 type discoverer struct {
 	DiscoveryConfig
 	kind    discoveredKind
@@ -103,7 +103,7 @@ func newDiscoverer(config DiscoveryConfig, kind discoveredKind) discoverer {
 	return discoverer{DiscoveryConfig: config, kind: kind, results: cache.NewExpiringWithClock(config.Clock)}
 }
 
-// watch adds the triggers that both discovery controllers share.
+// watch adds the watches shared by both discovery controllers.
 func (s *discoverer) watch(b *builder.Builder) *builder.Builder {
 	return s.Tenancy.watch(b.WatchesRawSource(s.queue.source()), func(ctx context.Context, _ string) []reconcile.Request {
 		return lifecycle.Requests(ctx, s.Client, s.kind.newList())
@@ -119,10 +119,10 @@ type discoveryRun struct {
 	object lifecycle.Object
 	// token and retry are the values of the approve-removal and retry annotations.
 	token, retry string
-	// interval is the maximum age of the list of pipelines or collectors.
+	// interval is the maximum age of the cached pipeline or collector list.
 	interval time.Duration
-	// namespace is the target namespace. resources holds its Pipelines or Collectors, keyed by name. They belong to the cache and must not
-	// be modified.
+	// namespace is the target namespace. resources holds its Pipelines or Collectors, keyed by name. The objects belong to the cache and
+	// must not be modified.
 	namespace string
 	resources map[string]client.Object
 	// rules holds the rules for the target namespace and for the discovery's namespace. Checking both prevents tenants from importing
@@ -189,8 +189,8 @@ func (r *discoveryRun) missingNamespace() error {
 	}
 }
 
-// requestFailed wraps err in a fault whose message starts with action. If err has no reason more specific than SyncFailed, the fault uses
-// reason.
+// requestFailed wraps err in a fault whose message starts with action. The given reason is used if err has no reason or only the generic
+// SyncFailed.
 func requestFailed(err error, reason, action string) error {
 	f := *fault.Of(err, reason)
 	if f.Reason == fleetmanagementv1alpha1.ReasonSyncFailed {
@@ -223,8 +223,8 @@ func (r *discoveryRun) describe(o client.Object) discovery.Resource {
 	}
 }
 
-// createdBy returns the namespace and name of the discovery that created o. The labels may shorten the name or omit the namespace, so the
-// annotation is preferred as long as it is consistent with them.
+// createdBy returns the namespace and name of the discovery that created o. The name label may be truncated and the namespace label may be
+// missing, so the annotation is preferred as long as it matches the labels.
 func (k discoveredKind) createdBy(o client.Object) types.NamespacedName {
 	label := types.NamespacedName{Namespace: o.GetLabels()[k.namespaceLabel], Name: o.GetLabels()[k.nameLabel]}
 	if label.Name == "" {
@@ -254,7 +254,7 @@ func (r *discoveryRun) decide(remotes []discovery.Remote, resources []discovery.
 }
 
 // apply carries out plan. It calls exists to check each unconfirmed removal against Fleet Management, and calls build to construct each new
-// resource. If it needs another reconciliation to finish, it requeues the discovery and returns ErrPending.
+// resource. If another reconciliation is needed, apply requeues the discovery and returns ErrPending.
 func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists func(context.Context, string) (bool, error), build func(id string) client.Object) error {
 	var failure error
 	for _, id := range plan.Unconfirmed[:min(len(plan.Unconfirmed), maxConfirmations)] {
@@ -411,14 +411,14 @@ func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 	message := fmt.Sprintf("A mass removal needs approval: Fleet Management no longer contains %d of this discovery's %d %ss (%s). ",
 		len(s.IDs), s.Total, r.kind.remote, firstOf(s.IDs, 3))
 	if r.token != "" {
-		message += "The current approval token is for a different removal. "
+		message += "The current approval token was issued for a different removal. "
 	}
 	return message + fmt.Sprintf("To approve the removal, set the %s annotation to %q. If the %ss reappear, no approval is needed.",
 		fleetmanagementv1alpha1.AnnotationApproveRemoval, s.Token, r.kind.remote)
 }
 
-// reportConflicts records an event for each new conflict, up to maxConflictEvents. Each event names the existing resource as its related
-// object, which stops the recorder from merging the events.
+// reportConflicts records an event for each new conflict, up to maxConflictEvents. Setting the existing resource as each event's related
+// object prevents the recorder from merging the events.
 func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
 	conflicts = slices.DeleteFunc(slices.Clone(firstInStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
 	for _, c := range conflicts[:min(len(conflicts), maxConflictEvents)] {

@@ -119,8 +119,8 @@ func (env *discoveryEnvironment) listResources(ctx context.Context) []lifecycle.
 	return all
 }
 
-// resourceNames returns a function that reads the sorted names of the Pipelines or Collectors in the namespace. The names of stale
-// resources have the suffix " (stale)".
+// resourceNames returns a function that reads the sorted names of the Pipelines or Collectors in the namespace. Stale resources are marked
+// with the suffix " (stale)".
 func (env *discoveryEnvironment) resourceNames(ctx context.Context) func() []string {
 	return func() []string {
 		names := []string{}

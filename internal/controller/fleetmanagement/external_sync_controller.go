@@ -53,8 +53,8 @@ const (
 
 // Sources opens an ExternalAttributeSync's source, which is an HTTP server or a database.
 type Sources interface {
-	// Open opens the source that spec describes. secret holds the data of the referenced Secret. The returned target identifies the server
-	// or database and contains no credentials. All errors are of type *fault.Fault. The caller must close the source.
+	// Open opens the source described by spec. secret holds the referenced Secret's data. The returned target identifies the server or
+	// database and contains no credentials. All errors are of type *fault.Fault. The caller must close the source.
 	Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (s source.Source, target string, err error)
 }
 
@@ -218,8 +218,8 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	return schedule, forbidden(rules.CheckSelector(o.Spec.Selector.Matchers, o.Spec.Selector.CollectorIDs))
 }
 
-// listCollectors returns the Collectors in o's namespace, keyed by collector ID. They belong to the cache and must not be modified.
-// selected has an entry for each registered collector. The entry is true if o's selector matches that collector.
+// listCollectors returns the Collectors in o's namespace, keyed by collector ID. They belong to the cache and must not be modified. For
+// each registered collector, selected indicates whether o's selector matches it.
 func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync,
 ) (existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool, err error) {
 	selector, err := s.Selectors.get(o)
@@ -322,7 +322,7 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 		return nil, unreadable("Secret %s (spec.source.secretRef) does not exist in namespace %s: create it", ref.Name, o.Namespace)
 	case apierrors.IsForbidden(err):
 		return nil, unreadable("Candor is not allowed to read Secret %s (spec.source.secretRef). In namespace %s, create a Role that allows "+
-			"the get verb on secrets with the resourceName %s, and a RoleBinding for the service account named in the following error: %w",
+			"the get verb on secrets with the resourceName %s, and bind it to the service account shown in this error: %w",
 			ref.Name, o.Namespace, ref.Name, err)
 	case err != nil:
 		return nil, unreadable("reading Secret %s: %w", ref.Name, err)
@@ -358,7 +358,7 @@ func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.Extern
 	return current
 }
 
-// updateOwnedKeys updates status.ownedKeys, status.recordsApplied and status.attributesApplied. If the last update was too recent, it
+// updateOwnedKeys updates status.ownedKeys, status.recordsApplied and status.attributesApplied. If the fields were updated too recently, it
 // leaves them unchanged and returns the time to wait.
 func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, isFetched bool, now time.Time,
 ) (isUpdated bool, delay time.Duration) {
@@ -488,7 +488,7 @@ func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[st
 	result, cause, approval := "", "", ""
 	if plan.HasNewRecords {
 		collectors, attributes := plan.Desired.Count()
-		result = fmt.Sprintf("%s would set %s on %s. See status.sample for examples.",
+		result = fmt.Sprintf("Based on %s, Candor would set %s on %s. See status.sample for examples.",
 			count(records.Count, "record"), count(attributes, "attribute"), count(collectors, "collector"))
 		if collectors == 0 && records.Count > 0 {
 			cause = records.ExplainNoMatch(maps.Keys(selected))
@@ -518,7 +518,7 @@ func sentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" }), " ")
 }
 
-// earliest returns the shorter of two delays. Delays of zero are ignored.
+// earliest returns the shorter of two delays. A zero delay is treated as unset.
 func earliest(a, b time.Duration) time.Duration {
 	if a <= 0 || b > 0 && b < a {
 		return b

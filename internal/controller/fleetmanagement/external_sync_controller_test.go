@@ -40,7 +40,7 @@ type fakeSource struct {
 	err     error
 	// onFetch, if set, is called before each fetch.
 	onFetch func()
-	// fetches is the number of fetches. known is the version passed to the last fetch.
+	// fetches counts the calls to Fetch. known is the version passed to the last fetch.
 	fetches int
 	known   string
 }
@@ -78,7 +78,7 @@ type externalSyncTest struct {
 	clock      *clocktesting.FakePassiveClock
 	config     ExternalSyncConfig
 	reconciler *lifecycle.Reconciler[*fleetmanagementv1alpha1.ExternalAttributeSync]
-	// registered are the collectors in Fleet Management.
+	// registered holds the collectors in Fleet Management.
 	registered []fleetclient.Collector
 	// statusWrites is the number of status updates. onStatusWrite, if set, can reject a status update.
 	statusWrites  int

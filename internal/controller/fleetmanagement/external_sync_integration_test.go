@@ -33,7 +33,7 @@ const (
 	untilNextFetch = syncInterval + syncInterval/10 + time.Second
 )
 
-// inventoryServer serves host records and stores the requests.
+// inventoryServer serves host records and captures the requests it receives.
 type inventoryServer struct {
 	*httptest.Server
 
@@ -147,7 +147,7 @@ func withSecret(secret string) func(*fleetmanagementv1alpha1.ExternalAttributeSy
 	}
 }
 
-// createCollectors registers n collectors and creates their Collectors.
+// createCollectors registers n collectors and creates a Collector resource for each.
 func (env *syncEnvironment) createCollectors(ctx context.Context, n int) {
 	GinkgoHelper()
 	for i := range n {

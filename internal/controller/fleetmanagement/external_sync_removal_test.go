@@ -24,7 +24,7 @@ func (e *externalSyncTest) tokenOf(o *fleetmanagementv1alpha1.ExternalAttributeS
 	return groups[1]
 }
 
-// approve approves the removal that a sync reports.
+// approve approves a sync's pending removal.
 func (e *externalSyncTest) approve(o *fleetmanagementv1alpha1.ExternalAttributeSync) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	e.Helper()
 	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, e.tokenOf(o))
@@ -319,7 +319,7 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"site"} },
 			"No record contains all of the fields listed in spec.mapping.requiredKeys." + fields + " Skipped records that lack a field in mapping.requiredKeys: 1.",
 		},
-		"selector": {matchers("os=linux"), "spec.selector does not match any Collector that the records refer to."},
+		"selector": {matchers("os=linux"), "spec.selector does not match any of the Collectors in the records."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { test.change(&o.Spec) }))

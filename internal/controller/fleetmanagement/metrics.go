@@ -79,7 +79,7 @@ func NewMetrics() *Metrics {
 		}),
 		age: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "fleet_resource_sync_age_seconds",
-			Help:    "Age in seconds of the data that Candor writes to a resource's status, by kind. The age is the time since the last change or heartbeat in Fleet Management, or since the last successful fetch or discovery.",
+			Help:    "Age of the data in each status update, in seconds, by kind. The age is the time since the last change or heartbeat in Fleet Management, or since the last successful fetch or discovery.",
 			Buckets: []float64{0, 60, 300, 600, 1800, 3600, 7200},
 		}, []string{"kind"}),
 		orphans: prometheus.NewGauge(prometheus.GaugeOpts{
@@ -88,7 +88,7 @@ func NewMetrics() *Metrics {
 		}),
 		limits: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "fleet_stack_limit",
-			Help: "Limits of the Fleet Management stack: collectors, pipelines or requests_per_second. Absent if the API does not return the limit.",
+			Help: "Fleet Management stack limits (collectors, pipelines or requests_per_second). Absent if the API does not return the limit.",
 		}, []string{"limit"}),
 		fetches: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_external_sync_fetches_total",
@@ -101,7 +101,7 @@ func NewMetrics() *Metrics {
 		}, []string{"kind"}),
 		discoveryChanges: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_discovery_changes_total",
-			Help: "Number of changes made by discoveries, by discovery kind and change: created, rebound, stale, found_again or deleted.",
+			Help: "Number of changes made by discoveries, by discovery kind and change type. The type is created, rebound, stale, found_again or deleted.",
 		}, []string{"kind", "change"}),
 		discoveredCollectors: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "fleet_discovery_list_collectors_result_size",
@@ -261,7 +261,7 @@ type kindMetrics struct {
 	// list is an empty list object for this kind.
 	list   client.ObjectList
 	reader client.Reader
-	// elected is closed when this replica becomes the leader. The caches of other replicas are empty.
+	// elected is closed when this replica becomes the leader. The caches are empty on non-leader replicas.
 	elected <-chan struct{}
 	// stackKind is the value of the "kind" label on fleet_stack_objects. stackCount returns that metric's value and reports whether it is
 	// known. Both fields are optional.
@@ -270,7 +270,7 @@ type kindMetrics struct {
 	sums       []sum
 }
 
-// sum is a metric that sums a value over all objects of a kind.
+// sum is a metric that totals a value across all objects of a kind.
 type sum struct {
 	desc   *prometheus.Desc
 	value  func(lifecycle.Object) float64
@@ -307,7 +307,7 @@ func newScrapeCollector() *scrapeCollector {
 		stalled: prometheus.NewDesc("fleet_external_syncs_stalled",
 			"Number of ExternalAttributeSyncs that are waiting for a removal to be approved.", nil, nil),
 		discovered: prometheus.NewDesc("fleet_discovery_objects",
-			"Number of resources and conflicts across all discoveries, by discovery kind and state: managed, stale, out_of_scope or conflict.", []string{"kind", "state"}, nil),
+			"Number of imported resources and import conflicts, by discovery kind and resource state. The state is managed, stale, out_of_scope or conflict.", []string{"kind", "state"}, nil),
 		deletionFailures: map[types.UID]string{},
 	}
 }

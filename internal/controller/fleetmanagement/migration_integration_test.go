@@ -20,7 +20,7 @@ import (
 // previousMessage is the message on conditions set by fleet-management-operator.
 const previousMessage = "Set by fleet-management-operator"
 
-// createMigratedPipeline creates a Pipeline with the finalizer and the status that fleet-management-operator sets.
+// createMigratedPipeline creates a Pipeline with the finalizer and status that fleet-management-operator would have set.
 func (env *environment) createMigratedPipeline(ctx context.Context, name, id, reason string, change ...pipelineOption) {
 	GinkgoHelper()
 	p := env.newPipeline(name, change...)

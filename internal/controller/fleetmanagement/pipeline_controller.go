@@ -41,7 +41,8 @@ import (
 // +kubebuilder:rbac:groups="",resources=namespaces,resourceNames=kube-system,verbs=get
 
 const (
-	// maxDecisions caps how many times one reconciliation calls pipelines.Decide. The call is repeated when the inventory may be outdated.
+	// maxDecisions is the maximum number of calls to pipelines.Decide per reconciliation. The call is repeated when the inventory may be
+	// outdated.
 	maxDecisions = 4
 	// rejectedRetry is how long to wait before resending a pipeline that Fleet Management has rejected.
 	rejectedRetry = 30 * time.Minute
@@ -90,7 +91,7 @@ type PipelineConfig struct {
 type PipelineSyncer struct {
 	PipelineConfig
 	queue ownQueue
-	// recovered makes the poller enqueue all Pipelines.
+	// recovered signals the poller to enqueue all Pipelines.
 	recovered chan struct{}
 }
 
@@ -193,8 +194,8 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	if err != nil && fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonValidationError {
 		return lifecycle.Outcome{
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: rejectedRetry,
-			// Keep the response out of the event. It may quote secrets from spec.contents, and events are more widely readable than
-			// Pipelines.
+			// Keep the response out of the event. The response may contain secrets from spec.contents, and events are more widely readable
+			// than Pipelines.
 			EventMessage: "Fleet Management rejected the pipeline. See the Synced condition.",
 		}, nil
 	}
@@ -219,7 +220,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 }
 
 // bindStack returns a context that is bound to the current stack. If p's status is left over from another stack, or from a pipeline that p
-// used to mirror, bindStack resets it.
+// previously mirrored, the status is reset.
 func (s *PipelineSyncer) bindStack(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) context.Context {
 	ctx, stack := s.API.Bind(ctx)
 	otherStack := stack != "" && p.Status.Stack != "" && p.Status.Stack != stack
@@ -368,7 +369,8 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline) {
 	}
 	p.Status.Collectors = counts
 	if lifecycle.SetCondition(p, s.Clock.Now(), applied) && applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed {
-		// Keep the errors out of the event. They may quote secrets from spec.contents, and events are more widely readable than Pipelines.
+		// Keep the errors out of the event. They may contain secrets from spec.contents, and events are more widely readable than
+		// Pipelines.
 		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, applied.Reason, "One or more collectors rejected the pipeline. See status.collectors.errors.")
 	}
 }
@@ -577,7 +579,7 @@ func (s *PipelineSyncer) input(ctx context.Context, p *fleetmanagementv1alpha1.P
 	}
 }
 
-// managerOf returns the namespace and name of the Pipeline that manages live in place of p. If this cluster has no such Pipeline, it
+// managerOf returns the namespace and name of the Pipeline, other than p, that manages live. If this cluster has no such Pipeline, it
 // returns an empty string.
 func (s *PipelineSyncer) managerOf(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) string {
 	if owner, owned := pipelines.OwnerOf(live); owned && owner.Cluster == s.Cluster {

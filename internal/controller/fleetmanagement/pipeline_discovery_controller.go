@@ -28,8 +28,8 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelinediscoveries/status,verbs=update
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelines,verbs=get;list;watch;create;patch;delete
 
-// maxAdoptedAge limits the age of the pipeline list that a discovery uses to create Pipelines in Adopt mode. Pipelines created from an
-// older list could revert recent changes in Fleet Management.
+// maxAdoptedAge is the maximum age of the pipeline list used to create Pipelines in Adopt mode. Pipelines created from an older list could
+// revert recent changes in Fleet Management.
 const maxAdoptedAge = 30 * time.Second
 
 var discoveredPipeline = discoveredKind{
@@ -161,8 +161,8 @@ func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alph
 	return p
 }
 
-// discoveryThatDeletes looks up the PipelineDiscovery that created p. If that discovery's onPipelineRemoved policy is Delete, it returns
-// the discovery's namespace and name. Otherwise, it returns an empty string.
+// discoveryThatDeletes looks up the PipelineDiscovery that created p. If that discovery's onPipelineRemoved policy is Delete, the result is
+// the discovery's namespace and name. Otherwise, the result is empty.
 func (s *PipelineSyncer) discoveryThatDeletes(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) string {
 	key := discoveredPipeline.createdBy(p)
 	if key.Name == "" {

@@ -237,7 +237,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one", readOnly, withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ReadOnly"))
-		Expect(env.pipelineMessage(ctx, "one")).To(And(ContainSubstring(field), ContainSubstring("change the pipeline in Grafana")))
+		Expect(env.pipelineMessage(ctx, "one")).To(And(ContainSubstring(field), ContainSubstring("fix the pipeline in Grafana")))
 		writes := env.writes()
 		env.reconcilePipelines("one", "one")
 		Expect(env.writes().Since(writes)).NotTo(HaveKey("update pipelines/status"))

@@ -33,7 +33,7 @@ type errorCase struct {
 	status, reason string
 	// pause is how long requests are paused after the error.
 	pause time.Duration
-	// isRetried means that each reconciliation sends a request.
+	// isRetried is true if the request is retried on every reconciliation.
 	isRetried bool
 }
 
@@ -349,7 +349,7 @@ var _ = Describe("A Pipeline after a failed request", func() {
 	)
 })
 
-// rejectStatusUpdates returns a transport wrapper that fails status updates whenever the during callback returns true.
+// rejectStatusUpdates returns a transport wrapper that fails status updates while during() returns true.
 func rejectStatusUpdates(during func() bool, code int, reason metav1.StatusReason) func(http.RoundTripper) http.RoundTripper {
 	return func(next http.RoundTripper) http.RoundTripper {
 		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {

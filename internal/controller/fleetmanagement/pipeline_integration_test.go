@@ -27,7 +27,7 @@ import (
 // contents is an Alloy configuration in the format that Fleet Management returns.
 const contents = "logging {\n\tlevel = \"info\"\n}"
 
-// pipelineCalls lists the procedures that the pipeline controller uses, and pipelineWrites lists those that change pipelines.
+// pipelineCalls lists the procedures called by the pipeline controller. pipelineWrites is the subset that modifies pipelines.
 var pipelineCalls = append([]string{"ListPipelines", "GetPipeline", "GetPipelineID"}, pipelineWrites...)
 
 var pipelineWrites = []string{"CreatePipeline", "UpdatePipeline", "UpsertPipeline", "DeletePipeline", "SyncPipelines"}
@@ -171,8 +171,8 @@ func (env *environment) remotePipelineNames() []string {
 	return all
 }
 
-// addRemotePipeline creates an unmanaged pipeline in Fleet Management and returns its ID. The contents and matchers default to those that
-// newPipeline uses.
+// addRemotePipeline creates an unmanaged pipeline in Fleet Management and returns its ID. The contents and matchers default to the same
+// values as in newPipeline.
 func (env *environment) addRemotePipeline(name string, change ...func(*pipelinev1.Pipeline)) string {
 	p := &pipelinev1.Pipeline{Name: name, Contents: contents, Matchers: []string{`env="prod"`}}
 	for _, c := range change {

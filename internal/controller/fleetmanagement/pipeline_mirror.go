@@ -125,7 +125,7 @@ func (s *PipelineSyncer) copySpec(ctx context.Context, p *fleetmanagementv1alpha
 	if err := s.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), mirrorOwner, client.ForceOwnership); err != nil {
 		f := &fault.Fault{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Err: fmt.Errorf("cannot copy the pipeline from Fleet Management into the spec: %w", err)}
 		if apierrors.IsInvalid(err) || apierrors.IsRequestEntityTooLargeError(err) {
-			f.Kind, f.Err = fault.Terminal, fmt.Errorf("the API server rejected the spec copied from the pipeline: change the pipeline in Grafana: %w", err)
+			f.Kind, f.Err = fault.Terminal, fmt.Errorf("the API server rejected the imported spec (fix the pipeline in Grafana): %w", err)
 		}
 		return f
 	}

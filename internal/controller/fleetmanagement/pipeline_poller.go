@@ -26,11 +26,11 @@ const (
 	defaultDriftInterval = 5 * time.Minute
 	// failedListDelay is the minimum time between a failed list request and the next list request.
 	failedListDelay = 10 * time.Second
-	// orphanedPolls is the number of consecutive polls that must find a pipeline orphaned before it is deleted.
+	// orphanedPolls is the number of consecutive polls for which a pipeline must remain orphaned before it is deleted.
 	orphanedPolls = 2
 )
 
-// NewPipelineInventory returns an inventory for the pipelines that list returns. interval is the poll interval, or zero if polling is
+// NewPipelineInventory returns an inventory that is populated by calling list. interval is the poll interval, or zero if polling is
 // disabled.
 func NewPipelineInventory(list func(context.Context) ([]fleetclient.Pipeline, error), c clock.PassiveClock, interval time.Duration) *inventory.Inventory[fleetclient.Pipeline] {
 	maxAge := defaultDriftInterval
@@ -73,7 +73,7 @@ func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error
 // pipelinePoller lists the pipelines and the collectors at regular intervals, and enqueues all Pipelines after each list.
 type pipelinePoller struct {
 	*PipelineSyncer
-	// orphaned maps a pipeline's ID to the number of consecutive polls that have found it orphaned.
+	// orphaned maps a pipeline's ID to the number of consecutive polls for which the pipeline has been orphaned.
 	orphaned                        map[string]int
 	pipelineLogger, collectorLogger listLogger
 }
@@ -99,7 +99,7 @@ func (p *pipelinePoller) Start(ctx context.Context) error {
 		case <-ticks:
 			p.poll(ctx, p.Inventory.Refresh)
 		case <-counts.C():
-			// Usually, Refresh sends no request, because the collector controller has just listed the collectors.
+			// Refresh is usually a no-op, because the collector controller has just listed the collectors.
 			err := p.Collectors.Refresh(ctx, 2*p.CollectorPollInterval)
 			p.collectorLogger.logResult(ctx, "collectors", err)
 			if err == nil {
@@ -137,8 +137,8 @@ func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) er
 	return err
 }
 
-// enqueueAll enqueues every Pipeline that has not been rejected. It returns all Pipelines, including the rejected ones. They belong to the
-// cache and must not be modified.
+// enqueueAll enqueues every Pipeline that has not been rejected. It returns all Pipelines, including the rejected ones. The returned
+// objects belong to the cache and must not be modified.
 func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alpha1.Pipeline {
 	var list fleetmanagementv1alpha1.PipelineList
 	if err := s.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {

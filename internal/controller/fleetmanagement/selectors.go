@@ -116,7 +116,7 @@ func factsFromStatus(c *fleetmanagementv1alpha1.Collector) facts {
 	}
 }
 
-// factsFromFleet builds facts from live. owned lists the attributes that Candor has set.
+// factsFromFleet builds facts from a collector's state in Fleet Management. owned lists the attributes that Candor has set.
 func factsFromFleet(live fleetclient.Collector, owned []fleetmanagementv1alpha1.AttributeOwner) facts {
 	others := live.RemoteAttributes
 	if len(owned) > 0 {

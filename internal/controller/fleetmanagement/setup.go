@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package fleetmanagement contains the controllers for the fleetmanagement.grafana.com API group. The packages in internal/fleet determine
-// the necessary changes. The controllers send the requests and update the status.
+// which changes are needed. The controllers apply those changes and update the status.
 package fleetmanagement
 
 import (
@@ -35,8 +35,8 @@ const (
 	maxBackoff = 5 * time.Minute
 )
 
-// builderFor returns a controller builder for object's kind. The controller reconciles a resource when its spec or cached annotations
-// change.
+// builderFor returns a controller builder for the given object's kind. The controller reconciles a resource when its spec or cached
+// annotations change.
 func builderFor(mgr manager.Manager, options controller.Options, name string, object client.Object) *builder.Builder {
 	if options.RateLimiter == nil {
 		options.RateLimiter = workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minBackoff, maxBackoff)

@@ -36,7 +36,7 @@ type StackLimits struct {
 	recovered chan struct{}
 }
 
-// NewStackLimits returns a StackLimits, which sends no requests until Start is called.
+// NewStackLimits returns a new StackLimits. No requests are sent until Start is called.
 func NewStackLimits(api LimitsAPI, c clock.WithTicker, m *Metrics) *StackLimits {
 	return &StackLimits{api: api, clock: c, metrics: m, recovered: make(chan struct{}, 1)}
 }

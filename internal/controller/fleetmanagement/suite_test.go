@@ -48,9 +48,9 @@ var _ = BeforeSuite(func(ctx SpecContext) { cluster = suite.Start(ctx) })
 const (
 	username = "123"
 	password = "glc_secret"
-	// pollInterval is so long that a poll happens only when a spec deliberately advances the clock to trigger one.
+	// pollInterval is long enough that specs do not trigger a poll by accident when they advance the clock.
 	pollInterval = 24 * time.Hour
-	// timeout is much longer than necessary because the machine may be busy.
+	// timeout is generous to avoid flakes on busy machines.
 	timeout = 5 * time.Minute
 )
 
@@ -66,17 +66,17 @@ type environment struct {
 	requests *kube.Counter
 	// wrapTransport, if set, can modify the manager's requests to the API server.
 	wrapTransport func(http.RoundTripper) http.RoundTripper
-	// missingPermission, if set, names a resource for which the spec expects "forbidden" errors.
+	// missingPermission, if set, is the resource for which the spec expects "forbidden" errors.
 	missingPermission string
 	// manager is nil while the manager is stopped.
 	manager *suite.Manager
-	// lastActivity and lastVersions describe the manager as it was when waitUntilIdle last returned.
+	// lastActivity and lastVersions record the manager's state at the end of the last waitUntilIdle call.
 	lastActivity, lastVersions string
 }
 
 var environments int
 
-// newEnvironment returns an environment with the pipeline controller. The manager has not been started yet.
+// newEnvironment returns an environment with the pipeline controller enabled. It does not start the manager.
 func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *environment {
 	GinkgoHelper()
 	environments++
@@ -106,8 +106,8 @@ func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *
 	return env
 }
 
-// isExpectedInLog reports whether a log line that contains "forbidden" is expected. Expected lines come from Fleet Management,
-// TenantPolicies or admission webhooks, or mention env.missingPermission.
+// isExpectedInLog reports whether a log line that contains "forbidden" is expected. Denials by Fleet Management, TenantPolicies and
+// admission webhooks are expected, as are lines that mention env.missingPermission.
 func (env *environment) isExpectedInLog(line string) bool {
 	return strings.Contains(line, "403 Forbidden") ||
 		strings.Contains(line, fleetmanagementv1alpha1.ReasonTenantForbidden) || strings.HasPrefix(line, "wrote response webhookGroup") ||
@@ -126,7 +126,7 @@ func fleetKinds() []schema.GroupVersionKind {
 	return all
 }
 
-// enableControllers selects the controllers that the next manager runs.
+// enableControllers selects the controllers to run the next time the manager starts.
 func (env *environment) enableControllers(names ...string) {
 	GinkgoHelper()
 	suite.EnableOnly(env.options, names...)
@@ -172,7 +172,7 @@ func (env *environment) stopManager() {
 	env.manager = nil
 }
 
-// restartManager replaces the manager with a new one, which has no state.
+// restartManager replaces the manager with a new one, discarding all in-memory state.
 func (env *environment) restartManager(ctx context.Context) {
 	GinkgoHelper()
 	env.stopManager()
@@ -189,13 +189,13 @@ func countReconciliations(kind string) float64 {
 }
 
 // waitUntilIdle waits until the manager has processed all earlier changes. The cache is then current, the queues are empty, and no request
-// is in progress. Delayed work, for example a retry, only starts when the clock advances.
+// is in progress. Delayed work, such as a retry, does not start until the clock advances.
 func (env *environment) waitUntilIdle() {
 	GinkgoHelper()
 	if env.manager == nil {
 		return
 	}
-	// The cache delivers events asynchronously, so after a change, the manager must stay idle for several consecutive checks.
+	// The cache delivers events asynchronously, so require several consecutive idle checks after a change.
 	unchanged := 0
 	Eventually(func() bool {
 		activity, isActive := env.observeActivity()
@@ -219,7 +219,7 @@ func (env *environment) waitUntilIdle() {
 	}).WithTimeout(timeout).Should(BeTrue(), func() string { return "the manager is still busy: " + env.lastActivity + env.lastVersions })
 }
 
-// observeActivity reports whether the manager is working or waiting for a response. The returned text changes whenever the manager does
+// observeActivity reports whether the manager is working or waiting for a response. The activity string changes whenever the manager does
 // anything.
 func (env *environment) observeActivity() (activity string, isActive bool) {
 	GinkgoHelper()
@@ -295,8 +295,8 @@ func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() 
 	}).WithTimeout(timeout)
 }
 
-// triggerReconciliation changes o's candor.dev/retry annotation. It does nothing if o does not exist. Unlike the retry annotation in
-// fleetmanagement.grafana.com, this one does not make Candor repeat fetches or resend rejected changes.
+// triggerReconciliation changes o's candor.dev/retry annotation. It does nothing if o does not exist. Unlike the
+// fleetmanagement.grafana.com retry annotation, candor.dev/retry does not make Candor repeat fetches or resend rejected changes.
 func triggerReconciliation(o client.Object) {
 	GinkgoHelper()
 	body := fmt.Sprintf(`{"metadata": {"annotations": {"candor.dev/retry": %q}}}`, uuid.NewUUID())
@@ -347,7 +347,7 @@ func (env *environment) writes() kube.Counts {
 	return env.requests.Writes().Without("events", "leases")
 }
 
-// fleetRequests returns the requests to Fleet Management, excluding those for stack limits.
+// fleetRequests returns the requests sent to Fleet Management, excluding GetLimits calls.
 func (env *environment) fleetRequests() []fleetserver.Call {
 	GinkgoHelper()
 	env.waitUntilIdle()

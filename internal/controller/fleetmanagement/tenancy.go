@@ -45,7 +45,7 @@ func (t *Tenancy) Rules(ctx context.Context, namespace string) (tenant.Rules, er
 	return t.rules(ctx, namespace, func(tenant.Policy) bool { return true }, tenant.ForNamespace)
 }
 
-// RulesFor returns the rules that apply when user sends a request to namespace. If it returns an error, callers must reject the request. A
+// RulesFor returns the rules that apply to a request made by user in namespace. If it returns an error, callers must reject the request. A
 // missing namespace is an error only if a policy lists user as a subject.
 func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error) {
 	hasUser := func(p tenant.Policy) bool { return p.HasSubject(user) }

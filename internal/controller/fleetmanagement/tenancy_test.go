@@ -68,7 +68,7 @@ func namespaceOf(name, team string) *corev1.Namespace {
 }
 
 // tenantPolicy returns a policy for the user jane. The policy requires the matcher team=<team> and selects namespaces labeled team=<team>.
-// If team is empty, it has no namespaceSelector.
+// If team is empty, the policy has no namespaceSelector.
 func tenantPolicy(name, team string) *fleetmanagementv1alpha1.TenantPolicy {
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), Generation: 1}}
 	p.Spec.Subjects = []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "jane"}}

@@ -64,8 +64,8 @@ func (t *Tenancy) policyChanged(list listRequests) handler.EventHandler {
 }
 
 // namespaceChanged returns a handler for Namespace updates. If a label change affects which TenantPolicies select a namespace, the handler
-// enqueues that namespace's objects. Create events are ignored, because a reconciliation that runs before its namespace is cached fails and
-// is retried anyway.
+// enqueues that namespace's objects. Create events are ignored, because reconciliation fails and is retried until the namespace is in the
+// cache.
 func (t *Tenancy) namespaceChanged(list listRequests) handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
 		before, after := e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()

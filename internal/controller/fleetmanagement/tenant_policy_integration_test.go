@@ -43,7 +43,7 @@ func (env *environment) enforceTenantPolicies(ctx context.Context) {
 	setTeam(ctx, env.namespace, env.namespace)
 }
 
-// setTeam sets the namespace label that newTenantPolicy selects.
+// setTeam sets the namespace label that newTenantPolicy selects on.
 func setTeam(ctx context.Context, namespace, team string) {
 	GinkgoHelper()
 	patch(ctx, newNamespace(namespace), fmt.Sprintf(`{"metadata": {"labels": {"team": %q}}}`, team))

@@ -13,7 +13,7 @@ import (
 // Event types.
 const normal, warning = corev1.EventTypeNormal, corev1.EventTypeWarning
 
-// maxListed is the maximum number of items in a message.
+// maxListed is the maximum number of items to list in a message.
 const maxListed = 10
 
 // list joins the first maxListed items and appends the number of omitted items.

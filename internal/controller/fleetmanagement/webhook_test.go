@@ -36,7 +36,7 @@ import (
 // editorRole is a ClusterRole that allows all verbs on fleetmanagement.grafana.com.
 const editorRole = "fleet-editor"
 
-// newEditor returns a client for a user with the editor role in the given namespaces. If none are given, the role applies to all
+// newEditor returns a client for a user with the editor role in the given namespaces. If no namespaces are given, the role applies to all
 // namespaces.
 func newEditor(ctx context.Context, name string, namespaces ...string) client.Client {
 	GinkgoHelper()
@@ -494,7 +494,7 @@ func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 const (
 	// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
 	validationProcedure = "UpsertPipeline"
-	// notValidated identifies the warning returned when Fleet Management does not respond.
+	// notValidated is a substring of the warning returned when Fleet Management does not respond.
 	notValidated = "could not validate"
 )
 
@@ -583,7 +583,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		Expect(patch(`{"metadata": {"labels": {"touched": "while-paused"}}}`)).To(Succeed())
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		eventually(env, env.pipelineCondition(ctx, "one", "Paused")).Should(Equal("True/Paused"))
-		// Wait until the API server's cache is current. With an outdated cache, the API server calls the webhooks twice.
+		// Wait until the API server's cache is up to date. If the cache is stale, the API server calls the webhooks twice.
 		Eventually(func(g Gomega) {
 			cached := env.newPipeline("one")
 			g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(cached), cached, &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}})).To(Succeed())

@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// Check returns the syntax errors in contents, up to lint.MaxProblems. It does not validate components or their arguments, which vary
+// Check returns up to lint.MaxProblems syntax errors found in contents. It does not validate components or their arguments, which vary
 // between Alloy versions.
 func Check(contents string) []lint.Problem {
 	src := []byte(contents)
@@ -61,10 +61,10 @@ func problemAt(at token.Position, message string) lint.Problem {
 	return lint.Problem{Line: at.Line, Column: at.Column, Message: message}
 }
 
-// maxKey is the maximum number of characters that an error quotes from a YAML key.
+// maxKey is the maximum number of characters of a YAML key to include in an error.
 const maxKey = 120
 
-// yamlKey matches the start of a YAML mapping. No valid Alloy configuration matches it.
+// yamlKey matches the start of a YAML mapping. It never matches a valid Alloy configuration.
 var yamlKey = regexp.MustCompile(`\A(?:\x{FEFF}|\s|#[^\n]*(?:\n|\z)|---[^\n]*(?:\n|\z))*("?[A-Za-z_][\w./-]*"?)\s*:(?:\s|\z)`)
 
 // describeSyntaxErrors adds an excerpt of the offending line to each problem. If contents looks like YAML, it instead returns a single

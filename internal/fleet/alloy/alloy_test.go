@@ -96,7 +96,7 @@ func TestValidConfigurationsHaveNoProblems(t *testing.T) {
 	NewWithT(t).Expect(Check(scrape + remoteWrite)).To(BeEmpty())
 }
 
-// largeConfiguration returns a valid configuration of 1 MiB.
+// largeConfiguration returns a valid 1 MiB configuration.
 func largeConfiguration() string {
 	var b strings.Builder
 	b.WriteString(remoteWrite)

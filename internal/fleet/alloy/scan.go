@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// These limits protect the process from the recursive parser, which could otherwise overflow the stack or exhaust memory.
+// These limits prevent the recursive parser from overflowing the stack or exhausting memory.
 const (
 	maxNesting   = 200
 	maxOperators = 1000

@@ -20,15 +20,15 @@ import (
 type Policies struct {
 	Conflict fleetmanagementv1alpha1.ConflictPolicy
 	Release  fleetmanagementv1alpha1.ReleasePolicy
-	// Unknown reports whether the named resource's attributes have yet to be determined. If so, Diff does not correct drift in those
-	// attributes and keeps their recorded owners. Optional.
+	// Unknown reports whether the named resource's attributes have yet to be determined. If so, Diff keeps the recorded owners of those
+	// attributes and does not correct drift in them. Optional.
 	Unknown func(kind fleetmanagementv1alpha1.OwnerKind, name string) bool
 }
 
 // Plan describes the changes to a collector's remote attributes.
 type Plan struct {
-	// Ops are the operations to send. Removals come first; otherwise, the operations are sorted by key. An operation fails if its attribute
-	// has changed since the plan was made.
+	// Ops are the operations to send. They are sorted with removals first, then by key. An operation fails if its attribute has changed
+	// since the plan was made.
 	Ops []client.Op
 	// Owners lists the owner that each attribute will have after Ops is applied. The list is sorted by key. Each entry includes the
 	// attribute's previous value so that Candor can restore it later.
@@ -77,7 +77,7 @@ type liveValue struct {
 	present bool
 }
 
-// set plans any operation that a desired attribute needs and records the attribute's owner.
+// set plans the operation, if any, needed to set a desired attribute, and records the attribute's owner.
 func (p *Plan) set(key string, claim Claim, live liveValue, record fleetmanagementv1alpha1.AttributeOwner, recorded bool,
 	policies Policies,
 ) {
@@ -140,8 +140,8 @@ func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, di
 	return owners, differ
 }
 
-// Without returns a copy of p that skips the operations on keys. If a skipped attribute still has its recorded value, it keeps its recorded
-// owner.
+// Without returns a copy of p that skips the operations on the given keys. If a skipped attribute still has its recorded value, it keeps
+// its recorded owner.
 func (p Plan) Without(keys ...string) Plan {
 	if len(keys) == 0 {
 		return p

@@ -18,7 +18,7 @@ func desired(values attrs) Merged {
 	return Merge([]Layer{{Kind: collector, Name: "n/c", Attributes: values}}, DefaultLimits())
 }
 
-// owns returns an ownership record that names the Collector as the owner of key. previous is optional.
+// owns returns an ownership record for key with the Collector as the owner. previous is optional.
 func owns(key, value string, previous ...string) owner {
 	o := owner{Key: key, OwnerKind: collector, OwnerName: "n/c", Value: value}
 	if len(previous) > 0 {

@@ -56,8 +56,8 @@ func (l Limits) WithValue(characters int) Limits {
 	return l
 }
 
-// WithOthers returns a copy of l in which Others counts the live attributes that will remain although no layer defines them. Such
-// attributes either belong to another client or will be restored to their previous value.
+// WithOthers returns a copy of l in which Others counts the live attributes that are not in any layer but will remain on the collector.
+// Such attributes either belong to another client or will be restored to their previous value.
 func (l Limits) WithOthers(live map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner, layers []Layer,
 	release fleetmanagementv1alpha1.ReleasePolicy,
 ) Limits {

@@ -123,7 +123,7 @@ func TestMergeOmitsOnlyInvalidAttributes(t *testing.T) {
 	}
 }
 
-// matchInvalid matches an InvalidAttribute with the key and owner of want, whose reason contains want.Reason.
+// matchInvalid matches an InvalidAttribute that has the same key and owner as want and a reason containing want.Reason.
 func matchInvalid(want InvalidAttribute) types.GomegaMatcher {
 	return And(
 		HaveField("Key", want.Key), HaveField("Kind", want.Kind), HaveField("Name", want.Name),

@@ -95,7 +95,7 @@ func TestDiffKeepsAttributesOfOtherClients(t *testing.T) {
 	releases := []fleetmanagementv1alpha1.ReleasePolicy{"", fleetmanagementv1alpha1.ReleaseRemove}
 	for range 2000 {
 		want, live := Merge(randomLayers(random), DefaultLimits()), randomLive(random)
-		// Simulate changes by other clients by deriving the owners from unrelated attributes.
+		// Derive the owners from unrelated attributes to simulate changes by other clients.
 		owned := Diff(Merge(randomLayers(random), DefaultLimits()), randomLive(random), nil, Policies{}).Owners
 		values := map[string]string{}
 		for _, o := range owned {

@@ -20,7 +20,7 @@ import (
 // NotStoredError indicates that Fleet Management accepted a request but ignored some of its operations. The remaining operations were
 // applied.
 type NotStoredError struct {
-	// Keys are the keys of the operations that had no effect.
+	// Keys lists the attribute keys whose updates had no effect.
 	Keys []string
 }
 
@@ -36,7 +36,7 @@ func (e *NotStoredError) Error() string {
 //
 // The API documents one path format for remote attributes, but other clients use another. Responses do not show whether an operation took
 // effect. BulkUpdateCollectors therefore verifies the format once for each kind of key by reading the first collector before and after the
-// update. If the documented format is rejected or has no effect, BulkUpdateCollectors falls back to the other one.
+// update. If the documented format is rejected or has no effect, BulkUpdateCollectors falls back to the undocumented format.
 func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []Op) error {
 	if len(ids) == 0 || !slices.ContainsFunc(ops, c.paths.isUnverified) {
 		return c.applyOps(ctx, ids, ops, documentedPath)
@@ -93,7 +93,8 @@ func (o Op) isInEffect(c Collector) bool {
 	return exists && value == o.Value
 }
 
-// applyOps sends ops in a single request. Keys with a verified path format use that format, and all other keys use form.
+// applyOps sends ops in a single request. Keys with a verified path format use that format, and all other keys use the format specified by
+// form.
 func (c *Client) applyOps(ctx context.Context, ids []string, ops []Op, form pathForm) error {
 	request := &collectorv1.BulkUpdateCollectorsRequest{Ids: ids}
 	for _, op := range ops {
@@ -122,7 +123,7 @@ func (f pathForm) path(key string) string {
 	return "remoteAttributes." + key
 }
 
-// keyKind groups the keys that need the same path format. Dots and slashes matter because they also separate the parts of a path.
+// keyKind identifies a class of keys that need the same path format. Dots and slashes matter because they are also path separators.
 type keyKind struct{ dots, slashes bool }
 
 func kindOfKey(key string) keyKind {

@@ -37,9 +37,10 @@ const (
 
 	// pauseAfterRejection is how long to pause requests when the credentials are rejected or the URL is wrong.
 	pauseAfterRejection = time.Minute
-	// maxFailures is the number of consecutive failures that triggers a pause. A failure is a request that gets no valid response.
+	// maxFailures is the number of consecutive failures that triggers a pause. A failure is a request that does not receive a valid
+	// response.
 	maxFailures = 5
-	// pauseAfterFailures is how long requests are paused after maxFailures failures.
+	// pauseAfterFailures is how long to pause requests after maxFailures consecutive failures.
 	pauseAfterFailures = 30 * time.Second
 )
 
@@ -49,7 +50,7 @@ type Options struct {
 	Credentials func() (Credentials, error)
 	// HTTP sends the requests. It must not follow redirects and must limit responses to MaxResponse bytes. Required.
 	HTTP *http.Client
-	// Clock is used for the rate limit and for pauses. Required.
+	// Clock is the time source for rate limiting and pauses. Required.
 	Clock clock.Clock
 	// RPS is the maximum average number of requests per second. Defaults to 3.
 	RPS float64
@@ -129,7 +130,7 @@ func (c *Client) Available() error {
 }
 
 // Bind returns a context that is bound to the current stack, along with the stack's identifier. IDs are only valid within a stack, so
-// requests that use the context fail with ErrOtherStack once the credentials point to another stack.
+// requests made with the returned context fail with ErrOtherStack once the credentials point to another stack.
 //
 // If the credentials are unavailable, Bind uses the last known stack. If no stack is known, it returns ctx and an empty string.
 func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string) {
@@ -144,7 +145,7 @@ func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string)
 
 type stackKey struct{}
 
-// send sends a request and returns the response body. It waits for the rate limiter but fails immediately during a pause.
+// send sends a request and returns the response body. It blocks on the rate limiter, but fails immediately if requests are paused.
 func (c *Client) send(ctx context.Context, procedure, contentType string, body []byte) (response []byte, err error) {
 	ctx, span := c.startSpan(ctx, procedure)
 	defer func() { endSpan(span, err) }()
@@ -219,7 +220,7 @@ func (c *Client) readCredentials() (Credentials, error) {
 	return credentials, nil
 }
 
-// waitForRateLimit blocks until the request can be sent.
+// waitForRateLimit blocks until the rate limiter allows a request.
 func (c *Client) waitForRateLimit(ctx context.Context, procedure string) error {
 	start := c.options.Clock.Now()
 	defer func() { c.options.Metrics.wait.Observe(c.options.Clock.Since(start).Seconds()) }()
@@ -270,7 +271,7 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	case failure.class == unsupported && failure.Code == "":
 		c.beginPause("", failure, now.Add(pauseAfterRejection))
 	case failure.class == forbidden && failure.Code == "" && !isList(procedure):
-		// A gateway may have rejected this pipeline's contents, which is no reason to pause requests for other pipelines.
+		// A gateway may have rejected this pipeline's contents, so do not pause requests for other pipelines.
 	case failure.class == forbidden || failure.class == unsupported:
 		c.beginPause(procedure, failure, now.Add(pauseAfterRejection))
 	}
@@ -285,8 +286,9 @@ func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 	c.pauses[key] = pause{until, cause}
 }
 
-// endPause clears the pause for key if it has expired. An active pause is kept, because any response that arrives during it belongs to an
-// earlier request. Recovered is not called after rate limiting or an outage, since the controllers have already scheduled a retry.
+// endPause clears the pause for key if it has expired. An active pause is kept, because a response received during a pause belongs to a
+// request sent before the pause began. Recovered is not called after rate limiting or an outage, since the controllers have already
+// scheduled a retry.
 func (c *Client) endPause(key string) {
 	if last, exists := c.pauses[key]; exists && !c.options.Clock.Now().Before(last.until) {
 		delete(c.pauses, key)

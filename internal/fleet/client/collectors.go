@@ -128,7 +128,7 @@ func (v *collectorV2) convert(states stateTexts) Collector {
 	case collectorv1.CollectorType_COLLECTOR_TYPE_OTEL.String():
 		collector.Type = CollectorOTel
 	}
-	// The enum values have a prefix, for example RemoteConfigStatuses_APPLIED.
+	// The enum values are prefixed, as in RemoteConfigStatuses_APPLIED.
 	if _, config, _ := strings.Cut(v.State.RemoteConfigStatus.Status, "_"); config != "UNSET" {
 		collector.State.Config = states.share(config)
 	}
@@ -223,7 +223,8 @@ func (c *Client) Limits(ctx context.Context) (Limits, error) {
 	}, nil
 }
 
-// number can be decoded from a JSON number or a numeric string. Protobuf's JSON encoding uses strings for 64-bit integers.
+// number is a float64 that can be decoded from either a JSON number or a numeric string. Protobuf's JSON encoding uses strings for 64-bit
+// integers.
 type number float64
 
 // UnmarshalJSON implements json.Unmarshaler.

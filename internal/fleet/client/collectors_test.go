@@ -89,7 +89,7 @@ func TestListFailsIfAPageTokenRepeats(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := start(t, fleetserver.Options{})
-			// The empty token ends the list, so the test cannot hang.
+			// End the list with an empty token so that the test cannot hang.
 			for _, token := range append(tokens, "") {
 				page := fleetserver.PlainText(200, `{"nextPageToken":"`+token+`"}`, map[string]string{"Content-Type": "application/json"})
 				f.server.Fail(fleetserver.Rule{Procedure: "ListCollectors", Times: 1, Respond: page})

@@ -160,7 +160,7 @@ func (o Op) message(form pathForm) *collectorv1.Operation {
 	return message
 }
 
-// timeOf returns the zero time for an unset timestamp.
+// timeOf converts a protobuf timestamp to a time.Time. It returns the zero time if the timestamp is unset.
 func timeOf(message *timestamppb.Timestamp) time.Time {
 	if message == nil {
 		return time.Time{}

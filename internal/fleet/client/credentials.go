@@ -47,7 +47,7 @@ func (c Credentials) host() string {
 	return address.Hostname()
 }
 
-// Format implements fmt.Formatter. Every verb prints the result of String.
+// Format implements fmt.Formatter. It prints the result of String regardless of the verb.
 func (c Credentials) Format(state fmt.State, _ rune) { _, _ = io.WriteString(state, c.String()) }
 
 // MarshalJSON encodes the result of String as a JSON string.
@@ -96,7 +96,7 @@ func readFiles(folder string) (Credentials, error) {
 	return read, nil
 }
 
-// complete checks that all fields of c are set. The arguments are the names that the error uses for the source and for each field.
+// complete checks that all fields of c are set. The arguments are the source and field names to use in the error message.
 func (c Credentials) complete(where, baseURL, username, password string) error {
 	var missing []string
 	for _, field := range []struct{ name, value string }{{baseURL, c.BaseURL}, {username, c.Username}, {password, c.Password}} {
@@ -116,7 +116,7 @@ func (c Credentials) complete(where, baseURL, username, password string) error {
 // stack identifies the stack that the credentials belong to. The URL is ignored because a stack can have several URLs.
 func (c Credentials) stack() string { return hash(c.Username) }
 
-// fingerprint returns a hash of all fields. It lets a Client detect changes without storing the password.
+// fingerprint returns a hash of all fields, so that a Client can detect changes without storing the password.
 func (c Credentials) fingerprint() string { return hash(c.BaseURL, c.Username, c.Password) }
 
 func hash(parts ...string) string {

@@ -16,11 +16,11 @@ import (
 )
 
 var (
-	// ErrExists means that the name of a new pipeline is already in use.
+	// ErrExists means that a pipeline with the same name already exists.
 	ErrExists = errors.New("already exists")
 	// ErrOtherStack means that the credentials switched to another stack after the request's context was bound. See Client.Bind.
 	ErrOtherStack = errors.New("the credentials belong to another stack")
-	// ErrMismatch means that an attribute does not have the value that an operation expects.
+	// ErrMismatch means that an attribute's current value does not match the operation's expected value.
 	ErrMismatch = errors.New("the attribute does not have the expected value")
 )
 
@@ -44,7 +44,7 @@ type Error struct {
 // Error implements error.
 func (e *Error) Error() string { return e.Procedure + ": " + e.describe() }
 
-// describe returns the error text without the procedure.
+// describe returns the error text without the procedure name.
 func (e *Error) describe() string {
 	text := classes[e.class].text
 	switch {

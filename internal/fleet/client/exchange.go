@@ -145,7 +145,7 @@ func (c *Client) errorResponse(credentials Credentials, procedure, mediaType str
 // stable across attempts.
 var connectionDetails = regexp.MustCompile(`\S+:\d+->|stream ID \d+; `)
 
-// noResponse returns the error for a request that did not get a complete response.
+// noResponse returns the error for a request that did not receive a complete response.
 func (c Credentials) noResponse(ctx context.Context, procedure string, status int, err error) *Error {
 	if withURL := (*url.Error)(nil); errors.As(err, &withURL) {
 		err = withURL.Err
@@ -167,7 +167,7 @@ func (c Credentials) noResponse(ctx context.Context, procedure string, status in
 	return e
 }
 
-// minSecret is the minimum password length for redaction. A shorter password could match ordinary words in a message.
+// minSecret is the minimum length of a password to redact. A shorter password could match ordinary words in a message.
 const minSecret = 8
 
 // clean redacts the password from text, collapses the text to one line, and truncates it to maxMessage bytes.

@@ -33,7 +33,7 @@ const (
 	password = "hunter2-hunter2"
 )
 
-// fixture is a Client with its fake server and clock.
+// fixture bundles a Client with its fake server and clock.
 type fixture struct {
 	*client.Client
 	server    *fleetserver.Server
@@ -72,7 +72,7 @@ func newHTTPClient(t *testing.T, ca []byte) *http.Client {
 	return httpClient
 }
 
-// newClient returns a Client for the server at baseURL. It has no rate limit unless an option sets one.
+// newClient returns a Client for the server at baseURL. The Client has no rate limit unless an option sets one.
 func newClient(t *testing.T, baseURL string, httpClient *http.Client, options ...func(*client.Options)) *fixture {
 	t.Helper()
 	f := &fixture{

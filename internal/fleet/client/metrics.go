@@ -60,7 +60,7 @@ func (m *Metrics) observe(procedure string, failure *Error, duration time.Durati
 	m.duration.WithLabelValues(procedure, status).Observe(duration.Seconds())
 }
 
-// metricStatus returns the API error code. If the error did not come from the API, it returns the closest equivalent.
+// metricStatus returns the API error code. If the error did not come from the API, metricStatus returns the closest equivalent code.
 func (e *Error) metricStatus() string {
 	switch {
 	case e.Code != "":

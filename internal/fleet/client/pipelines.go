@@ -11,7 +11,7 @@ import (
 
 const pipelineService = "/pipeline.v1.PipelineService/"
 
-// ListPipelines returns all pipelines with their contents.
+// ListPipelines returns all pipelines, including their contents.
 func (c *Client) ListPipelines(ctx context.Context) ([]Pipeline, error) {
 	list, err := call[pipelinev1.Pipelines](ctx, c, pipelineService+"ListPipelines", &pipelinev1.ListPipelinesRequest{})
 	if err != nil {
@@ -24,12 +24,12 @@ func (c *Client) ListPipelines(ctx context.Context) ([]Pipeline, error) {
 	return pipelines, nil
 }
 
-// GetPipeline returns the pipeline with the given ID, or a NotFound fault.
+// GetPipeline returns the pipeline with the given ID, or a NotFound fault if it does not exist.
 func (c *Client) GetPipeline(ctx context.Context, id string) (Pipeline, error) {
 	return pipelineOr(call[pipelinev1.Pipeline](ctx, c, pipelineService+"GetPipeline", &pipelinev1.GetPipelineRequest{Id: id}))
 }
 
-// PipelineID returns the ID of the pipeline with the given name, or a NotFound fault.
+// PipelineID returns the ID of the pipeline with the given name, or a NotFound fault if there is no such pipeline.
 func (c *Client) PipelineID(ctx context.Context, name string) (string, error) {
 	found, err := call[pipelinev1.GetPipelineIDResponse](ctx, c, pipelineService+"GetPipelineID", &pipelinev1.GetPipelineIDRequest{Name: name})
 	return found.GetId(), err

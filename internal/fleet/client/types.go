@@ -77,7 +77,7 @@ type Op struct {
 	Key  string
 	// Value is the new value. For OpRemove, it is the expected current value instead, and an empty string matches any value.
 	Value string
-	// Old is the current value that OpReplace expects. If Old is nil, any value is replaced.
+	// Old is the current value that OpReplace expects. If Old is nil, the value is replaced unconditionally.
 	Old *string
 }
 

@@ -185,7 +185,7 @@ func (c *Cache) Remove(id string) {
 	c.change(id, func(*client.Collector) *client.Collector { return nil })
 }
 
-// apply applies ops to a collector's cached remote attributes. Call it after Fleet Management has applied them.
+// apply applies ops to a collector's cached remote attributes. Call it after the update has succeeded in Fleet Management.
 func (c *Cache) apply(id string, ops []client.Op) {
 	c.change(id, func(known *client.Collector) *client.Collector {
 		if known == nil {

@@ -25,7 +25,7 @@ import (
 const (
 	// maxGroup is the maximum number of collectors in one request.
 	maxGroup = 500
-	// A group is sent as soon as it is full, has stopped growing for one flushInterval, or has waited for maxTicks intervals.
+	// A group is sent as soon as it is full, has not grown for one flushInterval, or has waited for maxTicks intervals.
 	flushInterval = time.Second
 	maxTicks      = 5
 )
@@ -111,7 +111,7 @@ type group struct {
 	grew  bool
 }
 
-// NewWriter returns a Writer, which sends no requests until Start is called.
+// NewWriter returns a new Writer. No requests are sent until Start is called.
 func NewWriter(api API, cache *Cache, clock clock.WithTicker) *Writer {
 	return &Writer{
 		API: api, Cache: cache, Clock: clock, Done: func(string) {},
@@ -121,7 +121,7 @@ func NewWriter(api API, cache *Cache, clock clock.WithTicker) *Writer {
 	}
 }
 
-// Submit queues ops for the collector with the given ID. They replace any operations still queued for that collector.
+// Submit queues ops for the collector with the given ID, replacing any operations still queued for that collector.
 func (w *Writer) Submit(id string, ops []client.Op) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -153,7 +153,7 @@ func keyOf(ops []client.Op) string {
 	return key.String()
 }
 
-// SubmitSettings queues a change to a collector's settings. Settings cost two requests per collector, so the Writer gives priority to
+// SubmitSettings queues a change to a collector's settings. Updating settings takes two requests per collector, so the Writer prioritizes
 // attribute changes.
 func (w *Writer) SubmitSettings(id string, settings Settings) {
 	w.mu.Lock()
@@ -347,8 +347,8 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 		w.reject(ids, ops[0], err)
 		return
 	case kind == fault.Terminal && len(ids) > 2:
-		// Most rejections are caused by the operation rather than by a collector. Try two collectors individually, and skip the rest if
-		// both attempts are rejected.
+		// Most rejections are caused by the operation rather than by a collector. Try two collectors individually, and if both attempts are
+		// rejected, assume that the rest would be too.
 		w.write(ctx, ids[:1], ops)
 		w.write(ctx, ids[1:2], ops)
 		rejected := w.isRejected(ids[0], ops[0]) && w.isRejected(ids[1], ops[0])
@@ -401,8 +401,8 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 	return nil
 }
 
-// reread refreshes a cached collector after a not-found or mismatch error. If the Cache turns out to have been up to date, reread records
-// cause as the collector's failure.
+// reread refreshes a cached collector after a not-found or mismatch error. If the Cache was already up to date, reread records cause as the
+// collector's failure.
 func (w *Writer) reread(ctx context.Context, id string, cause error) {
 	cached, _ := w.Cache.Get(id)
 	switch live, err := w.API.GetCollector(ctx, id); {

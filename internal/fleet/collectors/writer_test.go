@@ -135,7 +135,7 @@ func numbered(n int) []string {
 
 func add(key, value string) client.Op { return client.Op{Kind: client.OpAdd, Key: key, Value: value} }
 
-// run starts a Writer whose Cache contains all collectors in f. done returns the IDs that Writer.Done has received. Call run in a synctest
+// run starts a Writer whose Cache contains all collectors in f. done returns the IDs passed to Writer.Done so far. Call run in a synctest
 // bubble.
 func run(t *testing.T, f *fleet) (w *Writer, done func() []string) {
 	t.Helper()

@@ -51,7 +51,7 @@ type Resource struct {
 	Deleting bool
 }
 
-// Input contains everything that a decision depends on.
+// Input holds the state and settings that Decide needs to compute a Plan.
 type Input struct {
 	Discovery types.NamespacedName
 	// Remotes are all pipelines or collectors in Fleet Management, selected or not.
@@ -64,13 +64,13 @@ type Input struct {
 	// MaxShrinkPercent is the approval threshold, as a percentage of the discovery's resources. Removing a larger share at once requires
 	// approval. Marking a resource as stale counts as a removal.
 	MaxShrinkPercent int
-	// Prefix replaces the remote's name in the resource name if the remote's name has no valid characters.
+	// Prefix is the fallback prefix for a resource name, used when the remote's name has no valid characters.
 	Prefix string
 	// IsGone reports whether a direct lookup has confirmed that the remote no longer exists.
 	IsGone func(id string) bool
 	// IsRejected reports whether the API server recently rejected the remote's resource.
 	IsRejected func(id string) bool
-	// ApprovalToken is the token that a user has set. IsApproved reports whether an ID is in an earlier Plan's Approved list.
+	// ApprovalToken is the token supplied by the user. IsApproved reports whether an ID is in an earlier Plan's Approved list.
 	ApprovalToken string
 	IsApproved    func(id string) bool
 }
@@ -81,7 +81,7 @@ type Action string
 // Values of Change.Action.
 const (
 	Create Action = "created"
-	// Rebind points a Pipeline at a new ID. This is needed when the remote has been deleted and recreated under the same name.
+	// Rebind points a Pipeline at a new ID after its remote has been deleted and recreated under the same name.
 	Rebind      Action = "rebound"
 	MarkStale   Action = "stale"
 	UnmarkStale Action = "found_again"
@@ -107,11 +107,11 @@ type Suspension struct {
 	// IDs lists the remotes whose removal has not been approved yet. Total is the number of resources that the discovery owns.
 	IDs   []string
 	Total int
-	// Token approves the removal of exactly these IDs.
+	// Token is the approval token for this exact set of IDs.
 	Token string
 }
 
-// Plan contains the necessary changes and describes the current state. All lists have a stable order.
+// Plan holds the changes to make and a summary of the current state. All lists have a stable order.
 type Plan struct {
 	Changes []Change
 	// Unconfirmed lists IDs that are missing from Input.Remotes but are not yet known to be gone. Their resources are left unchanged until
@@ -220,8 +220,8 @@ func (in Input) precedence(r *Resource) int {
 	}
 }
 
-// rebind handles pipelines that were deleted and recreated under the same name by pointing their resources at the new IDs. It returns the
-// resources in removed that have no such replacement.
+// rebind plans Rebind changes for the resources in removed whose pipelines were recreated under the same name. It returns the remaining
+// resources.
 func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
 	unused := map[string][]string{} // IDs by name
 	for _, remote := range remotes {
@@ -245,7 +245,7 @@ func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID m
 	})
 }
 
-// remove plans a Delete or MarkStale change for the resources in removed. A large removal is suspended until a user approves it.
+// remove plans Delete and MarkStale changes for the resources in removed. A large removal is suspended until a user approves it.
 func (in Input) remove(plan *Plan, removed []*Resource, total int, nothingListed bool) {
 	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.deletes(r) })
 	var ids []string

@@ -28,8 +28,8 @@ var (
 )
 
 // Names yields candidate resource names for remote, in order of preference. If remote needs no sanitizing, it is the first candidate. The
-// remaining candidates are the sanitized name followed by increasingly long hashes. If the sanitized name is empty, prefix is used in its
-// place.
+// remaining candidates consist of the sanitized name and an increasingly long hash suffix. If the sanitized name is empty, prefix is used
+// in its place.
 func Names(remote, prefix string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		base := sanitize(remote)

@@ -20,8 +20,8 @@ import (
 const (
 	// defaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	defaultMaxShrinkPercent = 25
-	// minApprovalCollectors is the number of affected collectors below which a removal is exempt from approval. The exemption does not
-	// apply if all attributes would be removed or spec.maxShrinkPercent is 0.
+	// minApprovalCollectors is the minimum number of collectors that a removal must affect to require approval. This threshold is ignored
+	// if all attributes would be removed or if spec.maxShrinkPercent is 0.
 	minApprovalCollectors = 5
 	// tokenLength is the length of an approval token, in characters.
 	tokenLength = 8
@@ -43,7 +43,7 @@ type Plan struct {
 }
 
 // NewPlan compares the collectors' current attributes with the latest records. selected must have an entry for every registered collector
-// ID. The entry is true if the selector matches that collector.
+// ID, set to true if the selector matches that collector.
 func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, current Attributes, selected map[string]bool, now time.Time,
 ) Plan {
 	if sync.Spec.Paused {
@@ -87,12 +87,12 @@ func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, 
 
 // Removal describes attributes that collectors would lose.
 type Removal struct {
-	// Collectors is the number of collectors that have attributes. Of those, LosingAll would lose all of their attributes, and Losing would
-	// lose at least one.
+	// Collectors is the number of collectors that have attributes. LosingAll counts those that would lose every attribute, and Losing
+	// counts those that would lose at least one.
 	Collectors, LosingAll, Losing int
 	// Attributes is the total number of attributes. Lost is the number that would be removed.
 	Attributes, Lost int
-	// IDs are examples of collectors that would lose attributes.
+	// IDs lists some of the collectors that would lose attributes.
 	IDs []string
 	// IsLarge is true if the removal exceeds MaxPercent by either of two measures:
 	//   - the share of collectors that would lose all of their attributes

@@ -13,7 +13,7 @@ import (
 // RateLimiter limits the rate of fetches from each server or database. A RateLimiter is safe for concurrent use.
 type RateLimiter struct {
 	// Rate is the maximum number of fetches per second for each target. Zero means no limit. Burst is the maximum number of fetches in a
-	// burst. Values below 1 are treated as 1.
+	// burst. A Burst below 1 is treated as 1.
 	Rate  float64
 	Burst int
 
@@ -21,8 +21,8 @@ type RateLimiter struct {
 	targets map[string]*rate.Limiter
 }
 
-// Delay reserves a fetch from target and returns how long sync must wait for it. Later calls reuse the reservation until Delay returns
-// zero.
+// Delay reserves a fetch from target and returns how long sync must wait before fetching. Later calls reuse the reservation until Delay
+// returns zero.
 func (l *RateLimiter) Delay(sync *State, target string, now time.Time) time.Duration {
 	if l.Rate <= 0 {
 		return 0

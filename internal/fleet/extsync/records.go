@@ -22,7 +22,7 @@ const (
 	maxIDLength, maxValueLength = 512, 1024
 	// maxExamples caps the number of IDs or names listed in a message. It also caps the number of records in status.sample.
 	maxExamples = 5
-	// maxFieldLength is the maximum number of bytes that a message quotes from a field name.
+	// maxFieldLength is the maximum number of bytes of a field name to include in a message.
 	maxFieldLength = 60
 )
 
@@ -37,7 +37,7 @@ func (a Attributes) Count() (collectors, attributes int) {
 	return len(a), attributes
 }
 
-// Records holds the attributes produced by one fetch. To keep a large source from exhausting the manager's memory, it stores attributes
+// Records holds the attributes produced by one fetch. To keep a large source from exhausting the manager's memory, attributes are stored
 // only for existing Collectors.
 type Records struct {
 	mapping     fleetmanagementv1alpha1.AttributeMapping
@@ -46,7 +46,7 @@ type Records struct {
 	// hashes holds the hashed collector ID of each record that has attributes.
 	hashes map[uint64]struct{}
 
-	// Attributes are the attributes of existing Collectors.
+	// Attributes holds the fetched attributes for existing Collectors.
 	Attributes Attributes
 	// Size is the approximate memory usage of Attributes, in bytes.
 	Size int64
@@ -71,7 +71,7 @@ type Records struct {
 	Sample []fleetmanagementv1alpha1.OwnedKeys
 }
 
-// NewRecords returns empty Records. exists reports whether a Collector with the given ID exists.
+// NewRecords returns an empty set of records. exists reports whether a Collector with the given ID exists.
 func NewRecords(mapping fleetmanagementv1alpha1.AttributeMapping, onDuplicate fleetmanagementv1alpha1.DuplicatePolicy, exists func(id string) bool,
 ) *Records {
 	return &Records{mapping: mapping, onDuplicate: onDuplicate, exists: exists, hashes: map[uint64]struct{}{}, Attributes: Attributes{}}
@@ -165,8 +165,8 @@ func estimateSize(id string, attributes map[string]string) int64 {
 	return size
 }
 
-// MissesAny reports whether the fetch discarded attributes for any of the given IDs. This happens when a Collector did not yet exist at the
-// time of the fetch.
+// MissesAny reports whether the fetch discarded attributes for any of the given IDs. This happens when a Collector is created after the
+// fetch.
 func (r *Records) MissesAny(ids iter.Seq[string]) bool {
 	if r == nil {
 		return false
@@ -205,8 +205,8 @@ func (r *Records) DescribeSkipped() string {
 	return strings.Join(all, " ")
 }
 
-// ExplainNoMatch explains why the sync assigns no attributes to any registered collector, and names the spec field that is most likely at
-// fault. The message may include field names from the records, but never their values. r may be nil.
+// ExplainNoMatch explains why the sync does not assign attributes to any registered collector, and points to the spec field that is most
+// likely at fault. The message may include field names from the records, but never their values. r may be nil.
 func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 	if r == nil {
 		return "Check spec.selector, spec.mapping.collectorIDField and spec.mapping.attributeFields."
@@ -226,7 +226,7 @@ func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 	}
 	for id := range registered {
 		if len(r.Attributes[id]) > 0 {
-			return "spec.selector does not match any Collector that the records refer to."
+			return "spec.selector does not match any of the Collectors in the records."
 		}
 	}
 	return fmt.Sprintf("The %q field (spec.mapping.collectorIDField) does not contain the ID of any registered Collector in this namespace.",

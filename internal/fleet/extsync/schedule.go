@@ -19,7 +19,7 @@ import (
 const (
 	// MinInterval is the minimum interval between fetches, before jitter is applied. It does not limit manually triggered fetches.
 	MinInterval = 30 * time.Second
-	// maxInterval is the maximum interval of a schedule.
+	// maxInterval is the longest interval that ParseSchedule accepts.
 	maxInterval = 10 * year
 	year        = 365 * 24 * time.Hour
 	// jitterShare caps the jitter at a tenth of the interval.
@@ -81,8 +81,8 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	return s, nil
 }
 
-// Next returns the time of the next fetch, given that the previous fetch happened at last. To spread the load, Next varies intervals by up
-// to 10% and delays cron schedules by up to 30 seconds. This jitter is derived from last and uid, so it is stable across restarts.
+// Next returns the time of the next fetch, given the time of the last fetch. To spread the load, Next varies intervals by up to 10% and
+// delays cron schedules by up to 30 seconds. This jitter is derived from last and uid, so it is stable across restarts.
 func (s Schedule) Next(last time.Time, uid string) time.Time {
 	if s.cron == nil {
 		jitter := s.interval / jitterShare
@@ -101,8 +101,8 @@ func (s Schedule) Interval(now time.Time) time.Duration {
 	return interval
 }
 
-// nextCron returns the next time that the cron expression fires and the interval from then until it fires again. The cron library searches
-// only five years ahead. If it finds no match, nextCron assumes an interval of one year.
+// nextCron returns the cron expression's next activation time and the interval between that activation and the following one. The cron
+// library searches only five years ahead. If it finds no match, nextCron assumes an interval of one year.
 func (s Schedule) nextCron(after time.Time) (start time.Time, interval time.Duration) {
 	if start = s.nextStart(after); start.IsZero() {
 		return after.Add(year), year

@@ -23,29 +23,31 @@ import (
 )
 
 const (
-	// maxRetryAfter caps the retry delay that a source can request. If the schedule's interval is longer, the interval is the cap instead.
+	// maxRetryAfter limits the retry delay that a source can request. The effective limit is the longer of maxRetryAfter and the schedule's
+	// interval.
 	maxRetryAfter = time.Hour
 	// maxHandledLength is the maximum length of status.handledFetchNow, in characters.
 	maxHandledLength = 1024
-	// maxTokenLength is the maximum number of bytes that a message quotes from an invalid approval token.
+	// maxTokenLength is the maximum number of bytes of an invalid approval token to include in a message.
 	maxTokenLength = 32
 )
 
-// State tracks an ExternalAttributeSync's fetches. After a restart, NewState rebuilds it from the status, but Records cannot be recovered.
+// State tracks an ExternalAttributeSync's fetches. After a restart, NewState rebuilds the state from the status, but the records cannot be
+// recovered.
 type State struct {
 	LastFetch, LastSuccess time.Time
 	// Failures is the number of consecutive failures. Failure is the last error, and retry is the time of the next attempt.
 	Failures int
 	Failure  *fault.Fault
 	retry    time.Time
-	// HandledFetchNow is the value that the fetch-now annotation had at the last fetch.
+	// HandledFetchNow is the value of the fetch-now annotation at the last fetch.
 	HandledFetchNow string
-	// handledRetry is the value that the retry annotation had at the last fetch. After a restart, the current value is assumed to have been
+	// handledRetry is the value of the retry annotation at the last fetch. After a restart, the current value is assumed to have been
 	// handled.
 	handledRetry string
 	// sourceHash is the result of hashSource for the last fetch.
 	sourceHash string
-	// Records holds the result of the last successful fetch. It is nil until this process has completed one. Applied is true once the
+	// Records holds the result of the last successful fetch, or nil if no fetch has succeeded since startup. Applied is true once the
 	// attributes in Records have been assigned to collectors.
 	Records *Records
 	Applied bool
@@ -121,8 +123,8 @@ func (s *State) hasNewRecords(sync *fleetmanagementv1alpha1.ExternalAttributeSyn
 	return s.Records != nil && !s.Applied && s.Failures == 0 && s.HasFetched(sync)
 }
 
-// isUnblocked reports whether records that a previous process held back might now be ready to apply. The status does not store the records,
-// so they must be fetched again.
+// isUnblocked reports whether records held back before a restart might now be ready to apply. The status does not store the records, so
+// they must be fetched again.
 func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if DryRunMode(sync) != "" {
 		return false
@@ -201,7 +203,7 @@ func hashSource(spec fleetmanagementv1alpha1.ExternalAttributeSyncSpec) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// DryRuns are the valid values of the dry-run annotation.
+// DryRuns lists the valid values of the dry-run annotation.
 var DryRuns = []string{"true", "false", fleetmanagementv1alpha1.DryRunRedacted}
 
 // DryRunMode returns "true" or DryRunRedacted if sync is in dry-run mode, and an empty string otherwise. An invalid annotation value is
@@ -226,8 +228,8 @@ func StalledCondition(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *meta
 	return stalled
 }
 
-// DescribeWrongToken returns the message to report when sync's approval token does not match the pending removal. It does not check the
-// token itself. If no token is set, it returns an empty string.
+// DescribeWrongToken returns the message to report when sync's approval token does not match the pending removal. It does not validate the
+// token. The message is empty if no token is set.
 func DescribeWrongToken(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	token := sync.Annotations[fleetmanagementv1alpha1.AnnotationApproveRemoval]
 	if token == "" {

@@ -16,7 +16,7 @@ import (
 // Store passes attributes from ExternalAttributeSyncs to the collector controller. The zero value is ready to use. A Store is safe for
 // concurrent use. Callers must not modify the attributes in a Store.
 type Store struct {
-	// MaxBytes caps the total memory that all ExternalAttributeSyncs can reserve for attributes. Zero means no limit.
+	// MaxBytes caps the total memory reserved for attributes across all ExternalAttributeSyncs. Zero means no limit.
 	MaxBytes int64
 
 	mu sync.RWMutex

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package inventory caches items listed from Fleet Management, such as pipelines. The cache also reflects this process's own writes. All
-// controllers share it, so Candor sends only one list request per interval.
+// controllers share the cache, so Candor sends only one list request per interval.
 package inventory
 
 import (
@@ -23,7 +23,7 @@ type Inventory[T any] struct {
 	// not indexed.
 	Name, Owner func(T) string
 	Clock       clock.PassiveClock
-	// MaxAge is the age at which Ensure refreshes the list.
+	// MaxAge is the age at which Ensure refreshes the cache.
 	MaxAge time.Duration
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
@@ -161,7 +161,7 @@ func (i *Inventory[T]) All(visit func(T) bool) {
 	}
 }
 
-// Put adds or replaces item in the cache. Call it after reading or writing the item in Fleet Management.
+// Put adds or replaces item in the cache. Call Put whenever an item is read from or written to Fleet Management.
 func (i *Inventory[T]) Put(item T) {
 	i.mu.Lock()
 	defer i.mu.Unlock()

@@ -19,7 +19,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
-// item is an item in Fleet Management. Its value doubles as its owner.
+// item is a fake Fleet Management resource. Its value doubles as its owner.
 type item struct{ id, name, value string }
 
 // remote simulates Fleet Management.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package lint describes problems in configurations and where they occur.
+// Package lint provides types and helpers for reporting problems in configurations.
 package lint
 
 import (
@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 )
 
-// Problem describes an error in a configuration and where to find it.
+// Problem describes a configuration error and its position.
 type Problem struct {
 	// Line and Column start at 1. Column is in bytes. Both are 0 if the position is unknown or the problem affects the whole text.
 	Line, Column int
@@ -37,7 +37,7 @@ func (p Problem) String() string {
 }
 
 const (
-	// MaxProblems is the maximum number of problems that are reported for a configuration.
+	// MaxProblems is the maximum number of problems to report per configuration.
 	MaxProblems = 10
 	maxExcerpt  = 120  // characters
 	maxLine     = 1000 // bytes read from a line for an excerpt

@@ -21,7 +21,7 @@ const CollectorID = "collector.ID"
 
 const collectorIDLowerCase = "collector.id"
 
-// Operator defines how a matcher compares the value of an attribute.
+// Operator is a matcher's comparison operator.
 type Operator string
 
 // Supported operators.
@@ -32,7 +32,7 @@ const (
 	OpNotRegexp Operator = "!~"
 )
 
-// Matcher matches values of an attribute. Use Parse to create one.
+// Matcher tests an attribute's value against a string or regular expression. Use Parse to create one.
 type Matcher struct {
 	name   string
 	op     Operator

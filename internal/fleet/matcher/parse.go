@@ -20,10 +20,10 @@ const maxInstructions = 3000
 
 var errTooLarge = errors.New("the regular expression is too large: avoid high repetition counts such as {1000}")
 
-// otherEscape matches text with an escape sequence other than \\, \" and \n.
+// otherEscape matches text that contains an escape sequence other than \\, \" and \n.
 var otherEscape = regexp.MustCompile(`^([^\\]|\\[\\"n])*\\[^\\"n]`)
 
-// Parse parses a matcher. Errors suggest a correction but do not name the field that contains the matcher.
+// Parse parses a matcher. Errors suggest a correction but do not identify the field that contains the matcher.
 func Parse(text string) (Matcher, error) {
 	text = strings.TrimSpace(text)
 	switch length := utf8.RuneCountInString(text); {

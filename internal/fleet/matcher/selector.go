@@ -51,8 +51,8 @@ func (s Selector) Matches(id string, attributes func(key string) string) bool {
 	return len(s.matchers) > 0
 }
 
-// Keys returns the sorted attribute names that the matchers require a collector to have. wildcard is true if a collector can be selected
-// without having any particular attribute. This is the case if s lists IDs or if its matchers require no attributes.
+// Keys returns the sorted names of the attributes required by the matchers. wildcard is true if a collector can be selected without having
+// any particular attribute. This is the case if s lists IDs or if its matchers require no attributes.
 func (s Selector) Keys() (keys []string, wildcard bool) {
 	for _, m := range s.matchers {
 		if m.name != CollectorID && !m.Matches("") {

@@ -20,8 +20,8 @@ import (
 const (
 	// maxNesting is the maximum depth of a document. Real configurations are far below this limit.
 	maxNesting = 100
-	// maxSeparators caps the parser's memory usage. Each value takes up to 350 bytes, and a realistic 1 MiB configuration has up to 90,000
-	// separators.
+	// maxSeparators caps the number of YAML separators to bound the parser's memory usage. Each parsed value takes up to 350 bytes, and a
+	// realistic 1 MiB configuration has up to 90,000 separators.
 	maxSeparators = 100_000
 	// maxKeys caps the number of keys in a mapping because the parser's check for duplicates takes quadratic time.
 	maxKeys = 2000
@@ -55,7 +55,7 @@ func failure(line, column int, format string, args ...any) *lint.Problem {
 }
 
 var (
-	// alloyBlock matches the start of an Alloy block. No line of a YAML mapping matches it.
+	// alloyBlock matches the start of an Alloy block. It never matches a line of a YAML mapping.
 	alloyBlock = regexp.MustCompile(`(?m)^[A-Za-z_]\w*(\.[A-Za-z_]\w*)*([ \t]+"\w*")?[ \t]*\{`)
 	// yamlLine matches the prefix of a parser error and captures the line number, if any.
 	yamlLine = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
@@ -139,7 +139,7 @@ func checkKeys(n *yaml.Node) *lint.Problem {
 	return nil
 }
 
-// findTooDeep returns the first node whose depth exceeds levels, or nil if there is none. n has depth 1.
+// findTooDeep returns the first node whose depth exceeds levels, or nil if there is none. The root, n, is at depth 1.
 func findTooDeep(n *yaml.Node, levels int) *yaml.Node {
 	if levels == 0 {
 		return n

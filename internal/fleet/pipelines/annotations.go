@@ -14,13 +14,14 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// ImportModes are the valid values of AnnotationImportMode. Switches are the valid values of boolean annotations such as AnnotationDryRun.
+// ImportModes lists the valid values of AnnotationImportMode. Switches lists the valid values of boolean annotations such as
+// AnnotationDryRun.
 var (
 	ImportModes = []string{fleetmanagementv1alpha1.ImportModeReadOnly, fleetmanagementv1alpha1.ImportModeAdopt}
 	Switches    = []string{"true", "false"}
 )
 
-// maxValue is the maximum number of characters that a message quotes from an annotation value.
+// maxValue is the maximum number of characters of an annotation value to include in a message.
 const maxValue = 100
 
 // CheckAnnotation checks that the annotation named key is either absent from o or set to one of the given values.
@@ -33,7 +34,7 @@ func CheckAnnotation(o metav1.Object, key string, values ...string) error {
 		key, lint.Shorten(value, maxValue), strings.Join(values, " or "))
 }
 
-// CheckHolds validates the import-mode and dry-run annotations, both of which can stop Candor from writing to Fleet Management.
+// CheckHolds validates the import-mode and dry-run annotations, either of which can stop Candor from writing to Fleet Management.
 func CheckHolds(p *fleetmanagementv1alpha1.Pipeline) error {
 	if err := CheckAnnotation(p, fleetmanagementv1alpha1.AnnotationImportMode, ImportModes...); err != nil {
 		return err

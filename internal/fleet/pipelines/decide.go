@@ -57,8 +57,8 @@ type Input struct {
 	RetiredClusters []string
 	// DriftPolicy is the default for spec.driftPolicy.
 	DriftPolicy fleetmanagementv1alpha1.DriftPolicy
-	// DeletedBy names the PipelineDiscovery that will delete the Pipeline if the live pipeline disappears. It is empty if there is no such
-	// discovery.
+	// DeletedBy is the name of the PipelineDiscovery that will delete the Pipeline if the live pipeline disappears. It is empty if there is
+	// no such discovery.
 	DeletedBy string
 	// CheckInterval is the interval at which all pipelines are listed.
 	CheckInterval time.Duration
@@ -82,7 +82,7 @@ type Decision struct {
 	// Duplicates are the IDs of surplus pipelines that Candor created for this Pipeline, such as those left over from an interrupted
 	// rename. The caller must delete them.
 	Duplicates []string
-	// Drifted lists the fields that another client changed. Drift is the next value of status.drift.
+	// Drifted lists the fields that another client changed. Drift is the new value of status.drift.
 	Drifted []string
 	Drift   *fleetmanagementv1alpha1.PipelineDrift
 	// RetryAfter is the time until the next attempt, or zero if no attempt is scheduled.
@@ -130,8 +130,8 @@ func Decide(in Input) Decision {
 // identifies pipelines by their ownership metadata. Pipelines created by rknightion/fleet-management-operator (see ADR 0025) lack this
 // metadata, so they are identified by status.id instead.
 //
-// AnnotationPipelineID can select a pipeline that the Pipeline does not manage yet. If the Pipeline already manages another pipeline, the
-// selected pipeline's name must match spec.name.
+// AnnotationPipelineID can select a live pipeline to adopt. If in.Pipeline already manages a different pipeline, the selected pipeline's
+// name must match in.Name.
 func Managed(in Input) []fleetclient.Pipeline {
 	managed := in.Live.OwnedBy(in.owner().String())
 	id, imported := in.Pipeline.Status.ID, in.Pipeline.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID]
@@ -227,7 +227,8 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	return d
 }
 
-// correctDrift plans a write that restores the desired pipeline. If another client keeps undoing the corrections, it pauses them instead.
+// correctDrift plans a write that restores the desired pipeline. If another client keeps undoing the corrections, correctDrift pauses them
+// instead.
 func (in Input) correctDrift(d Decision, want fleetclient.Pipeline) Decision {
 	undoneTime := max(minUndoneTime, undoneChecks*in.CheckInterval)
 	now, undone := metav1.NewTime(in.Now.Truncate(time.Second)), int32(0)
@@ -270,7 +271,7 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 	return d
 }
 
-// Owns reports whether live's ownership metadata names in.Pipeline as the owner.
+// Owns reports whether live's ownership metadata identifies in.Pipeline as the owner.
 func (in Input) Owns(live fleetclient.Pipeline) bool {
 	owner, _ := OwnerOf(live)
 	return owner == in.owner()

@@ -213,7 +213,7 @@ func TestOnlyCreatedPipelinesAreDuplicates(t *testing.T) {
 	adopted := func(p *fleetclient.Pipeline) { *p = withOwner(*p, self, true) }
 	for name, test := range map[string]struct {
 		live fleet
-		// keeps is the ID of the pipeline that the Pipeline manages afterwards.
+		// keeps is the ID of the pipeline that should end up being managed.
 		keeps      string
 		duplicates []string
 	}{

@@ -63,7 +63,8 @@ func Hash(p fleetclient.Pipeline) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Diff returns the names of the fields that differ between want and live. It ignores metadata and compares the source only if want has one.
+// Diff returns the names of the fields that differ between want and live. It ignores metadata and compares the source only if it is set in
+// want.
 func Diff(want, live fleetclient.Pipeline) []string {
 	var fields []string
 	compare := func(field string, differs bool) {
@@ -80,8 +81,8 @@ func Diff(want, live fleetclient.Pipeline) []string {
 	return fields
 }
 
-// formatted normalizes p.Contents so that reformatting by Fleet Management does not count as a change. If the contents cannot be parsed, it
-// only trims the surrounding whitespace.
+// formatted normalizes p.Contents so that reformatting by Fleet Management does not count as a change. If the contents cannot be parsed,
+// formatted only trims the surrounding whitespace.
 func formatted(p fleetclient.Pipeline) string {
 	format := alloy.Format
 	if p.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {

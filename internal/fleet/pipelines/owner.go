@@ -15,8 +15,8 @@ const (
 	keyCluster   = "k8s.cluster"
 	keyNamespace = "k8s.namespace"
 	keyName      = "k8s.name"
-	// keyAdopted marks a pipeline that existed before the Pipeline that manages it. The Pipeline's status.adopted field records the same
-	// information, but backups usually do not include the status.
+	// keyAdopted marks a pipeline that predates its owning Pipeline. The Pipeline's status.adopted field records the same information, but
+	// backups usually do not include the status.
 	keyAdopted = "k8s.adopted"
 
 	managedBy = "candor"
@@ -41,7 +41,7 @@ func OwnerOf(live fleetclient.Pipeline) (Owner, bool) {
 	return owner, owner.Cluster != ""
 }
 
-// IsAdopted reports whether live's metadata marks it as adopted, meaning that it predates the Pipeline that manages it.
+// IsAdopted reports whether live is marked as adopted in its metadata. An adopted pipeline predates its owning Pipeline.
 func IsAdopted(live fleetclient.Pipeline) bool { return live.Metadata[keyAdopted] == adopted }
 
 // withOwner returns a copy of p with ownership metadata added. Other metadata is kept.

@@ -24,8 +24,8 @@ const (
 	// failureDelay is how long to ignore failures after a pipeline changes. Early failures may still refer to the previous configuration
 	// because a collector reports a result only when it next polls. By default, Alloy polls once a minute.
 	failureDelay = 2 * time.Minute
-	// toleratedShare gives Condition and Differ a tolerance of one collector in 100. In a large fleet, a few collectors are restarting at
-	// any given time.
+	// toleratedShare sets the tolerance for Condition and Differ to 1 in 100 collectors. In a large fleet, a few collectors are restarting
+	// at any given time.
 	toleratedShare = 100
 	maxErrors      = 3
 )
@@ -80,8 +80,8 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 	return counts
 }
 
-// receives reports whether Fleet Management sends c a pipeline with the given language and matchers. Inactive collectors are excluded
-// because they no longer poll for configuration.
+// receives reports whether Fleet Management would deliver a pipeline with the given language and matchers to c. Inactive collectors are
+// excluded because they no longer poll for configuration.
 func receives(c *fleetclient.Collector, language fleetmanagementv1alpha1.ConfigType, matchers []matcher.Matcher) bool {
 	isOTel := c.Type == fleetclient.CollectorOTel
 	if !c.MarkedInactiveAt.IsZero() || c.Enabled != nil && !*c.Enabled || isOTel != (language == fleetmanagementv1alpha1.ConfigTypeOTel) {
@@ -144,8 +144,8 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	return condition
 }
 
-// Differ reports whether before and after differ enough to justify a status update. They do if a count has changed by more than 1% of the
-// matched collectors, or if there is a new error message.
+// Differ reports whether before and after differ enough to justify a status update. It returns true if a count has changed by more than 1%
+// of the matched collectors, or if there is a new error message.
 func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	if before == nil || after == nil {
 		return before != after

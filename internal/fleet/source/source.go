@@ -11,7 +11,7 @@ import (
 	"strconv"
 )
 
-// MaxRecords is the maximum number of records in one fetch. Exceeding it is an error, because silently truncating the list would remove
+// MaxRecords is the maximum number of records per fetch. Exceeding the limit is an error, because silently truncating the list would remove
 // attributes from collectors.
 const MaxRecords = 50_000
 
@@ -33,8 +33,8 @@ type Result struct {
 // Source fetches records from an external system. All errors are of type *fault.Fault and contain no credentials, query parameters or
 // record values.
 type Source interface {
-	// Fetch passes each record to take, which may retain it. known is the Version of a previous Result, or an empty string to fetch
-	// unconditionally. If Fetch returns an error, the caller must discard all records that take has received.
+	// Fetch calls take for each record. The callback may retain the record. known is the Version of a previous Result, or an empty string
+	// to fetch unconditionally. If Fetch returns an error, the caller must discard all records already passed to take.
 	Fetch(ctx context.Context, known string, take func(Record)) (Result, error)
 	// Close closes the source's connections.
 	Close() error

@@ -51,8 +51,8 @@ func (p pattern) allows(value string) bool {
 	return p.expression == nil || p.expression.MatchString(value)
 }
 
-// Compile converts p to a Policy. If p is invalid, the error lists every invalid field, and the returned Policy denies everything. An
-// invalid namespaceSelector makes the Policy apply in all namespaces.
+// Compile converts p to a Policy. If p is invalid, the error lists every invalid field, and the returned Policy denies everything. If the
+// namespaceSelector is invalid, the Policy applies in all namespaces.
 func Compile(p *fleetmanagementv1alpha1.TenantPolicy) (Policy, error) {
 	r := reader{}
 	compiled := Policy{

@@ -78,7 +78,7 @@ var (
 	users      = []User{{Name: "jane"}, {Name: "joe"}}
 )
 
-// allRules returns the result of ForNamespace for every namespace and of ForUser for every combination of user and namespace.
+// allRules returns the rules for every namespace (ForNamespace) and for every combination of user and namespace (ForUser).
 func allRules(policies []Policy) []Rules {
 	var all []Rules
 	for _, namespace := range namespaces {

@@ -15,14 +15,14 @@ import (
 )
 
 const (
-	// maxListed is the maximum number of policies, matchers, keys or patterns in a message.
+	// maxListed is the maximum number of policies, matchers, keys or patterns to list in a message.
 	maxListed = 10
-	// maxLength is the maximum number of characters that a message quotes from a matcher, key or pattern.
+	// maxLength is the maximum number of characters of a matcher, key or pattern to include in a message.
 	maxLength = 100
 )
 
 // Rules are the TenantPolicies that apply to a user or a namespace. If any policies restrict a field, at least one of those policies must
-// allow its value. The zero value allows everything. Rules are safe for concurrent use.
+// allow the field's value. The zero value allows everything. Rules are safe for concurrent use.
 type Rules struct {
 	// policies are sorted by name.
 	policies []Policy
@@ -135,8 +135,8 @@ func (r Rules) CheckAttribute(key, value string) string {
 	return fmt.Sprintf("%s: the value must match %s", r.describePolicies(restrictsAttributes), joinShortened(texts, " or "))
 }
 
-// patterns returns the allowed value patterns for key. If key is forbidden, it returns the reason instead. If both results are empty, any
-// value is allowed.
+// patterns returns the allowed value patterns for key. If key is forbidden, patterns returns the denial reason instead. If both results are
+// empty, any value is allowed.
 func (r Rules) patterns(key string) (reason string, patterns []pattern) {
 	if err := r.InvalidPolicies(); err != nil {
 		return err.Error(), nil
@@ -204,7 +204,8 @@ func restrictsAttributes(p Policy) bool { return p.attributes != nil }
 
 func restrictsCollectors(p Policy) bool { return len(p.collectors) > 0 }
 
-// describePolicies names the policies that match filter, for example "TenantPolicies a, b". A nil filter matches all policies.
+// describePolicies formats the names of the policies that match filter, for example "TenantPolicies a, b". A nil filter matches all
+// policies.
 func (r Rules) describePolicies(filter func(Policy) bool) string {
 	var names []string
 	for _, p := range r.policies {
@@ -227,7 +228,7 @@ func joinShortened(texts []string, separator string) string {
 	return joinFirst(shortened, separator)
 }
 
-// joinFirst sorts and deduplicates texts, then joins the first maxListed entries. If any are left over, it appends their count.
+// joinFirst sorts and deduplicates texts, then joins the first maxListed entries. It appends the number of omitted entries, if any.
 func joinFirst(texts []string, separator string) string {
 	texts = slices.Compact(slices.Sorted(slices.Values(texts)))
 	more := ""

@@ -48,7 +48,7 @@ func collectors(texts ...string) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.CollectorMatchers = texts }
 }
 
-// allows adds allowed attributes. The arguments are alternating keys and patterns.
+// allows returns a change that appends to spec.allowedAttributes. The arguments are alternating keys and patterns.
 func allows(all ...string) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) {
 		for i := 0; i < len(all); i += 2 {

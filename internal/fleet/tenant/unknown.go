@@ -11,7 +11,7 @@ import (
 )
 
 // CheckUnknownPipeline checks whether a Pipeline may mirror or adopt an existing pipeline. That pipeline's matchers are unknown at
-// admission time, so the check passes only if no policies apply or Candor will check the matchers later.
+// admission time, so the check passes only if no policies apply or if it can be deferred to reconciliation.
 func (r Rules) CheckUnknownPipeline() error {
 	if !r.HasPolicies() {
 		return nil
@@ -23,7 +23,7 @@ func (r Rules) CheckUnknownPipeline() error {
 }
 
 // CheckUnknownCollectors checks whether a resource may set attributes through a selector. The selected collectors are unknown at admission
-// time, so the check passes only if all collectors are allowed or Candor will check them later.
+// time, so the check passes only if all collectors are allowed or if it can be deferred to reconciliation.
 func (r Rules) CheckUnknownCollectors() error {
 	if err := r.InvalidPolicies(); err != nil {
 		return err
@@ -35,7 +35,7 @@ func (r Rules) CheckUnknownCollectors() error {
 }
 
 // CheckUnknownCollector is like CheckCollector, but for use at admission time, when only the ID is known. If the outcome depends on the
-// collector's attributes, the check passes only if Candor will check them later.
+// collector's attributes, the check passes only if it can be deferred to reconciliation.
 func (r Rules) CheckUnknownCollector(id string) string {
 	if reason := r.CheckCollectorID(id); reason != "" {
 		return reason
@@ -48,7 +48,7 @@ func (r Rules) CheckUnknownCollector(id string) string {
 }
 
 // CheckUnknownValue is like CheckAttribute, but for a value that is unknown at admission time. If the outcome depends on the value, the
-// check passes only if Candor will check the value later.
+// check passes only if it can be deferred to reconciliation.
 func (r Rules) CheckUnknownValue(key string) string {
 	if reason := r.CheckKey(key); reason != "" {
 		return reason
@@ -66,8 +66,8 @@ func (r Rules) checkLater(what string, filter func(Policy) bool) error {
 	if slices.ContainsFunc(r.policies, func(p Policy) bool { return p.selector != nil && (filter == nil || filter(p)) }) {
 		return nil
 	}
-	return fmt.Errorf("%s: cannot check %s at admission time, and the check cannot be deferred unless the policy has a namespaceSelector; "+
-		"ask an administrator to add one that matches this namespace", r.describePolicies(filter), what)
+	return fmt.Errorf("%s: cannot check %s at admission time; to let Candor run the check later, "+
+		"ask an administrator to give the policy a namespaceSelector that matches this namespace", r.describePolicies(filter), what)
 }
 
 func textOf(err error) string {

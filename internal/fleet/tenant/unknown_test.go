@@ -14,7 +14,7 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 	byID, bySite := collectors("collector.ID=~edge-.*"), collectors("site=berlin")
 	for name, test := range map[string]struct {
 		policies []change
-		// other, if set, adds a second policy with a namespaceSelector and customizes it.
+		// other, if set, configures an additional policy that has a namespaceSelector.
 		other change
 		// pipeline, collectors, collector and value are true if the corresponding check, such as CheckUnknownPipeline, should succeed.
 		pipeline, collectors, collector, value bool

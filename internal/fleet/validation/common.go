@@ -24,7 +24,7 @@ const (
 
 func checkSelector(path *field.Path, before, now fleetmanagementv1alpha1.PolicySelector, f *findings) {
 	if len(now.Matchers) == 0 && len(now.CollectorIDs) == 0 {
-		f.require(path, "set matchers or collectorIDs; an empty selector selects no collectors")
+		f.require(path, "set matchers or collectorIDs; an empty selector matches no collectors")
 	}
 	checkMatchers(path.Child("matchers"), before.Matchers, now.Matchers, f)
 	checkCollectorIDs(path.Child("collectorIDs"), before.CollectorIDs, now.CollectorIDs, f)

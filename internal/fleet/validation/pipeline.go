@@ -22,7 +22,8 @@ type pipeline = *fleetmanagementv1alpha1.Pipeline
 
 const maxName = 253
 
-// pipelineRules returns the rules for Pipelines. A mirror's name, contents and matchers come from Fleet Management, so the rules skip them.
+// pipelineRules returns the rules for Pipelines. A mirror's name, contents and matchers come from Fleet Management, so those fields are not
+// validated.
 func pipelineRules(o Options) []rule[pipeline] {
 	return []rule[pipeline]{
 		{
@@ -137,7 +138,7 @@ func checkSource(p pipeline, f *findings) {
 		f.reject(annotation(mode), fleetmanagementv1alpha1.ImportModeAdopt,
 			"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source")
 	case hasNamespace && (source.Type == fleetmanagementv1alpha1.SourceGit || source.Type == fleetmanagementv1alpha1.SourceTerraform):
-		f.warn(path, fmt.Sprintf("a tool that synchronizes this source namespace from %[1]s will delete this pipeline unless it is also defined in %[1]s",
+		f.warn(path, fmt.Sprintf("this pipeline will be deleted the next time its source namespace is synced from %[1]s, unless it is also defined in %[1]s",
 			source.Type))
 	}
 }

@@ -16,13 +16,13 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/attributes"
 )
 
-// Options are the settings that validation depends on.
+// Options configures validation.
 type Options struct {
 	// MaxPipelineBytes is the maximum size of a Pipeline's contents. Zero means that only the CRD's limit applies.
 	MaxPipelineBytes int
 	// AttributeValueMax is the maximum number of characters in an attribute value. Defaults to Grafana's documented limit of 150.
 	AttributeValueMax int
-	// NameScope is the default name scope. It applies to Pipelines without the name-scope annotation. If empty, their names are not scoped.
+	// NameScope is the default scope for Pipelines without the name-scope annotation. If empty, names are not scoped by default.
 	NameScope string
 	// CheckURL returns an error if a source URL is forbidden. If CheckURL is nil, all URLs are allowed.
 	CheckURL func(*url.URL) error
@@ -32,7 +32,7 @@ func (o Options) attributeLimits() attributes.Limits {
 	return attributes.DefaultLimits().WithValue(o.AttributeValueMax)
 }
 
-// findings are the warnings and errors that the rules report.
+// findings accumulates the warnings and errors reported by rules.
 type findings struct {
 	warnings []string
 	errs     field.ErrorList

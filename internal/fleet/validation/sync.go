@@ -157,7 +157,7 @@ func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *findings) {
 	}
 }
 
-// checkURL validates source.http.url. A URL can contain credentials, so errors never include it.
+// checkURL validates source.http.url. Errors never include the URL because it can contain credentials.
 func checkURL(text string, credentials bool, guard func(*url.URL) error, f *findings) {
 	path := sourcePath.Child("http", "url")
 	if strings.TrimSpace(text) == "" {
@@ -272,7 +272,7 @@ func mappingRules(o Options) []rule[externalSync] {
 
 const maxRequiredKeys = 100
 
-// checkAttributeFields enforces the limits on the number of mappings and validates those that are new or changed.
+// checkAttributeFields checks the number of mappings and validates those that are new or changed.
 func checkAttributeFields(path *field.Path, before, now map[string]string, o Options, f *findings) {
 	limits := o.attributeLimits()
 	if len(now) == 0 {

@@ -70,8 +70,8 @@ func specOf(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
 	return old.Spec
 }
 
-// checkReadable caps the list at limit items and reports the errors that tenant.Validate finds under path. Errors in preexisting items are
-// ignored.
+// checkReadable rejects a list with more than limit items. Otherwise, it reports the errors that tenant.Validate finds under path. Errors
+// in preexisting items are ignored.
 func checkReadable[T comparable](path *field.Path, before, items []T, limit int, p tenantPolicy, f *findings) {
 	if len(items) > limit {
 		f.errs = append(f.errs, field.TooMany(path, len(items), limit))
@@ -92,7 +92,7 @@ func checkReadable[T comparable](path *field.Path, before, items []T, limit int,
 	}
 }
 
-// broadGroups are built-in groups that cover more than tenants: their members include administrators or controllers.
+// broadGroups are built-in groups whose members include administrators or controllers, not just tenants.
 var broadGroups = []string{"system:authenticated", "system:masters", "system:serviceaccounts"}
 
 func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *findings) {

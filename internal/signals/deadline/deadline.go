@@ -19,7 +19,7 @@ import (
 // Period is the time within which a Finding should be resolved. The zero value means that there is no deadline.
 type Period struct{ Start, Due time.Time }
 
-// DueSoon returns the time when a fifth of the period is left.
+// DueSoon returns the time at which 80% of the period has elapsed.
 func (p Period) DueSoon() time.Time { return p.Due.Add(-p.Due.Sub(p.Start) / 5) }
 
 // StartTime returns the time from which a Finding's severity-based deadline is calculated. Known exploits have their own start times (see
@@ -89,7 +89,7 @@ func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding
 			continue
 		}
 		for _, exploited := range f.Spec.Evidence.Exploited {
-			// The period starts when the vulnerability was added to the KEV catalog or at exploitStart, whichever is later.
+			// The period starts at exploitStart or on the date the vulnerability was added to the KEV catalog, whichever is later.
 			added, err := time.Parse(time.DateOnly, exploited.DateAdded)
 			if err != nil || added.Before(exploitStart) {
 				added = exploitStart

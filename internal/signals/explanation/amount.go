@@ -12,7 +12,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// maxMillionths is the largest amount of money that an Amount can represent, in millionths.
+// maxMillionths is the largest value that an Amount can represent, in millionths of a currency unit.
 const maxMillionths = 999_999_999_999_999
 
 // parseAmount converts an Amount to millionths of a currency unit. It returns zero if the Amount is empty or invalid.
@@ -35,7 +35,7 @@ func formatAmount(millionths int64) candorv1alpha1.Amount {
 	return candorv1alpha1.Amount(strings.TrimSuffix(strings.TrimRight(text, "0"), "."))
 }
 
-// price returns the cost of the given tokens in millionths of a currency unit, rounded up. It returns zero if prices is nil.
+// price returns the cost of the given token usage in millionths of a currency unit, rounded up. It returns zero if prices is nil.
 func price(inputTokens, outputTokens int64, prices *candorv1alpha1.Prices) int64 {
 	if prices == nil {
 		return 0

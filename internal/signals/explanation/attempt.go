@@ -22,7 +22,7 @@ import (
 const (
 	// maxAttempts is the maximum number of attempts, not counting those made while the LLM provider is unavailable.
 	maxAttempts = 2
-	// maxRecorded is the maximum number of attempts that an Explanation can record.
+	// maxRecorded is the maximum number of attempts recorded in an Explanation.
 	maxRecorded = 32
 	// unusedRetention is how long an unused Explanation is kept if no request was sent for it.
 	unusedRetention = 10 * time.Minute

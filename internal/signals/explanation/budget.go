@@ -17,13 +17,13 @@ import (
 	"github.com/candor-dev/candor/internal/signals/llm"
 )
 
-// unlimited is the limit for Cost.Money in budgets without maxCost.
+// unlimited is the value of Limit.Money for budgets that do not set maxCost.
 const unlimited = math.MaxInt64
 
 // MaxWindow is the longest possible budget window. Attempts are retained for this long.
 const MaxWindow = 31 * 24 * time.Hour
 
-// Cost is either the cost of requests or the limit of a budget.
+// Cost measures LLM usage in calls, tokens and money. It is also used for budget limits.
 type Cost struct {
 	Calls, Tokens int64
 	// Money is measured in millionths of a currency unit. If the model has no prices, every request costs zero.
@@ -176,8 +176,8 @@ func (b Budget) override(limits *candorv1alpha1.Budget) Budget {
 	return b
 }
 
-// addUsage charges budget for the namespace's attempts within the window and returns the result. If namespace is empty, all namespaces are
-// included. Attempts dated in the future also count, so correcting a fast clock does not allow extra spending.
+// addUsage returns a copy of budget that includes the cost of the namespace's attempts in the current window. If namespace is empty, all
+// namespaces are included. Attempts dated in the future also count, so setting the clock back does not free up budget.
 func (b *Budgets) addUsage(budget Budget, namespace string) Budget {
 	start := b.now.Add(-budget.Window)
 	for _, attempt := range b.attempts {

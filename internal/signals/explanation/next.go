@@ -15,8 +15,8 @@ import (
 // Request is a request to send to an LLM.
 type Request struct {
 	Explanation *candorv1alpha1.Explanation
-	// Finding determines which namespace is charged for the request. Of the Findings waiting for the response, it is the most severe one
-	// whose namespace has enough budget.
+	// Finding determines which namespace is charged for the request. It is the most severe waiting Finding whose namespace has enough
+	// budget.
 	Finding *candorv1alpha1.Finding
 	MaxCost Cost
 }

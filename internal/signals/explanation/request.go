@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package explanation decides which requests to send to an LLM, in which order, and which budget to charge.
+// Package explanation decides which LLM request to send next and which budget to charge.
 package explanation
 
 import (
@@ -22,8 +22,8 @@ import (
 )
 
 // New returns the Explanation for an LLM request about f. The Explanation's name is derived from a hash of the request and f's retry
-// annotation, so identical requests are stored only once. If the Explanation is private to a namespace or a Finding, the hash also covers
-// that namespace or that Finding's UID.
+// annotation, so identical requests are stored only once. If the Explanation is scoped to a single namespace or Finding, the hash also
+// includes the namespace or the Finding's UID.
 func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model, request []byte) *candorv1alpha1.Explanation {
 	e := &candorv1alpha1.Explanation{Spec: candorv1alpha1.ExplanationSpec{
 		Subject: llm.Subject(f.Spec), Provider: string(model.Provider), Model: model.Name, PromptVersion: llm.PromptVersion, Request: string(request),
@@ -35,7 +35,7 @@ func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *cando
 	if sharing == candorv1alpha1.SharingNone {
 		uid = string(f.UID)
 	}
-	// The prefix is necessary because YAML parses some hashes as numbers.
+	// Without the prefix, some hashes would be parsed as numbers in YAML.
 	e.ObjectMeta = metav1.ObjectMeta{Name: "e" + hash(e.Spec.Request, e.Spec.Namespace, uid, retry)[:20]}
 	return e
 }
@@ -64,8 +64,8 @@ func IsOpenAndUnsuppressed(f *candorv1alpha1.Finding) bool {
 	return isObserved && verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 }
 
-// IsRequested reports whether f still needs the Explanation named in its status and the policies allow the request. If f's content or the
-// model has changed, it returns false because f needs a new Explanation.
+// IsRequested reports whether f still needs the Explanation named in its status and the policies allow the request. It returns false if f's
+// content or the model has changed, because f then needs a new Explanation.
 func IsRequested(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, model *candorv1alpha1.Model) bool {
 	mode, sharing := policy.ExplanationSettings(policies, f.Spec.Source.Provider)
 	return mode == candorv1alpha1.ExplanationModeActive && IsOpenAndUnsuppressed(f) &&

@@ -32,8 +32,10 @@ func Pipelines() signals.Class {
 	}
 }
 
-// keepErrors compacts pipeline into a header followed by one entry per error. If the status is unusable, the header holds the reason. The
-// collector count is omitted so that the Finding is not updated whenever the count changes.
+// keepErrors encodes the collector errors in a Pipeline's status as a header followed by one entry per error.
+//
+// If the status is unusable, the header holds the reason. The collector count is omitted so that the Finding is not updated whenever the
+// count changes.
 func keepErrors(pipeline *unstructured.Unstructured) string {
 	errors, _, err := unstructured.NestedSlice(pipeline.Object, "status", "collectors", "errors")
 	if err != nil {
@@ -56,8 +58,8 @@ func keepErrors(pipeline *unstructured.Unstructured) string {
 // pending is the reason given when a Pipeline has no errors but it is too early to resolve its Finding.
 const pending = "the collectors have not yet reported whether they are running the pipeline"
 
-// isPending reports whether collectors could still reject a Pipeline. Errors are not resolved until the collectors are running the changed
-// configuration.
+// isPending reports whether collectors could still reject a Pipeline. Errors are considered resolved only after the collectors have applied
+// the updated configuration.
 func isPending(pipeline *unstructured.Unstructured) bool {
 	conditions, _, _ := unstructured.NestedSlice(pipeline.Object, "status", "conditions")
 	return slices.ContainsFunc(conditions, func(item any) bool {

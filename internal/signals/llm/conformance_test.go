@@ -31,7 +31,7 @@ var (
 	model    = &candorv1alpha1.Model{Name: "some-model-5", MaxOutputTokens: 1024}
 )
 
-// backends holds the functions that connect each Backend to the fake LLM.
+// backends holds a constructor for each Backend. Each constructor points its Backend at the fake LLM server.
 var backends = map[string]func(*llmserver.Server, llm.Options) llm.Backend{
 	"anthropic": func(s *llmserver.Server, o llm.Options) llm.Backend {
 		o.BaseURL = s.AnthropicURL()
@@ -47,7 +47,7 @@ func options(client *http.Client) llm.Options {
 	return llm.Options{Key: func() string { return key }, HTTP: client}
 }
 
-// deadline is a context whose deadline the test controls.
+// deadline is a context whose deadline is controlled by the test.
 type deadline struct {
 	context.Context
 	once   sync.Once

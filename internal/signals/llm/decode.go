@@ -29,8 +29,8 @@ const (
 	maxHypothesesBytes = 3 << 10
 )
 
-// searchEffort bounds the work that findObjects does. The search stops once the combined length of the candidates reaches searchEffort
-// times the length of the response.
+// searchEffort bounds the work done by findObjects. The search stops once the combined length of the candidates reaches searchEffort times
+// the length of the response.
 const searchEffort = 8
 
 // actions lists the actions that a model can recommend.
@@ -73,8 +73,8 @@ func findObjects(text string) iter.Seq[string] {
 	}
 }
 
-// matchBraces finds the brace that matches the opening brace in text and returns the offset just past it. If there is no match, it returns
-// len(text) and false.
+// matchBraces returns the offset just past the closing brace that matches text's opening brace. If there is no match, it returns len(text)
+// and false.
 func matchBraces(text string) (length int, isClosed bool) {
 	depth, isQuoted := 0, false
 	for i := 0; i < len(text); i++ {
@@ -177,7 +177,7 @@ func parsePercentage(raw json.RawMessage) int32 {
 	return int32(math.Round(min(max(value, 0), 100)))
 }
 
-// parseAction returns the action named by text, ignoring case. It returns ActionNone if the name is not recognized.
+// parseAction returns the action that matches text, ignoring case. It returns ActionNone if there is no match.
 func parseAction(text string) candorv1alpha1.Action {
 	for _, action := range actions {
 		if strings.EqualFold(strings.TrimSpace(text), string(action)) {

@@ -41,11 +41,11 @@ type Error struct {
 	Class Class
 	// RetryAfter is the delay that the LLM provider requested, capped at one hour. It is zero if no delay was requested.
 	RetryAfter time.Duration
-	// Billed is true if the request was billed, or may have been billed.
+	// Billed is true if the request was or may have been billed.
 	Billed bool
 	// Usage is the token usage of an unusable response. It is zero if the LLM provider did not report usage.
 	Usage Usage
-	// Err describes the error in one line. It contains no secrets and quotes at most 200 bytes from the LLM provider.
+	// Err describes the error in one line. It contains no secrets and includes at most 200 bytes of the LLM provider's response.
 	Err error
 }
 

@@ -20,7 +20,7 @@ var (
 		"insufficient_quota", "billing_not_active", "billing_hard_limit_reached", "billing_error", "contract_spend_limit_reached", "enforced_spend_limit_reached",
 		"linked_organization_spend_limit_reached", "linked_organization_billing_unavailable",
 	}
-	// quotaMessages are message prefixes that identify a quota error when the response has none of the quotaCodes.
+	// quotaMessages are message prefixes that identify a quota error when the response contains none of the quotaCodes.
 	quotaMessages = []string{"Your credit balance is too low", "You have reached your specified "}
 	// loading is the error type that llama.cpp returns while it is loading the model.
 	loading  = "unavailable_error"
@@ -31,8 +31,8 @@ var (
 	}
 )
 
-// errorResponse converts an HTTP error response to an *Error. Server errors are assumed to be billed unless the server was still loading
-// the model.
+// errorResponse converts an HTTP error response to an *Error. Server errors are treated as billed unless the server was still loading the
+// model.
 func (x *Exchange) errorResponse(response *http.Response, body []byte) *Error {
 	status, details := response.StatusCode, parseErrorDetails(body)
 	class := classify(status, details)

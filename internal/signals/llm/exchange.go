@@ -21,15 +21,15 @@ import (
 )
 
 const (
-	// maxErrorBody is the maximum number of bytes that are read from an error response.
+	// maxErrorBody is the maximum number of bytes to read from an error response.
 	maxErrorBody = 16 << 10
-	// maxQuoted is the maximum number of bytes that an error quotes from the LLM provider.
+	// maxQuoted is the maximum number of bytes of the LLM provider's response to include in an error.
 	maxQuoted = 200
 	// maxName is the maximum length of the model name in a response, in bytes.
 	maxName = 128
 	// maxTokens caps reported token counts so that sums cannot overflow.
 	maxTokens = 1 << 31
-	// minSecret is the length of the shortest API key that is redacted from errors. Shorter keys are assumed to be placeholders such as
+	// minSecret is the minimum length for an API key to be redacted from errors. Shorter keys are assumed to be placeholders such as
 	// "none".
 	minSecret = 8
 )
@@ -100,7 +100,7 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 // it may have been billed.
 func (x *Exchange) interrupted(ctx context.Context, err error) *Error {
 	if ctx.Err() != nil || isTimeoutError(err) {
-		return &Error{Class: Timeout, Billed: true, Err: x.wrap("the response did not arrive in time; check the LLM provider, or increase model.timeoutSeconds", err)}
+		return &Error{Class: Timeout, Billed: true, Err: x.wrap("timed out waiting for the response; check the LLM provider, or increase model.timeoutSeconds", err)}
 	}
 	return &Error{Class: Unavailable, Billed: true, Err: x.wrap("the connection was closed before the response was complete", err)}
 }
@@ -135,7 +135,7 @@ func (x *Exchange) quote(text string, limit int) string {
 	return printable(text, limit)
 }
 
-// wrap wraps cause with message. If cause is a *url.Error, the URL is stripped.
+// wrap wraps cause in an error prefixed with message. If cause is a *url.Error, the URL is stripped.
 func (x *Exchange) wrap(message string, cause error) error {
 	if withURL := (*url.Error)(nil); errors.As(cause, &withURL) {
 		cause = withURL.Err
@@ -143,7 +143,7 @@ func (x *Exchange) wrap(message string, cause error) error {
 	return &quotedError{text: fmt.Sprintf("%s: %s", message, x.quote(cause.Error(), maxQuoted)), cause: cause}
 }
 
-// quotedError is an error whose text does not contain the API key.
+// quotedError is an error with the API key redacted from its message.
 type quotedError struct {
 	text  string
 	cause error

@@ -36,7 +36,7 @@ type Options struct {
 	BaseURL string
 	// Key returns the API key. Backends call it for each request, because the key can change.
 	Key func() string
-	// HTTP sends the requests. It must limit the size of responses to MaxResponse.
+	// HTTP is the client used to send requests. It must limit the size of responses to MaxResponse.
 	HTTP *http.Client
 }
 
@@ -44,12 +44,12 @@ type Options struct {
 type Response struct {
 	// Text is the generated text, which Decode can parse.
 	Text string
-	// Model is the model name that the LLM provider reported.
+	// Model is the model name reported by the LLM provider.
 	Model string
 	Usage Usage
 }
 
-// Usage is the number of billed tokens that the LLM provider reported.
+// Usage is the number of billed tokens, as reported by the LLM provider.
 type Usage struct {
 	// InputTokens includes tokens that the provider read from its cache.
 	InputTokens int64

@@ -22,7 +22,7 @@ var pauseDelays = map[Class]struct{ first, longest time.Duration }{
 type Pause struct {
 	// Err is the latest error, or nil if requests are not paused.
 	Err *Error
-	// Until is the time when a single request may be sent to check whether the LLM provider has recovered.
+	// Until is the end of the pause. After that time, a single request may be sent to check whether the LLM provider has recovered.
 	Until    time.Time
 	failures int
 }

@@ -32,9 +32,9 @@ func printable(text string, limit int) string {
 const (
 	// maxTextBytes is the maximum number of bytes that plainText reads.
 	maxTextBytes = 4 << 10
-	// maxNestedLinks is the number of levels of nested Markdown links that plainText unwraps.
+	// maxNestedLinks is the maximum depth to which plainText unwraps nested Markdown links.
 	maxNestedLinks = 3
-	// removedLink replaces URLs and email addresses.
+	// removedLink is the placeholder for URLs and email addresses.
 	removedLink = "(link removed)"
 )
 
@@ -44,8 +44,8 @@ var (
 	address      = regexp.MustCompile(`(?i)[a-z][a-z0-9+.-]*://[^\s…()'"]*` +
 		`|(?:javascript|vbscript|mailto):[^\s…()'"]*|\bdata:[^\s…,]*,[^\s…()'"]*|\bwww\.[^\s…()'"]+` +
 		`|[a-z0-9._%+-]+@[a-z][a-z0-9-]*(?:\.[a-z0-9-]+)*\.[a-z]{2,}`)
-	// activeText matches text that could still be rendered as a link, tag, mention or HTML entity. Inserting a space after the first
-	// character neutralizes it.
+	// activeText matches text that could still be rendered as a link, tag, mention or HTML entity. A match is neutralized by inserting a
+	// space after its first character.
 	activeText = regexp.MustCompile(`(\])(\()|(:)(//)|(<)([A-Za-z/!?@#])|(&)(#?[A-Za-z0-9]+;)`)
 )
 

@@ -22,8 +22,8 @@ const (
 	alertInterval = 5 * time.Minute
 	// alertLifetime is the time after which Alertmanager resolves an alert that has not been resent.
 	alertLifetime = 30 * time.Minute
-	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated to allow for this, because
-	// an alert keeps firing until its end time.
+	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated by up to this amount,
+	// because an alert keeps firing until its end time.
 	maxClockSkew = time.Minute
 	// maxAlerts is the maximum number of alerts in a request.
 	maxAlerts = 200
@@ -54,7 +54,7 @@ func (t Target) alertMessages(findings []candorv1alpha1.Finding, now time.Time) 
 		if severity != "" {
 			alerts = append(alerts, firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now))
 		}
-		// The severity is a label, so a new severity also ends the previous alert.
+		// The severity is a label, so changing it creates a new alert. Resolve the previous one.
 		previous := severityOf(f.Status.PreviousState)
 		if previous != "" && previous != severity && remaining(changed, alertLifetime, now) > 0 {
 			alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))
@@ -121,7 +121,7 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 	return annotations
 }
 
-// labels adds the common labels to an alert's own labels and drops empty ones.
+// labels adds the common labels to an alert's own labels and drops labels with empty values.
 func (t Target) labels(name string, labels map[string]string) map[string]string {
 	labels["alertname"], labels["cluster"], labels["namespace"] = name, t.Cluster, t.Policy.Namespace
 	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })

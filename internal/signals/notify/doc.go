@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package notify determines the notifications for a sink and builds requests in the sink's format.
+// Package notify determines which notifications to send to a sink and builds requests in the sink's format.
 //
 // Each Finding stores the last state that each sink was notified about. Candor sends the difference between that state and the current
 // one, so a sink catches up even after a long outage. The main types and functions are:

@@ -53,7 +53,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	}
 }
 
-// describeSkipReason returns the reason why the sink is not notified about f. It assumes that the SignalPolicy selects f.
+// describeSkipReason explains why the sink is not notified about f. It assumes that the SignalPolicy selects f.
 func (t Target) describeSkipReason(f *candorv1alpha1.Finding) string {
 	switch {
 	case isSuppressed(f):

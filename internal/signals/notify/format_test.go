@@ -35,7 +35,7 @@ var formats = map[sinkserver.Format]candorv1alpha1.Sink{
 	sinkserver.Alertmanager: {Name: "hook", Type: candorv1alpha1.SinkAlertmanager},
 }
 
-// exampleMessages returns messages of all kinds for a sink.
+// exampleMessages returns example messages of every kind for a sink.
 func exampleMessages(sink candorv1alpha1.Sink, change ...func(*candorv1alpha1.Finding)) []Message {
 	recurred := func(f *candorv1alpha1.Finding) {
 		f.Status.VerificationOutcome, f.Status.TimesRecurred = candorv1alpha1.OutcomeRecurred, 1

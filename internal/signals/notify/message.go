@@ -92,7 +92,7 @@ type Event struct {
 	State         candorv1alpha1.NotifiedState `json:"-"`
 }
 
-// Resource is the resource that a Finding is about.
+// Resource identifies the resource that a Finding refers to.
 type Resource struct {
 	Kind      string `json:"kind"`
 	Name      string `json:"name"`
@@ -133,8 +133,8 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 	return e
 }
 
-// newMessage returns an empty message. Its idempotency key is derived from key, so key must uniquely identify the content that the caller
-// adds.
+// newMessage returns an empty message. The key arguments determine its idempotency key, so they must uniquely identify the content that the
+// caller adds.
 func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
 	return Message{
 		Kind: kind, Cluster: t.Cluster, Namespace: t.Policy.Namespace, Policy: t.Policy.Name, Sink: t.Sink, Time: now.UTC(),
@@ -210,7 +210,7 @@ type FindingState struct {
 	State candorv1alpha1.NotifiedState
 }
 
-// StatesAfterDelivery returns each Finding's notified state after m is delivered.
+// StatesAfterDelivery returns the notified state to store for each Finding once m has been delivered.
 func (m Message) StatesAfterDelivery() []FindingState {
 	var states []FindingState
 	for _, e := range m.Events {

@@ -14,7 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// SinksOf returns a SignalPolicy's sinks, including the one that spec.webhook defines.
+// SinksOf returns a SignalPolicy's sinks, including the sink defined by spec.webhook.
 func SinksOf(p *candorv1alpha1.SignalPolicy) []candorv1alpha1.Sink {
 	if !p.DeletionTimestamp.IsZero() {
 		return nil
@@ -39,7 +39,7 @@ func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkSt
 // StateKey returns the key for a sink in a Finding's status.notifiedStates.
 func StateKey(policy, sink string) string { return policy + "/" + sink }
 
-// StateKeys returns the StateKey of every sink that the given policies define.
+// StateKeys returns the StateKey of every sink in the given policies.
 func StateKeys(policies []candorv1alpha1.SignalPolicy) []string {
 	var keys []string
 	for i := range policies {

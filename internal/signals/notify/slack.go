@@ -19,7 +19,7 @@ const (
 	maxSlackHeader  = 150
 	maxSlackName    = 260
 	maxSlackSummary = 1200
-	// maxSlackWorkloads is the maximum number of workloads that a message lists for a vulnerability.
+	// maxSlackWorkloads is the maximum number of workloads to list per vulnerability.
 	maxSlackWorkloads = 5
 )
 

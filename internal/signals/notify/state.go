@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// Values that replace the severity in a state.
+// Values of state.status for resolved and suppressed Findings.
 const (
 	resolved   = "Resolved"
 	suppressed = "Suppressed"
@@ -36,7 +36,7 @@ type state struct {
 	suppressionEnd string
 	// exploited is the most recent date on which any of the Finding's vulnerabilities was added to the KEV catalog.
 	exploited string
-	// deadline is the due date. It is set only if the Finding is due soon or overdue. If the Finding is overdue, it ends with overdueMark.
+	// deadline is the due date, followed by overdueMark if the Finding is overdue. The field is empty until the Finding is due soon.
 	deadline string
 }
 

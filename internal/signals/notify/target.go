@@ -18,9 +18,9 @@ import (
 )
 
 const (
-	// quietPeriod is how long Findings must stay unchanged before the first scan of a namespace counts as finished.
+	// quietPeriod is how long Findings must stay unchanged before the first scan of a namespace is considered complete.
 	quietPeriod = 30 * time.Second
-	// maxSummaryDelay is the time after which the first summary is sent even if Findings are still changing.
+	// maxSummaryDelay is the maximum time to wait before sending the first summary, even if Findings are still changing.
 	maxSummaryDelay = 10 * time.Minute
 	// budgetInterval is the minimum time between notifications about an exhausted budget. Because the window is sliding, a budget can be
 	// exhausted many times a day.
@@ -109,7 +109,7 @@ func (t Target) summaryDelay(findings []candorv1alpha1.Finding, now time.Time) t
 
 // pendingEvents returns the events that the sink has not been notified about yet, most severe first.
 func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1alpha1.SinkStatus) []Event {
-	// Candor sends the summary after a quiet period, so changes since the start of that period may be missing from it.
+	// The summary is sent after a quiet period and may not include changes made since that period began.
 	summarized := status.SummaryTime.Add(-quietPeriod)
 	var events []Event
 	for i := range findings {

@@ -14,7 +14,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// newTarget returns a sink that received its summary an hour ago.
+// newTarget returns a Target for a sink that received its summary an hour ago.
 func newTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {
 	p := &candorv1alpha1.SignalPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "default", UID: "policy"},

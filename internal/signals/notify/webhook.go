@@ -49,7 +49,7 @@ func (m Message) webhookBody() any {
 	}
 }
 
-// cloudEvent is a CloudEvent 1.0 in the structured JSON format.
+// cloudEvent is a CloudEvents 1.0 event in the structured JSON format.
 type cloudEvent struct {
 	SpecVersion     string    `json:"specversion"`
 	ID              string    `json:"id"`

@@ -28,7 +28,7 @@ func with(key string, value any) map[string]any {
 	return result
 }
 
-// beDrop matches a *signals.Drop that has the given reason and mentions detail.
+// beDrop matches a *signals.Drop whose Reason equals reason and whose Detail contains detail.
 func beDrop(reason, detail string) types.GomegaMatcher {
 	return And(HaveField("Reason", reason), HaveField("Detail", ContainSubstring(detail)))
 }

@@ -35,14 +35,14 @@ type compactor struct {
 	drop *signals.Drop
 }
 
-// compact returns the data that subjects and translate need: a header, the entries, and the objects.
+// compact reduces a report to the data needed by subjects and translate: a header, the entries, and the objects.
 func (r reader) compact(full *unstructured.Unstructured) string {
 	c := compactor{
 		namespace: full.GetNamespace(), scope: full.Object["scope"], offsets: map[signals.Entry]string{}, objects: map[object][]string{},
 	}
 	unusable := ""
 	if err := c.read(full.Object); err != nil {
-		// Discard all results, because an incomplete list would hide problems. The report's scope remains a subject.
+		// Discard all results, because an incomplete list would hide problems. Keep the report's scope as a subject.
 		unusable, c.drop, c.objects = "unusable", &signals.Drop{Reason: signals.DropMalformed, Detail: err.Error()}, map[object][]string{}
 		c.entries.Reset()
 		c.add(nil, "")
@@ -111,7 +111,7 @@ func (c *compactor) offset(e signals.Entry) string {
 }
 
 // add records offset for each object in references. An empty offset registers the objects without an entry. If references is empty, add
-// falls back to the report's scope. It returns false if the scope is also missing.
+// falls back to the report's scope. It returns false if there is no scope to fall back to.
 func (c *compactor) add(references []any, offset string) bool {
 	if len(references) == 0 {
 		if c.scope == nil {

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// ownSource is the source of the Reports that Candor writes.
+	// ownSource identifies Candor as the source in the Reports that it publishes.
 	ownSource = "candor"
 	// maxResults is the maximum number of results in a Report. It keeps the Report below 1 MiB.
 	maxResults = 500
@@ -119,7 +119,7 @@ func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 	}
 	return map[string]any{
 		"source": ownSource, "policy": source.Provider, "rule": f.Name, "severity": strings.ToLower(string(f.Status.Severity)), "result": outcome,
-		// Policy Reporter has a dashboard for each category. Without a category, the dashboard is titled "Other".
+		// Policy Reporter has a dashboard for each category. Results without a category appear under "Other".
 		"category":   "Findings",
 		"message":    signals.TruncateJSON(f.Spec.Summary, publishedMessageBytes),
 		"timestamp":  map[string]any{"seconds": f.Status.LastChangeTime.Unix(), "nanos": int64(0)},

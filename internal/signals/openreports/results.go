@@ -24,7 +24,7 @@ type result struct {
 	objects []any
 }
 
-// readResult parses an item in the results field. If the item has no source, it inherits the report's.
+// readResult parses an item in the results field. If the item has no source, the report's source is used.
 func readResult(item any, source string) (result, error) {
 	object, ok := item.(map[string]any)
 	if !ok {
@@ -53,7 +53,7 @@ func readResult(item any, source string) (result, error) {
 	return r, nil
 }
 
-// ranks maps severities to ranks. Any other severity ranks as Unknown.
+// ranks maps severities to ranks. Unlisted severities are treated as Unknown.
 var ranks = map[string]signals.Rank{
 	"critical": signals.Critical, "high": signals.High, "medium": signals.Medium, "low": signals.Low, "info": signals.Low,
 }

@@ -15,10 +15,10 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// objectMark starts an object line. Entry lines start with a digit.
+// objectMark marks the start of an object line. Entry lines start with a digit.
 const objectMark = "\n@\t"
 
-// reader reads the reports of one kind.
+// reader reads reports of a single kind.
 type reader struct{ kind schema.GroupVersionKind }
 
 type compacted struct {

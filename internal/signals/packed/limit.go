@@ -30,7 +30,7 @@ type Limit struct {
 	namespaces map[string]int
 }
 
-// NewLimit returns a Limit that allows the given number of bytes for each namespace.
+// NewLimit returns a Limit that allows the given number of bytes per namespace.
 func NewLimit(bytes int) *Limit {
 	return &Limit{bytes: bytes, reports: map[types.UID]int{}, namespaces: map[string]int{}}
 }
@@ -72,7 +72,7 @@ func (l *Limit) Apply(class signals.Class) signals.Class {
 	return limited
 }
 
-// Release frees the memory allowance held by a deleted report.
+// Release stops counting a deleted report towards its namespace's limit.
 func (l *Limit) Release(report *unstructured.Unstructured) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package packed stores a report as a single string, which takes a fraction of the memory that nested maps do. The string consists of a
-// header line followed by one line per entry.
+// Package packed stores a report as a single string, which uses far less memory than nested maps. The string consists of a header line
+// followed by one line per entry.
 package packed
 
 import (
@@ -16,16 +16,16 @@ import (
 )
 
 const (
-	// Key is the field in which a compacted report stores its content.
+	// Key is the field that holds a compacted report's content.
 	Key = "candor"
-	// Mark is the start of the header.
+	// Mark is the header prefix.
 	Mark = "candor/1"
-	// FieldBytes is the maximum length of each string from a report, in bytes.
+	// FieldBytes is the maximum length of a string read from a report, in bytes.
 	FieldBytes = 512
 )
 
-// Transform returns an informer transform that replaces a report's content with the output of compact. Informers can pass it tombstones or
-// the same object twice, so it modifies only uncompacted reports of the given kind.
+// Transform returns an informer transform that replaces a report's content with the output of compact. The transform applies only to
+// uncompacted reports of the given kind, because informers can also call it with tombstones and already transformed objects.
 func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstructured) string) func(any) (any, error) {
 	return func(object any) (any, error) {
 		full, ok := object.(*unstructured.Unstructured)

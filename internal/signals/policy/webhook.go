@@ -18,12 +18,12 @@ const (
 	maxFindings     = 1000
 )
 
-// Receives reports whether p accepts signals over HTTP. To do so, p must select the webhook provider and configure the receiver.
+// Receives reports whether p accepts signals over HTTP. This requires p to select the webhook provider and set spec.webhookReceiver.
 func Receives(p *candorv1alpha1.SignalPolicy) bool {
 	return p.DeletionTimestamp.IsZero() && p.Spec.WebhookReceiver != nil && slices.Contains(p.Spec.Providers, signals.ProviderWebhook)
 }
 
-// StaleAfter returns the time after which a Finding becomes stale if its signal is not repeated.
+// StaleAfter returns how long it takes for a Finding to become stale if its signal is not sent again.
 func StaleAfter(p *candorv1alpha1.SignalPolicy) time.Duration {
 	if r := p.Spec.WebhookReceiver; r != nil {
 		return time.Duration(cmp.Or(r.StaleAfterHours, staleAfterHours)) * time.Hour

@@ -16,10 +16,10 @@ import (
 	"github.com/candor-dev/candor/internal/signals/notify"
 )
 
-// MaxClockSkew is the maximum difference between a signature's timestamp and the current time.
+// MaxClockSkew is the maximum allowed difference between a signature's timestamp and the current time.
 const MaxClockSkew = 5 * time.Minute
 
-// Credentials authenticate the senders of signals for a SignalPolicy. Either field may be empty.
+// Credentials holds the secrets used to authenticate signals sent to a SignalPolicy. Either field may be empty.
 type Credentials struct {
 	// SigningKey is the key for HMAC signatures.
 	SigningKey []byte

@@ -22,8 +22,8 @@ import (
 )
 
 const (
-	// maxBodyBytes is the maximum size of a request body. Together with the connection limit, it caps the total size of all bodies at 32
-	// MiB.
+	// maxBodyBytes is the maximum size of a request body. Together with the connection limit, it caps the combined size of in-flight
+	// request bodies at 32 MiB.
 	maxBodyBytes = 64 << 10
 	// rejectionTime is the minimum time taken to reject invalid credentials. It masks the time spent reading a Secret, which would
 	// otherwise reveal which SignalPolicies exist.
@@ -32,7 +32,7 @@ const (
 	backendTimeout = 10 * time.Second
 	// signalsPerSecond and signalBurst set the rate limit for each SignalPolicy. Each replica enforces the limit separately.
 	signalsPerSecond, signalBurst = 10, 50
-	// maxLimiters is the maximum number of rate limiters in memory. The least recently used one is evicted first.
+	// maxLimiters is the maximum number of rate limiters to keep in memory. The least recently used one is evicted first.
 	maxLimiters = 10_000
 )
 
@@ -110,7 +110,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 		return response{status: http.StatusBadRequest, Error: err.Error()}
 	}
 	if signal.Namespace != "" && signal.Namespace != policy.Namespace {
-		// Falco sends events from all namespaces. Those from other namespaces must not count towards this SignalPolicy's rate limit.
+		// Falco sends events from all namespaces. Events from outside the SignalPolicy's namespace must not count towards its rate limit.
 		h.Metrics.countReceived(signal.Format, Filtered)
 		return response{status: http.StatusAccepted, Result: Filtered}
 	}

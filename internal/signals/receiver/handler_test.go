@@ -28,13 +28,13 @@ const (
 	signingKey = "s3cret-s3cret-s3cret"
 	token      = "t0ken-t0ken-t0ken-t0ken"
 	path       = "/webhook/team-a/signals"
-	// diskFull has no spaces, so that its signature can be computed in a shell.
+	// diskFull contains no spaces so that its signature can be computed in a shell.
 	diskFull = `{"severity":"HIGH","kind":"Deployment","name":"web","id":"a"}`
 )
 
 var start = time.Unix(1700000000, 0)
 
-// fakeBackend has two SignalPolicies, "signals" and "token", in the team-a namespace.
+// fakeBackend simulates two SignalPolicies, "signals" and "token", in the team-a namespace.
 type fakeBackend struct {
 	result         Result
 	err, policyErr error

@@ -3,7 +3,7 @@
 
 package receiver
 
-// Result is the effect of a signal.
+// Result is the outcome of processing a signal.
 type Result string
 
 const (

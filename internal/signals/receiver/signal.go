@@ -21,7 +21,7 @@ const (
 	maxSummaryBytes   = 1024
 )
 
-// Signal is a problem that another tool reports. All strings are valid UTF-8 without control characters.
+// Signal is a problem reported by another tool. All strings are valid UTF-8 without control characters.
 type Signal struct {
 	Format Format
 	// Namespace is the object's namespace, or empty if the signal does not specify one.
@@ -40,7 +40,7 @@ type Signal struct {
 	Time time.Time
 }
 
-// parseSignal parses and validates a request body. If a field is invalid, the error names the field and describes the allowed values.
+// parseSignal parses and validates a request body. If a field is invalid, the error identifies the field and describes the allowed values.
 func parseSignal(h http.Header, body []byte) (Signal, error) {
 	parse := parseData
 	if isCloudEvent(h) {
@@ -56,7 +56,7 @@ func parseSignal(h http.Header, body []byte) (Signal, error) {
 	s.Summary = signals.Clean(s.Summary, maxSummaryBytes)
 	switch {
 	case !signals.ValidObject(s.Kind, "name"):
-		return Signal{}, fmt.Errorf("kind: must be a valid kind, such as Deployment, of at most %d alphanumeric characters", signals.MaxKind)
+		return Signal{}, fmt.Errorf("kind: must be a valid kind, such as Deployment (at most %d alphanumeric characters)", signals.MaxKind)
 	case !signals.ValidObject(s.Kind, s.Name):
 		return Signal{}, fmt.Errorf("name: must be a valid object name of at most %d characters", signals.MaxName)
 	case s.ID == "" || len(s.ID) > maxIDBytes:
@@ -103,7 +103,7 @@ func parseData(body []byte) (Signal, error) {
 	}, nil
 }
 
-// unmarshal parses a JSON object. Errors do not contain values from the body.
+// unmarshal parses a JSON object. Error messages never include values from the body.
 func unmarshal(body []byte, into any) error {
 	err := json.Unmarshal(body, into)
 	var typeError *json.UnmarshalTypeError

@@ -57,7 +57,7 @@ func TestValidSignals(t *testing.T) {
 func TestErrorsNameTheInvalidFieldAndItsValidValues(t *testing.T) {
 	const object = "the body must be a single JSON object"
 	const severity = "severity: must be LOW, MEDIUM, HIGH or CRITICAL"
-	const kind = "kind: must be a valid kind, such as Deployment, of at most 63 alphanumeric characters"
+	const kind = "kind: must be a valid kind, such as Deployment (at most 63 alphanumeric characters)"
 	const objectName = "name: must be a valid object name of at most 253 characters"
 	const id = "id: must be between 1 and 128 bytes long"
 	for name, test := range map[string]struct{ body, want string }{

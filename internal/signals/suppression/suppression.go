@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package suppression determines which Findings and entries the Suppressions match.
+// Package suppression matches Suppressions against Findings and their entries.
 package suppression
 
 import (

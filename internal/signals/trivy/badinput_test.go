@@ -138,7 +138,7 @@ func malformed(detail string) *signals.Drop {
 	return &signals.Drop{Reason: signals.DropMalformed, Detail: detail}
 }
 
-// expectDropped asserts that a report is dropped, in both its original and compacted forms. want.Detail is a substring.
+// expectDropped asserts that a report is dropped, in both its original and compacted forms. want.Detail is matched as a substring.
 func expectDropped(t *testing.T, report *unstructured.Unstructured, want *signals.Drop) {
 	t.Helper()
 	class := classOf(report)

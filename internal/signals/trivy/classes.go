@@ -11,9 +11,9 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// install names the vendor because OpenShift's catalog contains a different product with a similar name.
-const install = "install Aqua Security's Trivy Operator (https://github.com/aquasecurity/trivy-operator; " +
-	"community-trivy-operator in the OpenShift catalog is a separate project)"
+// install mentions the vendor because OpenShift's catalog contains a different product with a similar name.
+const install = "install Aqua Security's Trivy Operator from https://github.com/aquasecurity/trivy-operator " +
+	"(community-trivy-operator in the OpenShift catalog is a separate project)"
 
 // Vulnerabilities returns the class for the "trivy" provider. Each entry is a vulnerability in a package. Each container in a workload has
 // its own report.
@@ -32,8 +32,8 @@ func RBACAssessments() signals.Class {
 	return class("trivy/rbac", "RbacAssessmentReport", "rbacassessmentreports", "failed check", "failed checks", failedCheck)
 }
 
-// ExposedSecrets returns the class for the "trivy/secrets" provider. Each entry is a secret found in one of an image's files. Candor reads
-// a secret's location and type, but never its value.
+// ExposedSecrets returns the class for the "trivy/secrets" provider. Each entry is a secret found in a container image. Candor reads a
+// secret's location and type, but never its value.
 func ExposedSecrets() signals.Class {
 	c := class(signals.ExposedSecrets, "ExposedSecretReport", "exposedsecretreports", "exposed secret", "exposed secrets", exposedSecret)
 	c.NoFix = true

@@ -22,7 +22,7 @@ import (
 
 var classes = signals.Classes{Vulnerabilities(), ConfigAudits(), RBACAssessments(), ExposedSecrets()}
 
-// read translates a report that has a single subject. If the report is unusable, the result holds at most the subject.
+// read translates a report that has a single subject. If the report is unusable, the result contains only the subject, if known.
 func read(class signals.Class, report *unstructured.Unstructured) (signals.Report, error) {
 	subjects, err := class.Subjects(report)
 	if err != nil || len(subjects) != 1 {

@@ -10,8 +10,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// entryReader converts the items of a list in a report to entries. Its read function returns false to skip an item, such as a check that
-// passed.
+// entryReader converts a report's list items to entries. Its read function returns false to skip an item, such as a check that passed.
 type entryReader struct {
 	list   string
 	fields []string

@@ -26,7 +26,7 @@ var idFormats = []struct {
 	{regexp.MustCompile(`(?i)^ghsa`), regexp.MustCompile(`^GHSA(-[23456789cfghjmpqrvwx]{4}){3}$`), "GHSA-jfh8-c2jp-5v3q"},
 }
 
-// commonKinds are the kinds that reports usually refer to. Other kinds are possible.
+// commonKinds are the kinds that reports usually refer to. The list is not exhaustive.
 var commonKinds = []string{
 	"ClusterRole", "ConfigMap", "CronJob", "DaemonSet", "Deployment", "Ingress", "Job", "LimitRange", "NetworkPolicy", "PersistentVolumeClaim",
 	"Pod", "ReplicaSet", "ReplicationController", "ResourceQuota", "Role", "RoleBinding", "Rollout", "Secret", "Service", "ServiceAccount", "StatefulSet",

@@ -35,7 +35,7 @@ var (
 	outcomes     = []candorv1alpha1.Outcome{unseen, stillPresent, recurred, resolved, workloadGone, stale}
 )
 
-// table gives the next state for each outcome and observation, except for OutOfPolicy.
+// table maps each outcome and observation to the next state. It does not cover OutOfPolicy.
 var table = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.State{
 	unseen: {
 		present: {Outcome: stillPresent}, cleared: {Outcome: resolved}, missing: {Outcome: stale}, ownerGone: {Outcome: workloadGone},
@@ -57,8 +57,8 @@ var table = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.State{
 	},
 }
 
-// back gives the next outcome when a policy selects a Finding again, which never counts as a recurrence. The outer key is the outcome
-// before OutOfPolicy, and the inner key is the observation.
+// back holds the expected outcomes for a Finding that is selected by a policy again. This transition never counts as a recurrence. The
+// outer key is the outcome before OutOfPolicy, and the inner key is the observation.
 var back = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]candorv1alpha1.Outcome{
 	unseen:       {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},
 	stillPresent: {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},

@@ -26,10 +26,10 @@ const (
 // reserved is the prefix of attributes that only collectors and the server can set.
 const reserved = "collector."
 
-// collectorID is an attribute that each collector has implicitly.
+// collectorID is the name of the implicit attribute that holds a collector's ID.
 const collectorID = "collector.ID"
 
-// attributes holds the attributes that matchers can select.
+// attributes holds the collector attributes that matchers are evaluated against.
 type attributes struct {
 	local, remote map[string]string
 	id            string

@@ -31,7 +31,7 @@ type CollectorState struct {
 	ConfigError string
 }
 
-// SetCollectorState sets the state that a collector reports from now on.
+// SetCollectorState sets the state that a collector reports.
 func (s *Server) SetCollectorState(id string, state CollectorState) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

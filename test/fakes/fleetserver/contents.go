@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// sourceTypeGrafana is defined here because the generated code lacks it.
+// sourceTypeGrafana is defined here because it is missing from the generated code.
 const sourceTypeGrafana pipelinev1.PipelineSource_SourceType = 3
 
 func checkPipeline(pipeline *pipelinev1.Pipeline) error {

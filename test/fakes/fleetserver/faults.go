@@ -37,7 +37,7 @@ type Response struct {
 	passes bool
 }
 
-// ConnectError responds with a Connect error and its HTTP status.
+// ConnectError responds with a Connect error and the corresponding HTTP status.
 func ConnectError(code connect.Code, message string) Response {
 	return Response{do: func(context.Context, *exchange) error { return connect.NewError(code, errors.New(message)) }}
 }
@@ -86,7 +86,7 @@ func Delay(latency time.Duration) Response {
 	}}
 }
 
-// Fail adds a rule. It panics if the procedure does not exist or Respond is missing.
+// Fail adds a rule. It panics if the procedure does not exist or Respond is not set.
 func (s *Server) Fail(rule Rule) {
 	if rule.Procedure != "" {
 		mustKnow(rule.Procedure)
@@ -162,8 +162,7 @@ func respond(ctx context.Context, e *exchange, responses []Response) error {
 	return nil
 }
 
-// wait blocks until it can receive from release, and then returns true. If the client disconnects or the server is closed first, it returns
-// false.
+// wait blocks until it receives from release. It returns false if the client disconnects or the server is closed first.
 func wait[T any](e *exchange, release <-chan T) bool {
 	e.server.addActive(-1)
 	defer e.server.addActive(1)

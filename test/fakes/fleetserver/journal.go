@@ -31,8 +31,8 @@ type Call struct {
 	Request proto.Message
 }
 
-// Calls returns the requests since the last Reset, oldest first. If procedures are given, Calls returns only requests for those procedures.
-// Calls panics if a procedure does not exist.
+// Calls returns the requests received since the last Reset, oldest first. If procedures are given, Calls returns only requests for those
+// procedures. Calls panics if a procedure does not exist.
 func (s *Server) Calls(procedures ...string) []Call {
 	mustKnow(procedures...)
 	s.mutex.Lock()
@@ -56,7 +56,7 @@ func (s *Server) Active() int {
 	return s.active
 }
 
-// Reset removes the recorded requests.
+// Reset clears the recorded requests.
 func (s *Server) Reset() {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -100,7 +100,7 @@ var procedures = func() []string {
 	return names
 }()
 
-// mustKnow panics if any of the names is not a known procedure. This prevents a typo from making a test pass.
+// mustKnow panics if any of the names is not a known procedure, so that a typo in a test does not go unnoticed.
 func mustKnow(names ...string) {
 	for _, name := range names {
 		if !slices.Contains(procedures, name) && !strings.HasPrefix(name, "/") {

@@ -41,7 +41,7 @@ func (p *pipelines) find(idOrName string) *pipelinev1.Pipeline {
 }
 
 // target returns the stored pipeline that next would replace. It searches by ID, or by name if next has no ID. It returns an error if there
-// is no match or if another pipeline already has next's name.
+// is no match or if the name is taken by another pipeline.
 func (p *pipelines) target(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 	existing := p.byName(next.GetName())
 	if id := next.GetId(); id != "" {

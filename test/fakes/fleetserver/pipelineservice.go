@@ -81,7 +81,7 @@ func (p pipelineService) UpdatePipeline(_ context.Context, request *connect.Requ
 	return p.write(request.Msg.GetPipeline(), request.Msg.GetValidateOnly(), p.server.pipelines.target)
 }
 
-// UpsertPipeline implements PipelineService. It finds the pipeline by its name and ignores the ID.
+// UpsertPipeline implements PipelineService. It looks up the pipeline by name and ignores the ID.
 func (p pipelineService) UpsertPipeline(_ context.Context, request *connect.Request[pipelinev1.UpsertPipelineRequest]) (*connect.Response[pipelinev1.Pipeline], error) {
 	return p.write(request.Msg.GetPipeline(), request.Msg.GetValidateOnly(), func(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 		return p.server.pipelines.byName(next.GetName()), nil

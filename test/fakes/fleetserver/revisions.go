@@ -19,7 +19,7 @@ func (p pipelineService) ListPipelinesRevisions(context.Context, *connect.Reques
 	return connect.NewResponse(&pipelinev1.PipelineRevisions{PipelineRevisions: revisions}), nil
 }
 
-// ListPipelineRevisions implements PipelineService. The response also contains the revisions of deleted pipelines.
+// ListPipelineRevisions implements PipelineService. The response includes revisions of deleted pipelines.
 func (p pipelineService) ListPipelineRevisions(_ context.Context, request *connect.Request[pipelinev1.ListPipelineRevisionsRequest]) (*connect.Response[pipelinev1.PipelineRevisions], error) {
 	p.server.mutex.Lock()
 	defer p.server.mutex.Unlock()

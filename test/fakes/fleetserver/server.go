@@ -11,8 +11,8 @@
 //	… requests …
 //	server.Count("BulkUpdateCollectors") // 2
 //
-// Where the real API's behavior is undocumented, the fake is strict. A pipeline that omits "enabled" is disabled. A bulk update fails
-// entirely if it tries to remove or replace a missing attribute.
+// Where the real API's behavior is undocumented, the fake is strict. A pipeline that omits "enabled" is disabled. An entire bulk update
+// fails if it tries to remove or replace a missing attribute.
 package fleetserver
 
 import (
@@ -45,8 +45,8 @@ type Options struct {
 	RPS float64
 	// Burst is the maximum burst of requests. Defaults to RPS, rounded up.
 	Burst int
-	// Limited is the response to requests above the limit. Defaults to the Connect error resource_exhausted. To simulate Grafana Cloud's
-	// load balancer, use PlainText(429, …) with Retry-After.
+	// Limited is the response to requests that exceed the rate limit. Defaults to the Connect error resource_exhausted. To simulate Grafana
+	// Cloud's load balancer, use PlainText(429, …) with Retry-After.
 	Limited Response
 	// DropMetadata makes the server ignore pipeline metadata.
 	DropMetadata bool

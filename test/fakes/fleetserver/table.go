@@ -8,10 +8,10 @@ import (
 	"slices"
 )
 
-// table holds immutable messages by ID. Updates replace the message, so readers do not need a copy.
+// table stores messages by ID. Messages are replaced rather than modified in place, so readers do not need to copy them.
 type table[M any] struct {
 	rows map[string]row[M]
-	// last is the number of the most recently created row.
+	// last is the sequence number of the most recently created row.
 	last int
 	// ordered is the cached result of list, or nil after a write.
 	ordered []M
@@ -45,7 +45,7 @@ func (t *table[M]) remove(id string) {
 	t.ordered = nil
 }
 
-// list returns the messages, oldest first. Callers must not change the slice.
+// list returns the messages, oldest first. Callers must not modify the slice.
 func (t *table[M]) list() []M {
 	if t.ordered != nil {
 		return t.ordered

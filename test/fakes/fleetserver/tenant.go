@@ -32,8 +32,8 @@ func (s *Server) tenantService(options ...connect.HandlerOption) http.Handler {
 	return onlyJSON(procedure)
 }
 
-// onlyJSON wraps procedure so that it accepts only JSON requests. The server substitutes structpb.Struct for the real message types, and
-// only their JSON encodings are compatible.
+// onlyJSON wraps procedure so that it accepts only JSON requests. The server uses structpb.Struct in place of the real message types, which
+// works only with the JSON encoding.
 func onlyJSON(procedure http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if media, _, err := mime.ParseMediaType(r.Header.Get("Content-Type")); err != nil || media != "application/json" {

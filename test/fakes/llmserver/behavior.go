@@ -19,7 +19,7 @@ func Good() Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) { Answer(Hypotheses(call))(w, r, call) }
 }
 
-// Answer responds with text, truncated to the length that the request allows.
+// Answer responds with text, truncated to the request's token limit.
 func Answer(text string) Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, call *Call) {
 		result := reply{text: text}
@@ -131,7 +131,7 @@ func Raw(status int, contentType string, body []byte) Behavior {
 	}
 }
 
-// Huge responds with a body that contains only whitespace. bytes is the minimum size of the body.
+// Huge responds with at least the given number of bytes of whitespace.
 func Huge(bytes int) Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, _ *Call) {
 		w.Header().Set("Content-Type", "application/json")
@@ -204,7 +204,7 @@ func (g *Gate) Then(behavior Behavior) Behavior {
 	}
 }
 
-// wait blocks until release is closed, and then returns true. If the client disconnects or the server is closed first, it returns false.
+// wait blocks until release is closed. It returns false if the client disconnects or the server is closed first.
 func (c *Call) wait(ctx context.Context, release <-chan struct{}) bool {
 	select {
 	case <-release:

@@ -24,7 +24,7 @@ type apiError struct {
 	message string
 }
 
-// stop is the reason why a response ends.
+// stop is the reason the model stopped generating.
 type stop int
 
 const (

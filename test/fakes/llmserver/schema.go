@@ -43,7 +43,7 @@ func anthropicSchema(schema object) string {
 	return firstMistake(schema, anthropicSchema)
 }
 
-// strictSchema returns the error that OpenAI's strict structured output mode reports for a schema, or an empty string if the schema is
+// strictSchema returns the error that OpenAI reports for a structured output schema in strict mode, or an empty string if the schema is
 // valid.
 func strictSchema(schema object, path []string) string {
 	context := "In context=(" + strings.Join(path, ", ") + "), "

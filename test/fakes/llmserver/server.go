@@ -69,7 +69,7 @@ type Call struct {
 	server  *Server
 }
 
-// Stats holds counters for the requests to a Server.
+// Stats holds a Server's request counters.
 type Stats struct {
 	// Calls is the number of requests to the two APIs.
 	Calls int
@@ -77,9 +77,9 @@ type Stats struct {
 	Rejected int
 	// ByKey counts requests by the SHA-256 of their body.
 	ByKey map[string]int
-	// InputTokens and OutputTokens are the sums of the reported usage.
+	// InputTokens and OutputTokens are the total token counts reported in responses.
 	InputTokens, OutputTokens int64
-	// MaxConcurrent is the highest number of requests that the server processed at the same time.
+	// MaxConcurrent is the peak number of concurrent requests.
 	MaxConcurrent int
 }
 
@@ -97,7 +97,7 @@ type Server struct {
 	script  func(*Call) Behavior
 }
 
-// New returns a Server that does not listen on a port. The caller must use the Server as an http.Handler.
+// New returns a Server that does not listen on a port. Use it as an http.Handler.
 func New(options Options) *Server {
 	return &Server{options: options, closed: make(chan struct{}), stats: Stats{ByKey: map[string]int{}}}
 }
@@ -109,7 +109,7 @@ func Start(options Options) *Server {
 	return s
 }
 
-// Close stops the server and ends all requests. Call it only once.
+// Close stops the server and aborts all in-flight requests. Call it only once.
 func (s *Server) Close() {
 	close(s.closed)
 	if s.http != nil {

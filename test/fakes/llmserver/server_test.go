@@ -46,7 +46,7 @@ func completion() object {
 			"required":["list"],"additionalProperties":false}}}}`)
 }
 
-// at follows the keys in path and returns the nested object.
+// at returns the nested object at the given key path.
 func at(value object, path ...string) object {
 	for _, name := range path {
 		value = value[name].(object)

@@ -26,7 +26,7 @@ type Format string
 // Notification formats.
 const (
 	Webhook Format = "webhook"
-	// SingleEvent is the format of spec.webhook.
+	// SingleEvent is the format of notifications sent to spec.webhook.
 	SingleEvent  Format = "single-event"
 	Slack        Format = "slack"
 	Alertmanager Format = "alertmanager"
@@ -114,7 +114,7 @@ func (r *Request) parseWebhook() error {
 
 var mentionPattern = regexp.MustCompile(`<[!@#]`)
 
-// parseSlack checks the limits documented at https://docs.slack.dev/reference/block-kit/blocks.
+// parseSlack parses a Slack message and enforces the limits documented at https://docs.slack.dev/reference/block-kit/blocks.
 func (r *Request) parseSlack() error {
 	var message struct {
 		Text   string

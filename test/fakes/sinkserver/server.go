@@ -25,16 +25,16 @@ const maxBodyBytes = 4 << 20
 
 // Options configures how requests are authenticated.
 type Options struct {
-	// SigningKey is the key that requests must be signed with. If it is empty, requests do not need a signature.
+	// SigningKey is the key that requests must be signed with. If it is empty, no signature is required.
 	SigningKey string
-	// Token is the required value of the "token" query parameter. If it is empty, requests do not need this parameter.
+	// Token is the required value of the "token" query parameter. If it is empty, no token is required.
 	Token string
 }
 
 // Response writes the response to a request.
 type Response func(w http.ResponseWriter, r *http.Request)
 
-// Status responds with a status code. headers contains alternating names and values.
+// Status responds with the given status code. headers contains alternating names and values.
 func Status(code int, headers ...string) Response {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		for i := 0; i < len(headers); i += 2 {
@@ -66,9 +66,9 @@ type Request struct {
 	Body   []byte
 	// Kind is the message kind, such as Events. For Slack, it holds the message title. For Alertmanager, it is empty.
 	Kind string
-	// Events holds the Finding changes that the message reports. It is empty for Slack.
+	// Events holds the Finding changes reported in the message. It is empty for Slack.
 	Events []Event
-	// Problems are the reasons why the real service would reject the request.
+	// Problems lists the reasons the real service would reject the request.
 	Problems []string
 }
 
@@ -96,14 +96,14 @@ type Server struct {
 	respond  func(*Request) Response
 }
 
-// Start returns a server that listens on the loopback interface.
+// Start starts a server on the loopback interface.
 func Start(options Options) *Server {
 	s := &Server{options: options}
 	s.http = httptest.NewTLSServer(http.HandlerFunc(s.serve))
 	return s
 }
 
-// Close stops the server and aborts all requests.
+// Close stops the server and aborts all in-flight requests.
 func (s *Server) Close() {
 	s.http.CloseClientConnections()
 	s.http.Close()
@@ -123,7 +123,7 @@ func (s *Server) CA() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: s.http.Certificate().Raw})
 }
 
-// Client returns an HTTP client that trusts the server.
+// Client returns an HTTP client that trusts the server's certificate.
 func (s *Server) Client() *http.Client { return s.http.Client() }
 
 // Respond sets the response for all subsequent requests. Pass nil to restore the default, which accepts valid requests.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package memory tests that the manager stays within its container's memory limit when a tenant or a pod attacks it.
+// Package memory tests that the manager stays within its container's memory limit while under attack from a tenant or a pod.
 package memory
 
 import (

@@ -51,8 +51,8 @@ type process struct {
 	ended    chan struct{}
 }
 
-// startManager runs the manager in a child process until the test ends. It uses the flags and Go runtime settings from config/manager and
-// appends arguments to the flags.
+// startManager runs the manager in a child process until the test ends. It uses the flags and Go runtime settings from config/manager, plus
+// the given arguments.
 func startManager(t *testing.T, arguments ...string) *process {
 	t.Helper()
 	g := NewWithT(t)

@@ -19,7 +19,7 @@ import (
 
 const digest = "ghcr.io/candor-dev/candor@sha256:0f8712a36f0a800ea929f7ee8289889c6ea14c378fad17c6782121cdb44bb8fb"
 
-// Each case modifies a valid bundle.
+// Each case starts with a valid bundle and modifies it.
 func TestBrokenBundlesFail(t *testing.T) {
 	cases := []struct {
 		name, check, want string

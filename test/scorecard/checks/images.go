@@ -17,7 +17,7 @@ const (
 )
 
 // images checks that spec.relatedImages lists exactly the images that the bundle uses. Mirroring tools rely on this list and require
-// digests. An unreleased image may use a tag instead, but the bundle must then not claim to support disconnected clusters.
+// digests. An unreleased image may use a tag instead, as long as the bundle does not claim to support disconnected clusters.
 func images(b *Bundle, n *notes) {
 	used := map[string]bool{}
 	for _, d := range b.strategy().DeploymentSpecs {

@@ -22,7 +22,7 @@ const (
 	behindOpenshift = 13
 )
 
-// metadata checks the fields that catalogs and the console need but other validators ignore.
+// metadata checks fields that are required by catalogs and the console but not covered by other validators.
 func metadata(b *Bundle, n *notes) {
 	csv := b.CSV
 	for _, key := range []string{

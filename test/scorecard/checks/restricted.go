@@ -10,7 +10,7 @@ import (
 )
 
 // restricted checks that the pods comply with the "restricted" Pod Security Standard. They must also leave user and group IDs unset because
-// OpenShift's restricted-v2 SCC assigns them. Each container needs a read-only root file system, resource requests and resource limits.
+// OpenShift's restricted-v2 SCC assigns them. Each container must use a read-only root file system and set resource requests and limits.
 func restricted(b *Bundle, n *notes) {
 	level := api.LevelVersion{Level: api.LevelRestricted, Version: api.LatestVersion()}
 	evaluator, err := policy.NewEvaluator(policy.DefaultChecks(), nil)

@@ -14,7 +14,7 @@ const (
 	namePrefix          = "candor.v"
 )
 
-// upgrade checks that every older version can upgrade to this bundle. It also rejects a bundle that skips itself or replaces a newer
+// upgrade checks that every older version can be upgraded to this bundle. It also rejects a bundle that skips itself or replaces a newer
 // version.
 func upgrade(b *Bundle, n *notes) {
 	version := b.CSV.Spec.Version.Version

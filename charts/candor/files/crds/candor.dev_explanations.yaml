@@ -87,13 +87,13 @@ spec:
                 maxLength: 63
                 type: string
               promptVersion:
-                description: promptVersion is the version of Candor's instructions
-                  to the LLM.
+                description: promptVersion is the version of the prompt that Candor
+                  sends to the LLM.
                 maxLength: 16
                 minLength: 1
                 type: string
               provider:
-                description: provider is the LLM API that the request uses, such as
+                description: provider is the LLM API used for the request, such as
                   Anthropic or OpenAI.
                 maxLength: 63
                 minLength: 1
@@ -157,8 +157,8 @@ spec:
                       maxLength: 512
                       type: string
                     namespace:
-                      description: namespace is the namespace whose budget the attempt
-                        counts towards.
+                      description: namespace is the namespace whose budget is charged
+                        for the attempt.
                       maxLength: 63
                       minLength: 1
                       type: string

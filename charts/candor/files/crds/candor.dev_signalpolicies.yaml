@@ -106,15 +106,15 @@ spec:
                     type: string
                   maxTokens:
                     description: maxTokens is the maximum number of input and output
-                      tokens.
+                      tokens combined.
                     format: int64
                     minimum: 0
                     type: integer
                   windowSeconds:
                     description: |-
-                      windowSeconds is the length of the budget window in seconds. In a SignalPolicy, it defaults to the window of the OperatingPolicy's
-                      defaultNamespaceBudget. If neither sets a window, the default is 86400 (24 hours). The maximum is 2678400 (31 days). Larger
-                      values in a SignalPolicy are capped at the maximum.
+                      windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
+                      defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
+                      Larger values in a SignalPolicy are capped at the maximum.
                     format: int32
                     minimum: 60
                     type: integer
@@ -169,8 +169,8 @@ spec:
                   mode:
                     default: Active
                     description: |-
-                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends requests to the LLM. In Audit mode, Candor records
-                      requests in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
+                      in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
                     enum:
                     - Active
                     - Audit
@@ -179,7 +179,7 @@ spec:
                   sharing:
                     default: Cluster
                     description: |-
-                      sharing defines which Findings with identical content can use the same explanation. Cluster shares explanations across all
+                      sharing is the scope within which Findings with identical content share an explanation. Cluster shares explanations across all
                       namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
                       workload, container or namespace names. Defaults to Cluster.
                     enum:
@@ -400,8 +400,8 @@ spec:
               unknownSeverity:
                 default: Ignore
                 description: |-
-                  unknownSeverity is the severity that Candor assumes for entries that do not have one. Defaults to Ignore, which excludes those
-                  entries.
+                  unknownSeverity is the severity to assume for entries with no reported severity. Defaults to Ignore, which excludes entries without a
+                  severity.
                 enum:
                 - Ignore
                 - LOW
@@ -573,8 +573,8 @@ spec:
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

@@ -78,7 +78,7 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-                  requiring approval. Removing five or fewer Collectors does not require approval unless this field is 0 or Fleet Management returns no
+                  requiring approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no
                   collectors. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
@@ -253,8 +253,8 @@ spec:
                       minLength: 1
                       type: string
                     crName:
-                      description: crName is the name that the new Collector would
-                        have.
+                      description: crName is the name that Candor would have given
+                        the Collector resource.
                       maxLength: 253
                       type: string
                     reason:
@@ -289,8 +289,8 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

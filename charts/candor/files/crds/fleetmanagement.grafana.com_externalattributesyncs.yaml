@@ -125,7 +125,7 @@ spec:
                 description: |-
                   maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
                   limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
-                  collectors do not require approval unless this field is 0 or all attributes would be removed. If this field is 100, approval is never
+                  collectors require approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never
                   required. Defaults to 25.
                 format: int32
                 maximum: 100
@@ -164,7 +164,7 @@ spec:
                 properties:
                   collectorIDs:
                     description: collectorIDs lists the IDs of collectors to select
-                      in addition to those selected by matchers.
+                      even if they do not satisfy the matchers.
                     items:
                       maxLength: 512
                       minLength: 1
@@ -243,8 +243,9 @@ spec:
                     type: string
                   secretRef:
                     description: |-
-                      secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must have either a "bearer-token" key or both
-                      "username" and "password" keys. For SQL, it must have a "dsn" key. A Role in the namespace must allow Candor to get the Secret.
+                      secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
+                      "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
+                      Secret.
                     properties:
                       name:
                         description: name is the name of the Secret.
@@ -407,8 +408,8 @@ spec:
                 format: date-time
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer
@@ -448,8 +449,8 @@ spec:
                 minimum: 0
                 type: integer
               recordsSeen:
-                description: recordsSeen is the number of records in the last successful
-                  fetch.
+                description: recordsSeen is the number of records returned by the
+                  last successful fetch.
                 format: int32
                 minimum: 0
                 type: integer

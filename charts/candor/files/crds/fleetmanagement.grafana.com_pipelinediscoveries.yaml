@@ -86,7 +86,7 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-                  requiring approval. Removing five or fewer Pipelines does not require approval unless this field is 0 or Fleet Management returns no
+                  requiring approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no
                   pipelines. If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
@@ -100,8 +100,8 @@ spec:
                     default: Keep
                     description: |-
                       onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-                      deletes the resource. With Keep, Candor marks the resource as stale. However, if a kept resource manages its pipeline and its drift
-                      policy is Correct, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
+                      deletes the resource. With Keep, Candor marks the resource as stale. However, if the kept resource manages the pipeline and uses the
+                      Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
                       Defaults to Keep.
                     enum:
                     - Keep
@@ -111,8 +111,7 @@ spec:
               pollInterval:
                 default: 5m
                 description: pollInterval is the interval between checks for new and
-                  removed pipelines, for example 5m. The minimum is 1m. Defaults to
-                  5m.
+                  removed pipelines. The minimum is 1m. Defaults to 5m.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -223,8 +222,8 @@ spec:
                     import.
                   properties:
                     crName:
-                      description: crName is the name that the new Pipeline would
-                        have.
+                      description: crName is the name of the Pipeline that could not
+                        be created.
                       maxLength: 253
                       type: string
                     pipelineID:
@@ -254,13 +253,14 @@ spec:
                 minimum: 0
                 type: integer
               lastSuccessTime:
-                description: lastSuccessTime is the time of the last successful check.
-                  To avoid unnecessary writes, this field can lag by up to 30 minutes.
+                description: |-
+                  lastSuccessTime is the time of the last successful check. Candor avoids unnecessary status updates, so this field can lag by up to 30
+                  minutes.
                 format: date-time
                 type: string
               lastSyncTime:
-                description: lastSyncTime is the time of the last check. To avoid
-                  unnecessary writes, this field can lag by up to 30 minutes.
+                description: lastSyncTime is the time of the last check. Candor avoids
+                  unnecessary status updates, so this field can lag by up to 30 minutes.
                 format: date-time
                 type: string
               observedGeneration:
@@ -277,7 +277,7 @@ spec:
                 type: integer
               pipelinesManaged:
                 description: pipelinesManaged is the number of selected pipelines
-                  that have a Pipeline resource managed by this PipelineDiscovery.
+                  whose Pipeline resource is managed by this PipelineDiscovery.
                 format: int32
                 minimum: 0
                 type: integer

@@ -93,7 +93,7 @@ spec:
                 properties:
                   collectorIDs:
                     description: collectorIDs lists the IDs of collectors to select
-                      in addition to those selected by matchers.
+                      even if they do not satisfy the matchers.
                     items:
                       maxLength: 512
                       minLength: 1

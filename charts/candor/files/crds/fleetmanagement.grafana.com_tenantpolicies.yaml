@@ -64,8 +64,8 @@ spec:
             properties:
               allowedAttributes:
                 description: |-
-                  allowedAttributes are the attributes that the tenant can set with a Collector, RemoteAttributePolicy or ExternalAttributeSync.
-                  If unset, all attributes are allowed. If several policies apply, their lists are combined.
+                  allowedAttributes are the attributes that the tenant can set through a Collector, RemoteAttributePolicy or ExternalAttributeSync. If
+                  unset, all attributes are allowed. If several policies apply, their lists are combined.
                 items:
                   description: AllowedAttribute is an attribute that tenants can set.
                   properties:
@@ -104,7 +104,7 @@ spec:
               namespaceSelector:
                 description: |-
                   namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-                  selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in every namespace.
+                  selected namespaces, regardless of who created them. If unset, the policy applies to requests made by the subjects in any namespace.
                 properties:
                   matchExpressions:
                     description: matchExpressions is a list of label selector requirements.

@@ -28,10 +28,10 @@ const (
 	timeout = 30 * time.Second
 	// maxResponse is the maximum size of a decompressed response, in bytes.
 	maxResponse = 10 << 20
-	// maxRedirects is the maximum number of redirects in a fetch.
+	// maxRedirects is the maximum number of redirects to follow per fetch.
 	maxRedirects = 3
-	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum number of bytes to
-	// quote from it.
+	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum number of bytes of
+	// that response to include in a message.
 	maxErrorMessage, maxErrorResponse = 200, 64 << 10
 )
 
@@ -39,7 +39,7 @@ const (
 type Options struct {
 	// Guard checks the server's address.
 	Guard *netguard.Guard
-	// Proxy returns the proxy for a request. If nil, no proxy is used. When there is a proxy, Guard can check only the URL, because the
+	// Proxy returns the proxy for a request. If nil, no proxy is used. For proxied requests, Guard can check only the URL, because the
 	// proxy resolves the host name.
 	Proxy func(*http.Request) (*url.URL, error)
 	// ProxyGuard checks the proxy's address. Defaults to Guard.

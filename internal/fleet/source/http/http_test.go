@@ -42,7 +42,7 @@ func options(t *testing.T, allow ...string) Options {
 	return Options{Guard: guard(t, allow...), Clock: clocktesting.NewFakePassiveClock(now)}
 }
 
-// serve starts a server that discards its log.
+// serve starts a test server with error logging disabled.
 func serve(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc) *httptest.Server {
 	t.Helper()
 	server := httptest.NewUnstartedServer(handler)

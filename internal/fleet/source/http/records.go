@@ -14,10 +14,10 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// maxElement is the maximum size of a single record, in bytes. It also applies to each string elsewhere in the response.
+// maxElement is the maximum size of a single record, in bytes. The same limit applies to strings elsewhere in the response.
 const maxElement = 1 << 20
 
-// decode streams the records in body to take without buffering the whole response. Numbers keep their original notation. skipped is the
+// decode calls take for each record in body, without buffering the whole response. Numbers keep their original notation. skipped is the
 // number of list elements that are not records. If decode returns an error, take might have received only some of the records.
 func decode(body io.Reader, path []string, take func(source.Record)) (skipped int, err error) {
 	limited := &elementReader{Reader: body}
@@ -206,7 +206,7 @@ var errLargeElement = fmt.Errorf("the response contains a record or value larger
 type elementReader struct {
 	io.Reader
 	read int
-	// first is the first byte that is not whitespace, or zero if only whitespace has been read.
+	// first is the first non-whitespace byte, or zero if only whitespace has been read.
 	first  byte
 	failed error
 }

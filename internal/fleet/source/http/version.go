@@ -38,7 +38,7 @@ func (s *Source) setKnownVersion(request *http.Request, known string) {
 	}
 }
 
-// hash identifies the source without revealing its URL or credentials.
+// hash returns a fingerprint that identifies the source without revealing its URL or credentials.
 func (s *Source) hash() string {
 	sum := sha256.Sum256([]byte(strings.Join(append([]string{s.address.String(), s.credentials.authorization}, s.path...), "\n")))
 	return hex.EncodeToString(sum[:8])

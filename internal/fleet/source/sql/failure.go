@@ -17,11 +17,11 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// maxMessage is the maximum number of bytes that an error quotes from a database message.
+// maxMessage is the maximum number of bytes of a database message to include in an error.
 const maxMessage = 200
 
 // describeError converts err to a fault that is safe to show to users. It omits driver messages, which can reveal usernames, database names
-// and addresses. It quotes the database's message only if the query itself was rejected, since other messages can contain row data.
+// and addresses. The database's own message is included only if the query itself was rejected, since other messages can contain row data.
 func describeError(err error, limits limits) *fault.Fault {
 	var (
 		known         problem
@@ -39,7 +39,7 @@ func describeError(err error, limits limits) *fault.Fault {
 	case errors.As(err, &tooLarge):
 		return source.Failed("the database returned more than %d bytes at once: check the host and port in the dsn, and select only the mapped columns", limits.bytes)
 	case errors.Is(err, mysql.ErrNoTLS):
-		return source.Failed("the database does not support TLS, which the dsn requires")
+		return source.Failed("the DSN requires TLS, but the database does not support TLS connections")
 	case errors.Is(err, mysql.ErrInvalidConn), errors.Is(err, driver.ErrBadConn):
 		return source.Failed("the database closed the connection")
 	default:
@@ -48,7 +48,7 @@ func describeError(err error, limits limits) *fault.Fault {
 }
 
 func describeTimeout(limits limits) string {
-	return fmt.Sprintf("the query timed out after %s: make it faster, for example with an index", limits.statement)
+	return fmt.Sprintf("the query timed out after %s: optimize it, for example by adding an index", limits.statement)
 }
 
 const (
@@ -88,7 +88,7 @@ func describeMySQLError(e *mysql.MySQLError, limits limits) string {
 	case 1049:
 		return missingDatabase
 	case 1142, 1143, 1227, 1370: // the message contains the username
-		return fmt.Sprintf("the user in the dsn lacks a permission that the query requires (error %d)", e.Number)
+		return fmt.Sprintf("the database user does not have permission to run the query (error %d)", e.Number)
 	case 1052, 1054, 1055, 1060, 1064, 1066, 1109, 1146, 1149, 1305:
 		return fmt.Sprintf("%s%s (error %d)", invalidQuery, message, e.Number)
 	default:

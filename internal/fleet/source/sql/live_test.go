@@ -294,7 +294,7 @@ func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
 	})
 }
 
-// valueInError returns a query whose error message contains a value from the database.
+// valueInError returns a query that fails with an error containing a value from the database.
 func valueInError(db testDatabase) string {
 	if db.driver == postgresDriver {
 		return "SELECT a::int FROM (VALUES ('hunter2')) AS t(a)"

@@ -27,13 +27,13 @@ var (
 		"timeTruncate", "timeout", "tls", "writeTimeout", "autocommit",
 	}
 	mysqlVariable = regexp.MustCompile(`^[a-z]+(_[a-z0-9]+)+$`)
-	// mysqlUnsupported are driver options that Candor does not support.
+	// mysqlUnsupported lists the driver options that Candor does not support.
 	mysqlUnsupported = []string{"allowAllFiles", "allowOldPasswords", "compress", "multiStatements", "serverPubKey", "strict"}
 )
 
 type mysqlDatabase struct{ config *mysql.Config }
 
-// openMySQL parses a DSN. Errors do not contain the DSN.
+// openMySQL parses and validates a DSN without connecting. Errors never include the DSN.
 func openMySQL(dsn string, roots *x509.CertPool) (database, error) {
 	if err := checkMySQLOptions(dsn); err != nil { // some options cause a panic in the driver
 		return nil, err

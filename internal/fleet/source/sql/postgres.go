@@ -31,7 +31,7 @@ var postgresFileOptions = regexp.MustCompile(`(?:^|[\s?&])(passfile|service|serv
 
 type postgres struct{ config *pgconn.Config }
 
-// openPostgres parses a DSN. Errors do not contain the DSN.
+// openPostgres parses and validates a DSN without connecting. Errors never include the DSN.
 func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	if found := postgresFileOptions.FindStringSubmatch(dsn); found != nil {
 		return nil, fmt.Errorf("contains the %s option, which is not supported: remove it. To trust a certificate authority, store its certificate in the Secret under the %s key", found[1], caKey)

@@ -20,7 +20,7 @@ type problem struct{ error }
 
 func problemf(format string, args ...any) error { return problem{fmt.Errorf(format, args...)} }
 
-// rowReader converts rows to records and enforces the limits.
+// rowReader converts rows to records and enforces the row count and size limits.
 type rowReader struct {
 	limits  limits
 	columns []string
@@ -41,7 +41,7 @@ func (r *rowReader) setColumns(columns []string) error {
 	return nil
 }
 
-// checkLimits accounts for one more row of size bytes and returns an error if that exceeds a limit.
+// checkLimits adds a row's size, in bytes, to the running total. It returns an error if the row count or size limit is exceeded.
 func (r *rowReader) checkLimits(size int) error {
 	if r.records >= r.limits.records {
 		return problemf("the query returned more than %d rows: add a filter, or use several ExternalAttributeSyncs", r.limits.records)

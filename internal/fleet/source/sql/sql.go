@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sql reads records from databases. A query runs in a read-only transaction, which is always rolled back.
+// Package sql reads records from databases. Each query runs in a read-only transaction, which is always rolled back.
 package sql
 
 import (
@@ -23,7 +23,7 @@ const (
 	mysqlDriver    = "mysql"
 )
 
-// Keys in the Secret that secretRef refers to.
+// Keys in the Secret referenced by secretRef.
 const (
 	dsnKey = "dsn"
 	// caKey is an optional key that holds additional PEM-encoded CA certificates.
@@ -35,7 +35,7 @@ type limits struct {
 	// fetch is the timeout for the whole fetch, and statement is the timeout for the query. The statement timeout is shorter so that the
 	// database cancels a slow query before Candor disconnects.
 	fetch, statement time.Duration
-	// records is the maximum number of records, and bytes is their maximum total size. received is the maximum number of bytes read from
+	// records is the maximum number of records, and bytes is their maximum total size. received is the maximum number of bytes to read from
 	// the server.
 	records         int
 	bytes, received int64
@@ -47,7 +47,7 @@ var defaultLimits = limits{
 
 // Options contains the dependencies of a Source.
 type Options struct {
-	// Guard checks the addresses of databases. Required.
+	// Guard checks the database's addresses. Required.
 	Guard *netguard.Guard
 }
 

@@ -33,7 +33,7 @@ func guard(t *testing.T, options netguard.Options) *netguard.Guard {
 
 func tenant(t *testing.T) *netguard.Guard { return guard(t, netguard.Options{}) }
 
-// loopback returns a guard that allows the loopback and private addresses where the test databases run.
+// loopback returns a guard that allows the loopback and private addresses used by the test databases.
 func loopback(t *testing.T) *netguard.Guard {
 	return guard(t, netguard.Options{Allow: []string{"127.0.0.0/8", "::1/128", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"}})
 }

@@ -120,7 +120,7 @@ func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 	choice := c.Choices[0]
 	switch {
 	case choice.FinishReason == "content_filter", choice.Message.Refusal != "":
-		return llm.Response{}, llm.UnusableResponse(llm.Refused, usage, "the model or a content filter declined to respond; try another model")
+		return llm.Response{}, llm.UnusableResponse(llm.Refused, usage, "the model declined to respond, or a content filter blocked the response; try another model")
 	case choice.FinishReason == "length":
 		return llm.Response{}, llm.UnusableResponse(llm.Truncated, usage, fmt.Sprintf(
 			"the response was truncated after %d tokens; increase model.maxOutputTokens or the server's context size", usage.OutputTokens))

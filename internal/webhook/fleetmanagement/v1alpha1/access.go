@@ -28,7 +28,7 @@ type Access interface {
 // targetAccess authorizes discoveries that target another namespace. The requesting user must have permission to create the imported
 // resources in that namespace.
 type targetAccess[T client.Object] struct {
-	// resource is the plural name of the resources that the discovery creates.
+	// resource is the plural name of the resource type created by the discovery.
 	resource string
 	// target returns spec.targetNamespace.
 	target func(T) string

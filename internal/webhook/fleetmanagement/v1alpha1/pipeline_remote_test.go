@@ -53,7 +53,7 @@ func TestRemoteValidation(t *testing.T) {
 	for name, test := range map[string]struct {
 		err     error
 		enforce bool
-		// warning and message are parts of the expected warning and error message.
+		// warning and message are substrings of the expected warning and error message.
 		warning, message []string
 	}{
 		"valid":                  {},

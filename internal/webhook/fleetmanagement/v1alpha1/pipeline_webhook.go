@@ -48,8 +48,8 @@ func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 	}
 }
 
-// checkName rejects p if another Pipeline already uses its Fleet Management name. The check is skipped if p is a mirror or names is nil. If
-// the lookup fails, p is accepted, and the controller reports any conflict later.
+// checkName rejects p if its Fleet Management name is already used by another Pipeline. The check is skipped if p is a mirror or names is
+// nil. If the lookup fails, p is accepted, and the controller reports any conflict later.
 func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, names Names) field.ErrorList {
 	if names == nil || pipelines.IsMirror(p) || old != nil && sameName(old, p) && !pipelines.IsMirror(old) {
 		return nil

@@ -25,13 +25,13 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// authorizeTimeout is the timeout for each TenantPolicy or permission check. It must stay below the webhook's 5-second timeout.
+// authorizeTimeout is the timeout for each TenantPolicy or permission check. It must be shorter than the webhook's 5-second timeout.
 const authorizeTimeout = 2 * time.Second
 
-// namespacePollInterval is how often rulesFor checks whether a new namespace has reached the cache.
+// namespacePollInterval is how often rulesFor checks whether a new namespace has appeared in the cache.
 const namespacePollInterval = 50 * time.Millisecond
 
-// Tenancy provides the rules that TenantPolicies define.
+// Tenancy provides the rules defined by TenantPolicies.
 type Tenancy interface {
 	// RulesFor returns the rules that apply when user makes a request in namespace.
 	RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error)
@@ -47,8 +47,8 @@ type tenantRule[T client.Object] struct {
 	check func(old, now T, rules tenant.Rules) field.ErrorList
 }
 
-// authorizer returns a check that rejects objects that violate a TenantPolicy. If the policies cannot be read, the check fails closed. If
-// o.Tenancy is nil, authorizer returns nil.
+// authorizer returns a check that enforces TenantPolicies. If the policies cannot be read, the check fails closed. If o.Tenancy is nil,
+// authorizer returns nil.
 func (r tenantRule[T]) authorizer(o Options) authorize[T] {
 	if o.Tenancy == nil {
 		return nil
@@ -177,8 +177,8 @@ var collectorTenancy = tenantRule[*fleetmanagementv1alpha1.Collector]{
 	},
 }
 
-// checkCollector returns the reason why rules forbid the collector, or "" if it is allowed. The attributes are read from the status,
-// because users cannot change the status in the same request. If the collector is not registered yet, only its ID is known.
+// checkCollector returns the reason the collector is forbidden, or "" if it is allowed. Attributes are read from the status, which users
+// cannot change in the same request. If the collector is not registered yet, only its ID is known.
 func checkCollector(old, now *fleetmanagementv1alpha1.Collector, rules tenant.Rules) string {
 	switch {
 	case old != nil && old.Status.Registered:

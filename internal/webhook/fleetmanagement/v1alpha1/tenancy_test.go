@@ -47,7 +47,7 @@ func (p *policies) RulesFor(_ context.Context, user tenant.User, namespace strin
 }
 
 // tenancy returns a Tenancy with a single policy, which applies to the user ann and to all service accounts. The policy requires the
-// matcher team="a". It allows setting the region attribute on non-Windows collectors whose ID starts with "a".
+// matcher team="a". It also allows setting the region attribute on non-Windows collectors whose ID starts with "a".
 func tenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicySpec)) *policies {
 	t.Helper()
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: "a"}}

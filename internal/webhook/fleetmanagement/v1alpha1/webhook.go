@@ -33,7 +33,7 @@ type Options struct {
 	Enforce bool
 	// CollectorIDs detects duplicate collector IDs. If it is nil, IDs are not checked.
 	CollectorIDs CollectorIDs
-	// Tenancy provides the rules that TenantPolicies define. If it is nil, TenantPolicies are not enforced.
+	// Tenancy provides the rules defined by TenantPolicies. If it is nil, TenantPolicies are not enforced.
 	Tenancy Tenancy
 	// Self is the manager's username. TenantPolicies do not apply to this user.
 	Self string
@@ -45,11 +45,11 @@ type Options struct {
 // non-nil error means that the check could not be completed.
 type authorize[T client.Object] func(ctx context.Context, old, now T) (field.ErrorList, error)
 
-// validator implements admission.Validator for a kind. In all functions, old is nil for a new object.
+// validator implements admission.Validator for a kind. On create, each check is called with old set to nil.
 type validator[T client.Object] struct {
 	kind          string
 	controllerOff bool
-	// validate checks the object itself. The checks below run only if this one passes.
+	// validate checks the object itself. The checks below run only if validate returns no errors.
 	validate func(old, now T) ([]string, field.ErrorList)
 	// authorize lists the authorization checks in the order they run. Nil entries are skipped.
 	authorize []authorize[T]

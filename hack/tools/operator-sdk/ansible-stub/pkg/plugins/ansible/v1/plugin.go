@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/kubebuilder/v4/pkg/plugin"
 )
 
-// Plugin is an Ansible plugin without commands.
+// Plugin is a stub Ansible plugin that provides no commands.
 type Plugin struct{}
 
 // Name implements plugin.Plugin.
