@@ -15,14 +15,14 @@ RUN CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buil
 
 FROM ${BASE}
 ARG VERSION=dev
-# hack/release.sh also reads these lines. OpenShift certification requires the first seven.
+# hack/release.sh also reads these labels. OpenShift certification requires the first seven.
 LABEL name="candor"
 LABEL vendor="The Candor Authors"
 LABEL maintainer="The Candor Authors"
 LABEL version="${VERSION}"
 LABEL release="1"
 LABEL summary="Security findings for Kubernetes, and Grafana Fleet Management as custom resources"
-LABEL description="Candor turns the reports of security scanners into one Finding per container or resource, and tracks each Finding until it is fixed."
+LABEL description="Candor turns security scanner reports into one Finding per container or resource and tracks each Finding until it is fixed."
 LABEL org.opencontainers.image.title="Candor"
 LABEL org.opencontainers.image.description="Security findings for Kubernetes, and Grafana Fleet Management as custom resources"
 LABEL org.opencontainers.image.source="https://github.com/candor-dev/candor"

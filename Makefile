@@ -3,29 +3,29 @@ SHELL := bash
 .DELETE_ON_ERROR:
 .DEFAULT_GOAL := help
 
-# The version of the next release. make manifests copies VERSION to all other files that contain the version.
+# The version of the next release. make manifests copies it to all other files that contain the version.
 VERSION ?= 0.2.0
 IMAGE := ghcr.io/candor-dev/candor
 IMG ?= $(IMAGE):v$(VERSION)
 SCORECARD_IMG ?= $(IMAGE)-scorecard:v$(VERSION)
 FAKEFLEET_IMG ?= $(IMAGE)-fakefleet:v$(VERSION)
-# The OLM channels of the bundle, the version that the bundle replaces, and the folder of the bundle.
+# The bundle's OLM channels, the version that it replaces, and its directory.
 CHANNELS ?= candidate
 DEFAULT_CHANNEL ?= candidate
 PREVIOUS_VERSION ?=
 BUNDLE ?= bundle
 BUNDLE_IMG ?= $(IMAGE)-bundle:v$(VERSION)
-# The folders or images of the bundles in the catalog, ordered by version, and the folder of the catalog.
+# The bundle directories or images to include in the catalog, ordered by version, and the catalog's directory.
 BUNDLES ?= $(BUNDLE)
 CATALOG ?= dist/catalog
 CATALOG_IMG ?= $(IMAGE)-catalog:v$(VERSION)
-# The namespace for the scorecard, and additional flags, such as -s for a ServiceAccount.
+# The namespace for the scorecard tests, and additional flags for operator-sdk scorecard, such as -s to set a ServiceAccount.
 SCORECARD_NAMESPACE ?= default
 SCORECARD_FLAGS ?=
 PLATFORMS ?= linux/amd64,linux/arm64
 PLUGIN_PLATFORMS ?= $(PLATFORMS),darwin/amd64,darwin/arm64,windows/amd64,windows/arm64
-# The registry for releases, the repository of the community catalog, and the GitHub users who can merge Candor's updates in the catalog
-# without a review.
+# The release registry, the community catalog's repository, and the GitHub users who can merge Candor updates into that catalog without a
+# review.
 REGISTRY ?= ghcr.io/candor-dev
 REPOSITORY ?= k8s-operatorhub/community-operators
 SUBMISSION ?= dist/submission
@@ -34,18 +34,18 @@ GRYPE ?= grype
 comma := ,
 CONTAINER_TOOL ?= docker
 KUBECTL ?= kubectl
-# The folder in config/ that deploy, undeploy and build-installer use: default, default-certmanager, signals or fleet.
+# The directory in config/ that deploy, undeploy and build-installer use: default, default-certmanager, signals or fleet.
 VARIANT ?= default
 # The demo that make demo runs: findings or fleet.
 TOUR ?= findings
-# go vet is part of make lint.
+# Tests skip go vet because make lint runs it.
 TESTFLAGS ?= -timeout 30m -vet=off
-# These suites mostly wait, so make test runs each of them in several processes, each with its own API server.
+# These suites spend most of their time waiting, so make test splits them across several processes, each with its own API server.
 PARALLEL_SUITES := '^(TestControllers|TestFleetManagement)$$'
 
-# With the same flags for every build, Go compiles each package only once. The race detector requires CGO_ENABLED=1.
+# Every build uses the same flags so that Go compiles each package only once. The race detector requires CGO_ENABLED=1.
 export CGO_ENABLED ?= 0
-# Debug information takes about a quarter of the compile time.
+# Omitting debug information saves about a quarter of the compile time.
 export GOFLAGS ?= -trimpath -gcflags=all=-dwarf=false
 # Less garbage collection speeds up the compiler and the API servers in tests.
 test test-long: export GOGC ?= 300
@@ -58,7 +58,7 @@ tool_version = $(or $(VERSION_$1),$(shell awk '$$1 == "tool" { tool = $$2 "/" } 
 tool = $(TOOLS)/$1-$(call tool_version,$1)/$1
 CONTROLLER_GEN := $(call tool,controller-gen)
 KUSTOMIZE := $(call tool,kustomize)
-# golangci-lint is built with kube-api-linter, so a checksum of go.mod replaces the version.
+# golangci-lint is built with kube-api-linter, so a checksum of its go.mod serves as the version.
 VERSION_golangci-lint := $(firstword $(shell cksum hack/tools/golangci-lint/go.mod))
 GOLANGCI_LINT := $(call tool,golangci-lint)
 GOVULNCHECK := $(call tool,govulncheck)
@@ -68,7 +68,7 @@ OPM := $(call tool,opm)
 ACTIONLINT := $(call tool,actionlint)
 KIND := $(call tool,kind)
 VALE := $(call tool,vale)
-# The Python packages for the documentation site have a separate virtual environment for each set of versions.
+# The virtual environment for the documentation site is recreated whenever requirements.txt changes.
 SITE := $(TOOLS)/site-$(firstword $(shell cksum hack/site/requirements.txt))
 # llama.cpp and a small model.
 VERSION_llama := $(firstword $(shell cat hack/tools/llama/* | cksum))
@@ -81,7 +81,7 @@ SDK_VERSION := github.com/operator-framework/operator-sdk/internal/version
 LDFLAGS_controller-gen = -X sigs.k8s.io/controller-tools/pkg/version.version=$(call tool_version,$(@F))
 LDFLAGS_operator-sdk = $(foreach v,Version GitVersion ImageVersion,-X $(SDK_VERSION).$v=$(call tool_version,$(@F)))
 
-# The tag containers_image_openpgp excludes C code for verifying image signatures.
+# The containers_image_openpgp build tag excludes the C code that verifies image signatures.
 TAGS_operator-sdk = containers_image_openpgp
 TAGS_scorecard-test = containers_image_openpgp
 TAGS_opm = containers_image_openpgp
@@ -119,7 +119,7 @@ docs: ## Generate docs/reference
 	go run ./hack/docgen
 
 .PHONY: site
-site: $(SITE)/bin/mkdocs ## Build the documentation site into dist/site, and fail on a broken link
+site: $(SITE)/bin/mkdocs ## Build the documentation site into dist/site, and check for broken links
 	NO_MKDOCS_2_WARNING=1 PYTHONDONTWRITEBYTECODE=1 $(SITE)/bin/mkdocs build
 
 .PHONY: site-serve
@@ -144,7 +144,7 @@ lint: $(GOLANGCI_LINT) $(ACTIONLINT) $(VALE) ## Check the code, the GitHub workf
 	$(VALE) $(wildcard *.md) docs charts
 
 .PHONY: vulncheck
-vulncheck: $(GOVULNCHECK) ## Check the code for known vulnerabilities that affect it
+vulncheck: $(GOVULNCHECK) ## Check for known vulnerabilities that affect the code
 	$(GOVULNCHECK) ./...
 
 .PHONY: verify
@@ -157,15 +157,15 @@ verify: generate manifests docs bundle ## Fail if a generated file or a go.mod i
 ##@ Test
 
 .PHONY: test-programs
-test-programs: ## Install PostgreSQL, MariaDB, promtool and Alertmanager for some tests, on Debian or Ubuntu
+test-programs: ## Install PostgreSQL, MariaDB, promtool and Alertmanager, which some tests need (Debian or Ubuntu)
 	hack/test-programs.sh
 
 .PHONY: allow-user-namespaces
-allow-user-namespaces: ## Allow user namespaces on Ubuntu, which bundle-validate requires if you are not root
+allow-user-namespaces: ## Allow user namespaces on Ubuntu so that bundle-validate can run without root
 	sudo sysctl --write kernel.apparmor_restrict_unprivileged_userns=0
 
 .PHONY: test
-test: ## Run the unit and integration tests with a real etcd and API server
+test: ## Run the unit and integration tests against a real etcd and API server
 	@$(control_plane); log=$$(mktemp); trap 'rm -f "$$log"' EXIT; \
 	{ go test -short -p 3 $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./... && \
 		$(MAKE) --no-print-directory -j 3 test-modules test-suite-candor test-suite-fleetmanagement; } 2>&1 | tee "$$log" || \
@@ -191,7 +191,7 @@ eval: ## Score the explanations of MODEL="NAME ..." at ENDPOINT=URL; defaults to
 	go run ./test/eval -endpoint='$(ENDPOINT)' -models='$(MODEL)' -settings='$(SETTINGS)' -runs=$(or $(RUNS),1) -cases='$(CASES)'
 
 .PHONY: bench
-bench: ## Measure the time, requests and memory for 10,000 reports
+bench: ## Measure the time, API requests and memory needed to process 10,000 reports
 	@$(control_plane); go run ./test/bench
 
 .PHONY: e2e
@@ -208,11 +208,11 @@ e2e-kind: $(KIND) $(OPERATOR_SDK) ## Run the end-to-end tests on a new kind clus
 	KIND=$(KIND) OPERATOR_SDK=$(OPERATOR_SDK) hack/e2e-kind.sh
 
 .PHONY: controlplane
-controlplane: ## Start an API server with the CRDs, without the manager
+controlplane: ## Start an API server with the CRDs but without the manager
 	@$(control_plane); go build -o bin/demo ./test/demo; exec bin/demo -controlplane-only
 
 .PHONY: demo
-demo: ## Show Candor on a local API server; TOUR=fleet also shows budgets, notifications and Fleet Management
+demo: ## Run a demo on a local API server; TOUR=fleet also shows budgets, notifications and Fleet Management
 	@$(control_plane); echo "Compiling Candor, which takes a few minutes the first time …"; \
 	go build -o bin/demo ./test/demo; exec bin/demo -tour=$(TOUR) -preparation=$${SECONDS}s
 
@@ -239,7 +239,7 @@ fakefleet-build: ## Build bin/fakefleet, a fake Fleet Management server for the 
 	$(GO_BUILD) -ldflags '-s -w' -o bin/fakefleet ./test/e2e/fakefleet
 
 .PHONY: run
-run: ## Run the manager locally with the cluster in $KUBECONFIG
+run: ## Run the manager locally against the cluster in $KUBECONFIG
 	go run ./cmd
 
 .PHONY: docker-build
@@ -287,15 +287,15 @@ scorecard: $(OPERATOR_SDK) ## Run the scorecard tests for BUNDLE in pods on the 
 	$(OPERATOR_SDK) scorecard $(BUNDLE) --namespace $(SCORECARD_NAMESPACE) --pod-security restricted --wait-time 3m $(SCORECARD_FLAGS)
 
 .PHONY: docker-build-scorecard
-docker-build-scorecard: scorecard-build ## Build the image of our own scorecard tests
+docker-build-scorecard: scorecard-build ## Build the image for our own scorecard tests
 	$(CONTAINER_TOOL) build --file test/scorecard/Dockerfile --tag $(SCORECARD_IMG) .
 
 .PHONY: docker-build-fakefleet
-docker-build-fakefleet: fakefleet-build ## Build the image of fakefleet for the end-to-end tests
+docker-build-fakefleet: fakefleet-build ## Build the fakefleet image for the end-to-end tests
 	$(CONTAINER_TOOL) build --file test/e2e/fakefleet/Dockerfile --tag $(FAKEFLEET_IMG) .
 
 .PHONY: catalog
-catalog: $(OPM) ## Generate a file-based catalog with BUNDLES in CATALOG
+catalog: $(OPM) ## Generate a file-based catalog in CATALOG from BUNDLES
 	OPM=$(OPM) OPM_VERSION=$(call tool_version,opm) CHANNEL=$(DEFAULT_CHANNEL) PREVIOUS_VERSION=$(PREVIOUS_VERSION) hack/catalog.sh $(CATALOG) $(BUNDLES)
 
 .PHONY: catalog-build
@@ -314,7 +314,7 @@ release: $(CRANE) $(HELM) $(KUSTOMIZE) $(OPERATOR_SDK) ## Publish the images, th
 		PLUGIN_PLATFORMS="$(subst $(comma), ,$(PLUGIN_PLATFORMS))" CRANE=$(CRANE) HELM=$(HELM) hack/release.sh
 
 .PHONY: scan
-scan: ## Fail if a published image has a fixable vulnerability with severity high or critical; needs grype
+scan: ## Fail if a published image has a fixable high or critical vulnerability; needs grype
 	grep -v /charts/ dist/release/images.txt | xargs -n 1 $(GRYPE) --only-fixed --fail-on high
 
 .PHONY: sign
@@ -327,7 +327,7 @@ github-release: ## Create the GitHub release for VERSION; needs gh
 
 .PHONY: site-publish
 site-publish: export PATH := $(SITE)/bin:$(PATH)
-site-publish: $(SITE)/bin/mkdocs ## Add the documentation for the minor version of VERSION to the gh-pages branch, and push the branch
+site-publish: $(SITE)/bin/mkdocs ## Add the documentation for VERSION's minor release to the gh-pages branch and push it
 	NO_MKDOCS_2_WARNING=1 PYTHONDONTWRITEBYTECODE=1 mike deploy --update-aliases $(basename $(VERSION)) latest
 	PYTHONDONTWRITEBYTECODE=1 mike set-default latest
 	git push origin gh-pages
@@ -337,7 +337,7 @@ submission: $(CRANE) $(KUSTOMIZE) $(OPERATOR_SDK) ## Add the published VERSION t
 	$(bundle) REGISTRY=$(REGISTRY) REVIEWERS="$(REVIEWERS)" REPOSITORY=$(REPOSITORY) CRANE=$(CRANE) hack/submission.sh $(abspath $(SUBMISSION))
 
 .PHONY: catalog-pull-request
-catalog-pull-request: ## Open a pull request with the published VERSION in the community catalog REPOSITORY; needs gh
+catalog-pull-request: ## Open a pull request that adds the published VERSION to the community catalog REPOSITORY; needs gh
 	VERSION=$(VERSION) REPOSITORY=$(REPOSITORY) hack/catalog-pull-request.sh
 
 ##@ Deploy
@@ -364,14 +364,14 @@ tool-%: ## Build hack/tools/% and print its path
 	@$(MAKE) --no-print-directory -s $(call tool,$*) && echo $(call tool,$*)
 
 $(SITE)/bin/mkdocs:
-	@echo "installing the tools for the documentation site (only once for each set of versions)" >&2
+	@echo "installing the tools for the documentation site (once per set of versions)" >&2
 	@rm -rf $(SITE) && python3 -m venv $(SITE) && $(SITE)/bin/pip install --quiet --requirement hack/site/requirements.txt
 
 $(LLAMA):
-	@echo "installing llama.cpp and a small model (only once for each version)" >&2
+	@echo "installing llama.cpp and a small model (once per version)" >&2
 	@hack/tools/llama/install.sh $(@D) >&2
 
 $(TOOLS)/%:
-	@echo "building $(@F) (only once for each version)" >&2
+	@echo "building $(@F) (once per version)" >&2
 	@cd hack/tools/$(@F) && $(GO_BUILD) -tags '$(TAGS_$(@F))' -ldflags '-s -w $(LDFLAGS_$(@F))' \
 		-o $@.new $$(awk '$$1 == "tool" { print $$2 }' go.mod) && mv $@.new $@

@@ -64,7 +64,7 @@ validation:
   unrecognized_links: warn
   anchors: warn
 
-# The index page of each folder links to these pages.
+# The index page of each directory links to these pages.
 not_in_nav: |
   /adr/0*.md
   /runbooks/Candor*.md

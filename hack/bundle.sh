@@ -1,17 +1,16 @@
 #!/usr/bin/env bash
-# Creates an OLM bundle: hack/bundle.sh FOLDER. Variables:
-#   VERSION IMG SCORECARD_IMG   version and image of the manager, and the image of our own scorecard tests
+# Creates an OLM bundle: hack/bundle.sh DIR. Variables:
+#   VERSION IMG SCORECARD_IMG   version and image of the manager, and the image of the custom scorecard tests
 #   CHANNELS DEFAULT_CHANNEL    bundle channels
 #   PREVIOUS_VERSION            version that the bundle replaces, if any
 #   CREATED_AT                  release time; defaults to the time in config/manifests
 #   KUSTOMIZE OPERATOR_SDK      paths to the tools
-# The bundle is written to FOLDER, and the Dockerfile for its image to FOLDER.Dockerfile. If an error occurs, existing files are not
-# changed.
+# The bundle is written to DIR, and the Dockerfile for its image to DIR.Dockerfile. If an error occurs, existing files are not changed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=${1%/}
 if [ -e "$out" ] && [ ! -e "$out/metadata/annotations.yaml" ]; then
-  echo "$out exists, but does not contain a bundle. Remove it, or set BUNDLE to another folder" >&2
+  echo "$out exists but does not contain a bundle. Remove it, or set BUNDLE to another directory" >&2
   exit 1
 fi
 work=$(mktemp -d)
@@ -51,10 +50,10 @@ rm "$work/bundle/manifests/candor-webhook-service_v1_service.yaml" # OLM creates
 openshift=v4.17 # ships Kubernetes 1.30, the value of minKubeVersion
 printf '\n  # The OpenShift versions that can install the bundle.\n  com.redhat.openshift.versions: %s\n' "$openshift" >> "$work/bundle/metadata/annotations.yaml"
 cp config/manifests/properties.yaml "$work/bundle/metadata/properties.yaml"
-folder=$(basename "$out")
-awk -v openshift="$openshift" -v folder="$folder" '
+dir_name=$(basename "$out")
+awk -v openshift="$openshift" -v dir_name="$dir_name" '
   /^# Copy files/ { print "LABEL com.redhat.openshift.versions=" openshift "\n" }
-  { sub("^COPY bundle/", "COPY " folder "/"); print }' "$work/bundle.Dockerfile" > "$work/Dockerfile"
+  { sub("^COPY bundle/", "COPY " dir_name "/"); print }' "$work/bundle.Dockerfile" > "$work/Dockerfile"
 
 rm -rf "$out"
 mkdir -p "$(dirname "$out")"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Opens a pull request that adds the published VERSION to the community catalog REPOSITORY. Requires gh. GH_TOKEN is a token that can fork
-# REPOSITORY. AUTHOR is the name and address for the sign-off, such as "Ada Lovelace <ada@example.com>".
+# REPOSITORY. AUTHOR is the name and email address for the sign-off, such as "Ada Lovelace <ada@example.com>".
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the end-to-end tests on a new kind cluster with OLM and deletes the cluster. Requires docker and kubectl. KIND and OPERATOR_SDK are
+# Runs the end-to-end tests on a new kind cluster with OLM, then deletes the cluster. Requires docker and kubectl. KIND and OPERATOR_SDK are
 # the paths to kind and operator-sdk.
 #
 #   hack/e2e-kind.sh                     creates the cluster, builds the images and runs make e2e
@@ -17,10 +17,10 @@ images=localhost:5001 # the registry, which has the same name on this machine an
 start_registry() {
   docker run --detach --name "$registry" --publish 127.0.0.1:5001:5000 "$registry_image"
   docker network connect kind "$registry"
-  local folder=/etc/containerd/certs.d/$images node
+  local dir=/etc/containerd/certs.d/$images node
   for node in $("$KIND" get nodes --name "$cluster"); do
-    docker exec "$node" mkdir -p "$folder"
-    printf '[host."http://%s:5000"]\n' "$registry" | docker exec --interactive "$node" cp /dev/stdin "$folder/hosts.toml"
+    docker exec "$node" mkdir -p "$dir"
+    printf '[host."http://%s:5000"]\n' "$registry" | docker exec --interactive "$node" cp /dev/stdin "$dir/hosts.toml"
   done
 }
 

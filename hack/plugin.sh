@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Builds VERSION of the kubectl plugin for all PLUGIN_PLATFORMS. Writes the archives and the krew manifest, candor.yaml, to a directory.
+# Builds VERSION of the kubectl plugin for all PLUGIN_PLATFORMS. Writes the archives and the krew manifest, candor.yaml, to DIR.
 # Requires GNU tar.
 #
-#   hack/plugin.sh FOLDER
+#   hack/plugin.sh DIR
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

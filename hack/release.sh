@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Publishes a release to REGISTRY: the manager and scorecard images for all PLATFORMS, the OLM bundle and the Helm chart. The tag with the
-# -ubi suffix contains the manager on Red Hat's base image, which OpenShift certification requires. Writes install.yaml, the chart, the
-# bundle, the kubectl plugin and the release notes to dist/release, and the published images with their digests to dist/release/images.txt.
-# CRANE and HELM are the paths to the tools. hack/bundle.sh describes the other variables. Requires GNU tar.
+# Publishes a release to REGISTRY: the manager and scorecard images for all PLATFORMS, the OLM bundle and the Helm chart. The manager image
+# with the -ubi suffix uses Red Hat's base image, which OpenShift certification requires. Writes install.yaml, the chart, the bundle, the
+# kubectl plugin and the release notes to dist/release, and the published images with their digests to dist/release/images.txt. CRANE and
+# HELM are the paths to the tools. hack/bundle.sh describes the other variables. Requires GNU tar.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -57,7 +57,7 @@ for platform in $PLATFORMS; do
 done
 read_labels Dockerfile
 manager=$(push_image candor "$tag" "${BASE_IMAGE:-$base}" --entrypoint /manager --user 65532:65532 "${labels[@]}")
-[ -z "${GITHUB_OUTPUT:-}" ] || echo "digest=${manager#*@}" >> "$GITHUB_OUTPUT" # the workflow attests the provenance
+[ -z "${GITHUB_OUTPUT:-}" ] || echo "digest=${manager#*@}" >> "$GITHUB_OUTPUT" # for the provenance attestation
 push_image candor "$tag-ubi" "${BASE_IMAGE:-$ubi}" --entrypoint /manager --user 65532:65532 "${labels[@]}" >/dev/null
 scorecard=$(push_image candor-scorecard "$tag" "" --entrypoint /bin/candor-scorecard --user 65532:65532)
 

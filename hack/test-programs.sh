@@ -10,14 +10,14 @@ fi
 sudo=
 [ "$(id -u)" = 0 ] || sudo=sudo
 
-# Debian packages run policy-rc.d before they start a service. Exit code 101 prevents it from starting.
+# Debian packages run policy-rc.d before they start a service. Exit code 101 prevents the service from starting.
 policy=/usr/sbin/policy-rc.d
 if [ ! -e "$policy" ]; then
   printf '#!/bin/sh\nexit 101\n' | $sudo tee "$policy" >/dev/null
   $sudo chmod 755 "$policy"
   trap '$sudo rm -f "$policy"' EXIT
 fi
-# On GitHub's runners, apt-get removes the MySQL packages, because they conflict with MariaDB.
+# On GitHub's runners, apt-get removes the MySQL packages because they conflict with MariaDB.
 $sudo apt-get update -q
 $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends postgresql mariadb-server-core mariadb-client-core \
   prometheus prometheus-alertmanager

@@ -67,12 +67,11 @@ jobs:
     steps:
     - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       with:
-        fetch-depth: 0 # includes the gh-pages branch with the earlier versions
+        fetch-depth: 0 # also fetch the gh-pages branch, which holds the earlier versions
     - run: make site-publish
 
-  # Opens a pull request in each community catalog after a maintainer has approved the job. The environment contains the
-  # CATALOG_TOKEN secret, and the CATALOG_AUTHOR variable with the name and address for the sign-off, such as
-  # "Ada Lovelace <ada@example.com>".
+  # Opens a pull request in each community catalog once a maintainer approves the job. The environment provides the CATALOG_TOKEN secret and
+  # the CATALOG_AUTHOR variable. The variable holds the name and email address for the sign-off, such as "Ada Lovelace <ada@example.com>".
   catalogs:
     needs: publish
     runs-on: ubuntu-24.04

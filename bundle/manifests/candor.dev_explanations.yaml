@@ -134,8 +134,8 @@ spec:
             properties:
               attempts:
                 description: |-
-                  attempts lists the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was
-                  not billed.
+                  attempts lists the requests that count against the budgets, oldest first. Requests that are known not to have been billed are
+                  omitted.
                 items:
                   description: ExplanationAttempt is a request that was sent, or is
                     about to be sent, to the LLM provider.
@@ -148,9 +148,9 @@ spec:
                       pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                       type: string
                     deadlineTime:
-                      description: |-
-                        deadlineTime is the time after which the attempt is no longer considered to be in progress. The deadline applies even if Candor stops
-                        before the response arrives.
+                      description: deadlineTime is the time after which the attempt
+                        no longer counts as in progress, even if Candor stopped before
+                        the response arrived.
                       format: date-time
                       type: string
                     message:

@@ -148,7 +148,7 @@ spec:
                     properties:
                       file:
                         description: file is the name of a file in the directory set
-                          by the --exploit-data-folder flag.
+                          by the --exploit-data-dir flag.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
@@ -171,7 +171,7 @@ spec:
                     properties:
                       file:
                         description: file is the name of a file in the directory set
-                          by the --exploit-data-folder flag.
+                          by the --exploit-data-dir flag.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[A-Za-z0-9_][-A-Za-z0-9_.]*$
@@ -315,8 +315,7 @@ spec:
                 properties:
                   maxDays:
                     description: maxDays is the maximum age of a Suppression in days.
-                      Suppressions that exceed this age have no effect. If unset,
-                      there is no limit.
+                      Older Suppressions have no effect. If unset, there is no limit.
                     format: int32
                     maximum: 3650
                     minimum: 1

@@ -88,9 +88,8 @@ spec:
             properties:
               budget:
                 description: |-
-                  budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
-                  SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
-                  defaultNamespaceBudget.
+                  budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
+                  does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
                 properties:
                   maxCalls:
                     description: maxCalls is the maximum number of requests to the
@@ -164,14 +163,14 @@ spec:
                     type: integer
                 type: object
               explanations:
-                description: explanations configures LLM explanations. Explanations
-                  are generated only if a model is configured.
+                description: explanations configures LLM explanations, which are generated
+                  only if a model is configured.
                 properties:
                   mode:
                     default: Active
                     description: |-
-                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
-                      in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, it records them in Explanations
+                      but does not send them. In Disabled mode, it does not create Explanations. Defaults to Active.
                     enum:
                     - Active
                     - Audit
@@ -400,9 +399,9 @@ spec:
                 x-kubernetes-list-type: map
               unknownSeverity:
                 default: Ignore
-                description: |-
-                  unknownSeverity is the severity to assume for entries with no reported severity. Defaults to Ignore, which excludes entries without a
-                  severity.
+                description: unknownSeverity is the severity to assume for entries
+                  with no reported severity. Defaults to Ignore, which excludes these
+                  entries.
                 enum:
                 - Ignore
                 - LOW
@@ -587,7 +586,7 @@ spec:
                 type: integer
               overdueFindings:
                 description: overdueFindings is the number of open Findings whose
-                  dueTime has passed.
+                  status.dueTime has passed.
                 format: int32
                 minimum: 0
                 type: integer

@@ -94,8 +94,8 @@ spec:
                 type: string
               imageRepositories:
                 description: |-
-                  imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry from the repository name. A
-                  pattern such as quay.io/prometheus/* selects all repositories under that path.
+                  imageRepositories selects entries by image repository, such as library/nginx. The registry is optional. A pattern such as
+                  quay.io/prometheus/* selects all repositories under that path.
                 items:
                   maxLength: 512
                   minLength: 1
@@ -229,8 +229,8 @@ spec:
                 type: string
               expirationTime:
                 description: |-
-                  expirationTime is the time when the Suppression expires. A Suppression expires at spec.expiresAt or when it reaches the maximum age
-                  set in the OperatingPolicy, whichever comes first.
+                  expirationTime is the time when the Suppression expires: at spec.expiresAt or when it reaches the OperatingPolicy's maximum age,
+                  whichever comes first.
                 format: date-time
                 type: string
               findings:

@@ -87,8 +87,8 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-                  requiring approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no
-                  pipelines. If this field is 100, approval is never required. Defaults to 20.
+                  approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no pipelines. If
+                  this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -101,7 +101,7 @@ spec:
                     default: Keep
                     description: |-
                       onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-                      deletes the resource. With Keep, Candor marks the resource as stale. However, if the kept resource manages the pipeline and uses the
+                      deletes the resource. With Keep, Candor marks the resource as stale. However, if the resource manages the pipeline and uses the
                       Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
                       Defaults to Keep.
                     enum:
@@ -146,7 +146,7 @@ spec:
                 type: string
             type: object
             x-kubernetes-validations:
-            - message: 'targetNamespace cannot be changed: create another discovery'
+            - message: 'targetNamespace cannot be changed: create a new discovery'
               rule: '(has(self.targetNamespace) ? self.targetNamespace : '''') ==
                 (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '''')'
           status:
@@ -217,14 +217,14 @@ spec:
                 x-kubernetes-list-type: map
               conflicts:
                 description: conflicts lists up to 100 pipelines that Candor cannot
-                  import. The list is sorted alphabetically.
+                  import, in alphabetical order.
                 items:
                   description: PipelineConflict describes a pipeline that Candor cannot
                     import.
                   properties:
                     crName:
-                      description: crName is the name of the Pipeline that could not
-                        be created.
+                      description: crName is the name that Candor would have given
+                        the Pipeline resource.
                       maxLength: 253
                       type: string
                     pipelineID:
@@ -254,19 +254,18 @@ spec:
                 minimum: 0
                 type: integer
               lastSuccessTime:
-                description: |-
-                  lastSuccessTime is the time of the last successful check. Candor avoids unnecessary status updates, so this field can lag by up to 30
-                  minutes.
+                description: lastSuccessTime is the time of the last successful check.
+                  To avoid unnecessary writes, this field can lag by up to 30 minutes.
                 format: date-time
                 type: string
               lastSyncTime:
-                description: lastSyncTime is the time of the last check. Candor avoids
-                  unnecessary status updates, so this field can lag by up to 30 minutes.
+                description: lastSyncTime is the time of the last check. To avoid
+                  unnecessary writes, this field can lag by up to 30 minutes.
                 format: date-time
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer
@@ -288,9 +287,8 @@ spec:
                 minimum: 0
                 type: integer
               stalePipelines:
-                description: |-
-                  stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline resource is marked as stale. The list is sorted
-                  alphabetically.
+                description: stalePipelines lists the IDs of up to 100 removed pipelines
+                  whose Pipeline resource is marked as stale, in alphabetical order.
                 items:
                   maxLength: 512
                   type: string

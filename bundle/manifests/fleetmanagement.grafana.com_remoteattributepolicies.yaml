@@ -75,12 +75,12 @@ spec:
                 x-kubernetes-validations:
                 - message: an attribute key must not be empty
                   rule: self.all(k, size(k) > 0)
-                - message: an attribute key must have at most 100 characters
+                - message: an attribute key must be at most 100 characters long
                   rule: self.all(k, size(k) <= 100)
                 - message: keys must not start with "collector.", which is reserved
                     for Fleet Management
                   rule: self.all(k, !k.startsWith('collector.'))
-                - message: an attribute value must have at most 1024 characters
+                - message: an attribute value must be at most 1024 characters long
                   rule: self.all(k, size(self[k]) <= 1024)
               priority:
                 default: 0
@@ -90,7 +90,8 @@ spec:
                 format: int32
                 type: integer
               selector:
-                description: selector selects Collectors in the policy's namespace.
+                description: selector specifies which Collectors in the policy's namespace
+                  receive the attributes.
                 properties:
                   collectorIDs:
                     description: collectorIDs lists the IDs of collectors to select
@@ -107,8 +108,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   includeRemoteAttributes:
                     description: |-
-                      includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. Matchers always ignore attributes
-                      that Candor has set. By default, matchers are evaluated only against the attributes that a collector reports.
+                      includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. By default, only the attributes that
+                      a collector reports are used. Attributes that Candor has set are always ignored.
                     type: boolean
                   matchers:
                     description: |-
@@ -134,7 +135,7 @@ spec:
             description: status lists the selected collectors.
             properties:
               conditions:
-                description: conditions contains Ready, Synced and Truncated.
+                description: conditions contains the Ready, Synced and Truncated conditions.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -209,8 +210,8 @@ spec:
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

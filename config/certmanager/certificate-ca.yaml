@@ -1,4 +1,4 @@
-# The CA is valid for longer than the webhook certificate, so that the API server already trusts a renewed certificate.
+# The CA outlives the webhook certificate so that the API server trusts a renewed certificate immediately.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

@@ -4,7 +4,7 @@ metadata:
   name: serving-cert
   namespace: system
 spec:
-  # config/default-certmanager replaces the name and the namespace of the Service.
+  # config/default-certmanager fills in the Service's name and namespace.
   dnsNames:
   - SERVICE_NAME.SERVICE_NAMESPACE.svc
   - SERVICE_NAME.SERVICE_NAMESPACE.svc.cluster.local

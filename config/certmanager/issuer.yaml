@@ -7,8 +7,8 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# Signs the webhook certificate with the CA. The name sorts after selfsigned-issuer, so that this Issuer is applied last. While
-# the Secret with the CA is missing, cert-manager retries with increasing delays, which would slow down the installation.
+# Signs the webhook certificate with the CA. The name sorts after selfsigned-issuer so that this Issuer is applied last. Otherwise,
+# cert-manager would back off while the CA's Secret is missing, which would slow down the installation.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

@@ -1,4 +1,5 @@
-# The default installation. The manager creates its webhook certificate. To use cert-manager instead, install config/default-certmanager.
+# The default installation. The manager creates its own webhook certificate. To use cert-manager instead, install
+# config/default-certmanager.
 namespace: candor-system
 namePrefix: candor-
 

@@ -8,7 +8,7 @@ spec:
     spec:
       containers:
       - name: manager
-        env: # kustomization.yaml replaces the names
+        env: # kustomization.yaml fills in the placeholders
         - name: CANDOR_WEBHOOK_CERT_SECRET
           value: SECRET_NAME
         - name: CANDOR_WEBHOOK_SERVICE

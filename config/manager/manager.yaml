@@ -28,7 +28,7 @@ spec:
     spec:
       serviceAccountName: controller-manager
       terminationGracePeriodSeconds: 300
-      enableServiceLinks: false # a Service named candor-… would set CANDOR_… variables
+      enableServiceLinks: false # otherwise, a Service named candor-… would inject CANDOR_… variables
       securityContext:
         runAsNonRoot: true
         seccompProfile:
@@ -41,13 +41,13 @@ spec:
         - --health-probe-bind-address=:8081
         - --metrics-bind-address=:8443
         env:
-        # Earlier garbage collection reduces the peak memory usage, but needs more CPU time when the manager starts.
+        # More frequent garbage collection lowers peak memory usage at the cost of more CPU time during startup.
         - name: GOGC
           value: "25"
         # 80% of the memory limit.
         - name: GOMEMLIMIT
           value: 410MiB
-        # The manager records events on its own pod.
+        # The manager needs its pod's name and UID to record events on the pod.
         - name: CANDOR_POD_NAME
           valueFrom:
             fieldRef:
@@ -64,15 +64,15 @@ spec:
         - name: webhook-server
           containerPort: 9443
         volumeMounts:
-        # API keys of LLM providers. The Secret is optional. Changes to the Secret do not require a restart.
+        # API keys for LLM providers. The Secret is optional, and changes to it do not require a restart.
         - name: llm-keys
           mountPath: /etc/candor/llm
           readOnly: true
-        # Credentials of Grafana Fleet Management. The Secret is optional. Changes to the Secret do not require a restart.
+        # Credentials for Grafana Fleet Management. The Secret is optional, and changes to it do not require a restart.
         - name: fleet-credentials
           mountPath: /etc/candor/fleet
           readOnly: true
-        # Files for spec.exploitData of the OperatingPolicy. The ConfigMap is optional.
+        # Files referenced by the OperatingPolicy's spec.exploitData. The ConfigMap is optional.
         - name: exploit-data
           mountPath: /etc/candor/exploit-data
           readOnly: true

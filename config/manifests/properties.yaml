@@ -1,5 +1,5 @@
-# An optional dependency. The OLM resolver ignores unknown types. With the types olm.package, olm.gvk and olm.constraint, the dependency
-# would be required.
+# Declares Trivy Operator as an optional dependency by using a custom type, which the OLM resolver ignores. The types olm.package, olm.gvk
+# and olm.constraint would make the dependency mandatory.
 properties:
 - type: candor.dev/optional-dependency
   value:

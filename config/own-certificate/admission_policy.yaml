@@ -1,5 +1,5 @@
-# The manager needs the permission to update the webhook configuration, which RBAC cannot restrict to caBundle. Without this policy, an
-# attacker with the manager's token could register a webhook that receives all Secrets in the cluster.
+# The manager needs permission to update the webhook configuration, and RBAC cannot restrict that permission to caBundle. Without this
+# policy, an attacker with the manager's token could register a webhook that receives all Secrets in the cluster.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

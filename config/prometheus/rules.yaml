@@ -18,7 +18,7 @@ spec:
         description: Prometheus has not found an active replica for 10 minutes. Findings and Fleet Management are not being updated.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorDown.md
 
-    # Standby replicas do not read reports. Without a leader, CandorDown fires instead.
+    # Standby replicas do not read reports, so this alert requires a leader. Without one, CandorDown fires instead.
     - alert: CandorProviderDown
       expr: |
         max by (namespace, provider) (candor_provider_up{job="candor"}) == 0
@@ -32,8 +32,8 @@ spec:
         description: Candor has been unable to read reports from {{ $labels.provider }} for 30 minutes. New problems are not being detected.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorProviderDown.md
 
-    # Dropped reports are normal if they are about the scanner's own Jobs or come from Candor itself. The second half of the
-    # expression detects the first dropped report, which creates the counter and is therefore invisible to increase().
+    # It is normal to drop reports about the scanner's own Jobs and reports from Candor itself. The second half of the expression detects
+    # the first dropped report, which creates the counter and is therefore invisible to increase().
     - alert: CandorReportsDropped
       expr: |
         sum by (namespace, provider, reason) (increase(candor_reports_dropped_total{job="candor", reason!~"scan_job|own_report"}[1h])) > 0
@@ -76,7 +76,7 @@ spec:
         severity: warning
       annotations:
         summary: Most LLM requests to {{ $labels.model }} are failing.
-        description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.model }} in the last hour failed."
+        description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.model }} failed in the last hour."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorModelFailing.md
 
     # A request can use up to 12,000 tokens, so the budget can be exhausted before it reaches 0.
@@ -121,7 +121,7 @@ spec:
         severity: warning
       annotations:
         summary: "Notifications to {{ $labels.sink_type }} sinks are failing: {{ $labels.reason }}."
-        description: "Number of {{ $labels.sink_type }} sinks that have not been ready for 30 minutes: {{ $value }}. Once they recover, Candor will send all changes since the last notification."
+        description: "{{ $value }} {{ $labels.sink_type }} sinks have not been ready for 30 minutes. Once they recover, Candor will send all changes since the last notification."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorNotificationsFailing.md
 
     # Conflicts alone cause an error rate of less than 10%. Waiting 30 minutes rides out short API server outages.
@@ -150,10 +150,10 @@ spec:
         severity: critical
       annotations:
         summary: The {{ $labels.controller }} controller is not processing its queue.
-        description: "{{ $value | humanize }} resources are waiting for the {{ $labels.controller }} controller, which has not finished a reconciliation for 20 minutes."
+        description: "{{ $value | humanize }} resources are waiting for the {{ $labels.controller }} controller, which has not finished a reconciliation in 20 minutes."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorQueueStuck.md
 
-    # Missing credentials are not an error. Test requests do not end the pause.
+    # Missing credentials do not trigger this alert. The metric stays at 1 until a request succeeds, so no lookback is needed.
     - alert: CandorFleetPaused
       expr: max by (namespace, reason) (fleet_api_paused{job="candor", reason=~"AuthFailed|BaseURLWrong"}) == 1
       for: 15m
@@ -209,7 +209,7 @@ spec:
         description: "{{ $value }} {{ $labels.kind }} resources have not been ready for an hour."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetNotReady.md
 
-    # If a temporary error caused the removal, the next successful fetch clears the block.
+    # If a temporary error made records disappear, the next successful fetch cancels the removal.
     - alert: CandorFleetHeldBack
       expr: max by (namespace, kind, reason) (fleet_resources{job="candor", ready="False", reason=~"RemovalSuspended|Stalled"}) > 0
       for: 30m
@@ -231,7 +231,7 @@ spec:
         description: "{{ $value }} ExternalAttributeSyncs have been failing for an hour. Collectors keep their attributes, which may be outdated."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetSourceFailing.md
 
-    # The reason is reset every 15 minutes for the next correction, so the expression looks back 30 minutes.
+    # The Contended reason clears every 15 minutes, when Candor retries the correction, so the expression looks back 30 minutes.
     - alert: CandorFleetContended
       expr: max by (namespace) (max_over_time(fleet_resources{job="candor", kind="Pipeline", ready="False", reason="Contended"}[30m])) > 0
       for: 5m
@@ -242,7 +242,7 @@ spec:
         description: "Another client keeps reverting Candor's changes to {{ $value }} pipelines."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetContended.md
 
-    # Candor retries a deletion every 5 minutes.
+    # Candor retries a failed deletion every 5 minutes.
     - alert: CandorFleetDeletionBlocked
       expr: max by (namespace, kind, reason) (fleet_deletions_blocked{job="candor"}) > 0
       for: 15m
@@ -261,7 +261,7 @@ spec:
         severity: warning
       annotations:
         summary: Fleet Management contains orphaned pipelines.
-        description: "{{ $value }} pipelines that this cluster created have been orphaned for an hour. Their Pipeline resources no longer exist, but collectors are still running the pipelines."
+        description: "{{ $value }} pipelines that this cluster created have been orphaned for an hour. Collectors still run them, although their Pipeline resources no longer exist."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetOrphans.md
 
     # The limits apply to the whole stack. Alerting at 90% leaves time to request a higher limit.

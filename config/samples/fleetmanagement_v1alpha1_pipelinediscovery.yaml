@@ -1,5 +1,5 @@
-# Creates a read-only Pipeline for each pipeline in Fleet Management. Use a separate namespace to keep them apart from
-# your own Pipelines.
+# Creates a read-only Pipeline for each pipeline in Fleet Management. Use a dedicated namespace to keep these Pipelines separate from your
+# own.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: PipelineDiscovery
 metadata:

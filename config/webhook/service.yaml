@@ -1,4 +1,4 @@
-# Both ports use the same certificate, which contains the name of the Service.
+# Both ports use the same certificate, which is issued for this Service's name.
 apiVersion: v1
 kind: Service
 metadata:

@@ -41,7 +41,7 @@ func main() {
 	}
 }
 
-func read(file string, into any) error {
+func readYAML(file string, into any) error {
 	content, err := os.ReadFile(file) //nolint:gosec // all callers pass paths in the repository
 	if err != nil {
 		return err
@@ -67,7 +67,7 @@ func (t table) String() string {
 	return b.String()
 }
 
-func code(text string) string {
+func inlineCode(text string) string {
 	if text == "" {
 		return ""
 	}
@@ -86,7 +86,7 @@ type descriptions struct {
 
 func readDescriptions(file string) (*descriptions, error) {
 	d := &descriptions{file: file}
-	return d, read(file, &d.texts)
+	return d, readYAML(file, &d.texts)
 }
 
 func (d *descriptions) has(key string) bool { _, exists := d.texts[key]; return exists }
@@ -106,5 +106,5 @@ func (d *descriptions) check() error {
 	if len(d.texts) == 0 && len(d.missing) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%s: add descriptions for %q, and remove the descriptions for %q", d.file, d.missing, slices.Sorted(maps.Keys(d.texts)))
+	return fmt.Errorf("%s: add descriptions for %q and remove those for %q", d.file, d.missing, slices.Sorted(maps.Keys(d.texts)))
 }

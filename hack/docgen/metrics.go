@@ -35,7 +35,9 @@ func metricsPage() (string, error) {
 			if match == nil {
 				return "", fmt.Errorf("cannot parse the metric description %s: update descPattern", d)
 			}
-			rows = append(rows, []string{code(match[1]), metricType(collector, match[1]), strings.ReplaceAll(match[3], ",", ", "), match[2]})
+			rows = append(rows, []string{
+				inlineCode(match[1]), metricType(collector, match[1]), strings.ReplaceAll(match[3], ",", ", "), match[2],
+			})
 		}
 	}
 	slices.SortFunc(rows, slices.Compare[[]string])
@@ -54,10 +56,10 @@ func metricsPage() (string, error) {
 
 // valuesTable returns a table of the possible values of label. The values are the string constants in the Go file at path.
 func valuesTable(label, path string) (table, error) {
-	rows := table{{code(label), "Meaning"}}
-	all, err := constants(path)
+	rows := table{{inlineCode(label), "Meaning"}}
+	all, err := parseConstants(path)
 	for _, c := range all {
-		rows = append(rows, []string{code(c.value), c.meaning})
+		rows = append(rows, []string{inlineCode(c.value), c.meaning})
 	}
 	return rows, err
 }

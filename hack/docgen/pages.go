@@ -28,7 +28,7 @@ func flagsPage() (string, error) {
 		if f.Name == "version" {
 			variable = ""
 		}
-		t = append(t, []string{code("--" + f.Name), code(variable), code(f.DefValue), f.Usage})
+		t = append(t, []string{inlineCode("--" + f.Name), inlineCode(variable), inlineCode(f.DefValue), f.Usage})
 	})
 	return `Every flag except --version has a corresponding environment variable. If both are set, the flag takes precedence.
 Durations require a unit, for example 90s, 2h or 720h.
@@ -40,11 +40,13 @@ logged and ignored.
 
 func providersPage() (string, error) {
 	t := table{{"Provider", "Report", "CRD", "Entries", "Installation"}}
-	for _, c := range app.Classes() {
-		t = append(t, []string{code(c.Provider), c.Kind.Kind + " (" + c.Kind.GroupVersion().String() + ")", code(c.CRD), c.Many, c.Install})
+	for _, c := range app.ReportTypes() {
+		t = append(t, []string{
+			inlineCode(c.Provider), c.Kind.Kind + " (" + c.Kind.GroupVersion().String() + ")", inlineCode(c.CRD), c.Many, c.Install,
+		})
 	}
 	return "You can use these providers in a SignalPolicy's `spec.providers`.\n\n" + t.String() +
-		"\nThe " + code(signals.ProviderWebhook) + " provider does not read reports. " +
+		"\nThe " + inlineCode(signals.ProviderWebhook) + " provider does not read reports. " +
 		"It receives [signals from other tools](../guides/findings/receive.md).\n", nil
 }
 
@@ -60,7 +62,7 @@ func rbacPage() (string, error) {
 	}
 	for _, file := range []string{"rbac/role", "rbac/leader_election_role", "rbac/metrics_auth_role", "own-certificate/role", "own-certificate/cluster_role"} {
 		var role rbacv1.ClusterRole // Roles have the same fields
-		if err := read("config/"+file+".yaml", &role); err != nil {
+		if err := readYAML("config/"+file+".yaml", &role); err != nil {
 			return "", err
 		}
 		suffix := ""
@@ -76,7 +78,7 @@ func rbacPage() (string, error) {
 					if withRole := role.Name + " " + key; purposes.has(withRole) {
 						key = withRole
 					}
-					t = append(t, []string{group, code(resource), strings.Join(rule.ResourceNames, ", "), verbs, purposes.take(key)})
+					t = append(t, []string{group, inlineCode(resource), strings.Join(rule.ResourceNames, ", "), verbs, purposes.take(key)})
 				}
 			}
 		}
@@ -87,25 +89,26 @@ func rbacPage() (string, error) {
 
 func apiPage() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
-	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also covers the fields of standard Kubernetes types. `[]` represents each item of a list.\n"
+	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also " +
+		"covers the fields of standard Kubernetes types. `[]` stands for each item in a list.\n"
 	for _, file := range files {
 		var crd schema
-		if err := read(file, &crd); err != nil {
+		if err := readYAML(file, &crd); err != nil {
 			return "", err
 		}
-		spec, names := crd.sub("spec"), crd.sub("spec").sub("names")
+		spec, names := crd.object("spec"), crd.object("spec").object("names")
 		version := schema(spec["versions"].([]any)[0].(map[string]any))
-		root := version.sub("schema").sub("openAPIV3Schema")
-		t := root.fields(table{{"Field", "Type", "Default", "Validation", "Description"}}, "", "spec", "status")
+		root := version.object("schema").object("openAPIV3Schema")
+		t := root.appendFields(table{{"Field", "Type", "Default", "Validation", "Description"}}, "", "spec", "status")
 		body += fmt.Sprintf("\n## %s\n\n%s\n\nAPI version: `%s/%s`. Scope: %s. To list these resources, run %s.\n\n%s",
 			names["kind"], singleLine(root.text("description")),
-			spec["group"], version["name"], spec["scope"], commands(names), t)
+			spec["group"], version["name"], spec["scope"], formatGetCommand(names), t)
 	}
 	return body, err
 }
 
-// commands returns the "kubectl get" command for a kind, followed by the kind's short name if it has one.
-func commands(names schema) string {
+// formatGetCommand returns the "kubectl get" command for a kind, followed by the kind's short name if it has one.
+func formatGetCommand(names schema) string {
 	command := "`kubectl get " + names.text("plural") + "`"
 	if short, ok := names["shortNames"].([]any); ok {
 		command += fmt.Sprintf(" (short name: `%s`)", short[0])
@@ -118,15 +121,14 @@ type schema map[string]any
 
 func (s schema) text(key string) string { value, _ := s[key].(string); return value }
 
-func (s schema) sub(key string) schema { value, _ := s[key].(map[string]any); return value }
+func (s schema) object(key string) schema { value, _ := s[key].(map[string]any); return value }
 
 // kubernetesTypes lists the properties that have standard Kubernetes types. Their fields are omitted because Kubernetes documents them.
 var kubernetesTypes = []string{"conditions", "namespaceSelector", "subjects"}
 
-// fields recursively appends a row to t for each property of s. If the "only" argument is given, it restricts the output to those top-level
-// properties.
-func (s schema) fields(t table, path string, only ...string) table {
-	properties := s.sub("properties")
+// appendFields recursively appends a row to t for each property of s. If only is set, other top-level properties are skipped.
+func (s schema) appendFields(t table, path string, only ...string) table {
+	properties := s.object("properties")
 	if len(only) == 0 {
 		only = slices.Sorted(maps.Keys(properties))
 	}
@@ -134,30 +136,32 @@ func (s schema) fields(t table, path string, only ...string) table {
 		if _, has := properties[name]; !has {
 			continue
 		}
-		property, kind := properties.sub(name), properties.sub(name).text("type")
-		rules := property.validation("")
+		property, kind := properties.object(name), properties.object(name).text("type")
+		rules := property.validationRules("")
 		if required, _ := s["required"].([]any); slices.Contains(required, any(name)) {
 			rules = append([]string{"required"}, rules...)
 		}
 		inner, prefix := property, path+name+"."
 		if kind == "array" {
-			inner, prefix = property.sub("items"), path+name+"[]."
-			kind, rules = "array of "+inner.text("type"), append(rules, inner.validation("each ")...)
+			inner, prefix = property.object("items"), path+name+"[]."
+			kind, rules = "array of "+inner.text("type"), append(rules, inner.validationRules("each ")...)
 		}
 		defaultValue := ""
 		if value, exists := property["default"]; exists && kind != "object" { // an object's defaults are listed with its fields
 			defaultValue = fmt.Sprint(value)
 		}
-		t = append(t, []string{code(path + name), kind, code(defaultValue), strings.Join(rules, ", "), property.text("description")})
+		t = append(t, []string{
+			inlineCode(path + name), kind, inlineCode(defaultValue), strings.Join(rules, ", "), property.text("description"),
+		})
 		if !slices.Contains(kubernetesTypes, name) {
-			t = inner.fields(t, prefix)
+			t = inner.appendFields(t, prefix)
 		}
 	}
 	return t
 }
 
-// validation returns the validation rules of a property. Each rule starts with prefix.
-func (s schema) validation(prefix string) []string {
+// validationRules returns a description of each constraint on a property. Descriptions of schema constraints start with prefix.
+func (s schema) validationRules(prefix string) []string {
 	var all []string
 	for _, key := range []string{"enum", "format", "minimum", "maximum", "minLength", "maxLength", "minItems", "maxItems"} {
 		value, ok := s[key]
@@ -169,7 +173,7 @@ func (s schema) validation(prefix string) []string {
 		}
 	}
 	if pattern := s.text("pattern"); pattern != "" {
-		all = append(all, prefix+"pattern "+code(pattern))
+		all = append(all, prefix+"pattern "+inlineCode(pattern))
 	}
 	rules, _ := s["x-kubernetes-validations"].([]any)
 	for _, rule := range rules {
@@ -203,7 +207,7 @@ func conditionsPage() (string, error) {
 
 // conditionTables returns a Markdown table for each const block in the Go file at path.
 func conditionTables(path, eventsFile string) (string, error) {
-	all, err := constants(path)
+	all, err := parseConstants(path)
 	if err != nil {
 		return "", err
 	}
@@ -224,7 +228,7 @@ func conditionTables(path, eventsFile string) (string, error) {
 			key = "condition " + c.value
 		}
 		event := events.take(key)
-		t = append(t, []string{code(c.value), c.meaning, event})
+		t = append(t, []string{inlineCode(c.value), c.meaning, event})
 		if i == len(all)-1 || all[i+1].group != group {
 			body += t.String()
 		}
@@ -235,9 +239,9 @@ func conditionTables(path, eventsFile string) (string, error) {
 // constant is a string constant. meaning is its doc comment, and group is the doc comment of the enclosing block.
 type constant struct{ group, name, value, meaning string }
 
-// constants returns the string constants in the Go file at path. If a constant is not defined by a literal, its value is assumed to be its
-// name without the Reason prefix.
-func constants(path string) ([]constant, error) {
+// parseConstants returns the string constants in the Go file at path. If a constant is not defined by a literal, its value is assumed to be
+// its name without the Reason prefix.
+func parseConstants(path string) ([]constant, error) {
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments)
 	if err != nil {
 		return nil, err
@@ -258,7 +262,7 @@ func constants(path string) ([]constant, error) {
 			if literal, ok := s.Values[0].(*ast.BasicLit); ok {
 				c.value = strings.Trim(literal.Value, `"`)
 			}
-			_, c.meaning, _ = strings.Cut(c.meaning, " ") // the name of the constant
+			_, c.meaning, _ = strings.Cut(c.meaning, " ") // drop the name of the constant
 			c.meaning = strings.TrimPrefix(strings.TrimPrefix(c.meaning, "means that "), "is ")
 			c.meaning = strings.ToUpper(c.meaning[:1]) + c.meaning[1:]
 			all = append(all, c)

@@ -1,5 +1,5 @@
 # The purpose of each of the manager's permissions, in the form "<API group>/<resource> <verbs>: <purpose>". If two roles have the same
-# permission, the role name precedes the API group.
+# permission, prefix the key with the role name.
 /pods get: Find the workload that owns a Pod referenced in a report. Metadata only.
 /replicationcontrollers get: Check whether a Finding's workload still exists. Metadata only.
 apps/deployments get: Check whether a Finding's workload still exists. Metadata only.
@@ -23,7 +23,7 @@ candor.dev/signalpolicies/status update: Report the status.
 candor.dev/operatingpolicies get,list,watch: Read the settings for LLM explanations, exploit data and Suppressions.
 candor.dev/operatingpolicies/status update: Report the status.
 candor.dev/explanations create,delete,get,list,watch: Create an Explanation for each LLM request, and delete unused Explanations.
-candor.dev/explanations/status update: Record LLM request attempts and store the responses.
+candor.dev/explanations/status update: Record LLM requests and their responses.
 candor.dev/suppressions get,list,watch: Determine which Findings are suppressed.
 candor.dev/suppressions/status update: Report the status.
 coordination.k8s.io/leases create: Create the leader election lease.
@@ -40,13 +40,13 @@ fleetmanagement.grafana.com/pipelines create,delete,get,list,patch,watch: Read P
 fleetmanagement.grafana.com/pipelines/status update: Report the status.
 fleetmanagement.grafana.com/collectors create,delete,get,list,patch,watch: Read Collectors and set finalizers. Create and delete Collectors for a CollectorDiscovery.
 fleetmanagement.grafana.com/collectors/status update: Report the status.
-fleetmanagement.grafana.com/remoteattributepolicies get,list,watch: Determine the attributes of the selected collectors.
+fleetmanagement.grafana.com/remoteattributepolicies get,list,watch: Determine which attributes to set on the selected collectors.
 fleetmanagement.grafana.com/remoteattributepolicies/status update: Report the status.
 fleetmanagement.grafana.com/pipelinediscoveries get,list,watch: Determine which pipelines to import.
 fleetmanagement.grafana.com/pipelinediscoveries/status update: Report the status.
 fleetmanagement.grafana.com/collectordiscoveries get,list,watch: Determine which collectors to import.
 fleetmanagement.grafana.com/collectordiscoveries/status update: Report the status.
 fleetmanagement.grafana.com/externalattributesyncs get,list,watch: Determine which sources to fetch attributes from. Reading a source's Secret requires a Role in the Secret's namespace.
-fleetmanagement.grafana.com/externalattributesyncs/status update: Update the status and store the fetched attributes.
+fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status and store the fetched attributes.
 fleetmanagement.grafana.com/tenantpolicies get,list,watch: Determine each tenant's limits.
 fleetmanagement.grafana.com/tenantpolicies/status update: Report the status.

@@ -5,7 +5,7 @@
 // another module, the command copies the licenses in the package's directory and in all parent directories, up to the module root. Run the
 // command in the directory that contains go.mod.
 //
-//	go run ./hack/licenses FOLDER PACKAGE
+//	go run ./hack/licenses DIR PACKAGE
 package main
 
 import (
@@ -20,8 +20,8 @@ import (
 	"strings"
 )
 
-// legalFile matches the names of license and copyright notice files.
-var legalFile = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|patents|copyright)([-._].*)?$`)
+// licenseFile matches the names of license and copyright notice files.
+var licenseFile = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|patents|copyright)([-._].*)?$`)
 
 // dependency is a package in the output of go list.
 type dependency struct {
@@ -35,34 +35,34 @@ type dependency struct {
 
 func main() {
 	if len(os.Args) != 3 {
-		fmt.Fprintln(os.Stderr, "usage: licenses FOLDER PACKAGE")
+		fmt.Fprintln(os.Stderr, "usage: licenses DIR PACKAGE")
 		os.Exit(2)
 	}
-	if err := save(os.Args[1], os.Args[2]); err != nil {
+	if err := saveLicenses(os.Args[1], os.Args[2]); err != nil {
 		fmt.Fprintln(os.Stderr, "licenses:", err)
 		os.Exit(1)
 	}
 }
 
-func save(folder, pkg string) error {
-	dependencies, err := list(pkg)
+func saveLicenses(outDir, pkg string) error {
+	dependencies, err := listDependencies(pkg)
 	if err != nil {
 		return err
 	}
 	goroot, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
-		return fmt.Errorf("finding Go: %w", err)
+		return fmt.Errorf("finding GOROOT: %w", err)
 	}
-	if err := copyRequired("Go", strings.TrimSpace(string(goroot)), filepath.Join(folder, "go")); err != nil {
+	if err := copyRequiredLicenses("Go", strings.TrimSpace(string(goroot)), filepath.Join(outDir, "go")); err != nil {
 		return err
 	}
 	for _, d := range dependencies {
 		switch {
 		case d.Standard:
 		case d.Module.Main:
-			err = copyRequired(d.Module.Path, d.Module.Dir, folder)
+			err = copyRequiredLicenses(d.Module.Path, d.Module.Dir, outDir)
 		default:
-			err = saveModule(d, filepath.Join(folder, filepath.FromSlash(d.Module.Path)))
+			err = saveModuleLicenses(d, filepath.Join(outDir, filepath.FromSlash(d.Module.Path)))
 		}
 		if err != nil {
 			return err
@@ -71,8 +71,8 @@ func save(folder, pkg string) error {
 	return nil
 }
 
-// list returns pkg and its transitive dependencies.
-func list(pkg string) ([]dependency, error) {
+// listDependencies returns pkg and its transitive dependencies.
+func listDependencies(pkg string) ([]dependency, error) {
 	command := exec.Command("go", "list", "-deps", "-json=Dir,Standard,Module", pkg)
 	command.Stderr = os.Stderr
 	out, err := command.Output()
@@ -91,38 +91,38 @@ func list(pkg string) ([]dependency, error) {
 	}
 }
 
-// saveModule copies the licenses that apply to d into folder. It searches every directory from d.Dir up to the module root.
-func saveModule(d dependency, folder string) error {
+// saveModuleLicenses copies the licenses that apply to d into outDir. It searches every directory from d.Dir up to the module root.
+func saveModuleLicenses(d dependency, outDir string) error {
 	for dir := d.Dir; dir != d.Module.Dir; dir = filepath.Dir(dir) {
-		below, err := filepath.Rel(d.Module.Dir, dir)
+		relative, err := filepath.Rel(d.Module.Dir, dir)
 		if err != nil {
 			return err
 		}
-		if _, err := copyLegal(dir, filepath.Join(folder, below)); err != nil {
+		if _, err := copyLicenses(dir, filepath.Join(outDir, relative)); err != nil {
 			return err
 		}
 	}
-	return copyRequired(d.Module.Path, d.Module.Dir, folder)
+	return copyRequiredLicenses(d.Module.Path, d.Module.Dir, outDir)
 }
 
-// copyRequired is like copyLegal, but returns an error if it finds no licenses.
-func copyRequired(name, from, to string) error {
-	n, err := copyLegal(from, to)
+// copyRequiredLicenses is like copyLicenses, but returns an error if it finds no licenses.
+func copyRequiredLicenses(name, from, to string) error {
+	n, err := copyLicenses(from, to)
 	if err == nil && n == 0 {
-		err = fmt.Errorf("%s has no license in %s, so Candor must not contain it", name, from)
+		err = fmt.Errorf("%s has no license in %s, so Candor cannot redistribute it", name, from)
 	}
 	return err
 }
 
-// copyLegal copies the license files from one directory to another and returns the number of files copied.
-func copyLegal(from, to string) (int, error) {
+// copyLicenses copies the license files from one directory to another and returns the number of files copied.
+func copyLicenses(from, to string) (int, error) {
 	entries, err := os.ReadDir(from)
 	if err != nil {
 		return 0, err
 	}
 	n := 0
 	for _, e := range entries {
-		if !e.Type().IsRegular() || !legalFile.MatchString(e.Name()) || strings.HasSuffix(e.Name(), ".go") {
+		if !e.Type().IsRegular() || !licenseFile.MatchString(e.Name()) || strings.HasSuffix(e.Name(), ".go") {
 			continue
 		}
 		content, err := os.ReadFile(filepath.Join(from, e.Name()))

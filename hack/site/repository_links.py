@@ -1,7 +1,7 @@
 """Makes repository links work on the site.
 
 The pages are written for GitHub, where they link to files outside docs/. README.md, CHANGELOG.md, CONTRIBUTING.md and
-SECURITY.md become site pages so that mkdocs checks their links too. Links to other files lead to GitHub.
+SECURITY.md become site pages so that mkdocs checks their links too. Links to other files point to GitHub.
 """
 
 import posixpath
@@ -30,7 +30,7 @@ def on_files(files, config):
 def on_page_markdown(markdown, page, config, files):
     uri = page.file.src_uri
     source = SOURCES.get(uri, "docs/" + uri)
-    if source == "README.md":  # repeats the home page
+    if source == "README.md":  # duplicates the home page
         page.meta["search"] = {"exclude": True}
 
     def rewrite(link):

@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 )
 
-var variants = []struct{ Folder, Description, DisabledGroup string }{
+var variants = []struct{ Dir, Description, DisabledGroup string }{
 	{"signals", "Only Findings. The controllers and webhooks for Grafana Fleet Management are disabled.", fleetmanagementv1alpha1.GroupVersion.Group},
 	{"fleet", "Only Grafana Fleet Management. The controllers and webhooks for Findings are disabled.", candorv1alpha1.GroupVersion.Group},
 }
@@ -75,19 +75,19 @@ patches:
 `))
 
 func main() {
-	if err := write(); err != nil {
+	if err := generate(); err != nil {
 		fmt.Fprintln(os.Stderr, "variants:", err)
 		os.Exit(1)
 	}
 }
 
-func write() error {
+func generate() error {
 	content, err := os.ReadFile("config/webhook/manifests.yaml")
 	if err != nil {
 		return err
 	}
-	var listed admissionregistrationv1.ValidatingWebhookConfiguration
-	if err := yaml.Unmarshal(content, &listed); err != nil {
+	var configuration admissionregistrationv1.ValidatingWebhookConfiguration
+	if err := yaml.Unmarshal(content, &configuration); err != nil {
 		return err
 	}
 	variables := map[string][]string{}
@@ -99,7 +99,7 @@ func write() error {
 	}
 	for _, v := range variants {
 		var webhooks []string
-		for _, w := range listed.Webhooks {
+		for _, w := range configuration.Webhooks {
 			if strings.HasSuffix(w.Name, "."+v.DisabledGroup) {
 				webhooks = append(webhooks, w.Name)
 			}
@@ -118,7 +118,7 @@ func write() error {
 		}); err != nil {
 			return err
 		}
-		if err := writeFile("config/"+v.Folder+"/kustomization.yaml", out.Bytes()); err != nil {
+		if err := writeFile("config/"+v.Dir+"/kustomization.yaml", out.Bytes()); err != nil {
 			return err
 		}
 	}

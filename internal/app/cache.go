@@ -77,7 +77,7 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	options.NewInformer = func(
 		from toolscache.ListerWatcher, object runtime.Object, resync time.Duration, indexers toolscache.Indexers,
 	) toolscache.SharedIndexInformer {
-		if _, ours := object.(*candorv1alpha1.Finding); ours {
+		if _, isFinding := object.(*candorv1alpha1.Finding); isFinding {
 			return findings.Informer(from, object, resync, indexers)
 		}
 		return toolscache.NewSharedIndexInformer(from, object, resync, indexers)
@@ -90,16 +90,16 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 func dropUnreadMetadata(object any) (any, error) {
 	o, err := meta.Accessor(object)
 	if err != nil {
-		return object, nil //nolint:nilerr // a tombstone of the informer
+		return object, nil //nolint:nilerr // the object is an informer tombstone
 	}
 	o.SetManagedFields(nil)
 	o.SetOwnerReferences(nil)
-	o.SetLabels(cachedOnly(o.GetLabels()))
-	o.SetAnnotations(cachedOnly(o.GetAnnotations()))
+	o.SetLabels(filterCachedKeys(o.GetLabels()))
+	o.SetAnnotations(filterCachedKeys(o.GetAnnotations()))
 	return object, nil
 }
 
-func cachedOnly(all map[string]string) map[string]string {
+func filterCachedKeys(all map[string]string) map[string]string {
 	var kept map[string]string
 	for key, value := range all {
 		if !cachedMetadata.Has(key) {
@@ -116,9 +116,9 @@ func cachedOnly(all map[string]string) map[string]string {
 	return kept
 }
 
-// reportBytes returns the per-namespace memory limit for reports, in bytes. The limit is a quarter of GOMEMLIMIT. If GOMEMLIMIT is not set,
-// there is no limit.
-func reportBytes() int { return int(debug.SetMemoryLimit(-1) / 4) }
+// reportMemoryLimit returns the number of bytes available for each namespace's reports. The limit is a quarter of GOMEMLIMIT, so it has no
+// effect if GOMEMLIMIT is not set.
+func reportMemoryLimit() int { return int(debug.SetMemoryLimit(-1) / 4) }
 
 func releaseDeletedReports(ctx context.Context, reports cache.Cache, kind schema.GroupVersionKind, limit *packed.Limit) error {
 	report := &unstructured.Unstructured{}

@@ -34,7 +34,7 @@ func TestCacheDropsMetadataThatNoControllerReads(t *testing.T) {
 	}}))
 }
 
-func TestCacheBoundsAnnotationValues(t *testing.T) {
+func TestCacheTruncatesAnnotationValues(t *testing.T) {
 	key := fleetmanagementv1alpha1.AnnotationFetchNow
 	kept, err := dropUnreadMetadata(&fleetmanagementv1alpha1.ExternalAttributeSync{ObjectMeta: metav1.ObjectMeta{
 		Annotations: map[string]string{key: strings.Repeat("é", 100_000) + "x"},
@@ -43,7 +43,7 @@ func TestCacheBoundsAnnotationValues(t *testing.T) {
 	NewWithT(t).Expect(kept.(metav1.Object).GetAnnotations()).To(Equal(map[string]string{key: strings.Repeat("é", maxAnnotationBytes/2)}))
 }
 
-func TestCacheKeepsEveryLabelAndAnnotationOfTheAPI(t *testing.T) {
+func TestCacheKeepsEveryAPILabelAndAnnotation(t *testing.T) {
 	g := NewWithT(t)
 	files, err := filepath.Glob("../../api/*/v1alpha1/*.go")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -57,7 +57,7 @@ func TestCacheKeepsEveryLabelAndAnnotationOfTheAPI(t *testing.T) {
 			}
 			key, err := strconv.Unquote(constant.Values[0].(*ast.BasicLit).Value)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(cachedMetadata.Has(key) || key == fleetmanagementv1alpha1.LabelExternalSource).To(BeTrue(), "cachedMetadata lacks %s", constant.Names[0])
+			g.Expect(cachedMetadata.Has(key) || key == fleetmanagementv1alpha1.LabelExternalSource).To(BeTrue(), "%s is missing from cachedMetadata", constant.Names[0])
 			return true
 		})
 	}

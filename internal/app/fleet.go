@@ -17,9 +17,9 @@ import (
 
 // FleetOptions contains the options for Grafana Fleet Management.
 type FleetOptions struct {
-	// CredentialsFolder is the mount path of the candor-fleet Secret. Its files are read for each request, so changes do not require a
+	// CredentialsDir is the mount path of the candor-fleet Secret. Its files are read for each request, so changes do not require a
 	// restart.
-	CredentialsFolder string
+	CredentialsDir string
 	// CAFile is the path to a PEM file with additional CA certificates.
 	CAFile string
 	// RPS and Burst limit the combined request rate of all controllers.
@@ -33,10 +33,9 @@ type FleetOptions struct {
 	NameScope string
 	// ClusterID identifies this cluster in ownership metadata. Defaults to the UID of the kube-system namespace.
 	ClusterID string
-	// RetiredClusterIDs is a comma-separated list of IDs for clusters that no longer exist.
+	// RetiredClusterIDs is a comma-separated list of the IDs of clusters that no longer exist.
 	RetiredClusterIDs string
-	// GCOrphans controls whether Candor deletes orphaned pipelines. A pipeline is orphaned if this cluster owns it but its Pipeline
-	// resource no longer exists.
+	// GCOrphans controls whether Candor deletes pipelines that this cluster owns but whose Pipeline resource no longer exists.
 	GCOrphans bool
 	// MaxPipelineBytes is the maximum size of a Pipeline's spec.contents.
 	MaxPipelineBytes int
@@ -56,7 +55,7 @@ type FleetOptions struct {
 	// Sources contains the options for ExternalAttributeSync sources.
 	Sources SourceOptions
 
-	// Environment holds the credentials read from environment variables. They are used if CredentialsFolder contains no credentials.
+	// Environment holds the credentials read from environment variables. They are used if CredentialsDir contains no credentials.
 	Environment client.Credentials
 }
 
@@ -73,7 +72,7 @@ const (
 )
 
 func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.CredentialsFolder, "fleet-credentials-folder", "/etc/candor/fleet", "Directory containing the base-url, username and password files, which are read for each request. If the files do not exist, the environment variables FLEET_MANAGEMENT_BASE_URL, FLEET_MANAGEMENT_USERNAME and FLEET_MANAGEMENT_PASSWORD are used.")
+	fs.StringVar(&o.CredentialsDir, "fleet-credentials-dir", "/etc/candor/fleet", "Directory containing the base-url, username and password files, which are read for each request. If the files do not exist, the environment variables FLEET_MANAGEMENT_BASE_URL, FLEET_MANAGEMENT_USERNAME and FLEET_MANAGEMENT_PASSWORD are used.")
 	fs.StringVar(&o.CAFile, "fleet-ca-file", "", "PEM file with additional CA certificates for the Fleet Management API.")
 	fs.Float64Var(&o.RPS, "fleet-api-rps", defaultFleetRPS, "Maximum number of requests per second to the Fleet Management API. Candor never uses more than 80% of the stack's rate limit. If 0, the default is used.")
 	fs.IntVar(&o.Burst, "fleet-api-burst", defaultFleetBurst, "Maximum burst of requests to the Fleet Management API. If 0, the default is used.")
@@ -108,42 +107,42 @@ func (o *FleetOptions) readCredentials(lookup func(string) (string, bool)) {
 
 func (o *FleetOptions) validate() error {
 	var errs []error
-	bad := func(name string, value any, want string) {
+	addError := func(name string, value any, want string) {
 		errs = append(errs, fmt.Errorf("--%s=%v: %s", name, value, want))
 	}
 	if o.DriftInterval != 0 && o.DriftInterval < time.Second {
-		bad("drift-interval", o.DriftInterval, "must be 0 or at least 1s")
+		addError("drift-interval", o.DriftInterval, "must be 0 or at least 1s")
 	}
 	if o.CollectorPollInterval < time.Second {
-		bad("collector-poll-interval", o.CollectorPollInterval, "must be at least 1s")
+		addError("collector-poll-interval", o.CollectorPollInterval, "must be at least 1s")
 	}
 	switch fleetmanagementv1alpha1.DriftPolicy(o.DriftPolicy) {
 	case fleetmanagementv1alpha1.DriftCorrect, fleetmanagementv1alpha1.DriftWarn, fleetmanagementv1alpha1.DriftIgnore:
 	default:
-		bad("pipeline-drift-policy", o.DriftPolicy, "must be Correct, Warn or Ignore")
+		addError("pipeline-drift-policy", o.DriftPolicy, "must be Correct, Warn or Ignore")
 	}
 	switch o.NameScope {
 	case fleetmanagementv1alpha1.NameScopeNone, fleetmanagementv1alpha1.NameScopeNamespace, fleetmanagementv1alpha1.NameScopeCluster:
 	default:
-		bad("pipeline-name-scope", o.NameScope, `must be one of "none", "namespace" or "cluster"`)
+		addError("pipeline-name-scope", o.NameScope, `must be one of "none", "namespace" or "cluster"`)
 	}
 	switch o.WebhookRemoteValidate {
 	case remoteOff, remoteWarn, remoteEnforce:
 	default:
-		bad("webhook-remote-validate", o.WebhookRemoteValidate, `must be one of "off", "warn" or "enforce"`)
+		addError("webhook-remote-validate", o.WebhookRemoteValidate, `must be one of "off", "warn" or "enforce"`)
 	}
 	if o.MaxPipelineBytes < 1 || o.MaxPipelineBytes > 1<<20 {
-		bad("max-pipeline-bytes", o.MaxPipelineBytes, "must be between 1 and 1048576")
+		addError("max-pipeline-bytes", o.MaxPipelineBytes, "must be between 1 and 1048576")
 	}
 	if o.AttributeValueMax < 1 || o.AttributeValueMax > 1024 {
-		bad("attribute-value-max", o.AttributeValueMax, "must be between 1 and 1024")
+		addError("attribute-value-max", o.AttributeValueMax, "must be between 1 and 1024")
 	}
-	_, err := o.bundle()
+	_, err := o.readCABundle()
 	return errors.Join(append(errs, err, o.Sources.validate())...)
 }
 
-// rate returns RPS and Burst. A zero or negative value is replaced with its default.
-func (o *FleetOptions) rate() (rps float64, burst int) {
+// rateLimit returns RPS and Burst. A zero or negative value is replaced with its default.
+func (o *FleetOptions) rateLimit() (rps float64, burst int) {
 	rps, burst = o.RPS, o.Burst
 	if rps <= 0 {
 		rps = defaultFleetRPS
@@ -154,8 +153,8 @@ func (o *FleetOptions) rate() (rps float64, burst int) {
 	return rps, burst
 }
 
-// bundle returns the contents of CAFile, or nil if CAFile is not set.
-func (o *FleetOptions) bundle() ([]byte, error) {
+// readCABundle returns the contents of CAFile, or nil if CAFile is not set.
+func (o *FleetOptions) readCABundle() ([]byte, error) {
 	if o.CAFile == "" {
 		return nil, nil
 	}

@@ -27,31 +27,31 @@ import (
 
 // fleet contains the dependencies that the Fleet Management controllers share.
 type fleet struct {
-	client    *client.Client
-	calls     *client.Metrics
-	metrics   *fleetcontroller.Metrics
-	clock     clock.WithTicker
-	selectors *fleetcontroller.Selectors
+	client        *client.Client
+	clientMetrics *client.Metrics
+	metrics       *fleetcontroller.Metrics
+	clock         clock.WithTicker
+	selectors     *fleetcontroller.Selectors
 	// externalAttributes contains the attributes from ExternalAttributeSyncs.
 	externalAttributes *extsync.Store
 	// collectorCache is shared by all controllers, so that the collectors are listed only once.
 	collectorCache *collectors.Cache
 	// tenancy is nil if TenantPolicies are not enforced.
 	tenancy *fleetcontroller.Tenancy
-	// self is the manager's username. It is looked up on first use by a webhook.
-	self       string
-	pipelines  *fleetcontroller.PipelineSyncer
-	collectors *fleetcontroller.CollectorSyncer
+	// managerUsername is looked up when the first webhook that needs it is set up.
+	managerUsername string
+	pipelines       *fleetcontroller.PipelineSyncer
+	collectors      *fleetcontroller.CollectorSyncer
 	// limits is nil until addLimits is called.
 	limits *fleetcontroller.StackLimits
-	// recovered holds the functions to call when Fleet Management starts accepting requests again.
-	recovered []func()
+	// onRecovery holds the functions to call when Fleet Management starts accepting requests again.
+	onRecovery []func()
 }
 
-// newFleet creates the shared dependencies, including the Fleet Management client. All controllers share this client so that its rate limit
-// applies to their combined requests. newFleet does not send any requests.
-func newFleet(options FleetOptions, parts Parts, reader ctrlclient.Reader) (*fleet, error) {
-	bundle, err := options.bundle()
+// newFleet creates the shared dependencies without sending any requests. All controllers use the same Fleet Management client, so that its
+// rate limit applies to their combined requests.
+func newFleet(options FleetOptions, deps Dependencies, reader ctrlclient.Reader) (*fleet, error) {
+	bundle, err := options.readCABundle()
 	if err != nil {
 		return nil, err
 	}
@@ -63,17 +63,17 @@ func newFleet(options FleetOptions, parts Parts, reader ctrlclient.Reader) (*fle
 	if err != nil {
 		return nil, fmt.Errorf("--fleet-ca-file=%s: %w", options.CAFile, err)
 	}
-	f := &fleet{calls: client.NewMetrics(), metrics: fleetcontroller.NewMetrics(), clock: parts.Clock, selectors: &fleetcontroller.Selectors{}, externalAttributes: &extsync.Store{MaxBytes: externalAttributesMemory()}}
+	f := &fleet{clientMetrics: client.NewMetrics(), metrics: fleetcontroller.NewMetrics(), clock: deps.Clock, selectors: &fleetcontroller.Selectors{}, externalAttributes: &extsync.Store{MaxBytes: externalAttributesMemoryLimit()}}
 	if options.EnforceTenantPolicies {
 		f.tenancy = &fleetcontroller.Tenancy{Client: reader}
 	}
-	rps, burst := options.rate()
+	rps, burst := options.rateLimit()
 	f.client = client.New(client.Options{
-		Credentials: client.FolderCredentials(options.CredentialsFolder, options.Environment),
-		HTTP:        transport, Clock: f.clock, RPS: rps, Burst: burst, Metrics: f.calls, Tracer: parts.Tracer,
+		Credentials: client.DirectoryCredentials(options.CredentialsDir, options.Environment),
+		HTTP:        transport, Clock: f.clock, RPS: rps, Burst: burst, Metrics: f.clientMetrics, Tracer: deps.Tracer,
 		Recovered: func() {
-			for _, recovered := range f.recovered {
-				recovered()
+			for _, callback := range f.onRecovery {
+				callback()
 			}
 		},
 	})
@@ -81,9 +81,9 @@ func newFleet(options FleetOptions, parts Parts, reader ctrlclient.Reader) (*fle
 	return f, nil
 }
 
-// externalAttributesMemory returns the number of bytes available for attributes from external sources. The limit is an eighth of
+// externalAttributesMemoryLimit returns the number of bytes available for attributes from external sources. The limit is an eighth of
 // GOMEMLIMIT, or 64 MiB if GOMEMLIMIT is not set.
-func externalAttributesMemory() int64 {
+func externalAttributesMemoryLimit() int64 {
 	const unset, share = 512 << 20, 8
 	if limit := debug.SetMemoryLimit(-1); limit < math.MaxInt64 {
 		return limit / share
@@ -98,7 +98,7 @@ func (f *fleet) addLimits(mgr manager.Manager) error {
 		return nil
 	}
 	f.limits = fleetcontroller.NewStackLimits(f.client, f.clock, f.metrics)
-	f.recovered = append(f.recovered, f.limits.Recovered)
+	f.onRecovery = append(f.onRecovery, f.limits.Recovered)
 	return mgr.Add(f.limits)
 }
 
@@ -119,7 +119,7 @@ func addPipelines(b *builder, workers int) error {
 		NameScope: o.NameScope, DriftPolicy: fleetmanagementv1alpha1.DriftPolicy(o.DriftPolicy), DriftInterval: o.DriftInterval,
 		GCOrphans: o.GCOrphans, MaxPipelineBytes: o.MaxPipelineBytes, Tenancy: f.tenancy,
 	})
-	f.recovered = append(f.recovered, f.pipelines.Recovered)
+	f.onRecovery = append(f.onRecovery, f.pipelines.Recovered)
 	f.metrics.CountPipelines(b.mgr, f.pipelines.Inventory)
 	if err := f.addLimits(b.mgr); err != nil {
 		return err
@@ -134,7 +134,7 @@ func addCollectors(b *builder, workers int) error {
 		Limits: attributes.DefaultLimits().WithValue(o.AttributeValueMax), Recorder: b.mgr.GetEventRecorder("candor"), Clock: f.clock, Metrics: f.metrics,
 		PollInterval: o.CollectorPollInterval,
 	})
-	f.recovered = append(f.recovered, f.collectors.Recovered)
+	f.onRecovery = append(f.onRecovery, f.collectors.Recovered)
 	f.metrics.CountCollectors(b.mgr, f.collectorCache)
 	if err := f.addLimits(b.mgr); err != nil {
 		return err
@@ -148,13 +148,13 @@ func addPolicies(b *builder, workers int) error {
 		Client: b.mgr.GetClient(), Selectors: b.fleet.selectors, Tenancy: b.fleet.tenancy, Clock: b.fleet.clock, Metrics: b.fleet.metrics,
 	}
 	if b.fleet.collectors != nil {
-		s.Known = b.fleet.collectors.Known
+		s.CheckListed = b.fleet.collectors.CheckListed
 	}
 	return fleetcontroller.SetupPolicies(b.mgr, b.controllerOptions(workers), s)
 }
 
-// discoveries returns the configuration that both discovery controllers share.
-func (b *builder) discoveries() fleetcontroller.DiscoveryConfig {
+// discoveryConfig returns the configuration that both discovery controllers share.
+func (b *builder) discoveryConfig() fleetcontroller.DiscoveryConfig {
 	f := b.fleet
 	return fleetcontroller.DiscoveryConfig{
 		Client: b.mgr.GetClient(), Recorder: b.mgr.GetEventRecorder("candor"), Clock: f.clock, Metrics: f.metrics, Tenancy: f.tenancy,
@@ -163,16 +163,16 @@ func (b *builder) discoveries() fleetcontroller.DiscoveryConfig {
 
 func addPipelineDiscoveries(b *builder, workers int) error {
 	f := b.fleet
-	s := fleetcontroller.NewPipelineDiscoverySyncer(b.discoveries(), f.pipelines)
-	f.recovered = append(f.recovered, s.Recovered)
+	s := fleetcontroller.NewPipelineDiscoverySyncer(b.discoveryConfig(), f.pipelines)
+	f.onRecovery = append(f.onRecovery, s.Recovered)
 	f.metrics.CountPipelineDiscoveries(b.mgr)
 	return fleetcontroller.SetupPipelineDiscoveries(b.mgr, b.controllerOptions(workers), s)
 }
 
 func addCollectorDiscoveries(b *builder, workers int) error {
 	f := b.fleet
-	s := fleetcontroller.NewCollectorDiscoverySyncer(b.discoveries(), f.collectors)
-	f.recovered = append(f.recovered, s.Recovered)
+	s := fleetcontroller.NewCollectorDiscoverySyncer(b.discoveryConfig(), f.collectors)
+	f.onRecovery = append(f.onRecovery, s.Recovered)
 	f.metrics.CountCollectorDiscoveries(b.mgr)
 	return fleetcontroller.SetupCollectorDiscoveries(b.mgr, b.controllerOptions(workers), s)
 }
@@ -181,11 +181,11 @@ func addCollectorDiscoveries(b *builder, workers int) error {
 // attributes is left to the collector controller.
 func addExternalSyncs(b *builder, workers int) error {
 	o, f := b.options.Fleet.Sources, b.fleet
-	selector, err := o.selector()
+	selector, err := o.parseSelector()
 	if err != nil {
 		return err
 	}
-	guard, err := o.guard()
+	guard, err := o.newGuard()
 	if err != nil {
 		return err
 	}

@@ -19,16 +19,16 @@ import (
 )
 
 func (b *builder) serveFleet(controller string, setUp func(manager.Manager, fleetwebhook.Options) error) error {
-	o, err := b.fleetWebhook(controller)
+	o, err := b.fleetWebhookOptions(controller)
 	if err != nil {
 		return err
 	}
 	return setUp(b.mgr, o)
 }
 
-func (b *builder) fleetWebhook(controller string) (fleetwebhook.Options, error) {
+func (b *builder) fleetWebhookOptions(controller string) (fleetwebhook.Options, error) {
 	options, f := b.options.Fleet, b.fleet
-	guard, err := options.Sources.guard()
+	guard, err := options.Sources.newGuard()
 	if err != nil {
 		return fleetwebhook.Options{}, err
 	}
@@ -44,7 +44,7 @@ func (b *builder) fleetWebhook(controller string) (fleetwebhook.Options, error) 
 	if f.collectors != nil {
 		o.CollectorIDs = f.collectors
 	}
-	uncached, err := b.uncached()
+	uncached, err := b.newUncachedClient()
 	if err != nil {
 		return o, err
 	}
@@ -54,12 +54,12 @@ func (b *builder) fleetWebhook(controller string) (fleetwebhook.Options, error) 
 	if f.tenancy == nil {
 		return o, nil
 	}
-	if f.self == "" {
-		if f.self, err = self(context.Background(), uncached); err != nil {
+	if f.managerUsername == "" {
+		if f.managerUsername, err = getManagerUsername(context.Background(), uncached); err != nil {
 			return o, err
 		}
 	}
-	o.Tenancy, o.Self = f.tenancy, f.self
+	o.Tenancy, o.Self = f.tenancy, f.managerUsername
 	return o, nil
 }
 
@@ -68,11 +68,11 @@ func (b *builder) isDisabled(controller string) bool {
 	return slices.ContainsFunc(setups(), func(s setup) bool { return s.name == controller && b.options.disablingFlag(s) != "" })
 }
 
-const selfTimeout = 30 * time.Second
+const selfReviewTimeout = 30 * time.Second
 
-// self returns the username that the manager authenticates as. This user is exempt from TenantPolicies.
-func self(ctx context.Context, c client.Client) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, selfTimeout)
+// getManagerUsername returns the username that the manager authenticates as. This user is exempt from TenantPolicies.
+func getManagerUsername(ctx context.Context, c client.Client) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, selfReviewTimeout)
 	defer cancel()
 	var review authenticationv1.SelfSubjectReview
 	err := c.Create(ctx, &review)

@@ -34,7 +34,7 @@ func TestManagerUsername(t *testing.T) {
 					return test.err
 				},
 			})
-			username, err := self(t.Context(), c)
+			username, err := getManagerUsername(t.Context(), c)
 			if test.want != "" {
 				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 				g.Expect(username).To(BeEmpty())
@@ -46,7 +46,7 @@ func TestManagerUsername(t *testing.T) {
 	}
 }
 
-func TestControllersThatNeedADisabledOneAreOff(t *testing.T) {
+func TestDisablingAControllerDisablesItsDependents(t *testing.T) {
 	g := NewWithT(t)
 	b := &builder{options: DefaultOptions()}
 	g.Expect(b.isDisabled("collector-discovery")).To(BeFalse())

@@ -6,7 +6,6 @@ package app
 import (
 	"context"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"time"
 
@@ -23,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics/filters"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
+	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/webhookcert"
 )
 
@@ -30,14 +30,14 @@ const (
 	// shutdownTimeout is how long the manager waits for in-flight reconciliations and LLM requests during shutdown. The value must be
 	// longer than the LLM request timeout and shorter than the pod's termination grace period.
 	shutdownTimeout = 270 * time.Second
-	// reconcileTimeout bounds a single reconciliation. Without it, a read could wait forever for the cache to catch up with an earlier
-	// write.
+	// reconcileTimeout bounds a single reconciliation. Without a timeout, a read could wait forever for the cache to catch up with an
+	// earlier write.
 	reconcileTimeout = 2 * time.Minute
 	leaseName        = "manager.candor.dev"
 )
 
-// Parts contains the dependencies that tests can replace. Unset fields use the production defaults.
-type Parts struct {
+// Dependencies contains the dependencies that tests can replace. Unset fields use the production defaults.
+type Dependencies struct {
 	// Clock is used by the controllers and their queues. Defaults to the real clock.
 	Clock clock.WithTicker
 	// SinkTimeout is the timeout for requests to sinks. Defaults to DefaultSinkTimeout.
@@ -54,14 +54,14 @@ type Parts struct {
 func Run(ctx context.Context, options Options) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
-		return fmt.Errorf("finding the API server: %w", err)
+		return fmt.Errorf("loading the Kubernetes client configuration: %w", err)
 	}
 	cfg.UserAgent = "candor/" + Version
 	tracer, flush, err := newTracing(ctx, options)
 	if err != nil {
 		return err
 	}
-	mgr, err := New(ctx, cfg, options, Parts{Tracer: tracer})
+	mgr, err := New(ctx, cfg, options, Dependencies{Tracer: tracer})
 	if err != nil {
 		return err
 	}
@@ -78,39 +78,17 @@ func Run(ctx context.Context, options Options) error {
 	return nil
 }
 
-// stopAfterSuspension returns a runnable that stops the manager if the process was suspended for longer than limit. Another replica might
-// have become the leader in the meantime, and leader election would not detect this until the renew deadline.
-func stopAfterSuspension(c clock.WithTicker, limit time.Duration) manager.RunnableFunc {
-	return func(ctx context.Context) error {
-		last := c.Now().Round(0) // use wall time, because the monotonic clock can stop during a suspension
-		ticker := c.NewTicker(100 * time.Millisecond)
-		defer ticker.Stop()
-		for {
-			select {
-			case <-ctx.Done():
-				return nil
-			case <-ticker.C():
-			}
-			now := c.Now().Round(0)
-			if now.Sub(last) > limit {
-				return errors.New("the process was suspended, and another replica might have become the leader")
-			}
-			last = now
-		}
-	}
-}
-
 // New returns a manager with the enabled controllers and webhooks.
-func New(ctx context.Context, cfg *rest.Config, options Options, parts Parts) (manager.Manager, error) {
-	if parts.Clock == nil {
-		parts.Clock = clock.RealClock{}
+func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependencies) (manager.Manager, error) {
+	if deps.Clock == nil {
+		deps.Clock = clock.RealClock{}
 	}
-	from, err := options.webhookCertificate()
+	source, err := options.webhookCertificate()
 	if err != nil {
 		return nil, err
 	}
 	certificate := newCertificate()
-	mgr, err := ctrl.NewManager(cfg, managerOptions(options, parts, certificate))
+	mgr, err := ctrl.NewManager(cfg, managerOptions(options, deps, certificate))
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
 	}
@@ -120,16 +98,17 @@ func New(ctx context.Context, cfg *rest.Config, options Options, parts Parts) (m
 	if err := mgr.AddReadyzCheck("ping", healthz.Ping); err != nil {
 		return nil, fmt.Errorf("adding /readyz: %w", err)
 	}
-	if options.LeaderElect {
-		if err := mgr.Add(stopAfterSuspension(clock.RealClock{}, options.LeaseDuration-options.RenewDeadline)); err != nil {
-			return nil, fmt.Errorf("adding the suspension check: %w", err)
-		}
-	}
-	b, err := newBuilder(mgr, options, parts)
+	b, err := newBuilder(mgr, options, deps)
 	if err != nil {
 		return nil, err
 	}
-	if err := b.addCertificate(certificate, from); err != nil {
+	if options.LeaderElect {
+		b.watchdog = &lifecycle.Watchdog{Clock: clock.RealClock{}, Limit: options.LeaseDuration - options.RenewDeadline}
+		if err := mgr.Add(b.watchdog); err != nil {
+			return nil, fmt.Errorf("adding the watchdog: %w", err)
+		}
+	}
+	if err := b.addCertificate(certificate, source); err != nil {
 		return nil, err
 	}
 	if err := b.addReceiver(certificate); err != nil {
@@ -140,7 +119,7 @@ func New(ctx context.Context, cfg *rest.Config, options Options, parts Parts) (m
 
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
-func managerOptions(options Options, parts Parts, certificate *webhookcert.Certificate) ctrl.Options {
+func managerOptions(options Options, deps Dependencies, certificate *webhookcert.Certificate) ctrl.Options {
 	return ctrl.Options{
 		Scheme:    NewScheme(),
 		Cache:     cacheOptions(),
@@ -148,7 +127,7 @@ func managerOptions(options Options, parts Parts, certificate *webhookcert.Certi
 		Client:    client.Options{Cache: &client.CacheOptions{EnableReadYourWritesConsistency: ptr.To(true)}},
 		NewClient: newClient,
 		Controller: ctrlconfig.Controller{
-			SkipNameValidation: ptr.To(parts.SkipNameValidation), ReconciliationTimeout: reconcileTimeout,
+			SkipNameValidation: ptr.To(deps.SkipNameValidation), ReconciliationTimeout: reconcileTimeout,
 		},
 		Metrics:                       metricsOptions(options),
 		HealthProbeBindAddress:        options.HealthProbeBindAddress,
@@ -165,8 +144,7 @@ func managerOptions(options Options, parts Parts, certificate *webhookcert.Certi
 	}
 }
 
-// newClient returns a client that skips server-side field validation. Typed objects cannot have unknown or duplicate fields, so the
-// validation is unnecessary.
+// newClient returns a client that skips server-side field validation, because typed objects cannot have unknown or duplicate fields.
 func newClient(cfg *rest.Config, options client.Options) (client.Client, error) {
 	c, err := client.New(cfg, options)
 	if err != nil {

@@ -10,12 +10,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// Registry registers metrics.
+// Registry is the Prometheus registry that Candor's metrics are added to.
 type Registry = prometheus.Registerer
 
-// register adds collectors to registry, replacing any that an earlier manager in this process registered. A nil registry defaults to the
-// metrics endpoint's registry.
-func register(registry Registry, collectors []prometheus.Collector) error {
+// registerMetrics adds collectors to registry, replacing any that an earlier manager in this process registered. A nil registry defaults to
+// the metrics endpoint's registry.
+func registerMetrics(registry Registry, collectors []prometheus.Collector) error {
 	if registry == nil {
 		registry = metrics.Registry
 	}

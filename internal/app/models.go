@@ -28,8 +28,8 @@ import (
 type ModelOptions struct {
 	// Provider, Model and BaseURL specify the default model, which the OperatingPolicy can override.
 	Provider, Model, BaseURL string
-	// KeyFolder is the mount path of the candor-llm Secret.
-	KeyFolder string
+	// KeyDir is the mount path of the candor-llm Secret.
+	KeyDir string
 	// CABundle is the path to a file with additional CA certificates.
 	CABundle string
 	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for LLM providers.
@@ -49,7 +49,7 @@ func (o *ModelOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.Provider, "llm-provider", "", "LLM provider (anthropic or openai) to use if the OperatingPolicy does not specify a model.")
 	fs.StringVar(&o.Model, "llm-model", "", "Name of the model to use with --llm-provider.")
 	fs.StringVar(&o.BaseURL, "llm-base-url", "", "Base URL of the LLM API selected by --llm-provider. For openai, the URL usually ends with /v1. Defaults to the provider's public API.")
-	fs.StringVar(&o.KeyFolder, "llm-key-folder", "/etc/candor/llm", "Directory containing the anthropic-api-key and openai-api-key files. If a file is missing, the ANTHROPIC_API_KEY or OPENAI_API_KEY environment variable is used.")
+	fs.StringVar(&o.KeyDir, "llm-key-dir", "/etc/candor/llm", "Directory containing the anthropic-api-key and openai-api-key files. If a file is missing, the ANTHROPIC_API_KEY or OPENAI_API_KEY environment variable is used.")
 	fs.StringVar(&o.CABundle, "llm-ca-bundle", "", "PEM file with additional CA certificates for LLM providers.")
 	fs.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Comma-separated list of link-local or reserved networks that LLM requests can be sent to.")
 	fs.StringVar(&o.DenyCIDRs, "llm-deny-cidrs", "", "Comma-separated list of networks that LLM requests cannot be sent to. Takes precedence over --llm-allow-cidrs.")
@@ -66,7 +66,7 @@ func (o *ModelOptions) readKeys(lookup func(string) (string, bool)) {
 
 func (o *ModelOptions) validate() error {
 	_, err := o.defaultModel()
-	guard, guardErr := o.outbound().guard()
+	guard, guardErr := o.outbound().newGuard()
 	if guardErr == nil && o.Provider != "" {
 		if urlErr := checkBaseURL(guard, o.BaseURL); urlErr != nil {
 			guardErr = fmt.Errorf("--llm-base-url: %w", urlErr)
@@ -105,11 +105,11 @@ func (o *ModelOptions) newModels() (*candorcontroller.Models, error) {
 	if err != nil {
 		return nil, err
 	}
-	guard, err := o.outbound().guard()
+	guard, err := o.outbound().newGuard()
 	if err != nil {
 		return nil, err
 	}
-	client, err := o.outbound().client(guard, llm.MaxResponse)
+	client, err := o.outbound().newHTTPClient(guard, llm.MaxResponse)
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ func checkBaseURL(guard *netguard.Guard, baseURL string) error {
 
 // readKey returns the current API key from the mounted Secret, falling back to the environment variable.
 func (o *ModelOptions) readKey(provider candorv1alpha1.ModelProvider) string {
-	content, err := os.ReadFile(filepath.Join(o.KeyFolder, keySources[provider].file))
+	content, err := os.ReadFile(filepath.Join(o.KeyDir, keySources[provider].file))
 	if err != nil {
 		return o.keys[provider]
 	}
@@ -151,28 +151,28 @@ func (o *ModelOptions) readKey(provider candorv1alpha1.ModelProvider) string {
 
 func addExplanations(b *builder, workers int) error {
 	metrics := llm.NewMetrics()
-	if err := register(b.parts.Registry, metrics.Collectors()); err != nil {
+	if err := registerMetrics(b.deps.Registry, metrics.Collectors()); err != nil {
 		return err
 	}
 	r := &candorcontroller.ExplanationReconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Models: b.models,
-		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock, Metrics: metrics,
+		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock, Metrics: metrics, Watchdog: b.watchdog,
 	}
 	err := r.SetupWithManager(b.mgr, controller.TypedOptions[candorcontroller.CallSlot]{
-		NewQueue: lifecycle.NewQueue[candorcontroller.CallSlot](b.parts.Clock),
+		NewQueue: lifecycle.NewQueue[candorcontroller.CallSlot](b.deps.Clock),
 	})
 	if err != nil {
 		return err
 	}
-	usage := &candorcontroller.ExplanationUsageReconciler{
-		Client: b.mgr.GetClient(), Clock: b.parts.Clock,
+	usage := &candorcontroller.ExplanationRetentionReconciler{
+		Client: b.mgr.GetClient(), Clock: b.deps.Clock,
 	}
 	return usage.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 
 func addOperatingPolicies(b *builder, workers int) error {
 	r := &candorcontroller.OperatingPolicyReconciler{
-		Client: b.mgr.GetClient(), Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock,
+		Client: b.mgr.GetClient(), Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 	}
 	err := r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 	if err != nil {

@@ -34,7 +34,7 @@ func TestDefaultModel(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			options, err := read(test.env)
+			options, err := parseOptions(test.env)
 			if test.err != "" {
 				g.Expect(err).To(MatchError(ContainSubstring(test.err)))
 				return
@@ -46,13 +46,13 @@ func TestDefaultModel(t *testing.T) {
 }
 
 func TestAPIKeyIsReadFromTheMountedSecretEachTime(t *testing.T) {
-	g, folder := NewWithT(t), t.TempDir()
-	options, err := read(map[string]string{"ANTHROPIC_API_KEY": " of-the-environment\n", "CANDOR_LLM_KEY_FOLDER": folder})
+	g, directory := NewWithT(t), t.TempDir()
+	options, err := parseOptions(map[string]string{"ANTHROPIC_API_KEY": " from-the-environment\n", "CANDOR_LLM_KEY_DIR": directory})
 	g.Expect(err).NotTo(HaveOccurred())
 	key := func() string { return options.Models.readKey(candorv1alpha1.ModelProviderAnthropic) }
-	g.Expect(key()).To(Equal("of-the-environment"))
+	g.Expect(key()).To(Equal("from-the-environment"))
 	for _, renewed := range []string{"first", "second"} {
-		g.Expect(os.WriteFile(filepath.Join(folder, "anthropic-api-key"), []byte(renewed+"\n"), 0o600)).To(Succeed())
+		g.Expect(os.WriteFile(filepath.Join(directory, "anthropic-api-key"), []byte(renewed+"\n"), 0o600)).To(Succeed())
 		g.Expect(key()).To(Equal(renewed))
 	}
 	g.Expect(options.Models.readKey(candorv1alpha1.ModelProviderOpenAI)).To(BeEmpty())

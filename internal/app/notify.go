@@ -28,8 +28,8 @@ const (
 type NotifyOptions struct {
 	// ClusterName identifies the cluster in notifications.
 	ClusterName string
-	// Window is how long changes are collected before they are sent as one message.
-	Window time.Duration
+	// GroupingDelay is how long changes are collected before they are sent as one message.
+	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
 	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for notification sinks.
@@ -40,7 +40,7 @@ type NotifyOptions struct {
 
 func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. Set this flag if multiple clusters send notifications to the same channel.")
-	fs.DurationVar(&o.Window, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification, from 0s to 10m.")
+	fs.DurationVar(&o.GroupingDelay, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification, from 0s to 10m.")
 	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. Set to 0 to disable digests.")
 	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Comma-separated list of private, link-local or reserved networks that notifications can be sent to, such as the cluster's Service CIDR.")
 	fs.StringVar(&o.DenyCIDRs, "notification-deny-cidrs", "", "Comma-separated list of networks that notifications cannot be sent to. Takes precedence over --"+flagNotificationAllow+".")
@@ -52,24 +52,24 @@ func (o *NotifyOptions) validate() error {
 	if len(o.ClusterName) > maxClusterName {
 		errs = append(errs, fmt.Errorf("--cluster-name=%s: must be at most %d characters long", o.ClusterName, maxClusterName))
 	}
-	if o.Window < 0 || o.Window > 10*time.Minute {
-		errs = append(errs, fmt.Errorf("--notification-window=%s: must be between 0s and 10m", o.Window))
+	if o.GroupingDelay < 0 || o.GroupingDelay > 10*time.Minute {
+		errs = append(errs, fmt.Errorf("--notification-window=%s: must be between 0s and 10m", o.GroupingDelay))
 	}
 	if o.DigestInterval > 0 && o.DigestInterval < time.Minute {
 		errs = append(errs, fmt.Errorf("--digest-interval=%s: must be 0 or at least 1m", o.DigestInterval))
 	}
-	_, err := o.sinkClient()
+	_, err := o.newSinkClient()
 	return errors.Join(append(errs, err)...)
 }
 
-// sinkClient returns a client for sinks. The caller must set its Secrets, Clock and Timeout fields.
-func (o *NotifyOptions) sinkClient() (*candorcontroller.SinkClient, error) {
+// newSinkClient returns a client for sinks. The caller must set its Secrets, Clock and Timeout fields.
+func (o *NotifyOptions) newSinkClient() (*candorcontroller.SinkClient, error) {
 	out := outbound{prefix: "notification", profile: netguard.Tenant, allow: o.AllowCIDRs, deny: o.DenyCIDRs, bundle: o.CABundle}
-	guard, err := out.guard()
+	guard, err := out.newGuard()
 	if err != nil {
 		return nil, err
 	}
-	client, err := out.client(guard, candorcontroller.MaxSinkResponse)
+	client, err := out.newHTTPClient(guard, candorcontroller.MaxSinkResponse)
 	if err != nil {
 		return nil, err
 	}
@@ -78,18 +78,18 @@ func (o *NotifyOptions) sinkClient() (*candorcontroller.SinkClient, error) {
 
 func addNotifications(b *builder, workers int) error {
 	o := b.options.Notify
-	sinks, err := o.sinkClient()
+	sinks, err := o.newSinkClient()
 	if err != nil {
 		return err
 	}
-	sinks.Secrets, sinks.Clock = candorcontroller.NewSecrets(b.mgr.GetAPIReader(), b.parts.Clock), b.parts.Clock
-	sinks.Timeout = cmp.Or(b.parts.SinkTimeout, candorcontroller.DefaultSinkTimeout)
+	sinks.Secrets, sinks.Clock = candorcontroller.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock), b.deps.Clock
+	sinks.Timeout = cmp.Or(b.deps.SinkTimeout, candorcontroller.DefaultSinkTimeout)
 	r := &candorcontroller.NotificationReconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Sinks: sinks, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock,
-		Metrics: b.metrics, Cluster: o.ClusterName, GroupingDelay: o.Window, DigestInterval: o.DigestInterval,
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Sinks: sinks, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
+		Metrics: b.metrics, Watchdog: b.watchdog, Cluster: o.ClusterName, GroupingDelay: o.GroupingDelay, DigestInterval: o.DigestInterval,
 	}
 	return r.SetupWithManager(b.mgr, controller.TypedOptions[candorcontroller.SinkKey]{
-		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[candorcontroller.SinkKey](b.parts.Clock),
+		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[candorcontroller.SinkKey](b.deps.Clock),
 		// Back off more than the other controllers do. If a delivery succeeded but could not be recorded, each retry sends a duplicate.
 		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[candorcontroller.SinkKey](5*time.Second, 5*time.Minute),
 	})

@@ -23,7 +23,7 @@ import (
 // Version is set at build time for releases.
 var Version = "development"
 
-// envPrefix is the prefix for environment variables that set flags. The variables are needed because an OLM Subscription cannot pass
+// envPrefix is the prefix for environment variables that set flags. Candor supports these variables because an OLM Subscription cannot pass
 // command-line arguments.
 const envPrefix = "CANDOR_"
 
@@ -79,8 +79,8 @@ type Options struct {
 	PrintVersion bool
 
 	zap zap.Options
-	// olmFolder is the directory where OLM mounts the webhook certificate.
-	olmFolder string
+	// olmCertDirectory is the directory where OLM mounts the webhook certificate.
+	olmCertDirectory string
 }
 
 // ControllerOptions configures a single controller.
@@ -103,7 +103,7 @@ func Parse(args []string) (Options, error) {
 }
 
 func parse(args, environ []string, help io.Writer) (Options, error) {
-	lookup := lookupIn(environ)
+	lookup := newEnvLookup(environ)
 	var options Options
 	fs := flag.NewFlagSet("candor", flag.ContinueOnError)
 	fs.SetOutput(io.Discard)
@@ -112,7 +112,7 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 	options.UnknownVariables = unknownVariables(fs, environ)
 	options.Models.readKeys(lookup)
 	options.Fleet.readCredentials(lookup)
-	options.Tracing = readTracing(lookup)
+	options.Tracing = isTracingEnabled(lookup)
 	if err := applyEnv(fs, lookup); err != nil {
 		return options, err
 	}
@@ -121,7 +121,7 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 		fs.PrintDefaults()
 		return options, flag.ErrHelp
 	} else if err != nil {
-		return options, explain(fs, err)
+		return options, addFlagUsage(fs, err)
 	}
 	if fs.NArg() > 0 {
 		return options, fmt.Errorf("unexpected argument %q: specify flags as --name=value", fs.Arg(0))
@@ -158,12 +158,12 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	o.Notify.addFlags(fs)
 	o.Receiver.addFlags(fs)
 	o.Fleet.addFlags(fs)
-	o.olmFolder = olmFolder
+	o.olmCertDirectory = olmCertDirectory
 	o.Controllers = map[string]*ControllerOptions{}
 	for _, s := range setups() {
 		c := &ControllerOptions{}
 		o.Controllers[s.name] = c
-		fs.BoolVar(&c.Enabled, "enable-"+s.name+"-controller", !s.isOptional, "Run the "+s.name+" controller: "+s.does+".")
+		fs.BoolVar(&c.Enabled, "enable-"+s.name+"-controller", !s.isOptional, "Run the "+s.name+" controller: "+s.description+".")
 		usage := "Maximum number of concurrent reconciliations for the " + s.name + " controller, from 1 to 64."
 		if s.name == "explanation" {
 			usage += " To limit concurrent LLM requests, set spec.model.maxConcurrent in the OperatingPolicy instead."
@@ -173,8 +173,8 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	o.zap.BindFlags(fs)
 }
 
-// lookupIn returns a function that behaves like os.LookupEnv but reads from environ.
-func lookupIn(environ []string) func(string) (string, bool) {
+// newEnvLookup returns a function that behaves like os.LookupEnv but reads from environ.
+func newEnvLookup(environ []string) func(string) (string, bool) {
 	variables := map[string]string{}
 	for _, variable := range environ {
 		name, value, _ := strings.Cut(variable, "=")
@@ -199,14 +199,14 @@ func applyEnv(fs *flag.FlagSet, lookup func(string) (string, bool)) error {
 			return
 		}
 		if err := f.Value.Set(value); err != nil {
-			errs = append(errs, fmt.Errorf("environment variable %s: %q is not %s: %s", EnvName(f.Name), value, wanted(f.Value), f.Usage))
+			errs = append(errs, fmt.Errorf("environment variable %s: %q is not %s: %s", EnvName(f.Name), value, describeValidValues(f.Value), f.Usage))
 		}
 	})
 	return errors.Join(errs...)
 }
 
-// wanted returns a description of the values that a flag accepts, for example "true or false".
-func wanted(value flag.Value) string {
+// describeValidValues describes the values that a flag accepts, for example "true or false".
+func describeValidValues(value flag.Value) string {
 	getter, ok := value.(flag.Getter)
 	if !ok {
 		return "valid"
@@ -238,11 +238,11 @@ func unknownVariables(fs *flag.FlagSet, environ []string) []string {
 	return unknown
 }
 
-var namedFlag = regexp.MustCompile(`for (?:boolean )?(?:flag )?-([a-z0-9-]+)`)
+var flagNamePattern = regexp.MustCompile(`for (?:boolean )?(?:flag )?-([a-z0-9-]+)`)
 
-// explain wraps a flag parsing error with the usage text of the offending flag.
-func explain(fs *flag.FlagSet, err error) error {
-	if match := namedFlag.FindStringSubmatch(err.Error()); match != nil {
+// addFlagUsage wraps a flag parsing error with the usage text of the offending flag.
+func addFlagUsage(fs *flag.FlagSet, err error) error {
+	if match := flagNamePattern.FindStringSubmatch(err.Error()); match != nil {
 		if f := fs.Lookup(match[1]); f != nil {
 			return fmt.Errorf("%w. --%s: %s Default: %s", err, f.Name, f.Usage, f.DefValue)
 		}
@@ -253,28 +253,28 @@ func explain(fs *flag.FlagSet, err error) error {
 // Validate returns an error that describes every invalid option.
 func (o *Options) Validate() error {
 	var errs []error
-	bad := func(name string, value any, want string) {
+	addError := func(name string, value any, want string) {
 		errs = append(errs, fmt.Errorf("--%s=%v: %s", name, value, want))
 	}
 	if o.EvidenceGrace < 0 || o.EvidenceGrace > 24*time.Hour {
-		bad("evidence-grace", o.EvidenceGrace, "must be between 0 and 24h")
+		addError("evidence-grace", o.EvidenceGrace, "must be between 0 and 24h")
 	}
 	if o.FindingRetention != 0 && o.FindingRetention < time.Minute {
-		bad("finding-retention", o.FindingRetention, "must be 0 (keep Findings forever) or at least 1m")
+		addError("finding-retention", o.FindingRetention, "must be 0 (keep Findings forever) or at least 1m")
 	}
 	if o.WebhookPort < 1 || o.WebhookPort > 65535 {
-		bad("webhook-port", o.WebhookPort, "must be between 1 and 65535")
+		addError("webhook-port", o.WebhookPort, "must be between 1 and 65535")
 	}
 	if o.LeaseDuration < time.Second || o.RenewDeadline >= o.LeaseDuration {
-		bad("leader-election-lease-duration", o.LeaseDuration, fmt.Sprintf(
+		addError("leader-election-lease-duration", o.LeaseDuration, fmt.Sprintf(
 			"must be at least 1s and longer than --leader-election-renew-deadline=%s", o.RenewDeadline))
 	}
 	if o.RetryPeriod <= 0 || float64(o.RenewDeadline) <= leaderelection.JitterFactor*float64(o.RetryPeriod) {
-		bad("leader-election-retry-period", o.RetryPeriod, fmt.Sprintf(
+		addError("leader-election-retry-period", o.RetryPeriod, fmt.Sprintf(
 			"must be greater than 0 and less than --leader-election-renew-deadline=%s divided by %.1f", o.RenewDeadline, leaderelection.JitterFactor))
 	}
 	if o.LeaderElect && o.leaseNamespace() == "" {
-		bad("leader-elect", true, "outside a cluster, set --leader-election-namespace to the namespace of the lease")
+		addError("leader-elect", true, "outside a cluster, set --leader-election-namespace to the namespace of the lease")
 	}
 	_, err := o.webhookCertificate()
 	return errors.Join(append(errs, err, o.Models.validate(), o.ExploitData.validate(), o.Notify.validate(), o.validateReceiver(), o.Fleet.validate(), o.validateControllers())...)

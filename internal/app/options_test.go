@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-func read(env map[string]string, args ...string) (Options, error) {
+func parseOptions(env map[string]string, args ...string) (Options, error) {
 	var environ []string
 	for name, value := range env {
 		environ = append(environ, name+"="+value)
@@ -26,7 +26,7 @@ func read(env map[string]string, args ...string) (Options, error) {
 
 func TestDefaults(t *testing.T) {
 	g := NewWithT(t)
-	options, err := read(nil)
+	options, err := parseOptions(nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(options.EvidenceGrace).To(Equal(2 * time.Hour))
 	g.Expect(options.FindingRetention).To(Equal(30 * 24 * time.Hour))
@@ -46,7 +46,7 @@ func TestDefaults(t *testing.T) {
 
 func TestUnknownVariablesAreReported(t *testing.T) {
 	g := NewWithT(t)
-	options, err := read(map[string]string{"CANDOR_EVIDENCE_GRAZE": "4h", "CANDOR_EVIDENCE_GRACE": "3h", "CANDOR_VERSION": "1", "OTHER": "x"})
+	options, err := parseOptions(map[string]string{"CANDOR_EVIDENCE_GRAZE": "4h", "CANDOR_EVIDENCE_GRACE": "3h", "CANDOR_VERSION": "1", "OTHER": "x"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(options.UnknownVariables).To(Equal([]string{"CANDOR_EVIDENCE_GRAZE"}))
 }
@@ -62,11 +62,11 @@ func TestArgumentsTakePrecedenceOverTheEnvironment(t *testing.T) {
 		"an argument":                   {nil, []string{"--evidence-grace=7m"}, 7 * time.Minute},
 		"an argument with one dash":     {nil, []string{"-evidence-grace", "7m"}, 7 * time.Minute},
 		"both":                          {map[string]string{"CANDOR_EVIDENCE_GRACE": "5m"}, []string{"--evidence-grace=7m"}, 7 * time.Minute},
-		"an argument twice":             {nil, []string{"--evidence-grace=7m", "--evidence-grace=8m"}, 8 * time.Minute},
+		"a repeated argument":           {nil, []string{"--evidence-grace=7m", "--evidence-grace=8m"}, 8 * time.Minute},
 		"a variable without the prefix": {map[string]string{"EVIDENCE_GRACE": "5m"}, nil, 2 * time.Hour},
 	} {
 		t.Run(name, func(t *testing.T) {
-			options, err := read(test.env, test.args...)
+			options, err := parseOptions(test.env, test.args...)
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(options.EvidenceGrace).To(Equal(test.want))
 		})
@@ -86,11 +86,11 @@ func TestEveryFlagHasAnEnvironmentVariable(t *testing.T) {
 		}
 	})
 	g.Expect(flags).To(And(HaveKeyWithValue("CANDOR_LEADER_ELECT", "leader-elect"), HaveKeyWithValue("CANDOR_ENABLE_REPORT_CONTROLLER", "enable-report-controller")))
-	options, err := read(env)
+	options, err := parseOptions(env)
 	g.Expect(err).NotTo(HaveOccurred(), "defaults are valid values")
 	g.Expect(options.Controllers).To(Equal(DefaultOptions().Controllers))
 
-	options, err = read(map[string]string{
+	options, err = parseOptions(map[string]string{
 		"CANDOR_LEADER_ELECT": "true", "CANDOR_POD_NAMESPACE": "candor-system", "CANDOR_ENABLE_REPORT_CONTROLLER": "false", "CANDOR_CONTROLLER_FINDING_MAX_CONCURRENT": "3",
 	})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -143,7 +143,7 @@ func TestFlagErrorsContainTheNameValueAndHelp(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := read(test.env, test.args...)
+			_, err := parseOptions(test.env, test.args...)
 			NewWithT(t).Expect(err).To(MatchError(test.want))
 		})
 	}
@@ -159,15 +159,15 @@ func TestHelpListsEveryFlag(t *testing.T) {
 }
 
 func TestAllInvalidFlagsAreReported(t *testing.T) {
-	var off []string
+	var disableAll []string
 	for _, s := range setups() {
-		off = append(off, "--enable-"+s.name+"-controller=false")
+		disableAll = append(disableAll, "--enable-"+s.name+"-controller=false")
 	}
 	const (
-		grace     = "must be between 0 and 24h"
-		retention = "must be 0 (keep Findings forever) or at least 1m"
-		workers   = "must be between 1 and 64"
-		nothing   = "all controllers are disabled: enable at least one with --enable-NAME-controller"
+		grace       = "must be between 0 and 24h"
+		retention   = "must be 0 (keep Findings forever) or at least 1m"
+		workers     = "must be between 1 and 64"
+		allDisabled = "all controllers are disabled: enable at least one with --enable-NAME-controller"
 	)
 	lease := func(lease, renew string) string {
 		return "--leader-election-lease-duration=" + lease + ": must be at least 1s and longer than --leader-election-renew-deadline=" + renew
@@ -180,11 +180,11 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 		args []string
 		want []string
 	}{
-		"the minimum of some options and the maximum of others": {[]string{"--evidence-grace=0", "--finding-retention=1m", "--webhook-port=65535", "--controller-report-max-concurrent=64"}, nil},
-		"the maximum of some options and the minimum of others": {[]string{"--evidence-grace=24h", "--finding-retention=0", "--webhook-port=1", "--controller-report-max-concurrent=1"}, nil},
-		"the limits of notification options are valid":          {[]string{"--notification-window=0", "--digest-interval=1m"}, nil},
-		"the other limits of notification options are valid":    {[]string{"--notification-window=10m", "--digest-interval=0", "--notification-allow-cidrs=10.96.0.0/12,127.0.0.0/8"}, nil},
-		"a negative digest interval":                            {[]string{"--digest-interval=-1s"}, nil},
+		"the minimum of some options and the maximum of others":  {[]string{"--evidence-grace=0", "--finding-retention=1m", "--webhook-port=65535", "--controller-report-max-concurrent=64"}, nil},
+		"the maximum of some options and the minimum of others":  {[]string{"--evidence-grace=24h", "--finding-retention=0", "--webhook-port=1", "--controller-report-max-concurrent=1"}, nil},
+		"the minimum notification window and digest interval":    {[]string{"--notification-window=0", "--digest-interval=1m"}, nil},
+		"the maximum notification window, with digests disabled": {[]string{"--notification-window=10m", "--digest-interval=0", "--notification-allow-cidrs=10.96.0.0/12,127.0.0.0/8"}, nil},
+		"a negative digest interval":                             {[]string{"--digest-interval=-1s"}, nil},
 		"a window that is too long, and digests that are too frequent": {
 			[]string{"--notification-window=11m", "--digest-interval=59s"},
 			[]string{"--notification-window=11m0s: must be between 0s and 10m", "--digest-interval=59s: must be 0 or at least 1m"},
@@ -193,15 +193,15 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 			[]string{"--notification-allow-cidrs=ten"},
 			[]string{`--notification-allow-cidrs=ten: allow: "ten" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
 		},
-		"missing certificates for sinks":                        {[]string{"--notification-ca-bundle=/nowhere/ca.pem"}, []string{"--notification-ca-bundle: open /nowhere/ca.pem: no such file or directory"}},
+		"a missing CA bundle for sinks":                         {[]string{"--notification-ca-bundle=/nowhere/ca.pem"}, []string{"--notification-ca-bundle: open /nowhere/ca.pem: no such file or directory"}},
 		"a negative grace period":                               {[]string{"--evidence-grace=-1s"}, []string{"--evidence-grace=-1s: " + grace}},
 		"a grace period of more than a day":                     {[]string{"--evidence-grace=24h1s"}, []string{"--evidence-grace=24h0m1s: " + grace}},
-		"a retention time of less than a minute":                {[]string{"--finding-retention=59s"}, []string{"--finding-retention=59s: " + retention}},
-		"a negative retention time":                             {[]string{"--finding-retention=-1h"}, []string{"--finding-retention=-1h0m0s: " + retention}},
-		"no port":                                               {[]string{"--webhook-port=0"}, []string{"--webhook-port=0: must be between 1 and 65535"}},
+		"a retention period of less than a minute":              {[]string{"--finding-retention=59s"}, []string{"--finding-retention=59s: " + retention}},
+		"a negative retention period":                           {[]string{"--finding-retention=-1h"}, []string{"--finding-retention=-1h0m0s: " + retention}},
+		"a port of 0":                                           {[]string{"--webhook-port=0"}, []string{"--webhook-port=0: must be between 1 and 65535"}},
 		"a lease that is as long as the renew deadline":         {[]string{"--leader-election-lease-duration=107s"}, []string{lease("1m47s", "1m47s")}},
 		"a retry period that is longer than the renew deadline": {[]string{"--leader-election-retry-period=108s"}, []string{retry("1m48s", "1m47s")}},
-		"no retry period":                                       {[]string{"--leader-election-retry-period=0"}, []string{retry("0s", "1m47s")}},
+		"a retry period of 0":                                   {[]string{"--leader-election-retry-period=0"}, []string{retry("0s", "1m47s")}},
 		"leader election without a namespace": {
 			[]string{"--leader-elect"}, []string{"--leader-elect=true: outside a cluster, set --leader-election-namespace to the namespace of the lease"},
 		},
@@ -210,11 +210,11 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 		"one controller is enough": {
 			[]string{"--enable-report-controller=false", "--enable-finding-controller=false", "--enable-signalpolicy-controller=false"}, nil,
 		},
-		"nothing enabled": {
-			off, []string{nothing},
+		"all controllers disabled": {
+			disableAll, []string{allDisabled},
 		},
 		"a short drift interval":                {[]string{"--drift-interval=1ms"}, []string{"--drift-interval=1ms: must be 0 or at least 1s"}},
-		"no poll interval for collectors":       {[]string{"--collector-poll-interval=0"}, []string{"--collector-poll-interval=0s: must be at least 1s"}},
+		"a collector poll interval of 0":        {[]string{"--collector-poll-interval=0"}, []string{"--collector-poll-interval=0s: must be at least 1s"}},
 		"an unknown drift policy":               {[]string{"--pipeline-drift-policy=correct"}, []string{"--pipeline-drift-policy=correct: must be Correct, Warn or Ignore"}},
 		"an unknown name scope":                 {[]string{"--pipeline-name-scope=ns"}, []string{`--pipeline-name-scope=ns: must be one of "none", "namespace" or "cluster"`}},
 		"an invalid remote validation mode":     {[]string{"--webhook-remote-validate=on"}, []string{`--webhook-remote-validate=on: must be one of "off", "warn" or "enforce"`}},
@@ -232,15 +232,15 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 		"several errors": {
 			append([]string{
 				"--evidence-grace=25h", "--finding-retention=1s", "--webhook-port=-1", "--leader-election-renew-deadline=1h", "--controller-finding-max-concurrent=-1",
-			}, off...),
+			}, disableAll...),
 			[]string{
 				"--evidence-grace=25h0m0s: " + grace, "--finding-retention=1s: " + retention, "--webhook-port=-1: must be between 1 and 65535",
-				lease("2m17s", "1h0m0s"), "--controller-finding-max-concurrent=-1: " + workers, nothing,
+				lease("2m17s", "1h0m0s"), "--controller-finding-max-concurrent=-1: " + workers, allDisabled,
 			},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := read(nil, test.args...)
+			_, err := parseOptions(nil, test.args...)
 			if test.want == nil {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return
@@ -250,19 +250,19 @@ func TestAllInvalidFlagsAreReported(t *testing.T) {
 	}
 }
 
-func TestTheCredentialsOfFleetManagementComeFromTheEnvironment(t *testing.T) {
+func TestFleetManagementCredentialsAreReadFromTheEnvironment(t *testing.T) {
 	g := NewWithT(t)
-	options, err := read(map[string]string{
+	options, err := parseOptions(map[string]string{
 		"FLEET_MANAGEMENT_BASE_URL": "https://fleet.example.com", "FLEET_MANAGEMENT_USERNAME": "1", "FLEET_MANAGEMENT_PASSWORD": "secret\n",
 	})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(options.Fleet.Environment).To(Equal(client.Credentials{BaseURL: "https://fleet.example.com", Username: "1", Password: "secret"}))
 	g.Expect(fmt.Sprintf("%v %+v %#v", options, options, options)).NotTo(ContainSubstring("secret"))
-	rps, burst := options.Fleet.rate()
+	rps, burst := options.Fleet.rateLimit()
 	g.Expect([]float64{rps, float64(burst)}).To(Equal([]float64{3, 50}))
 }
 
-func TestParseReadsTheEnvironmentOfTheProcess(t *testing.T) {
+func TestParseReadsTheProcessEnvironment(t *testing.T) {
 	t.Setenv("CANDOR_EVIDENCE_GRACE", "5m")
 	options, err := Parse([]string{"--finding-retention=1h"})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())

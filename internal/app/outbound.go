@@ -26,9 +26,9 @@ type outbound struct {
 	proxy func(*http.Request) (*url.URL, error)
 }
 
-// guard returns a Guard that enforces o.profile. The networks in o.allow and o.deny override the profile.
-func (o outbound) guard() (*netguard.Guard, error) {
-	allow, deny := listed(o.allow), listed(o.deny)
+// newGuard returns a Guard that enforces o.profile. The networks in o.allow and o.deny override the profile.
+func (o outbound) newGuard() (*netguard.Guard, error) {
+	allow, deny := splitList(o.allow), splitList(o.deny)
 	_, allowErr := netguard.New(o.profile, netguard.Options{Allow: allow})
 	_, denyErr := netguard.New(o.profile, netguard.Options{Deny: deny})
 	if allowErr != nil {
@@ -43,8 +43,9 @@ func (o outbound) guard() (*netguard.Guard, error) {
 	return netguard.New(o.profile, netguard.Options{Allow: allow, Deny: deny, Setting: EnvName(o.prefix + "-allow-cidrs")})
 }
 
-// client returns an HTTP client that connects only to networks allowed by guard. The client reads at most maxBody bytes of a response.
-func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, error) {
+// newHTTPClient returns an HTTP client that connects only to networks allowed by guard. The client reads at most maxBody bytes of a
+// response.
+func (o outbound) newHTTPClient(guard *netguard.Guard, maxBody int64) (*http.Client, error) {
 	var bundle []byte
 	if o.bundle != "" {
 		var err error
@@ -71,7 +72,7 @@ func (o outbound) client(guard *netguard.Guard, maxBody int64) (*http.Client, er
 	return client, nil
 }
 
-// listed splits text on commas and spaces.
-func listed(text string) []string {
+// splitList splits text on commas and spaces.
+func splitList(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }

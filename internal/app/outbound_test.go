@@ -22,9 +22,9 @@ func TestNotificationsUseAPrivateProxyWithoutAccessToItsNetwork(t *testing.T) {
 	address, err := url.Parse(proxy.URL)
 	g.Expect(err).NotTo(HaveOccurred())
 	out := outbound{prefix: "notification", profile: netguard.Tenant, proxy: http.ProxyURL(address)}
-	guard, err := out.guard()
+	guard, err := out.newGuard()
 	g.Expect(err).NotTo(HaveOccurred())
-	client, err := out.client(guard, 1)
+	client, err := out.newHTTPClient(guard, 1)
 	g.Expect(err).NotTo(HaveOccurred())
 
 	response, err := client.Post("http://hooks.example.com/", "application/json", nil)

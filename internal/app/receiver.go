@@ -60,7 +60,7 @@ func (o *Options) validateReceiver() error {
 		if info, err := os.Stat(certPath); err != nil || !info.IsDir() {
 			errs = append(errs, fmt.Errorf("--%s=%s: must be a directory containing tls.crt and tls.key", flagReceiverCertificate, certPath))
 		}
-	} else if source, err := o.webhookCertificate(); err == nil && source.off() { // Validate reports err separately
+	} else if source, err := o.webhookCertificate(); err == nil && source.isEmpty() { // Validate reports err separately
 		errs = append(errs, fmt.Errorf("--%s=%d: requires a certificate; set --%s, --webhook-cert-path or --webhook-cert-secret", flagReceiverPort, port, flagReceiverCertificate))
 	}
 	return errors.Join(errs...)
@@ -82,23 +82,23 @@ func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 				log.Info("Using the certificate", "path", certPath)
 			}
 		}}
-		if err := b.mgr.Add(&webhookcert.Folder{Path: certPath, Certificate: certificate}); err != nil {
+		if err := b.mgr.Add(&webhookcert.Directory{Path: certPath, Certificate: certificate}); err != nil {
 			return fmt.Errorf("adding the signal receiver's certificate: %w", err)
 		}
 	}
 	b.receiver = &candorcontroller.SignalReceiver{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Secrets: candorcontroller.NewSecrets(b.mgr.GetAPIReader(), b.parts.Clock),
-		Workloads: b.workloads, Clock: b.parts.Clock,
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Secrets: candorcontroller.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
+		Workloads: b.workloads, Clock: b.deps.Clock,
 	}
 	server := newReceiverServer(port)
 	metrics := receiver.NewMetrics(func() bool { return server.listening.Load() && certificate.Check(nil) == nil })
-	if err := register(b.parts.Registry, metrics.Collectors()); err != nil {
+	if err := registerMetrics(b.deps.Registry, metrics.Collectors()); err != nil {
 		return err
 	}
 	options := b.options
 	options.EnableHTTP2 = false // the limits apply to connections, and an HTTP/2 connection can carry many concurrent requests
 	server.configure(receiver.NewHandler(receiver.Options{
-		Backend: b.receiver, Clock: b.parts.Clock, Metrics: metrics, Log: log,
+		Backend: b.receiver, Clock: b.deps.Clock, Metrics: metrics, Log: log,
 	}), options, certificate, log)
 	if err := b.mgr.Add(server); err != nil {
 		return fmt.Errorf("adding the signal receiver: %w", err)

@@ -38,7 +38,7 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 		err  string
 	}{
 		"disabled by default":              {nil, ""},
-		"own certificate":                  {[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=" + directory}, ""},
+		"dedicated certificate":            {[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=" + directory}, ""},
 		"webhook certificate directory":    {[]string{"--signal-receiver-port=9444", "--webhook-cert-path=" + directory}, ""},
 		"webhook certificate Secret":       {[]string{"--signal-receiver-port=9444", "--webhook-cert-secret=own", "--pod-namespace=candor-system"}, ""},
 		"missing directory while disabled": {[]string{"--signal-receiver-cert-path=/missing"}, ""},
@@ -60,7 +60,7 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := read(nil, test.args...)
+			_, err := parseOptions(nil, test.args...)
 			if test.err == "" {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			} else {
@@ -75,12 +75,12 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 func startReceiver(t *testing.T, directory string, handler http.Handler) (address string, stop func() error) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
-	announced := make(chan error, 8)
-	certificate := &webhookcert.Certificate{Clock: clock.RealClock{}, OnChange: func(err error) { announced <- err }}
+	loaded := make(chan error, 8)
+	certificate := &webhookcert.Certificate{Clock: clock.RealClock{}, OnChange: func(err error) { loaded <- err }}
 	var running sync.WaitGroup
-	running.Go(func() { _ = (&webhookcert.Folder{Path: directory, Certificate: certificate}).Start(ctx) })
+	running.Go(func() { _ = (&webhookcert.Directory{Path: directory, Certificate: certificate}).Start(ctx) })
 	g := NewWithT(t)
-	g.Expect(<-announced).To(Succeed())
+	g.Expect(<-loaded).To(Succeed())
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	g.Expect(err).NotTo(HaveOccurred())
 	server := newReceiverServer(0)
@@ -96,8 +96,8 @@ func startReceiver(t *testing.T, directory string, handler http.Handler) (addres
 	return listener.Addr().String(), stop
 }
 
-// writeCertificate writes a self-signed certificate and its key to folder. name is the certificate's common name.
-func writeCertificate(t *testing.T, folder, name string) {
+// writeCertificate writes a self-signed certificate and its key to directory. name is the certificate's common name.
+func writeCertificate(t *testing.T, directory, name string) {
 	t.Helper()
 	g := NewWithT(t)
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -108,9 +108,9 @@ func writeCertificate(t *testing.T, folder, name string) {
 	private, err := x509.MarshalPKCS8PrivateKey(key)
 	g.Expect(err).NotTo(HaveOccurred())
 	for file, block := range map[string]*pem.Block{"tls.crt": {Type: "CERTIFICATE", Bytes: certificate}, "tls.key": {Type: "PRIVATE KEY", Bytes: private}} {
-		temporary := filepath.Join(folder, file+".new")
+		temporary := filepath.Join(directory, file+".new")
 		g.Expect(os.WriteFile(temporary, pem.EncodeToMemory(block), 0o600)).To(Succeed())
-		g.Expect(os.Rename(temporary, filepath.Join(folder, file))).To(Succeed())
+		g.Expect(os.Rename(temporary, filepath.Join(directory, file))).To(Succeed())
 	}
 }
 
@@ -124,7 +124,7 @@ func dialReceiver(t *testing.T, address string) *tls.Conn {
 	return conn
 }
 
-func TestTheReceiverUsesARenewedCertificate(t *testing.T) {
+func TestReceiverUsesARenewedCertificate(t *testing.T) {
 	g, directory := NewWithT(t), t.TempDir()
 	writeCertificate(t, directory, "first")
 	address, _ := startReceiver(t, directory, http.NotFoundHandler())
@@ -136,7 +136,7 @@ func TestTheReceiverUsesARenewedCertificate(t *testing.T) {
 	g.Eventually(name).WithTimeout(30 * time.Second).Should(Equal("second"))
 }
 
-func TestRunningRequestsAreAnsweredBeforeTheShutdown(t *testing.T) {
+func TestInFlightRequestsCompleteBeforeShutdown(t *testing.T) {
 	g, directory := NewWithT(t), t.TempDir()
 	writeCertificate(t, directory, "candor")
 	running, finish := make(chan struct{}), make(chan struct{})
@@ -189,7 +189,7 @@ func TestOneClientCannotBlockTheReceiverForOthers(t *testing.T) {
 	g.Expect(conn.Close()).To(Succeed())
 }
 
-func TestAClientCanConnectAgainAfterItClosedItsConnections(t *testing.T) {
+func TestClientCanReconnectAfterClosingAConnection(t *testing.T) {
 	g, directory := NewWithT(t), t.TempDir()
 	writeCertificate(t, directory, "candor")
 	address, _ := startReceiver(t, directory, http.NotFoundHandler())

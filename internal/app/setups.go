@@ -29,9 +29,9 @@ import (
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 )
 
-// Classes returns the classes of reports that Candor reads. To support another provider, add its classes here.
-func Classes() signals.Classes {
-	return signals.Classes{
+// ReportTypes returns the types of reports that Candor reads. To support another provider, add its report types here.
+func ReportTypes() signals.ReportTypes {
+	return signals.ReportTypes{
 		trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets(),
 		openreports.Reports(), openreports.PolicyReports(), fleetsignals.Pipelines(),
 	}
@@ -42,18 +42,18 @@ type setup struct {
 	name string
 	// group is the API group of the kinds that the controller reconciles.
 	group string
-	// does describes the controller in its flag's usage text: "Run the NAME controller: DOES."
-	does string
+	// description completes the usage text of the controller's flag: "Run the NAME controller: DESCRIPTION."
+	description string
 	// isOptional is true if the controller is disabled by default.
 	isOptional bool
 	// workers is the default number of concurrent reconciliations.
 	workers int
-	// short, if set, replaces name in the --controller-NAME-max-concurrent flag.
-	short string
-	// needs, if set, is the name of another controller that must also be enabled. The dependency must come earlier in setups.
-	needs string
-	// reports lists the classes of reports that the controller watches. Their CRDs might not be installed.
-	reports signals.Classes
+	// shortName, if set, replaces name in the --controller-NAME-max-concurrent flag.
+	shortName string
+	// dependency, if set, is the name of another controller that must also be enabled. That controller must come earlier in setups.
+	dependency string
+	// reports lists the types of reports that the controller watches. Their CRDs might not be installed.
+	reports signals.ReportTypes
 	add     func(*builder, int) error
 	// webhook, if set, registers the kind's admission webhook. The webhook is served even if the controller is disabled, because the API
 	// server could otherwise reject all writes to resources of that kind.
@@ -62,12 +62,12 @@ type setup struct {
 
 // workersFlag returns the name of the flag that sets the number of concurrent reconciliations.
 func (s setup) workersFlag() string {
-	return "controller-" + cmp.Or(s.short, s.name) + "-max-concurrent"
+	return "controller-" + cmp.Or(s.shortName, s.name) + "-max-concurrent"
 }
 
 // disablingFlag returns the flag responsible for disabling s or its dependency. If both are enabled, it returns "".
 func (o *Options) disablingFlag(s setup) string {
-	for _, controller := range []string{s.name, s.needs} {
+	for _, controller := range []string{s.name, s.dependency} {
 		if controller != "" && !o.Controllers[controller].Enabled {
 			return "--enable-" + controller + "-controller=false"
 		}
@@ -78,21 +78,21 @@ func (o *Options) disablingFlag(s setup) string {
 func setups() []setup {
 	findings, fleet := candorv1alpha1.GroupVersion.Group, fleetmanagementv1alpha1.GroupVersion.Group
 	return []setup{
-		{name: "report", group: findings, does: "create and update Findings from reports", workers: 8, reports: Classes(), add: addReports},
-		{name: "finding", group: findings, does: "determine the outcome of Findings and delete them after --finding-retention", workers: 8, add: addFindings},
-		{name: "explanation", group: findings, does: "send pending LLM requests and delete unused Explanations", workers: 8, add: addExplanations},
-		{name: "signalpolicy", group: findings, does: "report the status of SignalPolicies", workers: 1, add: addSignalPolicies, webhook: serveSignalPolicies},
-		{name: "operatingpolicy", group: findings, does: "report the status of the OperatingPolicy and read exploit data", workers: 1, add: addOperatingPolicies},
-		{name: "suppression", group: findings, does: "report the status of Suppressions", workers: 1, add: addSuppressions, webhook: serveSuppressions},
-		{name: "notification", group: findings, does: "notify sinks of changes to Findings", workers: 8, add: addNotifications},
-		{name: "openreports", group: findings, does: "publish each namespace's open Findings as an openreports.io Report", isOptional: true, workers: 1, add: addOpenReports},
-		{name: "pipeline", group: fleet, does: "apply Pipelines to Fleet Management", workers: 1, add: addPipelines, webhook: servePipelines},
-		{name: "collector", group: fleet, does: "set remote attributes on collectors", workers: 4, add: addCollectors, webhook: serveCollectors},
-		{name: "policy", group: fleet, does: "report the status of RemoteAttributePolicies", workers: 4, add: addPolicies, webhook: serveRemoteAttributePolicies},
-		{name: "pipeline-discovery", group: fleet, needs: "pipeline", does: "import pipelines from Fleet Management as Pipeline resources", workers: 1, add: addPipelineDiscoveries, webhook: servePipelineDiscoveries},
-		{name: "collector-discovery", group: fleet, short: "discovery", needs: "collector", does: "import collectors from Fleet Management as Collector resources", workers: 1, add: addCollectorDiscoveries, webhook: serveCollectorDiscoveries},
-		{name: "external-sync", group: fleet, short: "sync", needs: "collector", does: "fetch collector attributes from ExternalAttributeSync sources", workers: 4, add: addExternalSyncs, webhook: serveExternalAttributeSyncs},
-		{name: "tenant-policy", group: fleet, does: "validate TenantPolicies", workers: 1, add: addTenantPolicies, webhook: serveTenantPolicies},
+		{name: "report", group: findings, description: "create and update Findings from reports", workers: 8, reports: ReportTypes(), add: addReports},
+		{name: "finding", group: findings, description: "determine the outcome of Findings and delete them after --finding-retention", workers: 8, add: addFindings},
+		{name: "explanation", group: findings, description: "send pending LLM requests and delete unused Explanations", workers: 8, add: addExplanations},
+		{name: "signalpolicy", group: findings, description: "report the status of SignalPolicies", workers: 1, add: addSignalPolicies, webhook: serveSignalPolicies},
+		{name: "operatingpolicy", group: findings, description: "report the status of the OperatingPolicy and read exploit data", workers: 1, add: addOperatingPolicies},
+		{name: "suppression", group: findings, description: "report the status of Suppressions", workers: 1, add: addSuppressions, webhook: serveSuppressions},
+		{name: "notification", group: findings, description: "notify sinks of changes to Findings", workers: 8, add: addNotifications},
+		{name: "openreports", group: findings, description: "publish each namespace's open Findings as an openreports.io Report", isOptional: true, workers: 1, add: addOpenReports},
+		{name: "pipeline", group: fleet, description: "apply Pipelines to Fleet Management", workers: 1, add: addPipelines, webhook: servePipelines},
+		{name: "collector", group: fleet, description: "set remote attributes on collectors", workers: 4, add: addCollectors, webhook: serveCollectors},
+		{name: "policy", group: fleet, description: "report the status of RemoteAttributePolicies", workers: 4, add: addPolicies, webhook: serveRemoteAttributePolicies},
+		{name: "pipeline-discovery", group: fleet, dependency: "pipeline", description: "import pipelines from Fleet Management as Pipeline resources", workers: 1, add: addPipelineDiscoveries, webhook: servePipelineDiscoveries},
+		{name: "collector-discovery", group: fleet, shortName: "discovery", dependency: "collector", description: "import collectors from Fleet Management as Collector resources", workers: 1, add: addCollectorDiscoveries, webhook: serveCollectorDiscoveries},
+		{name: "external-sync", group: fleet, shortName: "sync", dependency: "collector", description: "fetch collector attributes from ExternalAttributeSync sources", workers: 4, add: addExternalSyncs, webhook: serveExternalAttributeSyncs},
+		{name: "tenant-policy", group: fleet, description: "validate TenantPolicies", workers: 1, add: addTenantPolicies, webhook: serveTenantPolicies},
 	}
 }
 
@@ -109,7 +109,7 @@ func ControllerNames() map[string][]string {
 type builder struct {
 	mgr       manager.Manager
 	options   Options
-	parts     Parts
+	deps      Dependencies
 	providers *candorcontroller.Providers
 	workloads *candorcontroller.WorkloadResolver
 	metrics   *candorcontroller.Metrics
@@ -118,25 +118,27 @@ type builder struct {
 	fleet     *fleet
 	// reportLimit limits the memory used by each namespace's reports.
 	reportLimit *packed.Limit
+	// watchdog is nil if leader election is disabled.
+	watchdog *lifecycle.Watchdog
 	// receiver is nil if the signal receiver is disabled.
 	receiver *candorcontroller.SignalReceiver
 	// webhooks is true if a certificate is configured for the admission webhooks.
 	webhooks bool
 }
 
-func newBuilder(mgr manager.Manager, options Options, parts Parts) (*builder, error) {
-	fleet, err := newFleet(options.Fleet, parts, mgr.GetClient())
+func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*builder, error) {
+	fleet, err := newFleet(options.Fleet, deps, mgr.GetClient())
 	if err != nil {
 		return nil, err
 	}
-	reportLimit, classes := packed.NewLimit(reportBytes()), Classes()
-	for i := range classes {
-		classes[i] = reportLimit.Apply(classes[i])
+	reportLimit, reportTypes := packed.NewLimit(reportMemoryLimit()), ReportTypes()
+	for i := range reportTypes {
+		reportTypes[i] = reportLimit.Apply(reportTypes[i])
 	}
 	b := &builder{
-		mgr: mgr, options: options, parts: parts, fleet: fleet, reportLimit: reportLimit,
-		providers: &candorcontroller.Providers{Classes: classes, Gates: map[string]*crdgate.Gate{}},
-		workloads: candorcontroller.NewWorkloadResolver(mgr.GetCache(), mgr.GetAPIReader(), parts.Clock),
+		mgr: mgr, options: options, deps: deps, fleet: fleet, reportLimit: reportLimit,
+		providers: &candorcontroller.Providers{ReportTypes: reportTypes, Gates: map[string]*crdgate.Gate{}},
+		workloads: candorcontroller.NewWorkloadResolver(mgr.GetCache(), mgr.GetAPIReader(), deps.Clock),
 		metrics:   candorcontroller.NewMetrics(mgr.GetCache()),
 		exploits:  &exploits.Store{},
 	}
@@ -147,12 +149,12 @@ func newBuilder(mgr manager.Manager, options Options, parts Parts) (*builder, er
 }
 
 func (b *builder) controllerOptions(workers int) controller.Options {
-	return controller.Options{MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[reconcile.Request](b.parts.Clock)}
+	return controller.Options{MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[reconcile.Request](b.deps.Clock)}
 }
 
 // setUp adds the enabled controllers and all webhooks to the manager.
 func (b *builder) setUp(ctx context.Context) error {
-	if err := register(b.parts.Registry, slices.Concat(b.metrics.Collectors(), b.fleet.metrics.Collectors(), b.fleet.calls.Collectors())); err != nil {
+	if err := registerMetrics(b.deps.Registry, slices.Concat(b.metrics.Collectors(), b.fleet.metrics.Collectors(), b.fleet.clientMetrics.Collectors())); err != nil {
 		return err
 	}
 	if err := candorcontroller.AddIndexes(ctx, b.mgr.GetCache()); err != nil {
@@ -188,14 +190,14 @@ func (b *builder) addController(s setup) error {
 
 // logMissingCRDs logs each report CRD that is not installed. A missing CRD is not an error, since it can be installed later.
 func (b *builder) logMissingCRDs(s setup) error {
-	for _, class := range s.reports {
-		installed, err := crdgate.CRDInstalled(b.mgr.GetRESTMapper(), class.Kind)
+	for _, reportType := range s.reports {
+		installed, err := crdgate.CRDInstalled(b.mgr.GetRESTMapper(), reportType.Kind)
 		if err != nil {
-			return fmt.Errorf("looking for %s: %w", class.Kind.Kind, err)
+			return fmt.Errorf("looking up the %s CRD: %w", reportType.Kind.Kind, err)
 		}
 		if !installed {
-			b.mgr.GetLogger().WithName("setup").Info("CRD not found. Candor will read the reports once the CRD is installed", "provider", class.Provider,
-				"kind", class.Kind.Kind, "remedy", class.Install)
+			b.mgr.GetLogger().WithName("setup").Info("CRD not found. Candor will read the reports once the CRD is installed", "provider", reportType.Provider,
+				"kind", reportType.Kind.Kind, "remedy", reportType.Install)
 		}
 	}
 	return nil
@@ -203,11 +205,11 @@ func (b *builder) logMissingCRDs(s setup) error {
 
 func addReports(b *builder, workers int) error {
 	r := &candorcontroller.ReportReconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Providers: b.providers, Workloads: b.workloads, Clock: b.parts.Clock,
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Providers: b.providers, Workloads: b.workloads, Clock: b.deps.Clock,
 		Grace: b.options.EvidenceGrace, Metrics: b.metrics, Exploits: b.exploits,
 	}
 	if err := r.SetupWithManager(b.mgr, controller.TypedOptions[signals.Identity]{
-		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[signals.Identity](b.parts.Clock),
+		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[signals.Identity](b.deps.Clock),
 	}); err != nil {
 		return err
 	}
@@ -215,39 +217,39 @@ func addReports(b *builder, workers int) error {
 	if err != nil {
 		return fmt.Errorf("creating a metadata client: %w", err)
 	}
-	for _, class := range b.providers.Classes {
-		gate := b.gate(class, r, client)
-		b.providers.Gates[class.Provider] = gate
+	for _, reportType := range b.providers.ReportTypes {
+		gate := b.newGate(reportType, r, client)
+		b.providers.Gates[reportType.Provider] = gate
 		if err := b.mgr.Add(gate); err != nil {
-			return fmt.Errorf("adding the gate for %s: %w", class.CRD, err)
+			return fmt.Errorf("adding the gate for %s: %w", reportType.CRD, err)
 		}
 	}
 	return nil
 }
 
-func (b *builder) gate(class signals.Class, r *candorcontroller.ReportReconciler, client metadata.Interface) *crdgate.Gate {
-	b.metrics.SetProviderUp(class.Provider, false)
+func (b *builder) newGate(reportType signals.ReportType, r *candorcontroller.ReportReconciler, client metadata.Interface) *crdgate.Gate {
+	b.metrics.SetProviderUp(reportType.Provider, false)
 	gate := &crdgate.Gate{
-		CRD: class.CRD, Kind: class.Kind, Metadata: client, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
+		CRD: reportType.CRD, Kind: reportType.Kind, Metadata: client, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
 		NewCache: func(failed func(error)) (cache.Cache, error) {
-			return crdgate.NewCache(b.mgr, class.Kind, class.Fields, class.Compact, failed)
+			return crdgate.NewCache(b.mgr, reportType.Kind, reportType.Fields, reportType.Compact, failed)
 		},
 		Activate: func(ctx context.Context, c cache.Cache) error {
-			if err := releaseDeletedReports(ctx, c, class.Kind, b.reportLimit); err != nil {
+			if err := releaseDeletedReports(ctx, c, reportType.Kind, b.reportLimit); err != nil {
 				return err
 			}
-			return r.WatchReports(ctx, class, c)
+			return r.WatchReports(ctx, reportType, c)
 		},
 	}
 	gate.AddEventHandler(func(state crdgate.State) {
-		b.metrics.SetProviderUp(class.Provider, state.Phase == crdgate.Serving && state.Err == nil)
+		b.metrics.SetProviderUp(reportType.Provider, state.Phase == crdgate.Serving && state.Err == nil)
 	})
 	return gate
 }
 
 func addFindings(b *builder, workers int) error {
 	r := &candorcontroller.FindingReconciler{
-		Client: b.mgr.GetClient(), Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.parts.Clock,
+		Client: b.mgr.GetClient(), Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Retention: b.options.FindingRetention, Metrics: b.metrics, APIReader: b.mgr.GetAPIReader(), Models: b.models,
 	}
 	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
@@ -256,14 +258,14 @@ func addFindings(b *builder, workers int) error {
 func addSignalPolicies(b *builder, workers int) error {
 	r := &candorcontroller.SignalPolicyReconciler{
 		Client: b.mgr.GetClient(), Providers: b.providers, Models: b.models, Recorder: b.mgr.GetEventRecorder("candor"),
-		Clock: b.parts.Clock, Receiver: b.receiver,
+		Clock: b.deps.Clock, Receiver: b.receiver,
 	}
 	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 
 func addSuppressions(b *builder, workers int) error {
 	r := &candorcontroller.SuppressionReconciler{
-		Client: b.mgr.GetClient(), Clock: b.parts.Clock,
+		Client: b.mgr.GetClient(), Clock: b.deps.Clock,
 	}
 	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
@@ -274,9 +276,9 @@ func addOpenReports(b *builder, workers int) error {
 }
 
 func serveSignalPolicies(b *builder) error {
-	return candorwebhook.SetupSignalPolicyWebhook(b.mgr, b.providers.Classes.Known())
+	return candorwebhook.SetupSignalPolicyWebhook(b.mgr, b.providers.ReportTypes.AllProviders())
 }
 
 func serveSuppressions(b *builder) error {
-	return candorwebhook.SetupSuppressionWebhook(b.mgr, b.parts.Clock)
+	return candorwebhook.SetupSuppressionWebhook(b.mgr, b.deps.Clock)
 }

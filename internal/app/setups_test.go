@@ -26,26 +26,26 @@ func TestEveryControllerCanBeDisabled(t *testing.T) {
 		g.Expect(validation.IsDNS1123Label(s.name)).To(BeEmpty(), "the name is part of a flag")
 		g.Expect(names).NotTo(HaveKey(s.name))
 		names[s.name] = true
-		g.Expect(s.does).NotTo(BeEmpty())
+		g.Expect(s.description).NotTo(BeEmpty())
 		g.Expect(ControllerNames()[s.group]).To(ContainElement(s.name))
 		g.Expect(s.workers).To(BeNumerically(">=", 1))
 		g.Expect(s.add).NotTo(BeNil())
 	}
 }
 
-func TestAControllerIsDisabledWithoutTheOneThatItNeeds(t *testing.T) {
+func TestControllerIsDisabledIfItsDependencyIsDisabled(t *testing.T) {
 	g := NewWithT(t)
 	before := map[string]bool{"": true}
 	for _, s := range setups() {
-		g.Expect(before).To(HaveKey(s.needs), "the required controller precedes %s", s.name)
+		g.Expect(before).To(HaveKey(s.dependency), "the required controller precedes %s", s.name)
 		before[s.name] = true
 		o := DefaultOptions()
 		g.Expect(o.Controllers[s.name].Enabled).To(Equal(!s.isOptional))
 		o.Controllers[s.name].Enabled = true
 		g.Expect(o.disablingFlag(s)).To(BeEmpty())
-		if s.needs != "" {
-			o.Controllers[s.needs].Enabled = false
-			g.Expect(o.disablingFlag(s)).To(Equal("--enable-" + s.needs + "-controller=false"))
+		if s.dependency != "" {
+			o.Controllers[s.dependency].Enabled = false
+			g.Expect(o.disablingFlag(s)).To(Equal("--enable-" + s.dependency + "-controller=false"))
 		}
 		o.Controllers[s.name].Enabled = false
 		g.Expect(o.disablingFlag(s)).To(Equal("--enable-" + s.name + "-controller=false"))
@@ -55,36 +55,36 @@ func TestAControllerIsDisabledWithoutTheOneThatItNeeds(t *testing.T) {
 func TestAtLeastOneControllerMustBeEnabled(t *testing.T) {
 	o := DefaultOptions()
 	for _, s := range setups() {
-		o.Controllers[s.name].Enabled = s.needs != ""
+		o.Controllers[s.name].Enabled = s.dependency != ""
 	}
 	NewWithT(t).Expect(o.Validate()).To(MatchError(ContainSubstring("all controllers are disabled")))
 }
 
 func TestEveryProviderHasInstallInstructions(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(Classes().Providers()).To(Equal([]string{"trivy", "trivy/config", "trivy/rbac", "trivy/secrets", "openreports", "policyreport", "fleet"}))
-	for _, class := range Classes() {
-		g.Expect(class.CRD).To(HaveSuffix("." + class.Kind.Group))
-		g.Expect(class.Install).To(HavePrefix("install "))
-		g.Expect(class.Many).NotTo(BeEmpty())
+	g.Expect(ReportTypes().Providers()).To(Equal([]string{"trivy", "trivy/config", "trivy/rbac", "trivy/secrets", "openreports", "policyreport", "fleet"}))
+	for _, reportType := range ReportTypes() {
+		g.Expect(reportType.CRD).To(HaveSuffix("." + reportType.Kind.Group))
+		g.Expect(reportType.Install).To(HavePrefix("install "))
+		g.Expect(reportType.Many).NotTo(BeEmpty())
 	}
 }
 
 // The fleet provider reads Pipelines as unstructured objects, so the compiler would not catch a renamed field.
-func TestTheProviderFleetReadsTheStatusOfAPipeline(t *testing.T) {
+func TestFleetProviderReadsPipelineStatus(t *testing.T) {
 	g := NewWithT(t)
-	read := func(status fleetmanagementv1alpha1.PipelineStatus) []signals.Report {
+	readReports := func(status fleetmanagementv1alpha1.PipelineStatus) []signals.Report {
 		object, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&fleetmanagementv1alpha1.Pipeline{
 			TypeMeta:   metav1.TypeMeta{APIVersion: fleetmanagementv1alpha1.GroupVersion.String(), Kind: "Pipeline"},
 			ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "web"}, Status: status,
 		})
 		g.Expect(err).NotTo(HaveOccurred())
-		class, _ := Classes().ByProvider("fleet")
-		results, err := reports.Read(class, &unstructured.Unstructured{Object: object})
+		reportType, _ := ReportTypes().ByProvider("fleet")
+		results, err := reports.Read(reportType, &unstructured.Unstructured{Object: object})
 		g.Expect(err).NotTo(HaveOccurred())
 		return results
 	}
-	results := read(fleetmanagementv1alpha1.PipelineStatus{Collectors: &fleetmanagementv1alpha1.PipelineCollectors{
+	results := readReports(fleetmanagementv1alpha1.PipelineStatus{Collectors: &fleetmanagementv1alpha1.PipelineCollectors{
 		Errors: []fleetmanagementv1alpha1.PipelineError{{Message: "no such component"}},
 	}})
 	g.Expect(results).To(HaveLen(1))
@@ -92,7 +92,7 @@ func TestTheProviderFleetReadsTheStatusOfAPipeline(t *testing.T) {
 	g.Expect(results[0].Entries[0].Message).To(Equal("no such component"))
 
 	loading := metav1.Condition{Type: fleetmanagementv1alpha1.ConditionApplied, Status: metav1.ConditionFalse, Reason: fleetmanagementv1alpha1.ReasonApplying}
-	g.Expect(read(fleetmanagementv1alpha1.PipelineStatus{Conditions: []metav1.Condition{loading}})).To(BeEmpty(),
+	g.Expect(readReports(fleetmanagementv1alpha1.PipelineStatus{Conditions: []metav1.Condition{loading}})).To(BeEmpty(),
 		"the errors are not resolved while collectors are loading the pipeline")
 }
 

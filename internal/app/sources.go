@@ -44,13 +44,13 @@ func (o *SourceOptions) validate() error {
 	if o.TargetBurst < 1 {
 		errs = append(errs, fmt.Errorf("--controller-sync-target-burst=%d: must be at least 1", o.TargetBurst))
 	}
-	_, selectorErr := o.selector()
-	_, guardErr := o.guard()
+	_, selectorErr := o.parseSelector()
+	_, guardErr := o.newGuard()
 	return errors.Join(append(errs, selectorErr, guardErr)...)
 }
 
-// selector returns the label selector for Secrets, or nil if all Secrets can be used.
-func (o *SourceOptions) selector() (labels.Selector, error) {
+// parseSelector returns the label selector for Secrets, or nil if all Secrets can be used.
+func (o *SourceOptions) parseSelector() (labels.Selector, error) {
 	if strings.TrimSpace(o.SecretSelector) == "" {
 		return nil, nil
 	}
@@ -61,6 +61,6 @@ func (o *SourceOptions) selector() (labels.Selector, error) {
 	return selector, nil
 }
 
-func (o *SourceOptions) guard() (*netguard.Guard, error) {
-	return outbound{prefix: "external-source", profile: netguard.Tenant, allow: o.AllowCIDRs, deny: o.DenyCIDRs}.guard()
+func (o *SourceOptions) newGuard() (*netguard.Guard, error) {
+	return outbound{prefix: "external-source", profile: netguard.Tenant, allow: o.AllowCIDRs, deny: o.DenyCIDRs}.newGuard()
 }

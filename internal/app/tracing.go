@@ -20,14 +20,14 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-// flushTimeout is the timeout for sending the remaining spans during shutdown.
+// flushTimeout is the maximum time for sending the remaining spans during shutdown.
 const flushTimeout = 5 * time.Second
 
 // tracingVariables are the environment variables that enable tracing. Candor only checks whether they are set. The OpenTelemetry SDK reads
 // their values, as well as the variables for headers, certificates and sampling.
 var tracingVariables = []string{"OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"}
 
-func readTracing(lookup func(string) (string, bool)) bool {
+func isTracingEnabled(lookup func(string) (string, bool)) bool {
 	if disabled, _ := lookup("OTEL_SDK_DISABLED"); strings.EqualFold(disabled, "true") {
 		return false
 	}
@@ -48,16 +48,16 @@ func newTracing(ctx context.Context, options Options) (trace.TracerProvider, fun
 	if err != nil {
 		return nil, nil, fmt.Errorf("setting up tracing (enabled by %s): %w", strings.Join(tracingVariables, " or "), err)
 	}
-	about, err := resource.New(ctx, resource.WithTelemetrySDK(), resource.WithAttributes(
+	serviceResource, err := resource.New(ctx, resource.WithTelemetrySDK(), resource.WithAttributes(
 		attribute.String("service.name", "candor"), attribute.String("service.version", Version)), resource.WithFromEnv())
 	if err != nil && !errors.Is(err, resource.ErrPartialResource) {
-		return nil, nil, fmt.Errorf("tracing: OTEL_RESOURCE_ATTRIBUTES: %w", err)
+		return nil, nil, fmt.Errorf("reading OTEL_RESOURCE_ATTRIBUTES for tracing: %w", err)
 	}
 	log := ctrl.Log.WithName("tracing")
 	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) { log.Info("Failed to send spans", "error", err.Error()) }))
-	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(about))
+	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(serviceResource))
 	return provider, func() error {
-		// ctx has already been canceled at this point.
+		// Detach from ctx, which has already been canceled.
 		flushCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), flushTimeout)
 		defer cancel()
 		return provider.Shutdown(flushCtx)

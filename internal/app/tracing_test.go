@@ -13,13 +13,13 @@ import (
 	"google.golang.org/grpc"
 )
 
-// spans is an OTLP server that stores the spans it receives.
-type spans struct {
+// fakeTraceServer is an OTLP server that stores the spans it receives.
+type fakeTraceServer struct {
 	collectortrace.UnimplementedTraceServiceServer
 	received chan *collectortrace.ExportTraceServiceRequest
 }
 
-func (s spans) Export(_ context.Context, request *collectortrace.ExportTraceServiceRequest) (*collectortrace.ExportTraceServiceResponse, error) {
+func (s fakeTraceServer) Export(_ context.Context, request *collectortrace.ExportTraceServiceRequest) (*collectortrace.ExportTraceServiceResponse, error) {
 	s.received <- request
 	return &collectortrace.ExportTraceServiceResponse{}, nil
 }
@@ -28,18 +28,18 @@ func TestSpansAreFlushedOnShutdown(t *testing.T) {
 	g := NewWithT(t)
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	g.Expect(err).NotTo(HaveOccurred())
-	server, sink := grpc.NewServer(), spans{received: make(chan *collectortrace.ExportTraceServiceRequest, 8)}
+	server, sink := grpc.NewServer(), fakeTraceServer{received: make(chan *collectortrace.ExportTraceServiceRequest, 8)}
 	collectortrace.RegisterTraceServiceServer(server, sink)
 	go func() { _ = server.Serve(listener) }()
 	defer server.Stop()
 	t.Setenv("OTEL_EXPORTER_OTLP_ENDPOINT", "http://"+listener.Addr().String())
 
-	ctx, end := context.WithCancel(t.Context())
+	ctx, cancel := context.WithCancel(t.Context())
 	provider, flush, err := newTracing(ctx, Options{Tracing: true})
 	g.Expect(err).NotTo(HaveOccurred())
 	_, span := provider.Tracer("candor").Start(ctx, "/pipeline.v1.PipelineService/GetPipeline")
 	span.End()
-	end()
+	cancel()
 	g.Expect(flush()).To(Succeed())
 	var request *collectortrace.ExportTraceServiceRequest
 	g.Expect(sink.received).To(Receive(&request))
@@ -61,7 +61,7 @@ func TestTracingRequiresAnEndpoint(t *testing.T) {
 		"an endpoint, but OpenTelemetry is disabled": {[]string{"OTEL_EXPORTER_OTLP_ENDPOINT=http://collector:4317", "OTEL_SDK_DISABLED=TRUE"}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(readTracing(lookupIn(test.environ))).To(Equal(test.want))
+			NewWithT(t).Expect(isTracingEnabled(newEnvLookup(test.environ))).To(Equal(test.want))
 		})
 	}
 }

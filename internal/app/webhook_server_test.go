@@ -45,15 +45,15 @@ func newPipelineWebhook(t *testing.T) http.Handler {
 	if err != nil {
 		t.Fatal(err)
 	}
-	validated := fleetwebhook.Options{Options: validation.Options{MaxPipelineBytes: options.Fleet.MaxPipelineBytes}}
-	if err := fleetwebhook.SetupPipelineWebhook(mgr, validated); err != nil {
+	webhookOptions := fleetwebhook.Options{Options: validation.Options{MaxPipelineBytes: options.Fleet.MaxPipelineBytes}}
+	if err := fleetwebhook.SetupPipelineWebhook(mgr, webhookOptions); err != nil {
 		t.Fatal(err)
 	}
 	return webhooks.https.Handler
 }
 
-// reviewOf returns an encoded AdmissionReview for a request to create object.
-func reviewOf(t *testing.T, object []byte) []byte {
+// newAdmissionReview returns an encoded AdmissionReview for a request to create object.
+func newAdmissionReview(t *testing.T, object []byte) []byte {
 	t.Helper()
 	review, err := json.Marshal(admissionv1.AdmissionReview{
 		TypeMeta: metav1.TypeMeta{APIVersion: "admission.k8s.io/v1", Kind: "AdmissionReview"},
@@ -82,7 +82,7 @@ func pipelineJSON(t *testing.T, kind fleetmanagementv1alpha1.ConfigType, content
 }
 
 // The manager has a memory limit of 512 MiB, most of which it needs for its caches.
-func TestRequestsWithoutCredentialsCannotExhaustTheMemory(t *testing.T) {
+func TestUnauthenticatedRequestsCannotExhaustMemory(t *testing.T) {
 	if testing.Short() {
 		t.Skip("make test-long runs this load test")
 	}
@@ -98,19 +98,19 @@ func TestRequestsWithoutCredentialsCannotExhaustTheMemory(t *testing.T) {
 		"list items beyond the limit":  []byte(`{"status":{"conditions":[{}` + strings.Repeat(",{}", 1_000_000) + `]}}`),
 	} {
 		t.Run(name, func(t *testing.T) {
-			body := reviewOf(t, object)
+			body := newAdmissionReview(t, object)
 			before := heapInUse()
 			stop, peak := make(chan struct{}), make(chan uint64)
-			go func() { peak <- highestHeap(stop) }()
-			var all sync.WaitGroup
+			go func() { peak <- measurePeakHeap(stop) }()
+			var wg sync.WaitGroup
 			for range 20 {
-				all.Go(func() {
+				wg.Go(func() {
 					request := httptest.NewRequestWithContext(t.Context(), http.MethodPost, pipelinePath, bytes.NewReader(body))
 					request.Header.Set("Content-Type", "application/json")
 					handler.ServeHTTP(httptest.NewRecorder(), request)
 				})
 			}
-			all.Wait()
+			wg.Wait()
 			close(stop)
 			used := <-peak - min(before, budget)
 			t.Logf("%d MiB", used>>20)
@@ -126,8 +126,8 @@ func heapInUse() uint64 {
 	return m.HeapAlloc
 }
 
-// highestHeap samples the heap size until stop is closed and returns the peak in bytes.
-func highestHeap(stop <-chan struct{}) (highest uint64) {
+// measurePeakHeap samples the heap size until stop is closed and returns the peak in bytes.
+func measurePeakHeap(stop <-chan struct{}) (highest uint64) {
 	for {
 		select {
 		case <-stop:
@@ -140,10 +140,10 @@ func highestHeap(stop <-chan struct{}) (highest uint64) {
 	}
 }
 
-func TestAnAdmissionRequestIsValidated(t *testing.T) {
+func TestWebhookServerValidatesAdmissionRequests(t *testing.T) {
 	g := NewWithT(t)
 	request := httptest.NewRequestWithContext(t.Context(), http.MethodPost, pipelinePath,
-		bytes.NewReader(reviewOf(t, pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeAlloy, "invalid {{{"))))
+		bytes.NewReader(newAdmissionReview(t, pipelineJSON(t, fleetmanagementv1alpha1.ConfigTypeAlloy, "invalid {{{"))))
 	request.Header.Set("Content-Type", "application/json")
 	response := httptest.NewRecorder()
 	newPipelineWebhook(t).ServeHTTP(response, request)
@@ -167,22 +167,22 @@ func TestRequestsBeyondTheLimitWait(t *testing.T) {
 		entered <- struct{}{}
 		<-finish
 	}))
-	var all sync.WaitGroup
+	var wg sync.WaitGroup
 	for range webhookConcurrency {
-		all.Go(func() { postTo(t.Context(), handler, nil) })
+		wg.Go(func() { postTo(t.Context(), handler, nil) })
 		<-entered
 	}
-	gone, leave := context.WithCancel(t.Context())
-	leave()
-	g.Expect(postTo(gone, handler, nil)).To(HaveHTTPStatus(http.StatusTooManyRequests), "the API server has given up")
-	all.Go(func() { postTo(t.Context(), handler, nil) })
+	canceledCtx, cancel := context.WithCancel(t.Context())
+	cancel()
+	g.Expect(postTo(canceledCtx, handler, nil)).To(HaveHTTPStatus(http.StatusTooManyRequests), "the API server has given up")
+	wg.Go(func() { postTo(t.Context(), handler, nil) })
 	finish <- struct{}{}
 	g.Eventually(entered).Should(Receive())
 	close(finish)
-	all.Wait()
+	wg.Wait()
 }
 
-func TestTooLargeRequestsAreRefused(t *testing.T) {
+func TestOversizedRequestsAreRejected(t *testing.T) {
 	g, handler := NewWithT(t), limitRequests(http.NotFoundHandler())
 	g.Expect(postTo(t.Context(), handler, strings.NewReader(strings.Repeat(" ", webhookMaxBody)))).To(HaveHTTPStatus(http.StatusNotFound))
 	g.Expect(postTo(t.Context(), handler, strings.NewReader(strings.Repeat(" ", webhookMaxBody+1)))).To(HaveHTTPStatus(http.StatusRequestEntityTooLarge))
@@ -202,10 +202,10 @@ func TestSlowRequestsDoNotBlockOthers(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 	}
 	g.Expect(postTo(t.Context(), handler, strings.NewReader("{}"))).To(HaveHTTPStatus(http.StatusNotFound))
-	gone, leave := context.WithCancel(t.Context())
-	leave()
+	canceledCtx, cancel := context.WithCancel(t.Context())
+	cancel()
 	large := bytes.NewReader(make([]byte, webhookSmallBody))
-	g.Expect(postTo(gone, handler, large)).To(HaveHTTPStatus(http.StatusTooManyRequests), "the memory for large requests is in use")
+	g.Expect(postTo(canceledCtx, handler, large)).To(HaveHTTPStatus(http.StatusTooManyRequests), "all slots for large bodies are in use")
 }
 
 func TestConnectionsBeyondTheLimitWait(t *testing.T) {
@@ -226,12 +226,12 @@ func TestConnectionsBeyondTheLimitWait(t *testing.T) {
 		defer func() { _ = connection.Close() }()
 		connections = append(connections, connection)
 	}
-	answered := make(chan struct{})
+	handshakeEnded := make(chan struct{})
 	go func() {
 		_, _ = tls.Dial("tcp", address, &tls.Config{InsecureSkipVerify: true}) // fails because the server has no certificate
-		close(answered)
+		close(handshakeEnded)
 	}()
-	g.Consistently(answered).ShouldNot(BeClosed())
+	g.Consistently(handshakeEnded).ShouldNot(BeClosed())
 	g.Expect(connections[0].Close()).To(Succeed())
-	g.Eventually(answered).Should(BeClosed())
+	g.Eventually(handshakeEnded).Should(BeClosed())
 }

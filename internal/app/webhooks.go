@@ -20,19 +20,19 @@ import (
 )
 
 const (
-	// olmFolder is the directory where OLM mounts the webhook certificate.
-	olmFolder = "/tmp/k8s-webhook-server/serving-certs"
+	// olmCertDirectory is the directory where OLM mounts the webhook certificate.
+	olmCertDirectory = "/tmp/k8s-webhook-server/serving-certs"
 
 	reasonWebhooksNotServed = "WebhooksNotServed"
 	reasonWebhooksServed    = "WebhooksServed"
 )
 
-// certificateSource describes where the webhook certificate comes from. The certificate is either read from folder or issued by the manager
-// and stored in secret. If both fields are empty, the webhooks are disabled.
+// certificateSource describes where the webhook certificate comes from. The certificate is either read from directory or issued by the
+// manager and stored in secret. If both fields are empty, the webhooks are disabled.
 type certificateSource struct {
-	folder  string
-	secret  client.ObjectKey
-	because string
+	directory string
+	secret    client.ObjectKey
+	reason    string
 }
 
 func (o *Options) webhookCertificate() (certificateSource, error) {
@@ -43,28 +43,28 @@ func (o *Options) webhookCertificate() (certificateSource, error) {
 		if info, err := os.Stat(o.WebhookCertPath); err != nil || !info.IsDir() {
 			return certificateSource{}, fmt.Errorf("--webhook-cert-path=%s: must be a directory containing tls.crt and tls.key", o.WebhookCertPath)
 		}
-		return certificateSource{folder: o.WebhookCertPath, because: "--webhook-cert-path is set"}, nil
+		return certificateSource{directory: o.WebhookCertPath, reason: "--webhook-cert-path is set"}, nil
 	case o.WebhookCertSecret != "":
 		namespace := o.podNamespace()
 		if namespace == "" {
 			return certificateSource{}, fmt.Errorf("--webhook-cert-secret=%s: outside a cluster, set --pod-namespace to the namespace of the Secret", o.WebhookCertSecret)
 		}
-		return certificateSource{secret: client.ObjectKey{Namespace: namespace, Name: o.WebhookCertSecret}, because: "--webhook-cert-secret is set"}, nil
+		return certificateSource{secret: client.ObjectKey{Namespace: namespace, Name: o.WebhookCertSecret}, reason: "--webhook-cert-secret is set"}, nil
 	}
-	if _, err := os.Stat(filepath.Join(o.olmFolder, "tls.crt")); !errors.Is(err, fs.ErrNotExist) {
-		return certificateSource{folder: o.olmFolder, because: "the OLM directory contains a certificate"}, nil
+	if _, err := os.Stat(filepath.Join(o.olmCertDirectory, "tls.crt")); !errors.Is(err, fs.ErrNotExist) {
+		return certificateSource{directory: o.olmCertDirectory, reason: "the OLM directory contains a certificate"}, nil
 	}
 	return certificateSource{
-		because: "neither --webhook-cert-path nor --webhook-cert-secret is set, and the OLM directory " + o.olmFolder + " contains no certificate",
+		reason: "neither --webhook-cert-path nor --webhook-cert-secret is set, and the OLM directory " + o.olmCertDirectory + " contains no certificate",
 	}, nil
 }
 
-// off reports whether the webhooks are disabled because there is no certificate.
-func (s certificateSource) off() bool { return s.folder == "" && s.secret.Name == "" }
+// isEmpty reports whether no certificate is configured, in which case the webhooks are disabled.
+func (s certificateSource) isEmpty() bool { return s.directory == "" && s.secret.Name == "" }
 
 func (s certificateSource) String() string {
-	if s.folder != "" {
-		return "directory " + s.folder
+	if s.directory != "" {
+		return "directory " + s.directory
 	}
 	return "Secret " + s.secret.String()
 }
@@ -75,20 +75,20 @@ func newCertificate() *webhookcert.Certificate {
 	return &webhookcert.Certificate{Clock: clock.RealClock{}}
 }
 
-// addCertificate adds a runnable that keeps c up to date. It also adds a readiness check for the webhooks.
-func (b *builder) addCertificate(c *webhookcert.Certificate, from certificateSource) error {
+// addCertificate adds a runnable that keeps c up to date, and a readiness check for the webhooks.
+func (b *builder) addCertificate(c *webhookcert.Certificate, source certificateSource) error {
 	log := b.mgr.GetLogger().WithName("setup")
-	if b.webhooks = !from.off(); !b.webhooks {
-		log.Info("Admission webhooks disabled", "reason", from.because)
-		return b.withoutWebhooks()
+	if b.webhooks = !source.isEmpty(); !b.webhooks {
+		log.Info("Admission webhooks disabled", "reason", source.reason)
+		return b.checkOptionsWithoutWebhooks()
 	}
-	log.Info("Admission webhooks enabled", "certificate", from.String(), "reason", from.because)
-	c.OnChange = b.announceCertificate()
-	keeper, err := b.keeper(c, from)
+	log.Info("Admission webhooks enabled", "certificate", source.String(), "reason", source.reason)
+	c.OnChange = b.newCertificateChangeHandler()
+	runnable, err := b.newCertificateRunnable(c, source)
 	if err != nil {
 		return err
 	}
-	if err := b.mgr.Add(keeper); err != nil {
+	if err := b.mgr.Add(runnable); err != nil {
 		return fmt.Errorf("adding the webhook certificate: %w", err)
 	}
 	server := b.mgr.GetWebhookServer().StartedChecker()
@@ -104,9 +104,9 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, from certificateSou
 	return nil
 }
 
-// withoutWebhooks checks the options when the webhooks are disabled. It returns an error if an option requires webhooks, and logs a message
-// if an option is only partly effective without them.
-func (b *builder) withoutWebhooks() error {
+// checkOptionsWithoutWebhooks returns an error if an option requires the webhooks. It logs a message if an option is only partly effective
+// without them.
+func (b *builder) checkOptionsWithoutWebhooks() error {
 	if b.options.Fleet.AuthorizeDiscoveries {
 		return errors.New("--enforce-cross-namespace-discovery-authz: requires the admission webhooks; set --webhook-cert-secret or --webhook-cert-path")
 	}
@@ -117,20 +117,20 @@ func (b *builder) withoutWebhooks() error {
 	return nil
 }
 
-func (b *builder) keeper(c *webhookcert.Certificate, from certificateSource) (manager.Runnable, error) {
-	if from.folder != "" {
-		return &webhookcert.Folder{Path: from.folder, CertFile: b.options.WebhookCertName, KeyFile: b.options.WebhookCertKey, Certificate: c}, nil
+func (b *builder) newCertificateRunnable(c *webhookcert.Certificate, source certificateSource) (manager.Runnable, error) {
+	if source.directory != "" {
+		return &webhookcert.Directory{Path: source.directory, CertFile: b.options.WebhookCertName, KeyFile: b.options.WebhookCertKey, Certificate: c}, nil
 	}
-	uncached, err := b.uncached()
+	uncached, err := b.newUncachedClient()
 	return &webhookcert.Own{
-		Client: uncached, Secret: from.secret, Service: b.options.WebhookService, Configuration: b.options.WebhookConfiguration,
+		Client: uncached, Secret: source.secret, Service: b.options.WebhookService, Configuration: b.options.WebhookConfiguration,
 		Clock: c.Clock, Certificate: c,
 	}, err
 }
 
-// announceCertificate returns a Certificate.OnChange callback that logs each change. The callback also records an event on the pod when an
-// error occurs or clears.
-func (b *builder) announceCertificate() func(error) {
+// newCertificateChangeHandler returns a Certificate.OnChange callback that logs each change, and records an event on the pod when an error
+// occurs or clears.
+func (b *builder) newCertificateChangeHandler() func(error) {
 	log, failed := b.mgr.GetLogger().WithName("webhooks"), false
 	return func(problem error) {
 		switch {

@@ -17,38 +17,38 @@ func TestCertificateSource(t *testing.T) {
 	NewWithT(t).Expect(os.WriteFile(filepath.Join(mounted, "tls.crt"), nil, 0o600)).To(Succeed())
 	secret := client.ObjectKey{Namespace: "candor-system", Name: "own"}
 	for name, test := range map[string]struct {
-		env   map[string]string
-		args  []string
-		olm   string
-		want  certificateSource // want.because is a prefix
-		wrong string
+		env     map[string]string
+		args    []string
+		olm     string
+		want    certificateSource // want.reason is a prefix
+		wantErr string
 	}{
-		"no options, without OLM":      {nil, nil, empty, certificateSource{because: "neither --webhook-cert-path nor --webhook-cert-secret"}, ""},
-		"no options, with OLM":         {nil, nil, mounted, certificateSource{folder: mounted, because: "the OLM directory"}, ""},
-		"a folder":                     {nil, []string{"--webhook-cert-path=" + empty}, mounted, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
-		"a folder in a variable":       {map[string]string{"CANDOR_WEBHOOK_CERT_PATH": empty}, nil, mounted, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
-		"a Secret":                     {nil, []string{"--webhook-cert-secret=own", "--pod-namespace=candor-system"}, mounted, certificateSource{secret: secret, because: "--webhook-cert-secret"}, ""},
-		"a Secret in variables":        {map[string]string{"CANDOR_WEBHOOK_CERT_SECRET": "own", "CANDOR_POD_NAMESPACE": "candor-system"}, nil, empty, certificateSource{secret: secret, because: "--webhook-cert-secret"}, ""},
-		"a Secret without a namespace": {nil, []string{"--webhook-cert-secret=own"}, empty, certificateSource{}, "--pod-namespace"},
-		"a missing folder":             {nil, []string{"--webhook-cert-path=/nowhere"}, mounted, certificateSource{}, "--webhook-cert-path=/nowhere:"},
-		"a file instead of a folder":   {nil, []string{"--webhook-cert-path=" + mounted + "/tls.crt"}, empty, certificateSource{}, "--webhook-cert-path=" + mounted + "/tls.crt:"},
-		"a folder and a Secret":        {nil, []string{"--webhook-cert-path=" + mounted, "--webhook-cert-secret=own"}, empty, certificateSource{}, "combined with --webhook-cert-path"},
-		"an empty folder":              {nil, []string{"--webhook-cert-path=" + empty}, empty, certificateSource{folder: empty, because: "--webhook-cert-path"}, ""},
+		"no options, without OLM":          {nil, nil, empty, certificateSource{reason: "neither --webhook-cert-path nor --webhook-cert-secret"}, ""},
+		"no options, with OLM":             {nil, nil, mounted, certificateSource{directory: mounted, reason: "the OLM directory"}, ""},
+		"a directory":                      {nil, []string{"--webhook-cert-path=" + empty}, mounted, certificateSource{directory: empty, reason: "--webhook-cert-path"}, ""},
+		"a directory from the environment": {map[string]string{"CANDOR_WEBHOOK_CERT_PATH": empty}, nil, mounted, certificateSource{directory: empty, reason: "--webhook-cert-path"}, ""},
+		"a Secret":                         {nil, []string{"--webhook-cert-secret=own", "--pod-namespace=candor-system"}, mounted, certificateSource{secret: secret, reason: "--webhook-cert-secret"}, ""},
+		"a Secret from the environment":    {map[string]string{"CANDOR_WEBHOOK_CERT_SECRET": "own", "CANDOR_POD_NAMESPACE": "candor-system"}, nil, empty, certificateSource{secret: secret, reason: "--webhook-cert-secret"}, ""},
+		"a Secret without a namespace":     {nil, []string{"--webhook-cert-secret=own"}, empty, certificateSource{}, "--pod-namespace"},
+		"a missing directory":              {nil, []string{"--webhook-cert-path=/nowhere"}, mounted, certificateSource{}, "--webhook-cert-path=/nowhere:"},
+		"a file instead of a directory":    {nil, []string{"--webhook-cert-path=" + mounted + "/tls.crt"}, empty, certificateSource{}, "--webhook-cert-path=" + mounted + "/tls.crt:"},
+		"a directory and a Secret":         {nil, []string{"--webhook-cert-path=" + mounted, "--webhook-cert-secret=own"}, empty, certificateSource{}, "combined with --webhook-cert-path"},
+		"an empty directory":               {nil, []string{"--webhook-cert-path=" + empty}, empty, certificateSource{directory: empty, reason: "--webhook-cert-path"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			options, err := read(test.env, test.args...)
-			if test.wrong != "" {
-				g.Expect(err).To(MatchError(ContainSubstring(test.wrong)))
+			options, err := parseOptions(test.env, test.args...)
+			if test.wantErr != "" {
+				g.Expect(err).To(MatchError(ContainSubstring(test.wantErr)))
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())
-			options.olmFolder = test.olm
+			options.olmCertDirectory = test.olm
 			source, err := options.webhookCertificate()
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(source.folder).To(Equal(test.want.folder))
+			g.Expect(source.directory).To(Equal(test.want.directory))
 			g.Expect(source.secret).To(Equal(test.want.secret))
-			g.Expect(source.because).To(HavePrefix(test.want.because))
+			g.Expect(source.reason).To(HavePrefix(test.want.reason))
 		})
 	}
 }

@@ -17,16 +17,16 @@ import (
 )
 
 // NewCache returns a cache for one namespaced kind. The cache decodes only the metadata and the paths listed in fields, such as
-// "report.artifact". It passes each object through transform before storing it. failed is called whenever a list or watch request fails.
+// "report.artifact". It passes each object through transform before storing it. onError is called whenever a list or watch request fails.
 //
 // The cache avoids API discovery, because discovery can still list a kind after its CRD has been deleted. Reading from the cache never
 // starts a watch.
 func NewCache(
-	c cluster.Cluster, kind schema.GroupVersionKind, fields []string, transform toolscache.TransformFunc, failed func(error),
+	c cluster.Cluster, kind schema.GroupVersionKind, fields []string, transform toolscache.TransformFunc, onError func(error),
 ) (cache.Cache, error) {
 	mapper := meta.NewDefaultRESTMapper(nil)
 	mapper.Add(kind, meta.RESTScopeNamespace)
-	source, err := listwatch.New(c.GetConfig(), c.GetHTTPClient(), resourceOf(kind), listwatch.Unstructured(kind, fields), transform)
+	source, err := listwatch.New(c.GetConfig(), c.GetHTTPClient(), guessResource(kind), listwatch.Unstructured(kind, fields), transform)
 	if err != nil {
 		return nil, err
 	}
@@ -34,7 +34,7 @@ func NewCache(
 		Scheme: c.GetScheme(), HTTPClient: c.GetHTTPClient(), Mapper: mapper,
 		ReaderFailOnMissingInformer: true, NewInformer: source.Informer,
 		DefaultWatchErrorHandler: func(ctx context.Context, r *toolscache.Reflector, err error) {
-			failed(err)
+			onError(err)
 			toolscache.DefaultWatchErrorHandler(ctx, r, err)
 		},
 	})
@@ -44,8 +44,8 @@ func NewCache(
 	return result, nil
 }
 
-// resourceOf returns the resource that NewCache's RESTMapper uses for a kind.
-func resourceOf(kind schema.GroupVersionKind) schema.GroupVersionResource {
+// guessResource returns the resource that NewCache's RESTMapper uses for a kind.
+func guessResource(kind schema.GroupVersionKind) schema.GroupVersionResource {
 	plural, _ := meta.UnsafeGuessKindToResource(kind)
 	return plural
 }

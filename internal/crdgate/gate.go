@@ -45,8 +45,8 @@ type State struct {
 	Err error
 }
 
-// retryAfter is the delay before a failed check of the CRD is retried. Successful checks are not repeated on a timer.
-const retryAfter = 5 * time.Second
+// retryDelay is the delay before a failed check of the CRD is retried. Successful checks are not repeated on a timer.
+const retryDelay = 5 * time.Second
 
 // Gate watches a CRD. While the CRD is established, the Gate also watches the CRD's custom resources.
 type Gate struct {
@@ -57,9 +57,9 @@ type Gate struct {
 	Metadata metadata.Interface
 	// Live reads the full CRD from the API server, because the metadata watch does not include the Established condition.
 	Live client.Reader
-	// NewCache returns a cache for Kind. It is called each time the watch starts. The cache must call failed whenever a list or watch
+	// NewCache returns a cache for Kind. It is called each time the watch starts. The cache must call onError whenever a list or watch
 	// request fails.
-	NewCache func(failed func(error)) (cache.Cache, error)
+	NewCache func(onError func(error)) (cache.Cache, error)
 	// Activate adds indexes and event handlers to a cache before it starts. ctx is canceled when the watch ends.
 	Activate func(ctx context.Context, c cache.Cache) error
 	Log      logr.Logger
@@ -75,7 +75,7 @@ type Gate struct {
 	active *activation
 }
 
-// activation is a watch for the custom resources of an existing CRD.
+// activation is a running watch on a CRD's custom resources.
 type activation struct {
 	crd   types.UID
 	cache cache.Cache
@@ -122,8 +122,8 @@ func (g *Gate) Start(ctx context.Context) error {
 		case <-timer.C:
 		}
 		if err := g.reconcile(ctx); err != nil && ctx.Err() == nil {
-			g.Log.Error(err, "Failed to watch reports, retrying", "crd", g.CRD, "after", retryAfter.String())
-			timer.Reset(retryAfter)
+			g.Log.Error(err, "Failed to watch reports, retrying", "crd", g.CRD, "after", retryDelay.String())
+			timer.Reset(retryDelay)
 		}
 	}
 }
@@ -137,11 +137,11 @@ func (g *Gate) trigger(any) {
 }
 
 func (g *Gate) newCRDInformer() toolscache.SharedIndexInformer {
-	only := func(o *metav1.ListOptions) {
+	selectByName := func(o *metav1.ListOptions) {
 		o.FieldSelector = fields.OneTermEqualSelector(metav1.ObjectNameField, g.CRD).String()
 	}
 	resource := apiextensionsv1.SchemeGroupVersion.WithResource("customresourcedefinitions")
-	informer := metadatainformer.NewFilteredMetadataInformer(g.Metadata, resource, metav1.NamespaceAll, 0, toolscache.Indexers{}, only).Informer()
+	informer := metadatainformer.NewFilteredMetadataInformer(g.Metadata, resource, metav1.NamespaceAll, 0, toolscache.Indexers{}, selectByName).Informer()
 	_, err := informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
 		AddFunc: g.trigger, UpdateFunc: func(_, updated any) { g.trigger(updated) }, DeleteFunc: g.trigger,
 	})
@@ -240,7 +240,7 @@ func (g *Gate) run(ctx context.Context, active *activation) {
 	}
 }
 
-// watchFailed records err in the gate's state. During the initial list, every error is recorded. After that, only permanent errors are.
+// watchFailed records err in the gate's state. Once the initial list has completed, only permanent errors are recorded.
 func (g *Gate) watchFailed(active *activation, err error) {
 	switch phase := g.State().Phase; {
 	case phase == Starting:

@@ -43,7 +43,7 @@ type fakeCluster struct {
 
 type fakeCache struct {
 	informertest.FakeInformers
-	failed  func(error)
+	onError func(error)
 	synced  chan struct{}
 	stopped chan struct{}
 	ctx     context.Context
@@ -69,8 +69,8 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 	cluster := &fakeCluster{established: apiextensionsv1.ConditionTrue}
 	cluster.Gate = &Gate{
 		CRD: crdName, Log: logr.Discard(), Live: cluster,
-		NewCache: func(failed func(error)) (cache.Cache, error) {
-			c := &fakeCache{failed: failed, synced: make(chan struct{}), stopped: make(chan struct{})}
+		NewCache: func(onError func(error)) (cache.Cache, error) {
+			c := &fakeCache{onError: onError, synced: make(chan struct{}), stopped: make(chan struct{})}
 			cluster.caches = append(cluster.caches, c)
 			return c, cluster.newCacheErr
 		},
@@ -168,9 +168,9 @@ func TestInstalledCRDIsServedAfterTheFirstList(t *testing.T) {
 	cluster.setCRD("first")
 	g.Expect(cluster.reconcile(t.Context())).To(Succeed())
 	g.Expect(cluster.State()).To(Equal(State{Phase: Starting}))
-	g.Expect(cluster.hasCache()).To(BeFalse(), "missing reports would appear as deleted")
+	g.Expect(cluster.hasCache()).To(BeFalse(), "missing reports would appear to have been deleted")
 
-	cluster.caches[0].failed(errUnavailable)
+	cluster.caches[0].onError(errUnavailable)
 	g.Expect(cluster.State()).To(Equal(State{Phase: Starting, Err: errUnavailable}))
 
 	close(cluster.caches[0].synced)
@@ -178,7 +178,7 @@ func TestInstalledCRDIsServedAfterTheFirstList(t *testing.T) {
 	c, ok := cluster.Cache()
 	g.Expect(ok).To(BeTrue())
 	g.Expect(c).To(BeIdenticalTo(cluster.caches[0]))
-	cluster.caches[0].failed(errUnavailable)
+	cluster.caches[0].onError(errUnavailable)
 	g.Expect(cluster.State()).To(Equal(State{Phase: Serving}), "the watch is retried without a state change")
 	for range 3 {
 		g.Expect(cluster.reconcile(t.Context())).To(Succeed())
@@ -194,12 +194,12 @@ func TestDeletedCRDStopsTheWatch(t *testing.T) {
 	cluster.setCRD("")
 	g.Expect(cluster.reconcile(t.Context())).To(Succeed())
 	g.Expect(first.stopped).To(BeClosed())
-	g.Expect(first.ctx.Err()).To(MatchError(context.Canceled), "the context of Activate is canceled")
+	g.Expect(first.ctx.Err()).To(MatchError(context.Canceled), "the context passed to Activate is canceled")
 	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}))
 	g.Expect(cluster.hasCache()).To(BeFalse())
 
-	first.failed(errUnavailable)
-	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}), "errors of the previous watch are ignored")
+	first.onError(errUnavailable)
+	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}), "errors from the previous watch are ignored")
 
 	second := cluster.serve(t)
 	g.Expect(second).NotTo(BeIdenticalTo(first))
@@ -214,8 +214,8 @@ func TestReplacedCRDRestartsTheWatch(t *testing.T) {
 	g.Expect(cluster.reconcile(t.Context())).To(Succeed())
 	g.Expect(first.stopped).To(BeClosed())
 	g.Expect(cluster.caches).To(HaveLen(2))
-	first.failed(errUnavailable)
-	g.Expect(cluster.State()).To(Equal(State{Phase: Starting}), "errors of the previous watch are ignored")
+	first.onError(errUnavailable)
+	g.Expect(cluster.State()).To(Equal(State{Phase: Starting}), "errors from the previous watch are ignored")
 	close(cluster.caches[1].synced)
 	g.Eventually(cluster.State).Should(Equal(State{Phase: Serving}))
 }
@@ -248,8 +248,8 @@ func TestUnavailableAPIServerDoesNotMeanAbsent(t *testing.T) {
 
 func TestFailedWatchIsRetried(t *testing.T) {
 	for name, change := range map[string]func(*fakeCluster, error){
-		"error of NewCache": func(cluster *fakeCluster, err error) { cluster.newCacheErr = err },
-		"error of Activate": func(cluster *fakeCluster, err error) { cluster.activateErr = err },
+		"NewCache fails": func(cluster *fakeCluster, err error) { cluster.newCacheErr = err },
+		"Activate fails": func(cluster *fakeCluster, err error) { cluster.activateErr = err },
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -265,7 +265,7 @@ func TestFailedWatchIsRetried(t *testing.T) {
 	}
 }
 
-func TestGateFollowsTheCRDUntilTheContextEnds(t *testing.T) {
+func TestGateTracksTheCRDUntilTheContextIsCanceled(t *testing.T) {
 	g := NewWithT(t)
 	cluster := newFakeCluster(t)
 	scheme := metadatafake.NewTestScheme()

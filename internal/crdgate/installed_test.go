@@ -34,16 +34,16 @@ func TestOnlyNoMatchMeansNotInstalled(t *testing.T) {
 		installed bool
 		failed    bool
 	}{
-		"no error":                         {nil, true, false},
-		"no match for the kind":            {noMatch, false, false},
-		"wrapped error":                    {fmt.Errorf("discovering: %w", noMatch), false, false},
-		"no match for the resource":        {&meta.NoResourceMatchError{}, false, false},
-		"unavailable API server":           {apierrors.NewServiceUnavailable("unavailable"), false, true},
-		"missing permission for discovery": {forbidden, false, true},
-		"404 from the API server":          {apierrors.NewNotFound(schema.GroupResource{}, ""), false, true},
-		"failed discovery of a group":      {&discovery.ErrGroupDiscoveryFailed{Groups: map[schema.GroupVersion]error{{Group: "x"}: errors.New("unavailable")}}, false, true},
-		"ambiguous kind":                   {&meta.AmbiguousKindError{}, false, true},
-		"any other error":                  {errors.New("tls: bad certificate"), false, true},
+		"no error":                    {nil, true, false},
+		"no match for the kind":       {noMatch, false, false},
+		"wrapped error":               {fmt.Errorf("discovering: %w", noMatch), false, false},
+		"no match for the resource":   {&meta.NoResourceMatchError{}, false, false},
+		"unavailable API server":      {apierrors.NewServiceUnavailable("unavailable"), false, true},
+		"discovery is forbidden":      {forbidden, false, true},
+		"404 from the API server":     {apierrors.NewNotFound(schema.GroupResource{}, ""), false, true},
+		"discovery fails for a group": {&discovery.ErrGroupDiscoveryFailed{Groups: map[schema.GroupVersion]error{{Group: "x"}: errors.New("unavailable")}}, false, true},
+		"ambiguous kind":              {&meta.AmbiguousKindError{}, false, true},
+		"any other error":             {errors.New("tls: bad certificate"), false, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -61,9 +61,9 @@ func TestOnlyNoMatchMeansNotInstalled(t *testing.T) {
 
 func TestCRDInstalledWithARealRESTMapper(t *testing.T) {
 	g := NewWithT(t)
-	real := meta.NewDefaultRESTMapper(nil)
-	real.Add(reports, meta.RESTScopeNamespace)
-	g.Expect(CRDInstalled(real, reports)).To(BeTrue())
-	g.Expect(CRDInstalled(real, reports.GroupVersion().WithKind("ConfigAuditReport"))).To(BeFalse())
-	g.Expect(CRDInstalled(real, schema.GroupVersionKind{Group: reports.Group, Version: "v2", Kind: reports.Kind})).To(BeFalse(), "another version")
+	restMapper := meta.NewDefaultRESTMapper(nil)
+	restMapper.Add(reports, meta.RESTScopeNamespace)
+	g.Expect(CRDInstalled(restMapper, reports)).To(BeTrue())
+	g.Expect(CRDInstalled(restMapper, reports.GroupVersion().WithKind("ConfigAuditReport"))).To(BeFalse())
+	g.Expect(CRDInstalled(restMapper, schema.GroupVersionKind{Group: reports.Group, Version: "v2", Kind: reports.Kind})).To(BeFalse(), "another version")
 }

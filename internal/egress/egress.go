@@ -21,9 +21,9 @@ import (
 )
 
 const (
-	// maxHeader is the maximum total size of the response headers, in bytes.
-	maxHeader = 64 << 10
-	maxIdle   = 16
+	// maxHeaderBytes is the maximum total size of the response headers, in bytes.
+	maxHeaderBytes = 64 << 10
+	maxIdleConns   = 16
 )
 
 var (
@@ -75,10 +75,10 @@ func newClient(options Options, dialer *net.Dialer) (*http.Client, error) {
 		DialContext:            dialer.DialContext,
 		TLSClientConfig:        &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots},
 		TLSHandshakeTimeout:    10 * time.Second,
-		MaxIdleConns:           maxIdle,
-		MaxIdleConnsPerHost:    maxIdle,
+		MaxIdleConns:           maxIdleConns,
+		MaxIdleConnsPerHost:    maxIdleConns,
 		IdleConnTimeout:        90 * time.Second,
-		MaxResponseHeaderBytes: maxHeader,
+		MaxResponseHeaderBytes: maxHeaderBytes,
 		ForceAttemptHTTP2:      true,
 		// Without pings, a broken connection can go undetected for up to 15 minutes, and every request sent on it fails.
 		HTTP2: &http.HTTP2Config{SendPingTimeout: 30 * time.Second, PingTimeout: 15 * time.Second},
@@ -99,8 +99,8 @@ type transport struct {
 	maxRedirects int
 	next         *http.Transport
 
-	// If proxy returns an address for a request, the request is sent through proxied instead of next. proxy and proxied are set only if
-	// both Options.Proxy and Options.ProxyGuard are set.
+	// proxied is used instead of next if proxy returns an address for the request. Both fields are nil unless Options.Proxy and
+	// Options.ProxyGuard are set.
 	proxied *http.Transport
 	proxy   func(*http.Request) (*url.URL, error)
 }
@@ -114,7 +114,7 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 			return nil, err
 		}
 		if !isRedirect(request, response) {
-			response.Body = body{http.MaxBytesReader(nil, response.Body, t.maxBody)}
+			response.Body = limitedBody{http.MaxBytesReader(nil, response.Body, t.maxBody)}
 			return response, nil
 		}
 		_ = response.Body.Close()
@@ -160,10 +160,10 @@ func describeTarget(response *http.Response) string {
 	return fmt.Sprintf(" to %.100q", address)
 }
 
-// body wraps a response body and translates http.MaxBytesError into ErrBodyTooLarge.
-type body struct{ io.ReadCloser }
+// limitedBody wraps a response body and translates http.MaxBytesError into ErrBodyTooLarge.
+type limitedBody struct{ io.ReadCloser }
 
-func (b body) Read(p []byte) (int, error) {
+func (b limitedBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	if tooLarge := (*http.MaxBytesError)(nil); errors.As(err, &tooLarge) {
 		err = fmt.Errorf("%w: more than %d bytes", ErrBodyTooLarge, tooLarge.Limit)
@@ -171,7 +171,7 @@ func (b body) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// hideProxyErrors wraps proxy and replaces its errors with a generic one. The original errors can contain the proxy password.
+// hideProxyErrors wraps proxy and replaces its errors with a generic one, because they can contain the proxy password.
 func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	if proxy == nil {
 		return nil
@@ -211,7 +211,7 @@ func Roots(bundle []byte) (*x509.CertPool, error) {
 	for block, rest := pem.Decode(bundle); block != nil; block, rest = pem.Decode(rest) {
 		count++
 		if block.Type != "CERTIFICATE" {
-			return nil, fmt.Errorf("PEM block %d is of type %.40q: remove everything except certificates", count, block.Type)
+			return nil, fmt.Errorf("PEM block %d has type %.40q: remove everything except certificates", count, block.Type)
 		}
 		certificate, err := x509.ParseCertificate(block.Bytes)
 		if err != nil {

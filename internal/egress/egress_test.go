@@ -28,7 +28,7 @@ import (
 
 const maxBody = 1 << 20
 
-func administrator(t *testing.T, options netguard.Options) *netguard.Guard {
+func newAdministratorGuard(t *testing.T, options netguard.Options) *netguard.Guard {
 	t.Helper()
 	guard, err := netguard.New(netguard.Administrator, options)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -39,7 +39,7 @@ func administrator(t *testing.T, options netguard.Options) *netguard.Guard {
 func newTestClient(t *testing.T, options Options) *http.Client {
 	t.Helper()
 	if options.Guard == nil {
-		options.Guard = administrator(t, netguard.Options{})
+		options.Guard = newAdministratorGuard(t, netguard.Options{})
 	}
 	options.MaxBody = maxBody
 	client, err := NewClient(options)
@@ -48,8 +48,8 @@ func newTestClient(t *testing.T, options Options) *http.Client {
 	return client
 }
 
-// serve starts a server with logging disabled.
-func serve(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc) *httptest.Server {
+// startServer starts a server with logging disabled.
+func startServer(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc) *httptest.Server {
 	t.Helper()
 	server := httptest.NewUnstartedServer(handler)
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
@@ -58,13 +58,15 @@ func serve(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc)
 	return server
 }
 
-func cleartext(s *httptest.Server) { s.Start() }
-func overTLS(s *httptest.Server) {
+func startHTTP(s *httptest.Server) { s.Start() }
+func startHTTPS(s *httptest.Server) {
 	s.EnableHTTP2 = true
 	s.StartTLS()
 }
 
-func hello(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, "hello over "+r.Proto) }
+func helloHandler(w http.ResponseWriter, r *http.Request) {
+	_, _ = io.WriteString(w, "hello over "+r.Proto)
+}
 
 // post sends a POST request and returns the response body. It unwraps the url.Error that http.Client returns.
 func post(ctx context.Context, client *http.Client, address string) (string, error) {
@@ -84,8 +86,8 @@ func post(ctx context.Context, client *http.Client, address string) (string, err
 	return string(read), err
 }
 
-// bundleOf returns a server's PEM certificate, or nil if the server does not use TLS.
-func bundleOf(s *httptest.Server) []byte {
+// certificatePEM returns a server's PEM certificate, or nil if the server does not use TLS.
+func certificatePEM(s *httptest.Server) []byte {
 	if s.Certificate() == nil {
 		return nil
 	}
@@ -95,29 +97,29 @@ func bundleOf(s *httptest.Server) []byte {
 func TestNewClientRequiresAGuardAndMaxBody(t *testing.T) {
 	_, err := NewClient(Options{MaxBody: 1})
 	NewWithT(t).Expect(err).To(MatchError("Options.Guard is required"))
-	_, err = NewClient(Options{Guard: administrator(t, netguard.Options{})})
+	_, err = NewClient(Options{Guard: newAdministratorGuard(t, netguard.Options{})})
 	NewWithT(t).Expect(err).To(MatchError("Options.MaxBody must be positive"))
 }
 
 func TestInvalidCABundlesAreRejected(t *testing.T) {
-	valid := string(bundleOf(serve(t, overTLS, hello)))
-	damaged := strings.Replace(valid, "\n", "\n!", 1)
+	valid := string(certificatePEM(startServer(t, startHTTPS, helloHandler)))
+	corrupt := strings.Replace(valid, "\n", "\n!", 1)
 	invalid := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: []byte("no certificate")}))
 	key := string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: []byte("secret")}))
 	for name, test := range map[string]struct{ bundle, want string }{
-		"empty":                           {"", ""},
-		"one certificate":                 {valid, ""},
-		"two certificates with comments":  {"# first\n" + valid + "\n# second\n" + valid + "# end\n", ""},
-		"text without PEM":                {"no certificate", "no PEM certificate"},
-		"a newline":                       {"\n", "no PEM certificate"},
-		"a truncated certificate":         {valid[:len(valid)/2], "1 of 1 PEM blocks"},
-		"damaged first certificate":       {damaged + valid, "1 of 2 PEM blocks"},
-		"truncated second certificate":    {valid + valid[:len(valid)/2], "1 of 2 PEM blocks"},
-		"a PEM block without certificate": {valid + invalid, "certificate 2 is not valid: "},
-		"a private key":                   {valid + key, `block 2 is of type "PRIVATE KEY"`},
+		"empty":                            {"", ""},
+		"one certificate":                  {valid, ""},
+		"two certificates with comments":   {"# first\n" + valid + "\n# second\n" + valid + "# end\n", ""},
+		"text without PEM":                 {"no certificate", "no PEM certificate"},
+		"a newline":                        {"\n", "no PEM certificate"},
+		"a truncated certificate":          {valid[:len(valid)/2], "1 of 1 PEM blocks"},
+		"corrupt first certificate":        {corrupt + valid, "1 of 2 PEM blocks"},
+		"truncated second certificate":     {valid + valid[:len(valid)/2], "1 of 2 PEM blocks"},
+		"a PEM block with invalid content": {valid + invalid, "certificate 2 is not valid: "},
+		"a private key":                    {valid + key, `block 2 has type "PRIVATE KEY"`},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := NewClient(Options{Guard: administrator(t, netguard.Options{}), CABundle: []byte(test.bundle), MaxBody: maxBody})
+			_, err := NewClient(Options{Guard: newAdministratorGuard(t, netguard.Options{}), CABundle: []byte(test.bundle), MaxBody: maxBody})
 			if test.want == "" {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return
@@ -129,12 +131,12 @@ func TestInvalidCABundlesAreRejected(t *testing.T) {
 
 func TestAPrivateCAIsTrustedOnlyWithItsBundle(t *testing.T) {
 	g := NewWithT(t)
-	server := serve(t, overTLS, hello)
+	server := startServer(t, startHTTPS, helloHandler)
 
 	_, err := post(t.Context(), newTestClient(t, Options{}), server.URL)
 	g.Expect(err).To(MatchError(ContainSubstring("certificate signed by unknown authority")))
 
-	response, err := post(t.Context(), newTestClient(t, Options{CABundle: bundleOf(server)}), server.URL)
+	response, err := post(t.Context(), newTestClient(t, Options{CABundle: certificatePEM(server)}), server.URL)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(response).To(Equal("hello over HTTP/2.0"))
 }
@@ -143,11 +145,11 @@ func TestTLS12IsRequired(t *testing.T) {
 	for version, accepted := range map[uint16]bool{tls.VersionTLS11: false, tls.VersionTLS12: true} {
 		t.Run(tls.VersionName(version), func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, func(s *httptest.Server) {
+			server := startServer(t, func(s *httptest.Server) {
 				s.TLS = &tls.Config{MinVersion: tls.VersionTLS10, MaxVersion: version}
 				s.StartTLS()
-			}, hello)
-			_, err := post(t.Context(), newTestClient(t, Options{CABundle: bundleOf(server)}), server.URL)
+			}, helloHandler)
+			_, err := post(t.Context(), newTestClient(t, Options{CABundle: certificatePEM(server)}), server.URL)
 			if accepted {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
@@ -174,7 +176,7 @@ func TestRedirectsAreRejectedByDefault(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			requests := 0
-			server := serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) {
+			server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) {
 				requests++
 				if test.location != "" {
 					w.Header().Set("Location", test.location)
@@ -191,7 +193,7 @@ func TestRedirectsAreRejectedByDefault(t *testing.T) {
 }
 
 func TestResponseBodiesAreLimited(t *testing.T) {
-	zipped := func(size int) []byte {
+	gzipZeros := func(size int) []byte {
 		var buffer bytes.Buffer
 		writer := gzip.NewWriter(&buffer)
 		_, _ = writer.Write(make([]byte, size))
@@ -206,12 +208,12 @@ func TestResponseBodiesAreLimited(t *testing.T) {
 		"1 MiB":              {body: make([]byte, maxBody)},
 		"1 MiB and one byte": {body: make([]byte, maxBody+1), tooLarge: true},
 		"10 MiB":             {body: make([]byte, 10<<20), tooLarge: true},
-		"10 MiB with gzip":   {body: zipped(10 << 20), gzip: true, tooLarge: true},
-		"1 MiB with gzip":    {body: zipped(maxBody), gzip: true},
+		"10 MiB with gzip":   {body: gzipZeros(10 << 20), gzip: true, tooLarge: true},
+		"1 MiB with gzip":    {body: gzipZeros(maxBody), gzip: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) {
+			server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) {
 				if test.gzip {
 					w.Header().Set("Content-Encoding", "gzip")
 				}
@@ -230,7 +232,7 @@ func TestResponseBodiesAreLimited(t *testing.T) {
 
 func TestErrBodyTooLargeIsReturnedByEveryRead(t *testing.T) {
 	g := NewWithT(t)
-	server := serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(make([]byte, maxBody+1)) })
+	server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(make([]byte, maxBody+1)) })
 	response, err := newTestClient(t, Options{}).Get(server.URL)
 	g.Expect(err).NotTo(HaveOccurred())
 	defer func() { _ = response.Body.Close() }()
@@ -241,38 +243,38 @@ func TestErrBodyTooLargeIsReturnedByEveryRead(t *testing.T) {
 }
 
 func TestResponseHeadersAreLimited(t *testing.T) {
-	server := serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) {
-		w.Header().Set("X-Long", strings.Repeat("x", 2*maxHeader))
+	server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("X-Long", strings.Repeat("x", 2*maxHeaderBytes))
 	})
 	_, err := post(t.Context(), newTestClient(t, Options{}), server.URL)
 	NewWithT(t).Expect(err).To(HaveOccurred())
 }
 
-func TestCanceledContextEndsTheRequest(t *testing.T) {
-	for protocol, start := range map[string]func(*httptest.Server){"HTTP/1.1": cleartext, "HTTP/2": overTLS} {
+func TestCanceledContextAbortsTheRequest(t *testing.T) {
+	for protocol, start := range map[string]func(*httptest.Server){"HTTP/1.1": startHTTP, "HTTP/2": startHTTPS} {
 		t.Run("before the response over "+protocol, func(t *testing.T) {
-			ctx, end := context.WithCancel(t.Context())
-			server := serve(t, start, func(_ http.ResponseWriter, r *http.Request) {
+			ctx, cancel := context.WithCancel(t.Context())
+			server := startServer(t, start, func(_ http.ResponseWriter, r *http.Request) {
 				_, _ = io.ReadAll(r.Body)
-				end()
+				cancel()
 				<-r.Context().Done()
 			})
-			_, err := post(ctx, newTestClient(t, Options{CABundle: bundleOf(server)}), server.URL)
+			_, err := post(ctx, newTestClient(t, Options{CABundle: certificatePEM(server)}), server.URL)
 			NewWithT(t).Expect(err).To(MatchError(context.Canceled))
 		})
 		t.Run("while reading the body over "+protocol, func(t *testing.T) {
 			g := NewWithT(t)
-			ctx, end := context.WithCancel(t.Context())
-			server := serve(t, start, func(w http.ResponseWriter, r *http.Request) {
+			ctx, cancel := context.WithCancel(t.Context())
+			server := startServer(t, start, func(w http.ResponseWriter, r *http.Request) {
 				_, _ = io.WriteString(w, "{")
 				_ = http.NewResponseController(w).Flush()
 				<-r.Context().Done()
 			})
 			request, err := http.NewRequestWithContext(ctx, http.MethodPost, server.URL, http.NoBody)
 			g.Expect(err).NotTo(HaveOccurred())
-			response, err := newTestClient(t, Options{CABundle: bundleOf(server)}).Do(request)
+			response, err := newTestClient(t, Options{CABundle: certificatePEM(server)}).Do(request)
 			g.Expect(err).NotTo(HaveOccurred())
-			end()
+			cancel()
 			_, err = io.ReadAll(response.Body)
 			g.Expect(err).To(MatchError(context.Canceled))
 			g.Expect(response.Body.Close()).To(Succeed())
@@ -283,21 +285,21 @@ func TestCanceledContextEndsTheRequest(t *testing.T) {
 func TestProxyAddressIsChecked(t *testing.T) {
 	g := NewWithT(t)
 	var requests []string
-	proxy := serve(t, cleartext, func(w http.ResponseWriter, r *http.Request) {
+	proxy := startServer(t, startHTTP, func(w http.ResponseWriter, r *http.Request) {
 		requests = append(requests, r.URL.String())
-		hello(w, r)
+		helloHandler(w, r)
 	})
-	through := func(*http.Request) (*url.URL, error) { return url.Parse(proxy.URL) }
+	selectProxy := func(*http.Request) (*url.URL, error) { return url.Parse(proxy.URL) }
 
-	_, err := post(t.Context(), newTestClient(t, Options{Proxy: through}), "http://models.example/v1")
+	_, err := post(t.Context(), newTestClient(t, Options{Proxy: selectProxy}), "http://models.example/v1")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(requests).To(Equal([]string{"http://models.example/v1"}))
 
-	_, err = post(t.Context(), newTestClient(t, Options{Proxy: through}), "http://169.254.169.254/latest")
+	_, err = post(t.Context(), newTestClient(t, Options{Proxy: selectProxy}), "http://169.254.169.254/latest")
 	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "the destination is blocked")
 
-	denied := administrator(t, netguard.Options{Deny: []string{"127.0.0.0/8"}})
-	_, err = post(t.Context(), newTestClient(t, Options{Proxy: through, Guard: denied}), "http://models.example/v1")
+	denied := newAdministratorGuard(t, netguard.Options{Deny: []string{"127.0.0.0/8"}})
+	_, err = post(t.Context(), newTestClient(t, Options{Proxy: selectProxy, Guard: denied}), "http://models.example/v1")
 	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "the proxy is blocked")
 	g.Expect(requests).To(HaveLen(1))
 }
@@ -308,7 +310,7 @@ func TestProxyVariablesAreIgnored(t *testing.T) {
 }
 
 func TestErrorsContainNoSecrets(t *testing.T) {
-	stopped := serve(t, cleartext, hello)
+	stopped := startServer(t, startHTTP, helloHandler)
 	stopped.Close()
 	brokenProxy := func(*http.Request) (*url.URL, error) {
 		return nil, errors.New("invalid proxy address http://user:hunter2@proxy")
@@ -335,8 +337,8 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 	}
 }
 
-// resolverOf returns a resolver that serves the given addresses in order, one per A query.
-func resolverOf(addresses ...string) *net.Resolver {
+// newFakeResolver returns a resolver that serves the given addresses in order, one per A query.
+func newFakeResolver(addresses ...string) *net.Resolver {
 	next := make(chan netip.Addr, len(addresses))
 	for _, address := range addresses {
 		next <- netip.MustParseAddr(address)
@@ -375,15 +377,15 @@ func respondToQuery(connection net.Conn, next <-chan netip.Addr) {
 func TestResolvedAddressesAreCheckedOnEveryConnection(t *testing.T) {
 	g := NewWithT(t)
 	requests := 0
-	server := serve(t, cleartext, func(w http.ResponseWriter, r *http.Request) {
+	server := startServer(t, startHTTP, func(w http.ResponseWriter, r *http.Request) {
 		requests++
-		hello(w, r)
+		helloHandler(w, r)
 	})
 	_, port, err := net.SplitHostPort(server.Listener.Addr().String())
 	g.Expect(err).NotTo(HaveOccurred())
-	guard := administrator(t, netguard.Options{})
+	guard := newAdministratorGuard(t, netguard.Options{})
 	dialer := guard.Dialer()
-	dialer.Resolver = resolverOf("127.0.0.1", "169.254.169.254")
+	dialer.Resolver = newFakeResolver("127.0.0.1", "169.254.169.254")
 	client, err := newClient(Options{Guard: guard, MaxBody: maxBody}, dialer)
 	g.Expect(err).NotTo(HaveOccurred())
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// harmlessHeaders are the headers that may be forwarded to another origin. Any other header could carry credentials.
-var harmlessHeaders = []string{"Accept", "User-Agent", "If-None-Match", "If-Modified-Since"}
+// forwardableHeaders are the headers that can safely be forwarded to another origin. Any other header could carry credentials.
+var forwardableHeaders = []string{"Accept", "User-Agent", "If-None-Match", "If-Modified-Since"}
 
 // isRedirect reports whether response has a 3xx status. If request is conditional, 304 Not Modified does not count as a redirect.
 func isRedirect(request *http.Request, response *http.Response) bool {
@@ -48,7 +48,7 @@ func (t *transport) nextRequest(request *http.Request, response *http.Response, 
 	}
 	if origin(request.URL) != origin(location) {
 		next.Header = http.Header{}
-		for _, name := range harmlessHeaders {
+		for _, name := range forwardableHeaders {
 			if values := request.Header.Values(name); len(values) > 0 {
 				next.Header[name] = values
 			}

@@ -19,8 +19,8 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// get sends a request without a body and returns the response status and body. It unwraps the url.Error that http.Client returns.
-func get(ctx context.Context, client *http.Client, method, address string, header http.Header) (string, error) {
+// sendRequest sends a request without a body and returns the response status and body. It unwraps the url.Error that http.Client returns.
+func sendRequest(ctx context.Context, client *http.Client, method, address string, header http.Header) (string, error) {
 	request, err := http.NewRequestWithContext(ctx, method, address, http.NoBody)
 	if err != nil {
 		return "", err
@@ -38,13 +38,13 @@ func get(ctx context.Context, client *http.Client, method, address string, heade
 	return response.Status + ": " + string(read), err
 }
 
-var secrets = http.Header{
+var headersWithSecrets = http.Header{
 	"Authorization": {"Bearer hunter2"}, "Cookie": {"session=hunter2"}, "X-Api-Key": {"hunter2"}, "Accept": {"application/json"},
 	"If-None-Match": {`"1"`}, "User-Agent": {"candor"},
 }
 
-// echo responds with the request's method and header names.
-func echo(w http.ResponseWriter, r *http.Request) {
+// echoHandler responds with the request's method and the names of its headers.
+func echoHandler(w http.ResponseWriter, r *http.Request) {
 	_, _ = io.WriteString(w, r.Method)
 	for _, name := range []string{"Authorization", "Cookie", "X-Api-Key", "Accept", "If-None-Match", "User-Agent", "Referer"} {
 		if value := r.Header.Get(name); value != "" {
@@ -54,19 +54,19 @@ func echo(w http.ResponseWriter, r *http.Request) {
 }
 
 const (
-	all      = "200 OK: GET Authorization Cookie X-Api-Key Accept If-None-Match User-Agent"
-	stripped = "200 OK: GET Accept If-None-Match User-Agent"
+	withAllHeaders     = "200 OK: GET Authorization Cookie X-Api-Key Accept If-None-Match User-Agent"
+	withoutCredentials = "200 OK: GET Accept If-None-Match User-Agent"
 )
 
 func TestCredentialsAreNotSentToOtherOrigins(t *testing.T) {
-	other := serve(t, cleartext, echo)
-	secure := serve(t, overTLS, echo)
+	other := startServer(t, startHTTP, echoHandler)
+	secure := startServer(t, startHTTPS, echoHandler)
 	var first *httptest.Server
-	first = serve(t, cleartext, func(w http.ResponseWriter, r *http.Request) {
+	first = startServer(t, startHTTP, func(w http.ResponseWriter, r *http.Request) {
 		localhost := strings.Replace(first.URL, "127.0.0.1", "localhost", 1)
 		switch r.URL.Path {
 		case "/echo":
-			echo(w, r)
+			echoHandler(w, r)
 		case "/same":
 			http.Redirect(w, r, "/echo", http.StatusFound)
 		case "/port":
@@ -84,18 +84,18 @@ func TestCredentialsAreNotSentToOtherOrigins(t *testing.T) {
 			w.WriteHeader(http.StatusFound)
 		}
 	})
-	client := newTestClient(t, Options{MaxRedirects: 3, CABundle: bundleOf(secure)})
+	client := newTestClient(t, Options{MaxRedirects: 3, CABundle: certificatePEM(secure)})
 	for name, test := range map[string]struct{ path, want string }{
-		"the same origin":               {"/same", all},
-		"another port":                  {"/port", stripped},
-		"another host":                  {"/host", stripped},
-		"another scheme":                {"/scheme", stripped},
-		"another host and back":         {"/back", stripped},
-		"the same origin with userinfo": {"/userinfo", all},
+		"the same origin":               {"/same", withAllHeaders},
+		"another port":                  {"/port", withoutCredentials},
+		"another host":                  {"/host", withoutCredentials},
+		"another scheme":                {"/scheme", withoutCredentials},
+		"another host and back":         {"/back", withoutCredentials},
+		"the same origin with userinfo": {"/userinfo", withAllHeaders},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			response, err := get(t.Context(), client, http.MethodGet, first.URL+test.path, secrets)
+			response, err := sendRequest(t.Context(), client, http.MethodGet, first.URL+test.path, headersWithSecrets)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(response).To(Equal(test.want))
 		})
@@ -105,11 +105,11 @@ func TestCredentialsAreNotSentToOtherOrigins(t *testing.T) {
 func TestRedirectsFromHTTPSToHTTPAreRejected(t *testing.T) {
 	g := NewWithT(t)
 	requests := 0
-	plain := serve(t, cleartext, func(http.ResponseWriter, *http.Request) { requests++ })
-	secure := serve(t, overTLS, func(w http.ResponseWriter, r *http.Request) {
+	plain := startServer(t, startHTTP, func(http.ResponseWriter, *http.Request) { requests++ })
+	secure := startServer(t, startHTTPS, func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, plain.URL+"/?token=hunter2", http.StatusFound)
 	})
-	_, err := get(t.Context(), newTestClient(t, Options{MaxRedirects: 3, CABundle: bundleOf(secure)}), http.MethodGet, secure.URL, secrets)
+	_, err := sendRequest(t.Context(), newTestClient(t, Options{MaxRedirects: 3, CABundle: certificatePEM(secure)}), http.MethodGet, secure.URL, headersWithSecrets)
 	g.Expect(err).To(MatchError(ErrRedirect))
 	g.Expect(err).To(MatchError(match.Substrings("status 302", `"`+plain.URL+`/"`, "https to http")))
 	g.Expect(requests).To(BeZero())
@@ -117,13 +117,13 @@ func TestRedirectsFromHTTPSToHTTPAreRejected(t *testing.T) {
 
 func TestMaxRedirects(t *testing.T) {
 	requests := 0
-	server := serve(t, cleartext, func(w http.ResponseWriter, r *http.Request) {
+	server := startServer(t, startHTTP, func(w http.ResponseWriter, r *http.Request) {
 		requests++
 		if rest := strings.TrimPrefix(r.URL.Path, "/"); rest != "" {
 			http.Redirect(w, r, "/"+rest[1:], http.StatusFound)
 			return
 		}
-		hello(w, r)
+		helloHandler(w, r)
 	})
 	client := newTestClient(t, Options{MaxRedirects: 3})
 	for path, want := range map[string]string{
@@ -135,7 +135,7 @@ func TestMaxRedirects(t *testing.T) {
 		t.Run(path, func(t *testing.T) {
 			g := NewWithT(t)
 			requests = 0
-			response, err := get(t.Context(), client, http.MethodGet, server.URL+path, nil)
+			response, err := sendRequest(t.Context(), client, http.MethodGet, server.URL+path, nil)
 			g.Expect(response).To(Equal(want))
 			if want == "" {
 				g.Expect(err).To(MatchError(ContainSubstring("limit of 3 redirects")))
@@ -157,11 +157,11 @@ func TestRedirectTargetsAreChecked(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) {
+			server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) {
 				w.Header().Set("Location", test.location)
 				w.WriteHeader(http.StatusFound)
 			})
-			_, err := get(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), http.MethodGet, server.URL, nil)
+			_, err := sendRequest(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), http.MethodGet, server.URL, nil)
 			g.Expect(err).To(MatchError(netguard.ErrDisallowed))
 			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
@@ -173,24 +173,24 @@ func TestDNSRebindingIsBlocked(t *testing.T) {
 	g := NewWithT(t)
 	requests := 0
 	var server *httptest.Server
-	server = serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) {
+	server = startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) {
 		requests++
 		w.Header().Set("Connection", "close")
-		w.Header().Set("Location", "http://rebinding.example.:"+portOf(server))
+		w.Header().Set("Location", "http://rebinding.example.:"+serverPort(server))
 		w.WriteHeader(http.StatusFound)
 	})
 	guard, err := netguard.New(netguard.Tenant, netguard.Options{Allow: []string{"127.0.0.0/8"}})
 	g.Expect(err).NotTo(HaveOccurred())
 	dialer := guard.Dialer()
-	dialer.Resolver = resolverOf("127.0.0.1", "10.0.0.1")
+	dialer.Resolver = newFakeResolver("127.0.0.1", "10.0.0.1")
 	client, err := newClient(Options{Guard: guard, MaxBody: maxBody, MaxRedirects: 3}, dialer)
 	g.Expect(err).NotTo(HaveOccurred())
-	_, err = get(t.Context(), client, http.MethodGet, "http://rebinding.example.:"+portOf(server), nil)
+	_, err = sendRequest(t.Context(), client, http.MethodGet, "http://rebinding.example.:"+serverPort(server), nil)
 	g.Expect(err).To(MatchError(ContainSubstring("not allowed: 10.0.0.1")))
 	g.Expect(requests).To(Equal(1))
 }
 
-func portOf(server *httptest.Server) string {
+func serverPort(server *httptest.Server) string {
 	return strings.TrimPrefix(server.Listener.Addr().String(), "127.0.0.1:")
 }
 
@@ -200,16 +200,16 @@ func TestRedirectMethods(t *testing.T) {
 		status int
 		want   string
 	}{
-		"303 of a POST": {http.MethodPost, 303, "200 OK: GET"},
-		"302 of a POST": {http.MethodPost, 302, "200 OK: GET"},
-		"307 of a POST": {http.MethodPost, 307, "200 OK: POST"},
-		"308 of a POST": {http.MethodPost, 308, "200 OK: POST"},
-		"301 of a GET":  {http.MethodGet, 301, "200 OK: GET"},
-		"302 of a HEAD": {http.MethodHead, 302, "200 OK: "},
+		"303 after POST": {http.MethodPost, 303, "200 OK: GET"},
+		"302 after POST": {http.MethodPost, 302, "200 OK: GET"},
+		"307 after POST": {http.MethodPost, 307, "200 OK: POST"},
+		"308 after POST": {http.MethodPost, 308, "200 OK: POST"},
+		"301 after GET":  {http.MethodGet, 301, "200 OK: GET"},
+		"302 after HEAD": {http.MethodHead, 302, "200 OK: "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, cleartext, func(w http.ResponseWriter, r *http.Request) {
+			server := startServer(t, startHTTP, func(w http.ResponseWriter, r *http.Request) {
 				if r.URL.Path == "/end" {
 					_, _ = io.WriteString(w, r.Method)
 					return
@@ -217,7 +217,7 @@ func TestRedirectMethods(t *testing.T) {
 				w.Header().Set("Location", "/end")
 				w.WriteHeader(test.status)
 			})
-			response, err := get(t.Context(), newTestClient(t, Options{MaxRedirects: 1}), test.method, server.URL, nil)
+			response, err := sendRequest(t.Context(), newTestClient(t, Options{MaxRedirects: 1}), test.method, server.URL, nil)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(response).To(Equal(test.want))
 		})
@@ -237,13 +237,13 @@ func TestInvalidRedirectsAreRejected(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) {
+			server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) {
 				if test.location != "" {
 					w.Header().Set("Location", test.location)
 				}
 				w.WriteHeader(test.status)
 			})
-			_, err := get(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), http.MethodGet, server.URL, nil)
+			_, err := sendRequest(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), http.MethodGet, server.URL, nil)
 			g.Expect(err).To(MatchError(ErrRedirect))
 			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
@@ -252,7 +252,7 @@ func TestInvalidRedirectsAreRejected(t *testing.T) {
 }
 
 func TestRequestsWithABodyAreNotRedirected(t *testing.T) {
-	server := serve(t, cleartext, func(w http.ResponseWriter, r *http.Request) {
+	server := startServer(t, startHTTP, func(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/end", http.StatusTemporaryRedirect)
 	})
 	_, err := post(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), server.URL)
@@ -260,10 +260,10 @@ func TestRequestsWithABodyAreNotRedirected(t *testing.T) {
 }
 
 func TestNotModifiedIsReturnedForConditionalRequests(t *testing.T) {
-	server := serve(t, cleartext, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotModified) })
+	server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotModified) })
 	for _, header := range []string{"If-None-Match", "If-Modified-Since"} {
 		g := NewWithT(t)
-		response, err := get(t.Context(), newTestClient(t, Options{}), http.MethodGet, server.URL, http.Header{header: {"x"}})
+		response, err := sendRequest(t.Context(), newTestClient(t, Options{}), http.MethodGet, server.URL, http.Header{header: {"x"}})
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(response).To(Equal("304 Not Modified: "))
 	}
@@ -272,49 +272,49 @@ func TestNotModifiedIsReturnedForConditionalRequests(t *testing.T) {
 func TestProxyGuardChecksTheProxy(t *testing.T) {
 	g := NewWithT(t)
 	var requests []string
-	proxy := serve(t, cleartext, func(w http.ResponseWriter, r *http.Request) {
+	proxy := startServer(t, startHTTP, func(w http.ResponseWriter, r *http.Request) {
 		requests = append(requests, r.URL.String())
 		if r.URL.Path == "/private" {
 			http.Redirect(w, r, "http://10.0.0.1/", http.StatusFound)
 			return
 		}
-		hello(w, r)
+		helloHandler(w, r)
 	})
-	direct := serve(t, cleartext, hello)
+	direct := startServer(t, startHTTP, helloHandler)
 	tenant, err := netguard.New(netguard.Tenant, netguard.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
-	through := func(request *http.Request) (*url.URL, error) {
+	selectProxy := func(request *http.Request) (*url.URL, error) {
 		if request.URL.Hostname() == "direct.example.com" {
 			return nil, nil
 		}
 		return url.Parse(proxy.URL)
 	}
-	options := Options{Guard: tenant, Proxy: through, ProxyGuard: administrator(t, netguard.Options{}), MaxRedirects: 3}
+	options := Options{Guard: tenant, Proxy: selectProxy, ProxyGuard: newAdministratorGuard(t, netguard.Options{}), MaxRedirects: 3}
 	client := newTestClient(t, options)
 
-	_, err = get(t.Context(), client, http.MethodGet, "http://cmdb.example.com/hosts", nil)
+	_, err = sendRequest(t.Context(), client, http.MethodGet, "http://cmdb.example.com/hosts", nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(requests).To(Equal([]string{"http://cmdb.example.com/hosts"}))
 
-	_, err = get(t.Context(), client, http.MethodGet, "http://10.0.0.1/", nil)
+	_, err = sendRequest(t.Context(), client, http.MethodGet, "http://10.0.0.1/", nil)
 	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "the destination is blocked for tenants")
-	_, err = get(t.Context(), client, http.MethodGet, "http://cmdb.example.com/private", nil)
-	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "the target of a redirect is blocked")
+	_, err = sendRequest(t.Context(), client, http.MethodGet, "http://cmdb.example.com/private", nil)
+	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "the redirect target is blocked")
 
 	dialer := tenant.Dialer()
-	dialer.Resolver = resolverOf("127.0.0.1")
+	dialer.Resolver = newFakeResolver("127.0.0.1")
 	options.MaxBody = maxBody
 	client, err = newClient(options, dialer)
 	g.Expect(err).NotTo(HaveOccurred())
-	_, err = get(t.Context(), client, http.MethodGet, "http://direct.example.com:"+portOf(direct), nil)
+	_, err = sendRequest(t.Context(), client, http.MethodGet, "http://direct.example.com:"+serverPort(direct), nil)
 	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "Guard checks requests without a proxy")
 
-	options.ProxyGuard = administrator(t, netguard.Options{Deny: []string{"127.0.0.0/8"}})
-	_, err = get(t.Context(), newTestClient(t, options), http.MethodGet, "http://cmdb.example.com/hosts", nil)
+	options.ProxyGuard = newAdministratorGuard(t, netguard.Options{Deny: []string{"127.0.0.0/8"}})
+	_, err = sendRequest(t.Context(), newTestClient(t, options), http.MethodGet, "http://cmdb.example.com/hosts", nil)
 	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "the proxy is blocked")
 
 	options.ProxyGuard = nil
-	_, err = get(t.Context(), newTestClient(t, options), http.MethodGet, "http://cmdb.example.com/hosts", nil)
+	_, err = sendRequest(t.Context(), newTestClient(t, options), http.MethodGet, "http://cmdb.example.com/hosts", nil)
 	g.Expect(err).To(MatchError(netguard.ErrDisallowed), "Guard checks the proxy if ProxyGuard is not set")
 	g.Expect(requests).To(HaveLen(2))
 }

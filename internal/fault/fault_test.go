@@ -13,7 +13,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestOfFindsTheFaultInAnError(t *testing.T) {
+func TestOfFindsTheFaultInAnErrorChain(t *testing.T) {
 	wait := &Fault{Kind: Wait, Reason: "RateLimited", After: time.Minute, Err: io.ErrUnexpectedEOF}
 	for name, test := range map[string]struct {
 		err  error

@@ -16,9 +16,9 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-func deletes(err error) deleter {
+func newDeleter(err error) deleter {
 	return deleter{
-		syncer: returns(Outcome{Reason: "Active"}),
+		syncer: syncWithOutcome(SyncResult{Reason: "Active"}),
 		remove: func(*testObject) error { return err },
 	}
 }
@@ -27,27 +27,27 @@ func isDeleted(f *fixture) bool {
 	return apierrors.IsNotFound(f.client.Get(f.t.Context(), client.ObjectKey{Namespace: "team-a", Name: "one"}, &testObject{}))
 }
 
-// creates returns a Deleter whose Sync method calls EnsureFinalizer and then create.
-func creates(f *fixture, create func() error) deleter {
-	kind := deletes(nil)
-	kind.syncer = func(o *testObject) (Outcome, error) {
+// newCreatingDeleter returns a Deleter whose Sync method calls EnsureFinalizer and then create.
+func newCreatingDeleter(f *fixture, create func() error) deleter {
+	d := newDeleter(nil)
+	d.syncer = func(o *testObject) (SyncResult, error) {
 		o.Status.Seen = "before"
 		if err := EnsureFinalizer(f.t.Context(), f.client, o, finalizer); err != nil {
-			return Outcome{}, err
+			return SyncResult{}, err
 		}
-		return Outcome{Reason: "Active"}, create()
+		return SyncResult{Reason: "Active"}, create()
 	}
-	return kind
+	return d
 }
 
 func TestEnsureFinalizerStoresTheFinalizerBeforeTheRemoteWrite(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
-	kind := creates(f, func() error {
+	d := newCreatingDeleter(f, func() error {
 		g.Expect(f.read().Finalizers).To(Equal([]string{finalizer}))
 		return nil
 	})
-	_, err := f.reconcile(kind)
+	_, err := f.reconcile(d)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(f.actions).To(Equal([]string{"patch", "status", "event Normal Active"}))
 	g.Expect(f.read().Finalizers).To(Equal([]string{finalizer}))
@@ -60,24 +60,24 @@ func TestNothingIsCreatedWithoutAStoredFinalizer(t *testing.T) {
 		result ctrl.Result
 		failed bool
 	}{
-		"conflict":    {conflict, ctrl.Result{RequeueAfter: 100 * time.Millisecond}, false},
-		"other error": {outage, ctrl.Result{}, true},
+		"conflict":    {errConflict, ctrl.Result{RequeueAfter: 100 * time.Millisecond}, false},
+		"other error": {errUnavailable, ctrl.Result{}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
 			f.patchErr = test.err
-			result, err := f.reconcile(creates(f, func() error { t.Error("created without a finalizer"); return nil }))
+			result, err := f.reconcile(newCreatingDeleter(f, func() error { t.Error("created without a finalizer"); return nil }))
 			g.Expect(err != nil).To(Equal(test.failed))
 			g.Expect(result).To(Equal(test.result))
 		})
 	}
 }
 
-func TestAnObjectThatCreatedNothingHasNoFinalizer(t *testing.T) {
+func TestObjectWithoutExternalResourcesHasNoFinalizer(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
-	_, err := f.reconcile(deletes(nil))
+	_, err := f.reconcile(newDeleter(nil))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(f.actions).To(Equal([]string{"status", "event Normal Active"}))
 	g.Expect(f.read().Finalizers).To(BeEmpty())
@@ -86,15 +86,15 @@ func TestAnObjectThatCreatedNothingHasNoFinalizer(t *testing.T) {
 func TestObjectsWithOnlyForeignFinalizersAreIgnored(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newDeletedObject("example.com/other"))
-	_, err := f.reconcile(syncer(func(*testObject) (Outcome, error) {
+	_, err := f.reconcile(syncer(func(*testObject) (SyncResult, error) {
 		t.Error("an object that is being deleted was synced")
-		return Outcome{}, nil
+		return SyncResult{}, nil
 	}))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(f.actions).To(BeEmpty())
 }
 
-func TestFinalizerIsRemovedAfterTheCleanup(t *testing.T) {
+func TestFinalizerIsRemovedAfterCleanup(t *testing.T) {
 	for name, err := range map[string]error{
 		"remote resource is deleted":     nil,
 		"remote resource does not exist": &fault.Fault{Kind: fault.NotFound, Reason: "NotFound", Err: errPlain},
@@ -102,7 +102,7 @@ func TestFinalizerIsRemovedAfterTheCleanup(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newDeletedObject(finalizer))
-			result, got := f.reconcile(deletes(err))
+			result, got := f.reconcile(newDeleter(err))
 			g.Expect(got).NotTo(HaveOccurred())
 			g.Expect(result).To(Equal(ctrl.Result{}))
 			g.Expect(f.actions).To(Equal([]string{"patch"}))
@@ -112,7 +112,7 @@ func TestFinalizerIsRemovedAfterTheCleanup(t *testing.T) {
 	t.Run("other finalizers are kept", func(t *testing.T) {
 		g := NewWithT(t)
 		f := newFixture(t, newDeletedObject("example.com/other", finalizer))
-		_, err := f.reconcile(deletes(nil))
+		_, err := f.reconcile(newDeleter(nil))
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(f.read().Finalizers).To(Equal([]string{"example.com/other"}))
 
@@ -135,40 +135,40 @@ func TestFailedCleanupKeepsTheFinalizer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newDeletedObject(finalizer))
-			tries := 0
-			kind := deleter{remove: func(*testObject) error {
-				tries++
+			attempts := 0
+			d := deleter{remove: func(*testObject) error {
+				attempts++
 				return &fault.Fault{Kind: test.kind, Reason: "Rejected", After: 7 * time.Second, Err: errPlain}
 			}}
-			result, err := f.reconcile(kind)
+			result, err := f.reconcile(d)
 			g.Expect(err != nil).To(Equal(test.retried))
 			g.Expect(result).To(Equal(test.result))
 			g.Expect(f.actions).To(Equal([]string{"status", "event Warning Rejected"}))
 			g.Expect(f.read().Finalizers).To(Equal([]string{finalizer}))
-			g.Expect(f.read().Status.Conditions).To(BeComparableTo(ready(metav1.ConditionFalse, "Rejected", "failure", start)))
+			g.Expect(f.read().Status.Conditions).To(BeComparableTo(readyConditions(metav1.ConditionFalse, "Rejected", "failure", start)))
 
-			_, _ = f.reconcile(kind)
-			g.Expect(tries).To(Equal(2), "the next reconciliation calls Delete again")
+			_, _ = f.reconcile(d)
+			g.Expect(attempts).To(Equal(2), "the next reconciliation calls Delete again")
 			g.Expect(f.actions).To(BeEmpty())
 		})
 	}
 }
 
-func TestErrorsWhenTheFinalizerIsRemoved(t *testing.T) {
+func TestFinalizerRemovalErrorsAreHandled(t *testing.T) {
 	for name, test := range map[string]struct {
 		err    error
 		result ctrl.Result
 		failed bool
 	}{
-		"conflict":       {conflict, ctrl.Result{RequeueAfter: 100 * time.Millisecond}, false},
-		"deleted object": {notFound, ctrl.Result{}, false},
-		"other error":    {outage, ctrl.Result{}, true},
+		"conflict":       {errConflict, ctrl.Result{RequeueAfter: 100 * time.Millisecond}, false},
+		"deleted object": {errNotFound, ctrl.Result{}, false},
+		"other error":    {errUnavailable, ctrl.Result{}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newDeletedObject(finalizer))
 			f.patchErr = test.err
-			result, err := f.reconcile(deletes(nil))
+			result, err := f.reconcile(newDeleter(nil))
 			g.Expect(err != nil).To(Equal(test.failed))
 			g.Expect(result).To(Equal(test.result))
 			g.Expect(f.actions).To(Equal([]string{"patch"}))
@@ -180,10 +180,10 @@ func TestStaleObjectIsReconciledAgain(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
 	stale := f.read()
-	_, err := f.reconcile(syncer(returns(Outcome{Reason: "Active"})))
+	_, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active"})))
 	g.Expect(err).NotTo(HaveOccurred())
 	f.actions = nil
-	result, err := f.reconcileObject(stale, syncer(returns(Outcome{Reason: "Other"})))
+	result, err := f.reconcileObject(stale, syncer(syncWithOutcome(SyncResult{Reason: "Other"})))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result).To(Equal(ctrl.Result{RequeueAfter: 100 * time.Millisecond}))
 	g.Expect(f.actions).To(Equal([]string{"status"}))
@@ -198,7 +198,7 @@ func TestFinalizerChangesKeepMetadataThatTheCacheDrops(t *testing.T) {
 	f := newFixture(t, stored)
 	cached := f.read()
 	cached.Annotations = nil
-	_, err := f.reconcileObject(cached, creates(f, func() error { return nil }))
+	_, err := f.reconcileObject(cached, newCreatingDeleter(f, func() error { return nil }))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(f.read().Finalizers).To(Equal([]string{finalizer}))
 	g.Expect(f.read().Annotations).To(Equal(stored.Annotations))

@@ -48,9 +48,9 @@ func (o *testObject) StatusConditions() *[]metav1.Condition { return &o.Status.C
 func (o *testObject) ObservedGeneration() *int64 { return &o.Status.ObservedGeneration }
 
 // syncer implements Syncer. deleter implements Syncer and Deleter.
-type syncer func(*testObject) (Outcome, error)
+type syncer func(*testObject) (SyncResult, error)
 
-func (s syncer) Sync(_ context.Context, o *testObject) (Outcome, error) { return s(o) }
+func (s syncer) Sync(_ context.Context, o *testObject) (SyncResult, error) { return s(o) }
 
 type deleter struct {
 	syncer
@@ -123,12 +123,12 @@ func (f *fixture) reconcileObject(o *testObject, s Syncer[*testObject]) (ctrl.Re
 	return r.Reconcile(f.t.Context(), o)
 }
 
-func returns(o Outcome) func(*testObject) (Outcome, error) {
-	return func(*testObject) (Outcome, error) { return o, nil }
+func syncWithOutcome(o SyncResult) func(*testObject) (SyncResult, error) {
+	return func(*testObject) (SyncResult, error) { return o, nil }
 }
 
-func returnsError(err error) func(*testObject) (Outcome, error) {
-	return func(*testObject) (Outcome, error) { return Outcome{}, err }
+func syncWithError(err error) func(*testObject) (SyncResult, error) {
+	return func(*testObject) (SyncResult, error) { return SyncResult{}, err }
 }
 
 func newObject() *testObject {
@@ -143,7 +143,7 @@ func newDeletedObject(finalizers ...string) *testObject {
 	return o
 }
 
-func ready(status metav1.ConditionStatus, reason, message string, at time.Time) []metav1.Condition {
+func readyConditions(status metav1.ConditionStatus, reason, message string, at time.Time) []metav1.Condition {
 	return []metav1.Condition{{
 		Type: "Ready", Status: status, Reason: reason, Message: message, ObservedGeneration: 3, LastTransitionTime: metav1.NewTime(at.Local()),
 	}}

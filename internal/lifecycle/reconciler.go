@@ -22,15 +22,15 @@ import (
 )
 
 const (
-	// conflictWait is the retry delay after a conflict.
-	conflictWait = 100 * time.Millisecond
+	// conflictRetryDelay is the retry delay after a conflict.
+	conflictRetryDelay = 100 * time.Millisecond
 	// pendingRecheck is the requeue delay after ErrPending. It is a fallback in case nothing else triggers a reconciliation.
 	pendingRecheck = time.Minute
 )
 
 // ErrPending is returned by Sync and Delete while another goroutine is still doing the work. That goroutine triggers a reconciliation when
 // it is done. Until then, the status does not change.
-var ErrPending = errors.New("the work continues in another goroutine")
+var ErrPending = errors.New("the operation is still in progress")
 
 // Object is a custom resource with conditions in its status.
 type Object interface {
@@ -43,7 +43,7 @@ type Object interface {
 // Syncer implements the kind-specific part of a reconciliation.
 type Syncer[T Object] interface {
 	// Sync applies obj's spec and updates its status in memory.
-	Sync(ctx context.Context, obj T) (Outcome, error)
+	Sync(ctx context.Context, obj T) (SyncResult, error)
 }
 
 // Deleter is implemented by Syncers that manage resources outside the cluster. Sync must call EnsureFinalizer before it creates an external
@@ -54,8 +54,8 @@ type Deleter[T Object] interface {
 	Delete(ctx context.Context, obj T) error
 }
 
-// Outcome is the result of a successful Sync.
-type Outcome struct {
+// SyncResult is the result of a successful Sync.
+type SyncResult struct {
 	Reason, Message string
 	// Status is the condition's status. It defaults to True. Setting it to False does not cause a retry.
 	Status metav1.ConditionStatus
@@ -102,7 +102,7 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, erro
 	case outcome.Gone && err == nil:
 		return ctrl.Result{RequeueAfter: outcome.PollAfter}, nil
 	}
-	return r.report(ctx, before, obj, newResult(outcome, err))
+	return r.reportResult(ctx, before, obj, newResult(outcome, err))
 }
 
 // EnsureFinalizer adds finalizer to obj and persists the change. Call it immediately before the first write outside the cluster. That way,
@@ -120,8 +120,7 @@ func RemoveFinalizer(ctx context.Context, c client.Writer, obj client.Object, fi
 	return updateFinalizers(ctx, c, obj, finalizer, controllerutil.RemoveFinalizer)
 }
 
-// updateFinalizers patches obj's finalizers. It avoids a full update because cached objects lack some metadata, which an update would erase
-// from the stored object.
+// updateFinalizers patches obj's finalizers. A full update would erase the metadata that the cache omits.
 func updateFinalizers(ctx context.Context, c client.Writer, obj client.Object, finalizer string, update func(client.Object, string) bool) error {
 	updated := obj.DeepCopyObject().(client.Object)
 	if !update(updated, finalizer) {
@@ -146,13 +145,13 @@ func (r *Reconciler[T]) finalize(ctx context.Context, obj T) (ctrl.Result, error
 		return ctrl.Result{RequeueAfter: pendingRecheck}, nil
 	}
 	if err != nil {
-		return r.report(ctx, before, obj, newResult(Outcome{}, err))
+		return r.reportResult(ctx, before, obj, newResult(SyncResult{}, err))
 	}
 	return retryConflict(client.IgnoreNotFound(RemoveFinalizer(ctx, r.Client, obj, r.Finalizer)))
 }
 
-// report stores result in obj's status. The event is recorded only after the status update has succeeded.
-func (r *Reconciler[T]) report(ctx context.Context, before, obj T, result result) (ctrl.Result, error) {
+// reportResult stores result in obj's status. The event is recorded only after the status update has succeeded.
+func (r *Reconciler[T]) reportResult(ctx context.Context, before, obj T, result result) (ctrl.Result, error) {
 	changed := result.setConditions(r.Condition, r.Summary, obj, r.Now())
 	if !equality.Semantic.DeepEqual(before, obj) {
 		if err := r.Client.Status().Update(ctx, obj); err != nil {
@@ -160,7 +159,7 @@ func (r *Reconciler[T]) report(ctx context.Context, before, obj T, result result
 		}
 	}
 	if changed {
-		result.sendEvent(r.Recorder, obj)
+		result.recordEvent(r.Recorder, obj)
 	}
 	if result.AfterStatusUpdate != nil {
 		result.AfterStatusUpdate()
@@ -168,11 +167,11 @@ func (r *Reconciler[T]) report(ctx context.Context, before, obj T, result result
 	return result.reconcileResult()
 }
 
-// retryConflict requeues after conflictWait if err is a conflict. This keeps conflicts out of the error log. Other errors are returned
-// unchanged.
+// retryConflict requeues after conflictRetryDelay if err is a conflict, which keeps conflicts out of the error log. Other errors are
+// returned unchanged.
 func retryConflict(err error) (ctrl.Result, error) {
 	if apierrors.IsConflict(err) {
-		return ctrl.Result{RequeueAfter: conflictWait}, nil
+		return ctrl.Result{RequeueAfter: conflictRetryDelay}, nil
 	}
 	return ctrl.Result{}, err
 }

@@ -21,34 +21,34 @@ import (
 )
 
 var (
-	resource = schema.GroupResource{Group: "example.com", Resource: "things"}
-	conflict = apierrors.NewConflict(resource, "one", errors.New("changed"))
-	notFound = apierrors.NewNotFound(resource, "one")
-	outage   = apierrors.NewServiceUnavailable("the API server is unavailable")
-	errPlain = errors.New("failure")
+	resource       = schema.GroupResource{Group: "example.com", Resource: "things"}
+	errConflict    = apierrors.NewConflict(resource, "one", errors.New("changed"))
+	errNotFound    = apierrors.NewNotFound(resource, "one")
+	errUnavailable = apierrors.NewServiceUnavailable("the API server is unavailable")
+	errPlain       = errors.New("failure")
 )
 
 func TestSuccessUpdatesTheStatusAndRecordsAnEvent(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
-	succeeds := syncer(func(o *testObject) (Outcome, error) {
+	succeeds := syncer(func(o *testObject) (SyncResult, error) {
 		o.Status.Seen = "what Sync saw"
-		return Outcome{Reason: "Active", Message: "It works.", PollAfter: time.Hour, AfterStatusUpdate: func() { f.actions = append(f.actions, "then") }}, nil
+		return SyncResult{Reason: "Active", Message: "It works.", PollAfter: time.Hour, AfterStatusUpdate: func() { f.actions = append(f.actions, "AfterStatusUpdate") }}, nil
 	})
 	result, err := f.reconcile(succeeds)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result).To(Equal(ctrl.Result{RequeueAfter: time.Hour}))
-	g.Expect(f.actions).To(Equal([]string{"status", "event Normal Active", "then"}), "the status is stored before the event")
+	g.Expect(f.actions).To(Equal([]string{"status", "event Normal Active", "AfterStatusUpdate"}), "the status is stored before the event")
 	g.Expect(f.messages).To(Equal([]string{"It works."}))
 	g.Expect(f.read().Status).To(BeComparableTo(testStatus{
-		ObservedGeneration: 3, Seen: "what Sync saw", Conditions: ready(metav1.ConditionTrue, "Active", "It works.", start),
+		ObservedGeneration: 3, Seen: "what Sync saw", Conditions: readyConditions(metav1.ConditionTrue, "Active", "It works.", start),
 	}))
 }
 
 func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
-	succeeds := syncer(returns(Outcome{Reason: "Active", Message: "It works.", PollAfter: time.Hour}))
+	succeeds := syncer(syncWithOutcome(SyncResult{Reason: "Active", Message: "It works.", PollAfter: time.Hour}))
 	_, err := f.reconcile(succeeds)
 	g.Expect(err).NotTo(HaveOccurred())
 	for range 5 {
@@ -60,41 +60,41 @@ func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	}
 }
 
-func TestOnlyTransitionsCauseEvents(t *testing.T) {
+func TestEventsAreRecordedOnlyForTransitions(t *testing.T) {
 	later := start.Add(time.Minute)
-	active := Outcome{Reason: "Active", Message: "It works."}
+	active := SyncResult{Reason: "Active", Message: "It works."}
 	for name, test := range map[string]struct {
-		next    Outcome
+		next    SyncResult
 		actions []string
 		stored  []metav1.Condition
 	}{
 		"message": {
-			Outcome{Reason: "Active", Message: "It works well."}, []string{"status"}, ready(metav1.ConditionTrue, "Active", "It works well.", start),
+			SyncResult{Reason: "Active", Message: "It works well."}, []string{"status"}, readyConditions(metav1.ConditionTrue, "Active", "It works well.", start),
 		},
 		"reason": {
-			Outcome{Reason: "Better", Message: "It works."}, []string{"status", "event Normal Better"}, ready(metav1.ConditionTrue, "Better", "It works.", start),
+			SyncResult{Reason: "Better", Message: "It works."}, []string{"status", "event Normal Better"}, readyConditions(metav1.ConditionTrue, "Better", "It works.", start),
 		},
 		"status": {
-			Outcome{Reason: "Bad", Message: "It does not.", Status: metav1.ConditionFalse},
+			SyncResult{Reason: "Bad", Message: "It does not.", Status: metav1.ConditionFalse},
 			[]string{"status", "event Warning Bad"},
-			ready(metav1.ConditionFalse, "Bad", "It does not.", later),
+			readyConditions(metav1.ConditionFalse, "Bad", "It does not.", later),
 		},
 		"status to Unknown": {
-			Outcome{Reason: "Unclear", Status: metav1.ConditionUnknown},
+			SyncResult{Reason: "Unclear", Status: metav1.ConditionUnknown},
 			[]string{"status", "event Warning Unclear"},
-			ready(metav1.ConditionUnknown, "Unclear", "", later),
+			readyConditions(metav1.ConditionUnknown, "Unclear", "", later),
 		},
 		"status without an event": {
-			Outcome{Reason: "Bad", Status: metav1.ConditionFalse, Silent: true}, []string{"status"}, ready(metav1.ConditionFalse, "Bad", "", later),
+			SyncResult{Reason: "Bad", Status: metav1.ConditionFalse, Silent: true}, []string{"status"}, readyConditions(metav1.ConditionFalse, "Bad", "", later),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
-			_, err := f.reconcile(syncer(returns(active)))
+			_, err := f.reconcile(syncer(syncWithOutcome(active)))
 			g.Expect(err).NotTo(HaveOccurred())
 			f.now = later
-			result, err := f.reconcile(syncer(returns(test.next)))
+			result, err := f.reconcile(syncer(syncWithOutcome(test.next)))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(result).To(Equal(ctrl.Result{}))
 			g.Expect(f.actions).To(Equal(test.actions))
@@ -104,7 +104,7 @@ func TestOnlyTransitionsCauseEvents(t *testing.T) {
 }
 
 func TestFaultKindDeterminesTheRetry(t *testing.T) {
-	of := func(kind fault.Kind) error {
+	newFault := func(kind fault.Kind) error {
 		return fmt.Errorf("reading: %w", &fault.Fault{Kind: kind, Reason: "Rejected", After: 7 * time.Second, Err: errPlain})
 	}
 	for name, test := range map[string]struct {
@@ -115,15 +115,15 @@ func TestFaultKindDeterminesTheRetry(t *testing.T) {
 		reason   string
 	}{
 		"other error": {err: errPlain, retried: true, reason: "Failed"},
-		"Retry":       {err: of(fault.Retry), retried: true, reason: "Rejected"},
-		"NotFound":    {err: of(fault.NotFound), retried: true, reason: "Rejected"},
-		"Wait":        {err: of(fault.Wait), result: ctrl.Result{RequeueAfter: 7 * time.Second}, reason: "Rejected"},
-		"Terminal":    {err: of(fault.Terminal), result: ctrl.Result{RequeueAfter: 30 * time.Minute}, observed: 3, reason: "Rejected"},
+		"Retry":       {err: newFault(fault.Retry), retried: true, reason: "Rejected"},
+		"NotFound":    {err: newFault(fault.NotFound), retried: true, reason: "Rejected"},
+		"Wait":        {err: newFault(fault.Wait), result: ctrl.Result{RequeueAfter: 7 * time.Second}, reason: "Rejected"},
+		"Terminal":    {err: newFault(fault.Terminal), result: ctrl.Result{RequeueAfter: 30 * time.Minute}, observed: 3, reason: "Rejected"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
-			result, err := f.reconcile(syncer(returnsError(test.err)))
+			result, err := f.reconcile(syncer(syncWithError(test.err)))
 			if test.retried {
 				g.Expect(err).To(MatchError(errPlain))
 			} else {
@@ -133,31 +133,31 @@ func TestFaultKindDeterminesTheRetry(t *testing.T) {
 			g.Expect(f.actions).To(Equal([]string{"status", "event Warning " + test.reason}))
 			g.Expect(f.messages).To(Equal([]string{test.err.Error()}))
 			g.Expect(f.read().Status).To(BeComparableTo(testStatus{
-				ObservedGeneration: test.observed, Conditions: ready(metav1.ConditionFalse, test.reason, test.err.Error(), start),
+				ObservedGeneration: test.observed, Conditions: readyConditions(metav1.ConditionFalse, test.reason, test.err.Error(), start),
 			}))
 
 			f.now = start.Add(time.Hour)
-			_, _ = f.reconcile(syncer(returnsError(test.err)))
+			_, _ = f.reconcile(syncer(syncWithError(test.err)))
 			g.Expect(f.actions).To(BeEmpty(), "the result did not change")
 		})
 	}
 }
 
-func TestFailedStatusUpdateCausesNoEvent(t *testing.T) {
+func TestNoEventIsRecordedIfTheStatusUpdateFails(t *testing.T) {
 	for name, test := range map[string]struct {
 		statusErr error
 		result    ctrl.Result
 		err       error
 	}{
-		"conflict":       {conflict, ctrl.Result{RequeueAfter: 100 * time.Millisecond}, nil},
-		"deleted object": {notFound, ctrl.Result{}, nil},
-		"other error":    {outage, ctrl.Result{}, outage},
+		"conflict":       {errConflict, ctrl.Result{RequeueAfter: 100 * time.Millisecond}, nil},
+		"deleted object": {errNotFound, ctrl.Result{}, nil},
+		"other error":    {errUnavailable, ctrl.Result{}, errUnavailable},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
 			f.statusErr = test.statusErr
-			result, err := f.reconcile(syncer(returns(Outcome{Reason: "Active", AfterStatusUpdate: func() { t.Error("AfterStatusUpdate was called before the status was stored") }})))
+			result, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active", AfterStatusUpdate: func() { t.Error("AfterStatusUpdate was called before the status was stored") }})))
 			if test.err == nil {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
@@ -168,22 +168,22 @@ func TestFailedStatusUpdateCausesNoEvent(t *testing.T) {
 			g.Expect(f.read().Status).To(BeComparableTo(testStatus{}))
 
 			f.statusErr = nil
-			_, err = f.reconcile(syncer(returns(Outcome{Reason: "Active"})))
+			_, err = f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active"})))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(f.actions).To(Equal([]string{"status", "event Normal Active"}), "the event is recorded after the status is stored")
 		})
 	}
 }
 
-func TestAnObjectThatSyncDeletedGetsNoStatus(t *testing.T) {
+func TestStatusIsNotUpdatedAfterSyncDeletesTheObject(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
-	result, err := f.reconcile(syncer(returns(Outcome{Reason: "Ended", Gone: true})))
+	result, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Ended", Gone: true})))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result).To(Equal(ctrl.Result{}))
 	g.Expect(f.actions).To(BeEmpty())
 
-	_, err = f.reconcile(syncer(func(*testObject) (Outcome, error) { return Outcome{Gone: true}, errPlain }))
+	_, err = f.reconcile(syncer(func(*testObject) (SyncResult, error) { return SyncResult{Gone: true}, errPlain }))
 	g.Expect(err).To(MatchError(errPlain))
 	g.Expect(f.actions).To(Equal([]string{"status", "event Warning Failed"}), "the object could not be deleted")
 }
@@ -197,12 +197,12 @@ func TestLongMessagesAreTruncated(t *testing.T) {
 		"1,025 bytes":           {strings.Repeat("x", 1025), 1024, 1025},
 		"three-byte characters": {strings.Repeat("界", 400), 1023, 1200},
 		"four-byte characters":  {"x" + strings.Repeat("😀", 300), 1021, 1201},
-		"more than the maximum length of a condition": {strings.Repeat("x", 40_000), 1024, 32768},
+		"40,000 bytes":          {strings.Repeat("x", 40_000), 1024, 32768},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
-			_, err := f.reconcile(syncer(returns(Outcome{Reason: "Active", Message: test.text})))
+			_, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active", Message: test.text})))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(f.messages).To(HaveLen(1))
 			note, message := f.messages[0], f.read().Status.Conditions[0].Message
@@ -213,21 +213,21 @@ func TestLongMessagesAreTruncated(t *testing.T) {
 	}
 }
 
-func TestEventNotesAreNotFormatStrings(t *testing.T) {
+func TestEventMessagesAreNotFormatStrings(t *testing.T) {
 	f := newFixture(t, newObject())
-	_, err := f.reconcile(syncer(returns(Outcome{Reason: "Active", Message: "100 %d of %s"})))
+	_, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active", Message: "100 %d of %s"})))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(f.messages).To(Equal([]string{"100 %d of %s"}))
 }
 
-// testContent is a custom resource whose spec is written by Candor.
-type testContent struct{ *testObject }
+// generatedObject is a custom resource whose spec is written by Candor.
+type generatedObject struct{ *testObject }
 
-func (testContent) ObservedGeneration() *int64 { return nil }
+func (generatedObject) ObservedGeneration() *int64 { return nil }
 
-func TestContentConditionsHaveNoObservedGeneration(t *testing.T) {
+func TestGeneratedObjectsHaveNoObservedGeneration(t *testing.T) {
 	g := NewWithT(t)
-	o := testContent{newObject()}
+	o := generatedObject{newObject()}
 	g.Expect(SetCondition(o, start, metav1.Condition{Type: "Ready", Status: metav1.ConditionTrue, Reason: "Active"})).To(BeTrue())
 	g.Expect(o.Status).To(BeComparableTo(testStatus{Conditions: []metav1.Condition{{
 		Type: "Ready", Status: metav1.ConditionTrue, Reason: "Active", LastTransitionTime: metav1.NewTime(start),

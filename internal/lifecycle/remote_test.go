@@ -20,9 +20,9 @@ func TestPendingWorkCausesNoWrites(t *testing.T) {
 	t.Run("in Sync", func(t *testing.T) {
 		g := NewWithT(t)
 		f := newFixture(t, newObject())
-		result, err := f.reconcile(syncer(func(o *testObject) (Outcome, error) {
+		result, err := f.reconcile(syncer(func(o *testObject) (SyncResult, error) {
 			o.Status.Seen = "half"
-			return Outcome{}, pending
+			return SyncResult{}, pending
 		}))
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(result).To(Equal(ctrl.Result{RequeueAfter: time.Minute}))
@@ -31,7 +31,7 @@ func TestPendingWorkCausesNoWrites(t *testing.T) {
 	t.Run("in Delete", func(t *testing.T) {
 		g := NewWithT(t)
 		f := newFixture(t, newDeletedObject(finalizer))
-		result, err := f.reconcile(deletes(pending))
+		result, err := f.reconcile(newDeleter(pending))
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(result).To(Equal(ctrl.Result{RequeueAfter: time.Minute}))
 		g.Expect(f.actions).To(BeEmpty())
@@ -39,34 +39,34 @@ func TestPendingWorkCausesNoWrites(t *testing.T) {
 	})
 }
 
-func TestReadyFollowsSyncedExceptDuringTransientErrors(t *testing.T) {
+func TestReadyMirrorsSyncedExceptDuringTransientErrors(t *testing.T) {
 	transient := &fault.Fault{Kind: fault.Wait, Reason: "RateLimited", After: 7 * time.Second, Unclear: true, Err: errPlain}
-	succeeds, rejected := returns(Outcome{Reason: "Active"}), returnsError(&fault.Fault{Kind: fault.Terminal, Reason: "Rejected", Err: errPlain})
-	describe := func(o *testObject, condition string) string {
+	succeeds, rejected := syncWithOutcome(SyncResult{Reason: "Active"}), syncWithError(&fault.Fault{Kind: fault.Terminal, Reason: "Rejected", Err: errPlain})
+	formatCondition := func(o *testObject, condition string) string {
 		c := meta.FindStatusCondition(o.Status.Conditions, condition)
-		return fmt.Sprintf("%s %s of %d", c.Status, c.Reason, c.ObservedGeneration)
+		return fmt.Sprintf("%s %s at generation %d", c.Status, c.Reason, c.ObservedGeneration)
 	}
 	for name, test := range map[string]struct {
-		results     []func(*testObject) (Outcome, error)
+		results     []func(*testObject) (SyncResult, error)
 		summary     string
 		condition   string
-		newSpecLast bool
+		specChanged bool
 	}{
-		"success":                             {[]func(*testObject) (Outcome, error){succeeds}, "True Active of 3", "True Active of 3", false},
-		"error":                               {[]func(*testObject) (Outcome, error){succeeds, rejected}, "False Rejected of 3", "False Rejected of 3", false},
-		"transient error after a success":     {[]func(*testObject) (Outcome, error){succeeds, returnsError(transient)}, "True Active of 3", "Unknown RateLimited of 3", false},
-		"transient error after another error": {[]func(*testObject) (Outcome, error){rejected, returnsError(transient)}, "Unknown RateLimited of 3", "Unknown RateLimited of 3", false},
-		"transient error in the first reconciliation": {[]func(*testObject) (Outcome, error){returnsError(transient)}, "Unknown RateLimited of 3", "Unknown RateLimited of 3", false},
-		"transient error after the spec changed":      {[]func(*testObject) (Outcome, error){succeeds, returnsError(transient)}, "Unknown RateLimited of 4", "Unknown RateLimited of 4", true},
-		"success after a transient error":             {[]func(*testObject) (Outcome, error){succeeds, returnsError(transient), succeeds}, "True Active of 3", "True Active of 3", false},
-		"error after a transient error":               {[]func(*testObject) (Outcome, error){succeeds, returnsError(transient), rejected}, "False Rejected of 3", "False Rejected of 3", false},
+		"success":                             {[]func(*testObject) (SyncResult, error){succeeds}, "True Active at generation 3", "True Active at generation 3", false},
+		"error":                               {[]func(*testObject) (SyncResult, error){succeeds, rejected}, "False Rejected at generation 3", "False Rejected at generation 3", false},
+		"transient error after a success":     {[]func(*testObject) (SyncResult, error){succeeds, syncWithError(transient)}, "True Active at generation 3", "Unknown RateLimited at generation 3", false},
+		"transient error after another error": {[]func(*testObject) (SyncResult, error){rejected, syncWithError(transient)}, "Unknown RateLimited at generation 3", "Unknown RateLimited at generation 3", false},
+		"transient error in the first reconciliation": {[]func(*testObject) (SyncResult, error){syncWithError(transient)}, "Unknown RateLimited at generation 3", "Unknown RateLimited at generation 3", false},
+		"transient error after the spec changed":      {[]func(*testObject) (SyncResult, error){succeeds, syncWithError(transient)}, "Unknown RateLimited at generation 4", "Unknown RateLimited at generation 4", true},
+		"success after a transient error":             {[]func(*testObject) (SyncResult, error){succeeds, syncWithError(transient), succeeds}, "True Active at generation 3", "True Active at generation 3", false},
+		"error after a transient error":               {[]func(*testObject) (SyncResult, error){succeeds, syncWithError(transient), rejected}, "False Rejected at generation 3", "False Rejected at generation 3", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
 			for i, sync := range test.results {
 				o := f.read()
-				if test.newSpecLast && i == len(test.results)-1 {
+				if test.specChanged && i == len(test.results)-1 {
 					o.Generation++
 				}
 				r := &Reconciler[*testObject]{
@@ -76,8 +76,8 @@ func TestReadyFollowsSyncedExceptDuringTransientErrors(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 			}
 			got := f.read()
-			g.Expect(describe(got, "Ready")).To(Equal(test.summary))
-			g.Expect(describe(got, "Synced")).To(Equal(test.condition))
+			g.Expect(formatCondition(got, "Ready")).To(Equal(test.summary))
+			g.Expect(formatCondition(got, "Synced")).To(Equal(test.condition))
 		})
 	}
 }

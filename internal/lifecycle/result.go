@@ -22,27 +22,27 @@ const (
 	terminalRecheck = 30 * time.Minute
 	// reasonFailed is the default reason for errors.
 	reasonFailed = "Failed"
-	// noteBytes is the maximum size of an event message that the API server accepts.
-	noteBytes = 1024
-	// messageBytes is the maximum size of a condition message that the API server accepts.
-	messageBytes = 32768
+	// maxEventMessageBytes is the maximum size of an event message that the API server accepts.
+	maxEventMessageBytes = 1024
+	// maxConditionMessageBytes is the maximum size of a condition message that the API server accepts.
+	maxConditionMessageBytes = 32768
 )
 
 // result holds the values returned by Sync or Delete. It determines the condition, the event and the return value of Reconcile.
 type result struct {
-	Outcome
+	SyncResult
 	// err is the original error, and fault is its classification. Both are nil on success.
 	fault *fault.Fault
 	err   error
 }
 
-func newResult(o Outcome, err error) result {
+func newResult(o SyncResult, err error) result {
 	if err == nil {
 		o.Status = cmp.Or(o.Status, metav1.ConditionTrue)
-		return result{Outcome: o}
+		return result{SyncResult: o}
 	}
 	f := fault.Of(err, reasonFailed)
-	o = Outcome{Reason: f.Reason, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: f.After}
+	o = SyncResult{Reason: f.Reason, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: f.After}
 	if f.Unclear {
 		o.Status = metav1.ConditionUnknown
 	}
@@ -52,7 +52,7 @@ func newResult(o Outcome, err error) result {
 // setConditions stores the result in obj's conditions and reports whether the main condition's status or reason changed. It updates
 // observedGeneration only on success or after a Terminal fault.
 func (r result) setConditions(condition, summary string, obj Object, now time.Time) bool {
-	if summary != "" && (!r.unclear() || !isTrue(obj, summary)) {
+	if summary != "" && (!r.isUnclear() || !isConditionTrue(obj, summary)) {
 		SetCondition(obj, now, metav1.Condition{Type: summary, Status: r.Status, Reason: r.Reason, Message: r.Message})
 	}
 	changed := SetCondition(obj, now, metav1.Condition{Type: condition, Status: r.Status, Reason: r.Reason, Message: r.Message})
@@ -63,15 +63,15 @@ func (r result) setConditions(condition, summary string, obj Object, now time.Ti
 	return changed
 }
 
-func (r result) unclear() bool { return r.fault != nil && r.fault.Unclear }
+func (r result) isUnclear() bool { return r.fault != nil && r.fault.Unclear }
 
-// isTrue reports whether a condition is True for the current generation.
-func isTrue(obj Object, condition string) bool {
+// isConditionTrue reports whether a condition is True for the current generation.
+func isConditionTrue(obj Object, condition string) bool {
 	c := meta.FindStatusCondition(*obj.StatusConditions(), condition)
 	return c != nil && c.Status == metav1.ConditionTrue && (obj.ObservedGeneration() == nil || c.ObservedGeneration == obj.GetGeneration())
 }
 
-func (r result) sendEvent(recorder events.EventRecorder, obj runtime.Object) {
+func (r result) recordEvent(recorder events.EventRecorder, obj runtime.Object) {
 	if r.Silent {
 		return
 	}
@@ -100,7 +100,7 @@ func SetCondition(obj Object, now time.Time, c metav1.Condition) bool {
 	if obj.ObservedGeneration() != nil {
 		c.ObservedGeneration = obj.GetGeneration()
 	}
-	c.Message = cut(c.Message, messageBytes)
+	c.Message = truncate(c.Message, maxConditionMessageBytes)
 	if last == nil || last.Status != c.Status {
 		c.LastTransitionTime = metav1.NewTime(now)
 	}
@@ -115,10 +115,10 @@ func RemoveCondition(obj Object, condition string) {
 
 // RecordEvent records an event. The reason doubles as the action, and long messages are truncated.
 func RecordEvent(recorder events.EventRecorder, obj runtime.Object, kind, reason, message string) {
-	recorder.Eventf(obj, nil, kind, reason, reason, "%s", cut(message, noteBytes))
+	recorder.Eventf(obj, nil, kind, reason, reason, "%s", truncate(message, maxEventMessageBytes))
 }
 
-func cut(text string, limit int) string {
+func truncate(text string, limit int) string {
 	if len(text) <= limit {
 		return text
 	}

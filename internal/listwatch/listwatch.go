@@ -76,19 +76,19 @@ func (s *Source) Watch(options metav1.ListOptions) (watch.Interface, error) {
 // otherwise not paginate the list.
 func (s *Source) ListWithContext(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
 	options.ResourceVersion, options.ResourceVersionMatch = "", ""
-	pages := pager.New(s.page)
+	pages := pager.New(s.listPage)
 	pages.PageSize = pageSize
 	list, _, err := pages.ListWithAlloc(ctx, options)
 	return list, err
 }
 
-func (s *Source) page(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
+func (s *Source) listPage(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
 	body, err := s.get(ctx, options)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = body.Close() }()
-	list, err := s.list(sparse.NewDecoder(body))
+	list, err := s.decodeList(sparse.NewDecoder(body))
 	if err != nil {
 		return nil, fmt.Errorf("reading a list of %s: %w", s.resource.Resource, err)
 	}
@@ -101,16 +101,16 @@ func (s *Source) get(ctx context.Context, options metav1.ListOptions) (io.ReadCl
 		SetHeader("Accept", runtime.ContentTypeJSON).SetHeader("Accept-Encoding", "identity").Stream(ctx)
 }
 
-func (s *Source) list(d *jsontext.Decoder) (*metainternalversion.List, error) {
-	list, complete := &metainternalversion.List{}, false
-	err := sparse.Each(d, func(name string) error {
+func (s *Source) decodeList(d *jsontext.Decoder) (*metainternalversion.List, error) {
+	list, hasItems := &metainternalversion.List{}, false
+	err := sparse.EachField(d, func(name string) error {
 		switch name {
 		case "metadata":
 			return decodeValue(d, &list.ListMeta)
 		case "items":
-			complete = true
+			hasItems = true
 			return sparse.EachItem(d, func() error {
-				object, err := s.object(d)
+				object, err := s.decodeObject(d)
 				list.Items = append(list.Items, object)
 				return err
 			})
@@ -118,14 +118,14 @@ func (s *Source) list(d *jsontext.Decoder) (*metainternalversion.List, error) {
 			return d.SkipValue()
 		}
 	})
-	if err == nil && !complete {
+	if err == nil && !hasItems {
 		err = errors.New("the response has no items field") // treating this as an empty list would clear the cache
 	}
 	return list, err
 }
 
-// object decodes and transforms the next object.
-func (s *Source) object(d *jsontext.Decoder) (runtime.Object, error) {
+// decodeObject decodes and transforms the next object.
+func (s *Source) decodeObject(d *jsontext.Decoder) (runtime.Object, error) {
 	object, err := s.decode(d)
 	if err != nil {
 		return nil, err

@@ -29,13 +29,13 @@ import (
 )
 
 const (
-	listHead = `{"kind":"ThingList","apiVersion":"x.y/v1","metadata":{"resourceVersion":"7","continue":"%s"},"items":[%s]}`
-	expired  = `{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"Expired","code":410,"message":"too old"}`
+	listTemplate  = `{"kind":"ThingList","apiVersion":"x.y/v1","metadata":{"resourceVersion":"7","continue":"%s"},"items":[%s]}`
+	expiredStatus = `{"kind":"Status","apiVersion":"v1","status":"Failure","reason":"Expired","code":410,"message":"too old"}`
 )
 
 var thingKind = schema.GroupVersionKind{Group: "x.y", Version: "v1", Kind: "Thing"}
 
-func thing(name string) string {
+func thingJSON(name string) string {
 	return fmt.Sprintf(`{"metadata":{"name":%q,"managedFields":[{"manager":"m"}]},"spec":{"kept":"k","prose":"long"}}`, name)
 }
 
@@ -53,20 +53,20 @@ func newSource(t *testing.T, handler http.HandlerFunc, transform func(any) (any,
 	return s
 }
 
-// respond returns a handler that records the URL of each request and responds with the next body.
-func respond(requests *[]string, bodies ...string) http.HandlerFunc {
+// respondInOrder returns a handler that records the URL of each request and responds with the next body.
+func respondInOrder(requests *[]string, bodies ...string) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		*requests = append(*requests, r.URL.String())
 		body := bodies[len(*requests)-1]
 		w.Header().Set("Content-Type", "application/json")
-		if body == expired {
+		if body == expiredStatus {
 			w.WriteHeader(http.StatusGone)
 		}
 		_, _ = w.Write([]byte(body))
 	}
 }
 
-func names(g Gomega, list runtime.Object) []string {
+func itemNames(g Gomega, list runtime.Object) []string {
 	items, err := meta.ExtractList(list)
 	g.Expect(err).NotTo(HaveOccurred())
 	var found []string
@@ -83,7 +83,7 @@ func TestInformerSyncsWithAStreamingList(t *testing.T) {
 			t.Errorf("expected a streaming list, got %s", r.URL)
 			return
 		}
-		_, _ = fmt.Fprintln(w, `{"type":"ADDED","object":`+thing("a")+`}`)
+		_, _ = fmt.Fprintln(w, `{"type":"ADDED","object":`+thingJSON("a")+`}`)
 		_, _ = fmt.Fprintln(w, `{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"7","annotations":{"k8s.io/initial-events-end":"true"}}}}`)
 		w.(http.Flusher).Flush()
 		<-r.Context().Done()
@@ -99,11 +99,11 @@ func TestInformerSyncsWithAStreamingList(t *testing.T) {
 
 func TestListIsPaginatedAndTransformed(t *testing.T) {
 	g, requests := NewWithT(t), []string{}
-	s := newSource(t, respond(&requests, fmt.Sprintf(listHead, "next", thing("a")+","+thing("b")), fmt.Sprintf(listHead, "", thing("c"))), nil)
+	s := newSource(t, respondInOrder(&requests, fmt.Sprintf(listTemplate, "next", thingJSON("a")+","+thingJSON("b")), fmt.Sprintf(listTemplate, "", thingJSON("c"))), nil)
 	list, err := s.ListWithContext(t.Context(), metav1.ListOptions{ResourceVersion: "0"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(requests).To(Equal([]string{"/apis/x.y/v1/things?limit=500", "/apis/x.y/v1/things?continue=next&limit=500"}))
-	g.Expect(names(g, list)).To(Equal([]string{"a", "b", "c"}))
+	g.Expect(itemNames(g, list)).To(Equal([]string{"a", "b", "c"}))
 	accessor, err := meta.ListAccessor(list)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(accessor.GetResourceVersion()).To(Equal("7"))
@@ -114,28 +114,28 @@ func TestListIsPaginatedAndTransformed(t *testing.T) {
 	}))
 }
 
-func TestExpiredPagesCauseAFullList(t *testing.T) {
+func TestExpiredContinueTokenCausesAFullList(t *testing.T) {
 	g, requests := NewWithT(t), []string{}
-	s := newSource(t, respond(&requests, fmt.Sprintf(listHead, "next", thing("a")), expired, fmt.Sprintf(listHead, "", thing("a")+","+thing("b"))), nil)
+	s := newSource(t, respondInOrder(&requests, fmt.Sprintf(listTemplate, "next", thingJSON("a")), expiredStatus, fmt.Sprintf(listTemplate, "", thingJSON("a")+","+thingJSON("b"))), nil)
 	list, err := s.ListWithContext(t.Context(), metav1.ListOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(requests).To(HaveLen(3))
 	g.Expect(requests[2]).NotTo(ContainSubstring("continue"))
-	g.Expect(names(g, list)).To(Equal([]string{"a", "b"}))
+	g.Expect(itemNames(g, list)).To(Equal([]string{"a", "b"}))
 }
 
 func TestInvalidListsAreErrors(t *testing.T) {
-	complete := fmt.Sprintf(listHead, "", thing("a"))
+	complete := fmt.Sprintf(listTemplate, "", thingJSON("a"))
 	for name, test := range map[string]struct{ body, want string }{
-		"truncated response":              {complete[:len(complete)-20], "reading a list of things"},
-		"string instead of an object":     {fmt.Sprintf(listHead, "", `"a"`), `expected an object at "/items/0", got string`},
-		"another kind":                    {`{"kind":"Status","metadata":{}}`, "the response has no items field"},
-		"object instead of a list":        {`{"items":{}}`, "reading a list of things"},
-		"error of the transform function": {complete, "transform failed"},
+		"truncated response":          {complete[:len(complete)-20], "reading a list of things"},
+		"string instead of an object": {fmt.Sprintf(listTemplate, "", `"a"`), `expected an object at "/items/0", got string`},
+		"another kind":                {`{"kind":"Status","metadata":{}}`, "the response has no items field"},
+		"object instead of a list":    {`{"items":{}}`, "reading a list of things"},
+		"transform function fails":    {complete, "transform failed"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			requests := []string{}
-			s := newSource(t, respond(&requests, test.body), func(object any) (any, error) {
+			s := newSource(t, respondInOrder(&requests, test.body), func(object any) (any, error) {
 				if test.want == "transform failed" {
 					return nil, errors.New("transform failed")
 				}
@@ -162,11 +162,11 @@ func TestAPIErrorsKeepTheirReason(t *testing.T) {
 
 func TestWatchTransformsObjects(t *testing.T) {
 	g, requests := NewWithT(t), []string{}
-	s := newSource(t, respond(&requests, strings.Join([]string{
-		`{"type":"ADDED","object":` + thing("a") + `}`,
-		`{"object":` + thing("b") + `,"type":"DELETED"}`,
+	s := newSource(t, respondInOrder(&requests, strings.Join([]string{
+		`{"type":"ADDED","object":` + thingJSON("a") + `}`,
+		`{"object":` + thingJSON("b") + `,"type":"DELETED"}`,
 		`{"type":"BOOKMARK","object":{"metadata":{"resourceVersion":"9"}}}`,
-		`{"type":"ERROR","object":` + expired + `}`,
+		`{"type":"ERROR","object":` + expiredStatus + `}`,
 	}, "\n")), nil)
 	w, err := s.WatchWithContext(t.Context(), metav1.ListOptions{ResourceVersion: "7"})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -196,7 +196,7 @@ func TestInvalidEventsEndTheWatchWithAnError(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, requests := NewWithT(t), []string{}
-			w, err := newSource(t, respond(&requests, body), nil).WatchWithContext(t.Context(), metav1.ListOptions{})
+			w, err := newSource(t, respondInOrder(&requests, body), nil).WatchWithContext(t.Context(), metav1.ListOptions{})
 			g.Expect(err).NotTo(HaveOccurred())
 			defer w.Stop()
 			event := <-w.ResultChan()
@@ -209,7 +209,7 @@ func TestInvalidEventsEndTheWatchWithAnError(t *testing.T) {
 
 func TestInterruptedWatchResumesWithoutAList(t *testing.T) {
 	for name, rest := range map[string]string{
-		"between two events": "", "within an event": `{"type":"MODIFIED","object":{"metadata":{"na`, "before the type": `{`,
+		"between two events": "", "in the middle of an event": `{"type":"MODIFIED","object":{"metadata":{"na`, "before the type": `{`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -222,7 +222,7 @@ func TestInterruptedWatchResumesWithoutAList(t *testing.T) {
 				}
 				if !r.URL.Query().Has("watch") {
 					lists.Add(1)
-					_, _ = fmt.Fprintf(w, listHead, "", thing("a"))
+					_, _ = fmt.Fprintf(w, listTemplate, "", thingJSON("a"))
 					return
 				}
 				event := fmt.Sprintf(`{"type":"MODIFIED","object":{"metadata":{"name":"a","resourceVersion":"%d"}}}`, 8+watches.Add(1))
@@ -238,7 +238,7 @@ func TestInterruptedWatchResumesWithoutAList(t *testing.T) {
 	}
 }
 
-func TestTypedMatchesTheDecoderOfKubernetes(t *testing.T) {
+func TestTypedMatchesTheKubernetesDecoder(t *testing.T) {
 	const text = `{"apiVersion":"candor.dev/v1alpha1","kind":"Pod","metadata":{"name":"a","namespace":"n","uid":"u","resourceVersion":"7",
 		"creationTimestamp":"2026-01-02T03:04:05Z","generation":2,"labels":{"a":"b"},"finalizers":["f"],"deletionGracePeriodSeconds":3,
 		"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"x","uid":"y","controller":true}],

@@ -27,22 +27,22 @@ func (s *Source) WatchWithContext(ctx context.Context, options metav1.ListOption
 	if err != nil {
 		return nil, err
 	}
-	return watch.NewStreamWatcher(&events{source: s, body: body, decoder: sparse.NewDecoder(body)},
+	return watch.NewStreamWatcher(&eventDecoder{source: s, body: body, decoder: sparse.NewDecoder(body)},
 		apierrors.NewClientErrorReporter(http.StatusInternalServerError, http.MethodGet, "ClientWatchDecoding")), nil
 }
 
-type events struct {
+type eventDecoder struct {
 	source  *Source
 	body    io.Closer
 	decoder *jsontext.Decoder
 }
 
 // Close implements watch.Decoder.
-func (e *events) Close() { _ = e.body.Close() }
+func (e *eventDecoder) Close() { _ = e.body.Close() }
 
 // Decode implements watch.Decoder.
-func (e *events) Decode() (watch.EventType, runtime.Object, error) {
-	kind, object, err := e.next()
+func (e *eventDecoder) Decode() (watch.EventType, runtime.Object, error) {
+	kind, object, err := e.decodeEvent()
 	if errors.Is(err, io.ErrUnexpectedEOF) {
 		// Unwrap the error, because informers compare errors with ==. They resume the watch after io.ErrUnexpectedEOF, but a wrapped error
 		// would cause a full relist.
@@ -54,9 +54,9 @@ func (e *events) Decode() (watch.EventType, runtime.Object, error) {
 	return kind, object, nil
 }
 
-func (e *events) next() (kind watch.EventType, object runtime.Object, err error) {
+func (e *eventDecoder) decodeEvent() (kind watch.EventType, object runtime.Object, err error) {
 	var undecoded jsontext.Value // buffers the object if it arrives before the event type
-	err = sparse.Each(e.decoder, func(name string) (err error) {
+	err = sparse.EachField(e.decoder, func(name string) (err error) {
 		switch {
 		case name == "type":
 			err = decodeValue(e.decoder, &kind)
@@ -64,25 +64,25 @@ func (e *events) next() (kind watch.EventType, object runtime.Object, err error)
 			undecoded, err = e.decoder.ReadValue()
 			undecoded = undecoded.Clone()
 		case name == "object":
-			object, err = e.object(kind, e.decoder)
+			object, err = e.decodeObject(kind, e.decoder)
 		default:
 			err = e.decoder.SkipValue()
 		}
 		return err
 	})
 	if err == nil && undecoded != nil {
-		object, err = e.object(kind, sparse.NewDecoder(bytes.NewReader(undecoded)))
+		object, err = e.decodeObject(kind, sparse.NewDecoder(bytes.NewReader(undecoded)))
 	}
 	if err == nil && object == nil {
-		err = fmt.Errorf("the watch event of type %q has no object", kind)
+		err = fmt.Errorf("the %q watch event has no object", kind)
 	}
 	return kind, object, err
 }
 
-func (e *events) object(kind watch.EventType, d *jsontext.Decoder) (runtime.Object, error) {
+func (e *eventDecoder) decodeObject(kind watch.EventType, d *jsontext.Decoder) (runtime.Object, error) {
 	switch kind {
 	case watch.Added, watch.Modified, watch.Deleted:
-		return e.source.object(d)
+		return e.source.decodeObject(d)
 	case watch.Bookmark:
 		return e.source.decode(d)
 	case watch.Error:

@@ -22,7 +22,7 @@ import (
 // ErrDisallowed indicates that a destination is blocked. Use errors.Is to check for it.
 var ErrDisallowed = errors.New("destination not allowed")
 
-// Profile determines which networks are allowed by default. Choose it according to the role of the user who configures the destination.
+// Profile determines which networks are allowed by default. Choose the profile based on who configures the destination.
 type Profile int
 
 const (
@@ -57,7 +57,7 @@ func New(profile Profile, options Options) (*Guard, error) {
 	if _, known := allowedKinds[profile]; !known {
 		return nil, fmt.Errorf("unknown profile %d", profile)
 	}
-	allow, allowErr := parseCIDRs("allow", options.Allow, checkAllowed)
+	allow, allowErr := parseCIDRs("allow", options.Allow, checkAllowListEntry)
 	deny, denyErr := parseCIDRs("deny", options.Deny, func(netip.Prefix) error { return nil })
 	if err := errors.Join(allowErr, denyErr); err != nil {
 		return nil, err
@@ -99,8 +99,8 @@ func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 		return nil
 	}
 	alternative := ""
-	if network.kind != metadata { // do not encourage users to allow access to machine credentials
-		alternative = g.orAllow("a network inside " + network.String())
+	if network.kind != metadata { // do not encourage users to allow access to instance credentials
+		alternative = g.formatAllowHint("a network inside " + network.String())
 	}
 	return fmt.Errorf("%w: %s is in %s (%s): use another address%s", ErrDisallowed, host, network.Prefix, network.kind, alternative)
 }
@@ -115,8 +115,9 @@ func (g *Guard) isException(addr netip.Addr, blocked network) bool {
 	return false
 }
 
-// orAllow returns an error message suffix that explains how to allow network. It returns an empty string if Options.Setting is not set.
-func (g *Guard) orAllow(network string) string {
+// formatAllowHint returns an error message suffix that explains how to allow network. It returns an empty string if Options.Setting is not
+// set.
+func (g *Guard) formatAllowHint(network string) string {
 	if g.setting == "" {
 		return ""
 	}
@@ -146,8 +147,8 @@ func parseCIDRs(option string, cidrs []string, check func(netip.Prefix) error) (
 	return prefixes, errors.Join(errs...)
 }
 
-// checkAllowed rejects a CIDR that is too broad to have any effect. Such a CIDR contains a blocked network but does not lie within one.
-func checkAllowed(allowed netip.Prefix) error {
+// checkAllowListEntry rejects a CIDR that contains a blocked network but does not lie within one. Such a CIDR would have no effect.
+func checkAllowListEntry(allowed netip.Prefix) error {
 	var smaller *network
 	for _, network := range blocked {
 		switch {

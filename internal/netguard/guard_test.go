@@ -16,20 +16,20 @@ import (
 
 const setting = "--allow-cidrs"
 
-func guard(t *testing.T, profile Profile, options Options) *Guard {
+func newGuard(t *testing.T, profile Profile, options Options) *Guard {
 	t.Helper()
 	g, err := New(profile, options)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return g
 }
 
-// dial returns an error if the guard blocks connections to ip.
-func dial(g *Guard, ip string) error {
+// checkDial returns an error if the guard blocks connections to ip.
+func checkDial(g *Guard, ip string) error {
 	return g.Control("tcp", net.JoinHostPort(ip, "443"), nil)
 }
 
-func TestAllowedNetworksOfEachProfile(t *testing.T) {
-	tenant, administrator := guard(t, Tenant, Options{}), guard(t, Administrator, Options{})
+func TestEachProfileAllowsTheExpectedNetworks(t *testing.T) {
+	tenant, administrator := newGuard(t, Tenant, Options{}), newGuard(t, Administrator, Options{})
 	type profiles struct{ tenant, administrator bool }
 	none, onlyAdministrator, both := profiles{}, profiles{administrator: true}, profiles{true, true}
 	for ips, want := range map[*[]string]profiles{
@@ -62,9 +62,9 @@ func TestAllowedNetworksOfEachProfile(t *testing.T) {
 		for _, ip := range *ips {
 			t.Run(ip, func(t *testing.T) {
 				g := NewWithT(t)
-				g.Expect(profiles{dial(tenant, ip) == nil, dial(administrator, ip) == nil}).To(Equal(want))
+				g.Expect(profiles{checkDial(tenant, ip) == nil, checkDial(administrator, ip) == nil}).To(Equal(want))
 				if !want.tenant {
-					g.Expect(dial(tenant, ip)).To(MatchError(ErrDisallowed))
+					g.Expect(checkDial(tenant, ip)).To(MatchError(ErrDisallowed))
 				}
 			})
 		}
@@ -83,10 +83,10 @@ func TestDenyTakesPrecedenceOverAllow(t *testing.T) {
 			allowed: []string{"10.0.0.1", "::ffff:10.0.0.1", "64:ff9b::10.0.0.1"},
 			blocked: []string{"192.168.0.1", "127.0.0.1", "169.254.169.254"},
 		},
-		"a part of a private network is allowed": {
+		"part of a private network is allowed": {
 			allow: []string{" 10.1.0.0/16"}, allowed: []string{"10.1.2.3"}, blocked: []string{"10.2.0.1"},
 		},
-		"a part of an allowed network is denied": {
+		"part of an allowed network is denied": {
 			allow: []string{"10.0.0.0/8"}, deny: []string{"10.96.0.0/12"}, allowed: []string{"10.1.2.3"}, blocked: []string{"10.96.0.1", "::ffff:10.96.0.1", "64:ff9b::10.96.0.1"},
 		},
 		"the same network is allowed and denied": {
@@ -122,12 +122,12 @@ func TestDenyTakesPrecedenceOverAllow(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			guard := guard(t, test.profile, Options{Allow: test.allow, Deny: test.deny})
+			guard := newGuard(t, test.profile, Options{Allow: test.allow, Deny: test.deny})
 			for _, ip := range test.allowed {
-				g.Expect(dial(guard, ip)).To(Succeed(), ip)
+				g.Expect(checkDial(guard, ip)).To(Succeed(), ip)
 			}
 			for _, ip := range test.blocked {
-				g.Expect(dial(guard, ip)).To(MatchError(ErrDisallowed), ip)
+				g.Expect(checkDial(guard, ip)).To(MatchError(ErrDisallowed), ip)
 			}
 		})
 	}
@@ -169,11 +169,11 @@ func TestUnknownProfileIsRejected(t *testing.T) {
 
 func TestZeroGuardUsesTheTenantProfile(t *testing.T) {
 	var zero Guard
-	NewWithT(t).Expect(dial(&zero, "10.0.0.1")).To(MatchError(ErrDisallowed))
-	NewWithT(t).Expect(dial(&zero, "1.1.1.1")).To(Succeed())
+	NewWithT(t).Expect(checkDial(&zero, "10.0.0.1")).To(MatchError(ErrDisallowed))
+	NewWithT(t).Expect(checkDial(&zero, "1.1.1.1")).To(Succeed())
 }
 
-func TestErrorsContainTheAddressTheRuleAndASolution(t *testing.T) {
+func TestErrorsContainTheAddressRuleAndRemedy(t *testing.T) {
 	for name, test := range map[string]struct {
 		profile Profile
 		setting string
@@ -187,14 +187,14 @@ func TestErrorsContainTheAddressTheRuleAndASolution(t *testing.T) {
 		"denied network":        {Administrator, setting, "10.96.0.1", "destination not allowed: 10.96.0.1 is in 10.96.0.0/12, which is on the deny list: use another address"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			guard := guard(t, test.profile, Options{Setting: test.setting, Deny: []string{"10.96.0.0/12"}})
-			NewWithT(t).Expect(dial(guard, test.address)).To(MatchError(test.want))
+			guard := newGuard(t, test.profile, Options{Setting: test.setting, Deny: []string{"10.96.0.0/12"}})
+			NewWithT(t).Expect(checkDial(guard, test.address)).To(MatchError(test.want))
 		})
 	}
 }
 
 func TestControlAllowsOnlyTCPToIPAddresses(t *testing.T) {
-	guard := guard(t, Administrator, Options{})
+	guard := newGuard(t, Administrator, Options{})
 	for name, test := range map[string]struct {
 		network, address string
 		allowed          bool
@@ -225,20 +225,20 @@ func TestDialerBlocksDisallowedAddresses(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { _ = listener.Close() })
 
-	_, err = guard(t, Tenant, Options{}).Dialer().DialContext(context.Background(), "tcp", listener.Addr().String())
+	_, err = newGuard(t, Tenant, Options{}).Dialer().DialContext(context.Background(), "tcp", listener.Addr().String())
 	g.Expect(err).To(MatchError(ErrDisallowed))
 
-	connection, err := guard(t, Administrator, Options{}).Dialer().DialContext(context.Background(), "tcp", listener.Addr().String())
+	connection, err := newGuard(t, Administrator, Options{}).Dialer().DialContext(context.Background(), "tcp", listener.Addr().String())
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(connection.Close()).To(Succeed())
 }
 
-func TestBlockedNetworksDoNotHideEachOther(t *testing.T) {
+func TestBlockedNetworksDoNotShadowEachOther(t *testing.T) {
 	for i, network := range blocked {
 		g := NewWithT(t)
 		g.Expect(network.Prefix).To(Equal(network.Masked()))
 		for _, before := range blocked[:i] {
-			g.Expect(before.Overlaps(network.Prefix) && before.Bits() <= network.Bits()).To(BeFalse(), "%s hides %s", before.Prefix, network.Prefix)
+			g.Expect(before.Overlaps(network.Prefix) && before.Bits() <= network.Bits()).To(BeFalse(), "%s shadows %s", before.Prefix, network.Prefix)
 		}
 	}
 }
@@ -261,23 +261,23 @@ func FuzzDial(f *testing.F) {
 	}
 	tenant, _ := New(Tenant, Options{})
 	administrator, _ := New(Administrator, Options{})
-	allowing, _ := New(Tenant, Options{Allow: []string{"10.0.0.0/8"}})
-	denying, _ := New(Administrator, Options{Allow: []string{"10.0.0.0/8"}, Deny: []string{"0.0.0.0/0", "::/0"}})
+	withAllowList, _ := New(Tenant, Options{Allow: []string{"10.0.0.0/8"}})
+	withDenyAll, _ := New(Administrator, Options{Allow: []string{"10.0.0.0/8"}, Deny: []string{"0.0.0.0/0", "::/0"}})
 	f.Fuzz(func(t *testing.T, bytes []byte) {
 		addr, ok := netip.AddrFromSlice(bytes)
 		if !ok {
 			return
 		}
-		allows := func(g *Guard, addr netip.Addr) bool { return dial(g, addr.String()) == nil }
+		allows := func(g *Guard, addr netip.Addr) bool { return checkDial(g, addr.String()) == nil }
 		inner := addr.Unmap()
 		if allows(tenant, addr) && (inner.IsLoopback() || inner.IsPrivate() || inner.IsLinkLocalUnicast() || inner.IsMulticast() || inner.IsUnspecified() || !inner.IsGlobalUnicast()) {
 			t.Fatalf("%s is allowed for tenants", addr)
 		}
-		if allows(tenant, addr) && (!allows(administrator, addr) || !allows(allowing, addr)) {
+		if allows(tenant, addr) && (!allows(administrator, addr) || !allows(withAllowList, addr)) {
 			t.Fatalf("%s is allowed for tenants, but not with fewer restrictions", addr)
 		}
-		if allows(denying, addr) {
-			t.Fatalf("%s is allowed although all addresses are denied", addr)
+		if allows(withDenyAll, addr) {
+			t.Fatalf("%s is allowed even though all addresses are denied", addr)
 		}
 		if !inner.Is4() {
 			return
@@ -285,13 +285,13 @@ func FuzzDial(f *testing.F) {
 		four := inner.As4()
 		for _, prefix := range [][]byte{{10: 0xff, 11: 0xff}, {0: 0x00, 1: 0x64, 2: 0xff, 3: 0x9b, 11: 0}} {
 			other := netip.AddrFrom16([16]byte(append(prefix, four[:]...)))
-			for _, g := range []*Guard{tenant, administrator, allowing} {
+			for _, g := range []*Guard{tenant, administrator, withAllowList} {
 				if allows(g, inner) != allows(g, other) {
 					t.Fatalf("the results for %s and %s differ", other, inner)
 				}
 			}
 		}
-		if allows(allowing, inner) != allows(tenant, inner) && four[0] != 10 {
+		if allows(withAllowList, inner) != allows(tenant, inner) && four[0] != 10 {
 			t.Fatalf("%s is allowed by a network that does not contain it", inner)
 		}
 	})

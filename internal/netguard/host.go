@@ -50,7 +50,7 @@ func (g *Guard) CheckHost(host string) error {
 	}
 	// If Options.Allow is set, the name may resolve to an allowed network. Control checks the resolved address later.
 	if isLocalName(name) && !allowedKinds[g.profile][private] && len(g.allow) == 0 {
-		return fmt.Errorf("%w: %s is a cluster-internal or local host name: use a public host name%s", ErrDisallowed, name, g.orAllow("its network"))
+		return fmt.Errorf("%w: %s is a cluster-internal or local host name: use a public host name%s", ErrDisallowed, name, g.formatAllowHint("its network"))
 	}
 	return nil
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func TestCheckHost(t *testing.T) {
-	tenant, administrator := guard(t, Tenant, Options{}), guard(t, Administrator, Options{})
+	tenant, administrator := newGuard(t, Tenant, Options{}), newGuard(t, Administrator, Options{})
 	for name, test := range map[string]struct {
 		hosts                 []string
 		tenant, administrator bool
@@ -48,20 +48,20 @@ func TestCheckHost(t *testing.T) {
 	}
 }
 
-func TestHostNamesFollowTheAllowedAndDeniedNetworks(t *testing.T) {
+func TestAllowAndDenyListsApplyToHostNames(t *testing.T) {
 	g := NewWithT(t)
-	inCluster := guard(t, Tenant, Options{Allow: []string{"10.0.0.0/8"}})
+	inCluster := newGuard(t, Tenant, Options{Allow: []string{"10.0.0.0/8"}})
 	g.Expect(inCluster.CheckHost("cmdb.team-a.svc")).To(Succeed())
 	g.Expect(inCluster.CheckHost("localhost")).To(MatchError(ErrDisallowed))
 	g.Expect(inCluster.CheckHost("metadata.google.internal")).To(MatchError(ErrDisallowed))
 
-	g.Expect(guard(t, Tenant, Options{Allow: []string{"127.0.0.1/32"}}).CheckHost("localhost")).To(Succeed())
-	g.Expect(guard(t, Administrator, Options{Deny: []string{"127.0.0.0/8"}}).CheckHost("localhost")).To(MatchError(ErrDisallowed))
-	g.Expect(guard(t, Administrator, Options{Allow: []string{"169.254.169.254/32"}}).CheckHost("metadata.google.internal")).To(Succeed())
+	g.Expect(newGuard(t, Tenant, Options{Allow: []string{"127.0.0.1/32"}}).CheckHost("localhost")).To(Succeed())
+	g.Expect(newGuard(t, Administrator, Options{Deny: []string{"127.0.0.0/8"}}).CheckHost("localhost")).To(MatchError(ErrDisallowed))
+	g.Expect(newGuard(t, Administrator, Options{Allow: []string{"169.254.169.254/32"}}).CheckHost("metadata.google.internal")).To(Succeed())
 }
 
 func TestCheckURL(t *testing.T) {
-	administrator := guard(t, Administrator, Options{})
+	administrator := newGuard(t, Administrator, Options{})
 	for address, allowed := range map[string]bool{
 		"https://example.com/v1":                       true,
 		"HTTP://example.com:8080/":                     true,
@@ -94,8 +94,8 @@ func TestCheckURL(t *testing.T) {
 	}
 }
 
-func TestHostErrorsContainASolution(t *testing.T) {
-	tenant := guard(t, Tenant, Options{Setting: setting})
+func TestHostErrorsContainARemedy(t *testing.T) {
+	tenant := newGuard(t, Tenant, Options{Setting: setting})
 	for host, want := range map[string]string{
 		"":                         "destination not allowed: the host is empty",
 		"LOCALHOST":                "destination not allowed: localhost (127.0.0.1) is in 127.0.0.0/8 (loopback): use another address, or allow a network inside 127.0.0.0/8 with --allow-cidrs",
@@ -113,7 +113,7 @@ func TestURLErrorsContainOnlyTheHost(t *testing.T) {
 	g := NewWithT(t)
 	u, err := url.Parse("https://someone:hunter2@10.0.0.1/private?token=hunter2#hunter2")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(guard(t, Tenant, Options{}).CheckURL(u)).To(MatchError("destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private): use another address"))
+	g.Expect(newGuard(t, Tenant, Options{}).CheckURL(u)).To(MatchError("destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private): use another address"))
 }
 
 // inetAton matches the formats that the C function inet_aton accepts as an IPv4 address.
@@ -128,18 +128,18 @@ func FuzzHost(f *testing.F) {
 	}
 	tenant, _ := New(Tenant, Options{})
 	administrator, _ := New(Administrator, Options{Deny: []string{"1.1.1.1/32"}})
-	allowing, _ := New(Tenant, Options{Allow: []string{"10.0.0.0/8", "169.254.169.254/32"}})
+	withAllowList, _ := New(Tenant, Options{Allow: []string{"10.0.0.0/8", "169.254.169.254/32"}})
 	f.Fuzz(func(t *testing.T, host string) {
-		for _, g := range []*Guard{tenant, administrator, allowing} {
+		for _, g := range []*Guard{tenant, administrator, withAllowList} {
 			err := g.CheckHost(host)
 			literal := strings.TrimSuffix(host, ".")
 			if strings.HasPrefix(literal, "[") && strings.HasSuffix(literal, "]") {
 				literal = literal[1 : len(literal)-1]
 			}
 			if addr, parseErr := netip.ParseAddr(literal); parseErr == nil {
-				dialled := g.Control("tcp", netip.AddrPortFrom(addr.WithZone(""), 443).String(), nil)
-				if (err == nil) != (dialled == nil) {
-					t.Fatalf("%q: CheckHost returns %v, but Control returns %v", host, err, dialled)
+				controlErr := g.Control("tcp", netip.AddrPortFrom(addr.WithZone(""), 443).String(), nil)
+				if (err == nil) != (controlErr == nil) {
+					t.Fatalf("%q: CheckHost returns %v, but Control returns %v", host, err, controlErr)
 				}
 				continue
 			}

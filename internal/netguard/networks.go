@@ -88,8 +88,9 @@ var allowedKinds = map[Profile]map[kind]bool{
 	Administrator: {loopback: true, private: true, shared: true},
 }
 
-// embedding lists the NAT64 and IPv4-compatible prefixes. Addresses in these ranges carry an IPv4 address in their last 32 bits.
-var embedding = []netip.Prefix{netip.MustParsePrefix("64:ff9b::/96"), netip.MustParsePrefix("::/96")}
+// ipv4EmbeddingPrefixes lists the NAT64 and IPv4-compatible prefixes. Addresses in these ranges carry an IPv4 address in their last 32
+// bits.
+var ipv4EmbeddingPrefixes = []netip.Prefix{netip.MustParsePrefix("64:ff9b::/96"), netip.MustParsePrefix("::/96")}
 
 // embeddedIPv4 returns the IPv4 address embedded in addr. If there is none, it returns addr with the zone removed.
 func embeddedIPv4(addr netip.Addr) netip.Addr {
@@ -97,7 +98,7 @@ func embeddedIPv4(addr netip.Addr) netip.Addr {
 	if addr.IsUnspecified() || addr.IsLoopback() {
 		return addr
 	}
-	for _, prefix := range embedding {
+	for _, prefix := range ipv4EmbeddingPrefixes {
 		if prefix.Contains(addr) {
 			bytes := addr.As16()
 			return netip.AddrFrom4([4]byte(bytes[12:]))

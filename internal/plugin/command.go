@@ -28,7 +28,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// pageSize is the maximum number of resources in a response. The limit is low because a VulnerabilityReport can be as large as 1 MB.
+// pageSize is the maximum number of resources per page. The limit is low because a VulnerabilityReport can be as large as 1 MB.
 const pageSize = 100
 
 var openFindings = client.MatchingLabels{candorv1alpha1.LabelState: "open"}
@@ -105,7 +105,7 @@ func (o *options) completeFinding(cmd *cobra.Command, args []string, prefix stri
 	findings := &metav1.PartialObjectMetadataList{}
 	findings.SetGroupVersionKind(listKind(candorv1alpha1.GroupVersion.WithKind("Finding")))
 	var names []string
-	err = eachItem(cmd.Context(), c, findings, func(f *metav1.PartialObjectMetadata) {
+	err = forEachItem(cmd.Context(), c, findings, func(f *metav1.PartialObjectMetadata) {
 		if strings.HasPrefix(f.Name, prefix) {
 			names = append(names, f.Name)
 		}
@@ -126,9 +126,9 @@ func getFinding(ctx context.Context, c client.Client, namespace, name string) (*
 	return &f, withHint(err)
 }
 
-// eachItem lists resources page by page and calls visit for each resource. list is used only to determine the resource type and is not
+// forEachItem lists resources page by page and calls visit for each one. The list argument only determines the resource type and is not
 // populated.
-func eachItem[T client.Object](ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption) error {
+func forEachItem[T client.Object](ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption) error {
 	p := pager.New(func(ctx context.Context, page metav1.ListOptions) (runtime.Object, error) {
 		items := list.DeepCopyObject().(client.ObjectList)
 		return items, c.List(ctx, items, append(options, client.Limit(page.Limit), client.Continue(page.Continue))...)

@@ -25,7 +25,7 @@ import (
 )
 
 // The dev user can read Findings and SignalPolicies in the team-a namespace, and nothing else.
-func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
+func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")
 	}
@@ -60,7 +60,7 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 	g.Expect(run("cve", xz, "-A")).To(And(ContainSubstring("Trivy Operator is not installed"), ContainSubstring(xz+" was not found in the cluster.")))
 
 	g.Expect(cluster.InstallTrivyCRDs(ctx, "vulnerabilityreports")).To(Succeed())
-	f := showing("trivy", 30, "CVE-1")
+	f := newFindingWithEntries("trivy", 30, "CVE-1")
 	f.Labels = map[string]string{candorv1alpha1.LabelState: "open"}
 	f.Spec.Severity, f.Spec.Summary, f.Spec.Source.RefKind, f.Spec.Source.RefName = "CRITICAL", "30 CRITICAL vulnerabilities", "VulnerabilityReport", "web"
 	status := f.Status
@@ -73,7 +73,7 @@ func TestCommandsUseThePermissionsOfTheUser(t *testing.T) {
 			ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "dev"}, Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: "dev"}},
 			RoleRef: rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: "dev"},
 		},
-		&f, scanned("Deployment", "web", xz, "CVE-1"), builder.Policy("team-a", "default", []string{"trivy"}),
+		&f, newReport("Deployment", "web", xz, "CVE-1"), builder.Policy("team-a", "default", []string{"trivy"}),
 	)
 	f.Status = status
 	g.Expect(cluster.Client.Status().Update(ctx, &f)).To(Succeed())

@@ -69,7 +69,7 @@ func searchCluster(ctx context.Context, c client.Client, namespace string, searc
 	jobs := &metav1.PartialObjectMetadataList{}
 	jobs.SetGroupVersionKind(listKind(signals.WorkloadKinds["Job"]))
 	for kind, list := range map[string]client.ObjectList{"ReplicaSet": &appsv1.ReplicaSetList{}, "Job": jobs} {
-		err := eachItem(ctx, c, list, func(o client.Object) { search.AddOwned(kind, o) }, in)
+		err := forEachItem(ctx, c, list, func(o client.Object) { search.AddOwned(kind, o) }, in)
 		if err != nil && !apierrors.IsForbidden(err) { // if listing is forbidden, show ReplicaSets and Jobs instead of their owners
 			return nil, err
 		}
@@ -77,7 +77,7 @@ func searchCluster(ctx context.Context, c client.Client, namespace string, searc
 
 	reports, unreadable := &unstructured.UnstructuredList{}, 0
 	reports.SetGroupVersionKind(listKind(trivy.Vulnerabilities().Kind))
-	reportsErr := eachItem(ctx, c, reports, func(report *unstructured.Unstructured) {
+	reportsErr := forEachItem(ctx, c, reports, func(report *unstructured.Unstructured) {
 		if !search.AddReport(report) {
 			unreadable++
 		}
@@ -90,13 +90,13 @@ func searchCluster(ctx context.Context, c client.Client, namespace string, searc
 	case reportsErr != nil:
 		return nil, reportsErr
 	case unreadable > 0:
-		warnings = append(warnings, fmt.Sprintf("%s could not be read.", countOf(unreadable, "VulnerabilityReport")))
+		warnings = append(warnings, fmt.Sprintf("%s could not be read.", formatCount(unreadable, "VulnerabilityReport")))
 	}
 
-	hidden := 0
-	err = eachItem(ctx, c, &candorv1alpha1.FindingList{}, func(f *candorv1alpha1.Finding) {
+	inconclusive := 0
+	err = forEachItem(ctx, c, &candorv1alpha1.FindingList{}, func(f *candorv1alpha1.Finding) {
 		if !search.AddFinding(f) {
-			hidden++
+			inconclusive++
 		}
 	}, in, openFindings)
 	if err != nil && reportsErr != nil {
@@ -105,8 +105,8 @@ func searchCluster(ctx context.Context, c client.Client, namespace string, searc
 	if err != nil {
 		warnings = append(warnings, "The Findings could not be read: "+err.Error())
 	}
-	if hidden > 0 {
-		warnings = append(warnings, countOf(hidden, "Finding")+" could not be fully searched because the evidence is truncated.")
+	if inconclusive > 0 {
+		warnings = append(warnings, formatCount(inconclusive, "Finding")+" could not be fully searched because the evidence is truncated.")
 	}
 	return warnings, nil
 }
@@ -128,8 +128,8 @@ type container struct{ namespace, workload, name string }
 
 // Search finds the occurrences of one vulnerability in reports and Findings.
 type Search struct {
-	id    string
-	class signals.Class
+	id         string
+	reportType signals.ReportType
 	// owners maps each ReplicaSet and Job to its controller. Keys have the form NAMESPACE/KIND/NAME.
 	owners map[string]owner
 	// reported maps each container to its newest scanned revision.
@@ -152,11 +152,10 @@ type revision struct {
 
 // NewSearch returns a Search for a vulnerability ID, such as CVE-2024-3094.
 func NewSearch(id string) *Search {
-	return &Search{id: id, class: trivy.Vulnerabilities(), owners: map[string]owner{}, reported: map[container]revision{}}
+	return &Search{id: id, reportType: trivy.Vulnerabilities(), owners: map[string]owner{}, reported: map[container]revision{}}
 }
 
-// AddOwned records the controller of a ReplicaSet or Job. Call it before AddReport, which uses this information to attribute reports to
-// workloads.
+// AddOwned records the controller of a ReplicaSet or Job. Call it before AddReport so that reports are attributed to the right workload.
 func (s *Search) AddOwned(kind string, o metav1.Object) {
 	if controller := metav1.GetControllerOfNoCopy(o); controller != nil {
 		replicaSet, ok := o.(*appsv1.ReplicaSet)
@@ -167,12 +166,12 @@ func (s *Search) AddOwned(kind string, o metav1.Object) {
 
 // AddReport searches a VulnerabilityReport for the vulnerability. It returns false if the report cannot be parsed.
 func (s *Search) AddReport(report *unstructured.Unstructured) bool {
-	subjects, err := s.class.Subjects(report)
+	subjects, err := s.reportType.Subjects(report)
 	if err != nil || len(subjects) != 1 {
 		return false
 	}
 	subject := subjects[0]
-	content, err := s.class.Translate(report, subject)
+	content, err := s.reportType.Translate(report, subject)
 	if err != nil {
 		return false
 	}
@@ -206,21 +205,21 @@ func (s *Search) AddFinding(f *candorv1alpha1.Finding) bool {
 	source, evidence := f.Spec.Source, f.Spec.Evidence
 	id := container{f.Namespace, source.Kind + "/" + source.Name, source.Container}
 	_, isReported := s.reported[id]
-	if !verify.IsOpen(f.Status.VerificationOutcome) || evidence == nil || source.Provider == s.class.Provider && isReported {
+	if !verify.IsOpen(f.Status.VerificationOutcome) || evidence == nil || source.Provider == s.reportType.Provider && isReported {
 		return true
 	}
-	isShown, hasPackages := false, false
+	isListed, hasPackages := false, false
 	for _, e := range evidence.Top {
 		hasPackages = hasPackages || e.InstalledVersion != ""
 		if strings.EqualFold(e.ID, s.id) {
-			isShown = true
+			isListed = true
 			s.current = append(s.current, Occurrence{
 				Namespace: id.namespace, Workload: id.workload, Container: id.name, Severity: e.Severity,
 				Package: e.Package, Installed: e.InstalledVersion, Fixed: e.FixedVersion,
 			})
 		}
 	}
-	return isShown || !hasPackages || int(evidence.Total) <= len(evidence.Top)
+	return isListed || !hasPackages || int(evidence.Total) <= len(evidence.Top)
 }
 
 // Occurrences returns all occurrences of the vulnerability, sorted by namespace and workload.

@@ -15,7 +15,7 @@ import (
 
 const xz = "CVE-2024-3094"
 
-func scanned(kind, name string, ids ...string) *unstructured.Unstructured {
+func newReport(kind, name string, ids ...string) *unstructured.Unstructured {
 	entries := []any{}
 	for _, id := range ids {
 		entries = append(entries, builder.Vulnerability(id, "xz", "CRITICAL"))
@@ -23,8 +23,8 @@ func scanned(kind, name string, ids ...string) *unstructured.Unstructured {
 	return builder.VulnerabilityReport("team-a", kind, name, "app", entries)
 }
 
-// showing returns a Finding for the web Deployment. Its evidence lists the vulnerabilities with the given IDs.
-func showing(provider string, total int32, ids ...string) candorv1alpha1.Finding {
+// newFindingWithEntries returns a Finding for the web Deployment. Its evidence lists the vulnerabilities with the given IDs.
+func newFindingWithEntries(provider string, total int32, ids ...string) candorv1alpha1.Finding {
 	return newFinding("web", "CRITICAL", func(f *candorv1alpha1.Finding) {
 		f.Spec.Source.Provider, f.Spec.Evidence.Total = provider, total
 		for _, id := range ids {
@@ -37,47 +37,47 @@ func TestSearchFindsWorkloads(t *testing.T) {
 	web := builder.Deployment("team-a", "web")
 	web.UID = "web"
 	for name, test := range map[string]struct {
-		reports  []*unstructured.Unstructured
-		findings []candorv1alpha1.Finding
-		want     []string
-		hidden   int
+		reports      []*unstructured.Unstructured
+		findings     []candorv1alpha1.Finding
+		want         []string
+		inconclusive int
 	}{
-		"in a report, whatever the case of the ID": {
-			reports: []*unstructured.Unstructured{scanned("StatefulSet", "db", "cve-2024-3094", "CVE-1"), scanned("StatefulSet", "cache", "CVE-1")},
+		"in a report, ignoring the case of the ID": {
+			reports: []*unstructured.Unstructured{newReport("StatefulSet", "db", "cve-2024-3094", "CVE-1"), newReport("StatefulSet", "cache", "CVE-1")},
 			want:    []string{"StatefulSet/db"},
 		},
 		"in the newest revision": {
-			reports: []*unstructured.Unstructured{scanned("ReplicaSet", "web-1", "CVE-1"), scanned("ReplicaSet", "web-2", xz)},
+			reports: []*unstructured.Unstructured{newReport("ReplicaSet", "web-1", "CVE-1"), newReport("ReplicaSet", "web-2", xz)},
 			want:    []string{"Deployment/web"},
 		},
 		"not in an old revision": {
-			reports: []*unstructured.Unstructured{scanned("ReplicaSet", "web-2", "CVE-1"), scanned("ReplicaSet", "web-1", xz)},
+			reports: []*unstructured.Unstructured{newReport("ReplicaSet", "web-2", "CVE-1"), newReport("ReplicaSet", "web-1", xz)},
 		},
 		"in a Finding without a report": {
-			findings: []candorv1alpha1.Finding{showing("trivy", 1, xz)},
+			findings: []candorv1alpha1.Finding{newFindingWithEntries("trivy", 1, xz)},
 			want:     []string{"Deployment/web"},
 		},
-		"once if both contain it": {
-			reports:  []*unstructured.Unstructured{scanned("Deployment", "web", xz)},
-			findings: []candorv1alpha1.Finding{showing("trivy", 1, xz)},
+		"only once if both a report and a Finding list the ID": {
+			reports:  []*unstructured.Unstructured{newReport("Deployment", "web", xz)},
+			findings: []candorv1alpha1.Finding{newFindingWithEntries("trivy", 1, xz)},
 			want:     []string{"Deployment/web"},
 		},
 		"not in an outdated Finding": {
-			reports:  []*unstructured.Unstructured{scanned("Deployment", "web", "CVE-1")},
-			findings: []candorv1alpha1.Finding{showing("trivy", 1, xz)},
+			reports:  []*unstructured.Unstructured{newReport("Deployment", "web", "CVE-1")},
+			findings: []candorv1alpha1.Finding{newFindingWithEntries("trivy", 1, xz)},
 		},
-		"in a Finding of another tool": {
-			reports:  []*unstructured.Unstructured{scanned("Deployment", "web", "CVE-1")},
-			findings: []candorv1alpha1.Finding{showing("webhook", 1, xz)},
+		"in a Finding from another provider": {
+			reports:  []*unstructured.Unstructured{newReport("Deployment", "web", "CVE-1")},
+			findings: []candorv1alpha1.Finding{newFindingWithEntries("webhook", 1, xz)},
 			want:     []string{"Deployment/web"},
 		},
-		"unless a Finding does not show it": {
-			findings: []candorv1alpha1.Finding{showing("trivy", 30, "CVE-1")},
-			hidden:   1,
+		"not in a Finding with truncated evidence": {
+			findings:     []candorv1alpha1.Finding{newFindingWithEntries("trivy", 30, "CVE-1")},
+			inconclusive: 1,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, search, hidden := NewWithT(t), NewSearch(xz), 0
+			g, search, inconclusive := NewWithT(t), NewSearch(xz), 0
 			search.AddOwned("ReplicaSet", builder.ReplicaSet(web, "team-a", "web-1", 1))
 			search.AddOwned("ReplicaSet", builder.ReplicaSet(web, "team-a", "web-2", 2))
 			for _, report := range test.reports {
@@ -85,7 +85,7 @@ func TestSearchFindsWorkloads(t *testing.T) {
 			}
 			for i := range test.findings {
 				if !search.AddFinding(&test.findings[i]) {
-					hidden++
+					inconclusive++
 				}
 			}
 			var workloads []string
@@ -94,13 +94,13 @@ func TestSearchFindsWorkloads(t *testing.T) {
 				g.Expect(o).To(And(HaveField("Package", "xz"), HaveField("Container", "app"), HaveField("Installed", Not(BeEmpty()))))
 			}
 			g.Expect(workloads).To(Equal(test.want))
-			g.Expect(hidden).To(Equal(test.hidden))
+			g.Expect(inconclusive).To(Equal(test.inconclusive))
 		})
 	}
 }
 
 func TestAnInvalidReportIsNotSearched(t *testing.T) {
-	report := scanned("StatefulSet", "db", xz)
+	report := newReport("StatefulSet", "db", xz)
 	report.Object["report"] = "invalid"
 	NewWithT(t).Expect(NewSearch(xz).AddReport(report)).To(BeFalse())
 }
@@ -112,7 +112,7 @@ func TestSearchIncludesOldRevisionsThatStillHavePods(t *testing.T) {
 	old.Status.Replicas = 3
 	search.AddOwned("ReplicaSet", old)
 	search.AddOwned("ReplicaSet", builder.ReplicaSet(web, "team-a", "web-2", 2))
-	g.Expect(search.AddReport(scanned("ReplicaSet", "web-2", "CVE-1"))).To(BeTrue())
-	g.Expect(search.AddReport(scanned("ReplicaSet", "web-1", xz))).To(BeTrue())
+	g.Expect(search.AddReport(newReport("ReplicaSet", "web-2", "CVE-1"))).To(BeTrue())
+	g.Expect(search.AddReport(newReport("ReplicaSet", "web-1", xz))).To(BeTrue())
 	g.Expect(search.Occurrences()).To(ConsistOf(HaveField("Workload", "Deployment/web")))
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// printTable prints rows in the style of kubectl get. The first row is the header. Control characters are removed, because users who can
+// printTable prints rows in the style of kubectl get. The first row is the header. Control characters are removed because users who can
 // edit a Finding could otherwise manipulate the terminal.
 func printTable(out io.Writer, rows [][]string) error {
 	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
@@ -33,15 +33,15 @@ func printJSON(out io.Writer, value any) error {
 	return encoder.Encode(value)
 }
 
-// countOf formats n followed by noun, which is pluralized as needed. For example, countOf(2, "time") returns "2 times".
-func countOf(n int, noun string) string {
+// formatCount formats n followed by noun, which is pluralized as needed. For example, formatCount(2, "time") returns "2 times".
+func formatCount(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
 }
 
-func andMore(n int) string {
+func formatOmitted(n int) string {
 	if n == 0 {
 		return ""
 	}

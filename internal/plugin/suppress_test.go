@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-func TestASuppressionSelectsTheContentOfTheFinding(t *testing.T) {
+func TestASuppressionSelectsTheFindingByFingerprint(t *testing.T) {
 	g, f := NewWithT(t), newFinding("web", "HIGH")
 	s, err := NewSuppression(&f, "Only reachable in the test network", "AcceptedRisk", "", noon)
 	g.Expect(err).NotTo(HaveOccurred())

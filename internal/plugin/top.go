@@ -28,7 +28,7 @@ func (o *options) newTopCommand() *cobra.Command {
 		Use: "top", Short: "Show what to fix first", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Show the open Findings that are not suppressed, most urgent first.
 
-Findings are sorted by known exploits, overdue, severity, EPSS percentile, fixed version available, number of workloads, deadline and age.
+Findings are sorted by known exploits, overdue status, severity, EPSS percentile, fix availability, number of workloads, deadline and age.
 Findings with the same content share one row.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -37,7 +37,7 @@ Findings with the same content share one row.`,
 				return err
 			}
 			var findings []candorv1alpha1.Finding
-			err = eachItem(cmd.Context(), c, &candorv1alpha1.FindingList{}, func(f *candorv1alpha1.Finding) {
+			err = forEachItem(cmd.Context(), c, &candorv1alpha1.FindingList{}, func(f *candorv1alpha1.Finding) {
 				findings = append(findings, *f)
 			}, client.InNamespace(namespace), openFindings)
 			if err != nil {
@@ -48,7 +48,7 @@ Findings with the same content share one row.`,
 				operatingPolicy = nil
 			}
 			if reason := describeMissingExploitData(operatingPolicy); reason != "" {
-				defer cmd.PrintErrf("Exploit information may be incomplete. %s\n", reason) // after the results, where it is seen
+				defer cmd.PrintErrf("Exploit information may be incomplete. %s\n", reason) // print this last so that it does not scroll out of view
 			}
 			problems := RankProblems(findings, o.clock.Now())
 			if o.output != "" {
@@ -84,7 +84,7 @@ type Problem struct {
 	Finding   string                  `json:"finding"`
 	Workload  string                  `json:"workload"`
 	Severity  candorv1alpha1.Severity `json:"severity"`
-	// Reason explains the Problem's rank.
+	// Reason explains the Problem's position in the ranking.
 	Reason string `json:"reason"`
 	// Exploited lists the IDs of vulnerabilities with known exploits.
 	Exploited      []string    `json:"exploited,omitempty"`
@@ -93,7 +93,7 @@ type Problem struct {
 	DueTime        metav1.Time `json:"dueTime,omitzero"`
 	// Fixable is the number of entries for which a fix is available.
 	Fixable int32 `json:"fixable"`
-	// OtherWorkloads lists the remaining workloads in the group. Each has the form NAMESPACE/KIND/NAME.
+	// OtherWorkloads lists the remaining workloads in the group as NAMESPACE/KIND/NAME.
 	OtherWorkloads []string `json:"otherWorkloads,omitempty"`
 
 	finding *candorv1alpha1.Finding
@@ -183,7 +183,7 @@ func compareProblems(a, b Problem) int {
 func describeUrgency(p Problem, now time.Time) string {
 	var parts []string
 	if len(p.Exploited) > 0 {
-		parts = append(parts, "exploited: "+p.Exploited[0]+andMore(len(p.Exploited)-1))
+		parts = append(parts, "exploited: "+p.Exploited[0]+formatOmitted(len(p.Exploited)-1))
 	}
 	if p.IsOverdue {
 		parts = append(parts, "overdue by "+duration.HumanDuration(now.Sub(p.DueTime.Time)))
@@ -202,10 +202,10 @@ func describeUrgency(p Problem, now time.Time) string {
 		parts = append(parts, fmt.Sprintf("%d fixable", p.Fixable))
 	}
 	if others := len(p.OtherWorkloads); others > 0 {
-		parts = append(parts, fmt.Sprintf("same in %s", countOf(others, "other workload")))
+		parts = append(parts, fmt.Sprintf("also in %s", formatCount(others, "other workload")))
 	}
 	if times := p.finding.Status.TimesRecurred; times > 0 {
-		parts = append(parts, "recurred "+countOf(int(times), "time"))
+		parts = append(parts, "recurred "+formatCount(int(times), "time"))
 	}
 	return strings.Join(parts, "; ")
 }

@@ -17,10 +17,10 @@ var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
 func daysFromNoon(days int) metav1.Time { return metav1.NewTime(noon.AddDate(0, 0, days)) }
 
-type change = func(*candorv1alpha1.Finding)
+type findingOption = func(*candorv1alpha1.Finding)
 
 // newFinding returns an open Finding that was first seen yesterday. name is used for both the Finding and its Deployment.
-func newFinding(name string, severity candorv1alpha1.Severity, changes ...change) candorv1alpha1.Finding {
+func newFinding(name string, severity candorv1alpha1.Severity, changes ...findingOption) candorv1alpha1.Finding {
 	f := candorv1alpha1.Finding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: name},
 		Spec: candorv1alpha1.FindingSpec{
@@ -35,7 +35,7 @@ func newFinding(name string, severity candorv1alpha1.Severity, changes ...change
 	return f
 }
 
-func exploited(ids ...string) change {
+func withExploits(ids ...string) findingOption {
 	return func(f *candorv1alpha1.Finding) {
 		for _, id := range ids {
 			f.Spec.Evidence.Exploited = append(f.Spec.Evidence.Exploited, candorv1alpha1.ExploitedVulnerability{ID: id, DateAdded: "2026-11-30"})
@@ -43,39 +43,39 @@ func exploited(ids ...string) change {
 	}
 }
 
-func due(days int) change {
+func withDeadlineInDays(days int) findingOption {
 	return func(f *candorv1alpha1.Finding) { f.Status.DueTime = daysFromNoon(days) }
 }
 
-func epss(percentile int32) change {
+func withEPSS(percentile int32) findingOption {
 	return func(f *candorv1alpha1.Finding) { f.Spec.Evidence.EPSSPercentile = percentile }
 }
 
-func fixable(f *candorv1alpha1.Finding) { f.Spec.Evidence.Fixable = 1 }
+func markFixable(f *candorv1alpha1.Finding) { f.Spec.Evidence.Fixable = 1 }
 
-func digest(text string) change {
+func withDigest(text string) findingOption {
 	return func(f *candorv1alpha1.Finding) { f.Spec.Evidence.Digest = text }
 }
 
-func suppressed(f *candorv1alpha1.Finding) {
+func markSuppressed(f *candorv1alpha1.Finding) {
 	f.Status.Conditions = []metav1.Condition{{
 		Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonSuppressed, Message: "Suppressed by test: accepted",
 	}}
 }
 
-func resolved(f *candorv1alpha1.Finding) {
+func markResolved(f *candorv1alpha1.Finding) {
 	f.Status.VerificationOutcome = candorv1alpha1.OutcomeResolved
 }
 
 func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 	older := func(f *candorv1alpha1.Finding) { f.Status.FirstSeenTime = daysFromNoon(-9) }
 	findings := []candorv1alpha1.Finding{
-		newFinding("j-new", "HIGH"), newFinding("i-old", "HIGH", older), newFinding("h-due", "HIGH", due(5)),
-		newFinding("g-shared", "HIGH", digest("same")), newFinding("g-shared-2", "HIGH", digest("same")),
-		newFinding("f-fixable", "HIGH", fixable), newFinding("e-likely", "HIGH", epss(95)), newFinding("d-critical", "CRITICAL"),
-		newFinding("c-overdue", "LOW", due(-2)), newFinding("b-exploited", "LOW", exploited("CVE-1"), epss(99)),
-		newFinding("a-exploited-and-overdue", "LOW", exploited("CVE-1", "CVE-2"), due(-2)),
-		newFinding("resolved", "CRITICAL", resolved), newFinding("suppressed", "CRITICAL", suppressed),
+		newFinding("j-new", "HIGH"), newFinding("i-old", "HIGH", older), newFinding("h-due", "HIGH", withDeadlineInDays(5)),
+		newFinding("g-shared", "HIGH", withDigest("same")), newFinding("g-shared-2", "HIGH", withDigest("same")),
+		newFinding("f-fixable", "HIGH", markFixable), newFinding("e-likely", "HIGH", withEPSS(95)), newFinding("d-critical", "CRITICAL"),
+		newFinding("c-overdue", "LOW", withDeadlineInDays(-2)), newFinding("b-exploited", "LOW", withExploits("CVE-1"), withEPSS(99)),
+		newFinding("a-exploited-and-overdue", "LOW", withExploits("CVE-1", "CVE-2"), withDeadlineInDays(-2)),
+		newFinding("resolved", "CRITICAL", markResolved), newFinding("suppressed", "CRITICAL", markSuppressed),
 	}
 	var order, reasons []string
 	for _, p := range RankProblems(findings, noon) {
@@ -87,14 +87,14 @@ func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 	}))
 	g.Expect(reasons).To(Equal([]string{
 		"exploited: CVE-1 and 1 more; overdue by 2d; 2 high", "exploited: CVE-1; 2 high", "overdue by 2d; 2 high", "2 high",
-		"EPSS percentile 95; 2 high", "2 high; 1 fixable", "2 high; same in 1 other workload", "due in 5d; 2 high", "2 high", "2 high",
+		"EPSS percentile 95; 2 high", "2 high; 1 fixable", "2 high; also in 1 other workload", "due in 5d; 2 high", "2 high", "2 high",
 	}))
 }
 
-func TestContainersOfOneWorkloadAreNotOtherWorkloads(t *testing.T) {
-	sidecar := newFinding("web", "HIGH", digest("same"))
+func TestContainersInTheSameWorkloadCountAsOneWorkload(t *testing.T) {
+	sidecar := newFinding("web", "HIGH", withDigest("same"))
 	sidecar.Name, sidecar.Spec.Source.Container = "web-sidecar", "sidecar"
-	problems := RankProblems([]candorv1alpha1.Finding{newFinding("web", "HIGH", digest("same")), sidecar}, noon)
+	problems := RankProblems([]candorv1alpha1.Finding{newFinding("web", "HIGH", withDigest("same")), sidecar}, noon)
 	g := NewWithT(t)
 	g.Expect(problems).To(HaveLen(1))
 	g.Expect(problems[0].OtherWorkloads).To(BeEmpty())

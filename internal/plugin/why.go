@@ -30,8 +30,8 @@ import (
 const (
 	// maxEvents is the maximum number of events that the why command prints.
 	maxEvents = 10
-	// textBytes is the maximum length of an event message or a hypothesis in the output, in bytes.
-	textBytes = 300
+	// maxTextBytes is the maximum length of an event message or a hypothesis in the output, in bytes.
+	maxTextBytes = 300
 )
 
 func (o *options) newWhyCommand() *cobra.Command {
@@ -66,8 +66,8 @@ func (o *options) newWhyCommand() *cobra.Command {
 	return cmd
 }
 
-// readHistory reads the resources that explain the state of a Finding. The second result lists the resources that the user is not allowed
-// to read.
+// readHistory reads the resources that explain the state of a Finding. It also returns the resource types that the user is not allowed to
+// read.
 func readHistory(ctx context.Context, c client.Client, f *candorv1alpha1.Finding) (*History, []string, error) {
 	var (
 		policies        candorv1alpha1.SignalPolicyList
@@ -136,23 +136,23 @@ const (
 // Steps returns the Finding's history, with a reason for each step.
 func (h *History) Steps(now time.Time) []Step {
 	return slices.Concat(
-		[]Step{h.seen(now), h.exploited()}, h.notified(), []Step{h.explained(), h.suppressed(now), h.due(now)}, h.events(now),
+		[]Step{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(), []Step{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
 	)
 }
 
-func (h *History) seen(now time.Time) Step {
+func (h *History) seenStep(now time.Time) Step {
 	status := h.Finding.Status
 	if status.FirstSeenTime.IsZero() {
 		return Step{"Seen", unknown, "Candor has not processed the Finding yet. Check that Candor is running."}
 	}
 	reason := fmt.Sprintf("First detected at %s.", formatTime(status.FirstSeenTime))
-	if verified := h.condition(candorv1alpha1.ConditionVerified); verified != nil {
+	if verified := h.findCondition(candorv1alpha1.ConditionVerified); verified != nil {
 		reason += " " + verified.Message
 	}
 	return Step{"Seen", formatAge(status.FirstSeenTime.Time, now), reason}
 }
 
-func (h *History) exploited() Step {
+func (h *History) exploitedStep() Step {
 	var known []string
 	if evidence := h.Finding.Spec.Evidence; evidence != nil {
 		for _, v := range evidence.Exploited {
@@ -178,8 +178,7 @@ func (h *History) exploited() Step {
 	return Step{"Exploited", no, "No known exploits."}
 }
 
-// describeMissingExploitData returns a message that explains why Findings may lack exploit data. If the data is current, it returns an
-// empty string.
+// describeMissingExploitData explains why Findings may lack exploit data. It returns an empty string if the data is up to date.
 func describeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
 	if operatingPolicy == nil {
 		return "The OperatingPolicy does not exist or could not be read."
@@ -197,7 +196,7 @@ func describeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy)
 	}
 }
 
-func (h *History) notified() []Step {
+func (h *History) notifiedSteps() []Step {
 	var steps []Step
 	for i := range h.Policies {
 		for _, sink := range notify.SinksOf(&h.Policies[i]) {
@@ -218,29 +217,29 @@ func (h *History) notified() []Step {
 	return steps
 }
 
-func (h *History) explained() Step {
-	explained := h.condition(candorv1alpha1.ConditionExplained)
+func (h *History) explainedStep() Step {
+	explained := h.findCondition(candorv1alpha1.ConditionExplained)
 	if explained == nil {
 		return Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}
 	}
 	if explained.Status == metav1.ConditionTrue {
 		reason := explained.Message
 		if len(h.Finding.Status.Hypotheses) > 0 {
-			reason += " " + signals.Clean(h.Finding.Status.Hypotheses[0].Cause, textBytes)
+			reason += " " + signals.Clean(h.Finding.Status.Hypotheses[0].Cause, maxTextBytes)
 		}
 		return Step{"Explained", yes, reason}
 	}
 	reason := explained.Message
 	if explained.Reason == candorv1alpha1.ReasonPending {
-		for _, c := range h.delays() {
+		for _, c := range h.delayConditions() {
 			reason += " " + c.Message
 		}
 	}
 	return Step{"Explained", no, reason}
 }
 
-// delays returns the conditions that describe why an explanation is delayed.
-func (h *History) delays() []metav1.Condition {
+// delayConditions returns the conditions that describe why an explanation is delayed.
+func (h *History) delayConditions() []metav1.Condition {
 	var all, delays []metav1.Condition
 	for i := range h.Policies {
 		all = append(all, h.Policies[i].Status.Conditions...)
@@ -261,9 +260,9 @@ func (h *History) delays() []metav1.Condition {
 	return delays
 }
 
-func (h *History) suppressed(now time.Time) Step {
+func (h *History) suppressedStep(now time.Time) Step {
 	step := Step{"Suppressed", no, "No Suppression matches the whole Finding."}
-	if suppressed := h.condition(candorv1alpha1.ConditionSuppressed); suppressed != nil {
+	if suppressed := h.findCondition(candorv1alpha1.ConditionSuppressed); suppressed != nil {
 		step.Reason = suppressed.Message
 		if suppressed.Status == metav1.ConditionTrue {
 			step.Result = yes
@@ -284,12 +283,12 @@ func (h *History) suppressed(now time.Time) Step {
 	return step
 }
 
-func (h *History) due(now time.Time) Step {
+func (h *History) dueStep(now time.Time) Step {
 	due := h.Finding.Status.DueTime
 	switch {
 	case !due.IsZero():
 		reason := fmt.Sprintf("The deadline is %s.", formatTime(due))
-		if overdue := h.condition(candorv1alpha1.ConditionOverdue); overdue != nil {
+		if overdue := h.findCondition(candorv1alpha1.ConditionOverdue); overdue != nil {
 			reason = overdue.Message
 		}
 		if due.Time.Before(now) {
@@ -305,12 +304,12 @@ func (h *History) due(now time.Time) Step {
 	}
 }
 
-// events returns the Finding's latest events, oldest first.
-func (h *History) events(now time.Time) []Step {
+// eventSteps returns the Finding's latest events, oldest first.
+func (h *History) eventSteps(now time.Time) []Step {
 	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
 	var steps []Step
 	for _, e := range sorted[max(0, len(sorted)-maxEvents):] {
-		steps = append(steps, Step{"Event", formatAge(eventTime(e), now), e.Reason + ": " + signals.Clean(e.Message, textBytes)})
+		steps = append(steps, Step{"Event", formatAge(eventTime(e), now), e.Reason + ": " + signals.Clean(e.Message, maxTextBytes)})
 	}
 	return steps
 }
@@ -322,7 +321,7 @@ func eventTime(e corev1.Event) time.Time {
 	return cmp.Or(e.EventTime.Time, e.LastTimestamp.Time)
 }
 
-func (h *History) condition(name string) *metav1.Condition {
+func (h *History) findCondition(name string) *metav1.Condition {
 	return meta.FindStatusCondition(h.Finding.Status.Conditions, name)
 }
 

@@ -17,14 +17,14 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-func with(condition string, status metav1.ConditionStatus, reason, message string) change {
+func withCondition(condition string, status metav1.ConditionStatus, reason, message string) findingOption {
 	return func(f *candorv1alpha1.Finding) {
 		f.Status.Conditions = append(f.Status.Conditions, metav1.Condition{Type: condition, Status: status, Reason: reason, Message: message})
 	}
 }
 
 func TestEachStepHasAReason(t *testing.T) {
-	pending := with(candorv1alpha1.ConditionExplained, metav1.ConditionFalse, candorv1alpha1.ReasonPending, "The LLM has not responded yet.")
+	pending := withCondition(candorv1alpha1.ConditionExplained, metav1.ConditionFalse, candorv1alpha1.ReasonPending, "The LLM has not responded yet.")
 	exhausted := builder.Policy("team-a", "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
 		p.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, Message: "The budget resets at 13:00."}}
 	})
@@ -38,15 +38,15 @@ func TestEachStepHasAReason(t *testing.T) {
 		s.Spec.ExpiresAt = new(daysFromNoon(-3))
 	})
 	for name, test := range map[string]struct {
-		changes []change
+		changes []findingOption
 		history History
 		want    Step
 	}{
 		"seen": {
-			changes: []change{with(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Present in the latest VulnerabilityReport.")},
+			changes: []findingOption{withCondition(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Present in the latest VulnerabilityReport.")},
 			want:    Step{"Seen", "24h ago", "First detected at 2026-11-30 12:00 UTC. Present in the latest VulnerabilityReport."},
 		},
-		"exploited": {changes: []change{exploited(xz)}, want: Step{"Exploited", yes, xz + ", in the KEV catalog since 2026-11-30."}},
+		"exploited": {changes: []findingOption{withExploits(xz)}, want: Step{"Exploited", yes, xz + ", in the KEV catalog since 2026-11-30."}},
 		"without exploit data": {
 			history: History{OperatingPolicy: &candorv1alpha1.OperatingPolicy{}},
 			want:    Step{"Exploited", unknown, "The OperatingPolicy does not set spec.exploitData.kev."},
@@ -66,18 +66,18 @@ func TestEachStepHasAReason(t *testing.T) {
 		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, want: Step{"Notified", no, "No SignalPolicy in this namespace defines a notification sink."}},
 		"without a model":           {want: Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}},
 		"with an exhausted budget": {
-			changes: []change{pending}, history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}},
+			changes: []findingOption{pending}, history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}},
 			want: Step{"Explained", no, "The LLM has not responded yet. The budget resets at 13:00."},
 		},
-		"suppressed": {changes: []change{suppressed}, want: Step{"Suppressed", yes, "Suppressed by test: accepted"}},
+		"suppressed": {changes: []findingOption{markSuppressed}, want: Step{"Suppressed", yes, "Suppressed by test: accepted"}},
 		"after a Suppression expired": {
 			history: History{Suppressions: []candorv1alpha1.Suppression{*expired}},
 			want:    Step{"Suppressed", no, "No Suppression matches the whole Finding. Suppression old expired at 2026-11-28 12:00 UTC."},
 		},
-		"due":               {changes: []change{due(3)}, want: Step{"Due", "in 3d", "The deadline is 2026-12-04 12:00 UTC."}},
-		"overdue":           {changes: []change{due(-3)}, want: Step{"Due", "3d ago", "The deadline is 2026-11-28 12:00 UTC."}},
-		"without deadline":  {want: Step{"Due", no, "No SignalPolicy that selects this Finding sets a deadline for severity HIGH in spec.deadlines."}},
-		"with recent event": {history: History{Events: []corev1.Event{{Reason: "Recurred", Message: "Detected\nagain", LastTimestamp: daysFromNoon(-1)}}}, want: Step{"Event", "24h ago", "Recurred: Detected again"}},
+		"due":                 {changes: []findingOption{withDeadlineInDays(3)}, want: Step{"Due", "in 3d", "The deadline is 2026-12-04 12:00 UTC."}},
+		"overdue":             {changes: []findingOption{withDeadlineInDays(-3)}, want: Step{"Due", "3d ago", "The deadline is 2026-11-28 12:00 UTC."}},
+		"without a deadline":  {want: Step{"Due", no, "No SignalPolicy that selects this Finding sets a deadline for severity HIGH in spec.deadlines."}},
+		"with a recent event": {history: History{Events: []corev1.Event{{Reason: "Recurred", Message: "Detected\nagain", LastTimestamp: daysFromNoon(-1)}}}, want: Step{"Event", "24h ago", "Recurred: Detected again"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFinding("web", "HIGH", test.changes...)
@@ -88,7 +88,7 @@ func TestEachStepHasAReason(t *testing.T) {
 }
 
 func TestOutputContainsNoControlCharacters(t *testing.T) {
-	f := newFinding("web", "HIGH", exploited("CVE-1\x1b[2J"), with(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Detected\x1b[2J"))
+	f := newFinding("web", "HIGH", withExploits("CVE-1\x1b[2J"), withCondition(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Detected\x1b[2J"))
 	f.Spec.Source.Name, f.Spec.Summary = "web\nCRITICAL\x1b]0;title\x07", "1 HIGH\u009b2J"
 	history := History{Finding: &f}
 	var out bytes.Buffer

@@ -26,17 +26,17 @@ func SortEntries(entries []Entry) []Entry {
 // CombineReports merges all reports about a workload into a single report. It replaces pod and ReplicaSet names in messages with the
 // workload's name so that the result is stable across rollouts.
 func CombineReports(id Identity, reports []Report) Report {
-	sum := Report{Subject: Subject{Namespace: id.Namespace, Kind: id.Kind, Name: id.Name, Container: id.Container}}
+	combined := Report{Subject: Subject{Namespace: id.Namespace, Kind: id.Kind, Name: id.Name, Container: id.Container}}
 	for _, report := range reports {
-		if report.Subject == sum.Subject && (sum.Name == "" || report.Name < sum.Name) {
-			sum.Name = report.Name
+		if report.Subject == combined.Subject && (combined.Name == "" || report.Name < combined.Name) {
+			combined.Name = report.Name
 		}
 		for _, entry := range report.Entries {
-			entry.Message = Truncate(strings.ReplaceAll(entry.Message, report.Subject.Name, id.Name), messageBytes)
-			sum.Entries = append(sum.Entries, entry)
+			entry.Message = Truncate(strings.ReplaceAll(entry.Message, report.Subject.Name, id.Name), maxMessageBytes)
+			combined.Entries = append(combined.Entries, entry)
 		}
 	}
-	sum.Name = cmp.Or(sum.Name, id.Name)
-	sum.Entries = SortEntries(sum.Entries)
-	return sum
+	combined.Name = cmp.Or(combined.Name, id.Name)
+	combined.Entries = SortEntries(combined.Entries)
+	return combined
 }

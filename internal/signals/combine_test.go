@@ -16,15 +16,15 @@ func TestReplacedPodNamesDoNotExceedTheMessageLimit(t *testing.T) {
 	NewWithT(t).Expect(len(CombineReports(id, []Report{pod}).Entries[0].Message)).To(BeNumerically("<=", 256))
 }
 
-func TestReportsOfAWorkloadAreCombined(t *testing.T) {
+func TestReportsAboutTheSameWorkloadAreCombined(t *testing.T) {
 	id := Identity{Provider: "openreports", Namespace: "team-a", Kind: "Deployment", Name: "web"}
-	report := func(kind, name, own string, entries ...Entry) Report {
-		return Report{Subject: Subject{Namespace: "team-a", Kind: kind, Name: name}, Name: own, Entries: entries}
+	report := func(kind, name, reportName string, entries ...Entry) Report {
+		return Report{Subject: Subject{Namespace: "team-a", Kind: kind, Name: name}, Name: reportName, Entries: entries}
 	}
 	rule := func(rank Rank, id, source, message string) Entry {
 		return Entry{Rank: rank, ID: id, Source: source, Message: message}
 	}
-	sum := func(name string, entries ...Entry) Report {
+	combined := func(name string, entries ...Entry) Report {
 		return Report{Subject: Subject{Namespace: "team-a", Kind: "Deployment", Name: "web"}, Name: name, Entries: entries}
 	}
 	for name, test := range map[string]struct {
@@ -33,24 +33,24 @@ func TestReportsOfAWorkloadAreCombined(t *testing.T) {
 	}{
 		"a report about the workload": {
 			[]Report{report("Deployment", "web", "r-1", rule(High, "a", "kyverno", "web has no limits"))},
-			sum("r-1", rule(High, "a", "kyverno", "web has no limits")),
+			combined("r-1", rule(High, "a", "kyverno", "web has no limits")),
 		},
 		"a report about a Pod, whose name is replaced": {
 			[]Report{report("Pod", "web-1-x", "r-1", rule(High, "a", "kyverno", "pod web-1-x has no limits"))},
-			sum("web", rule(High, "a", "kyverno", "pod web has no limits")),
+			combined("web", rule(High, "a", "kyverno", "pod web has no limits")),
 		},
 		"reports about the workload, its ReplicaSet and its Pods": {
 			[]Report{
 				report("Pod", "web-1-x", "a", rule(High, "a", "kyverno", "web-1-x")), report("Pod", "web-1-y", "b", rule(High, "a", "kyverno", "web-1-y")),
 				report("ReplicaSet", "web-1", "c", rule(High, "a", "kyverno", "")), report("Deployment", "web", "r-1", rule(Low, "b", "kyverno", "")),
 			},
-			sum("r-1", rule(High, "a", "kyverno", ""), rule(Low, "b", "kyverno", "")),
+			combined("r-1", rule(High, "a", "kyverno", ""), rule(Low, "b", "kyverno", "")),
 		},
 		"reports from two tools with a rule of the same name": {
 			[]Report{report("Deployment", "web", "r-2", rule(Low, "a", "kyverno", "")), report("Deployment", "web", "r-1", rule(Critical, "a", "falco", ""), rule(Low, "a", "falco", ""))},
-			sum("r-1", rule(Critical, "a", "falco", ""), rule(Low, "a", "falco", ""), rule(Low, "a", "kyverno", "")),
+			combined("r-1", rule(Critical, "a", "falco", ""), rule(Low, "a", "falco", ""), rule(Low, "a", "kyverno", "")),
 		},
-		"reports without entries": {[]Report{report("Deployment", "web", "r-1"), report("Pod", "web-1-x", "r-2")}, sum("r-1")},
+		"reports without entries": {[]Report{report("Deployment", "web", "r-1"), report("Pod", "web-1-x", "r-2")}, combined("r-1")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -58,7 +58,7 @@ func TestReportsOfAWorkloadAreCombined(t *testing.T) {
 			for i, j := 0, len(test.reports)-1; i < j; i, j = i+1, j-1 {
 				test.reports[i], test.reports[j] = test.reports[j], test.reports[i]
 			}
-			g.Expect(CombineReports(id, test.reports)).To(BeComparableTo(test.want), "in another order")
+			g.Expect(CombineReports(id, test.reports)).To(BeComparableTo(test.want), "in reverse order")
 		})
 	}
 }

@@ -12,21 +12,21 @@ import (
 )
 
 const (
-	// topEntries is the maximum number of entries in a Finding.
-	topEntries = 25
-	// specBytes is the maximum JSON-encoded size of a spec. It keeps a Finding, including its status, below 16 KiB.
-	specBytes = 6<<10 + 512
-	// messageBytes is the maximum length of a message in a Finding.
-	messageBytes = 256
-	// summaryBytes is the maximum JSON-encoded size of a received signal's summary.
-	summaryBytes = 2 << 10
+	// maxTopEntries is the maximum number of entries in a Finding.
+	maxTopEntries = 25
+	// maxSpecBytes is the maximum JSON-encoded size of a spec. It keeps a Finding, including its status, below 16 KiB.
+	maxSpecBytes = 6<<10 + 512
+	// maxMessageBytes is the maximum length of a message in a Finding.
+	maxMessageBytes = 256
+	// maxSummaryBytes is the maximum JSON-encoded size of a received signal's summary.
+	maxSummaryBytes = 2 << 10
 )
 
 // Evidence contains the entries that the SignalPolicies select.
 type Evidence struct {
 	// Entries are sorted, most severe first.
 	Entries []Entry
-	// Worst is the highest rank among the entries. For entries without a severity, the rank assigned by the SignalPolicies is used.
+	// Worst is the highest rank among the entries. Entries without a severity take the rank that the SignalPolicies assign to them.
 	Worst Rank
 }
 
@@ -59,21 +59,21 @@ func (e Evidence) Fixable() int32 {
 	return n
 }
 
-// top returns the most severe entries, up to topEntries. room is the number of bytes available for their JSON encoding. In each message,
-// original (such as a ReplicaSet's name) is replaced with renamed (the workload's name).
-func (e Evidence) top(original, renamed string, room int) []candorv1alpha1.Entry {
-	shown := make([]candorv1alpha1.Entry, 0, min(topEntries, len(e.Entries)))
-	room -= len(`,"top":[]`)
-	for _, entry := range e.Entries[:min(topEntries, len(e.Entries))] {
-		entry.Message = strings.ReplaceAll(entry.Message, original, renamed)
+// topEntries returns up to maxTopEntries of the most severe entries, stopping when their JSON encoding would exceed maxBytes. In each
+// message, it replaces subjectName (such as a ReplicaSet's name) with workloadName.
+func (e Evidence) topEntries(subjectName, workloadName string, maxBytes int) []candorv1alpha1.Entry {
+	top := make([]candorv1alpha1.Entry, 0, min(maxTopEntries, len(e.Entries)))
+	maxBytes -= len(`,"top":[]`)
+	for _, entry := range e.Entries[:min(maxTopEntries, len(e.Entries))] {
+		entry.Message = strings.ReplaceAll(entry.Message, subjectName, workloadName)
 		line := TruncateEntry(entry)
 		text, err := json.Marshal(line)
-		if room -= len(text) + len(","); err != nil || room < 0 {
+		if maxBytes -= len(text) + len(","); err != nil || maxBytes < 0 {
 			break
 		}
-		shown = append(shown, line)
+		top = append(top, line)
 	}
-	return shown
+	return top
 }
 
 // HashTopEntries returns a hash of a Finding's top entries. Messages are excluded because a new scanner version may reword them.
@@ -89,11 +89,11 @@ func HashTopEntries(top []candorv1alpha1.Entry) string {
 func TruncateEntry(entry Entry) candorv1alpha1.Entry {
 	return candorv1alpha1.Entry{
 		ID: Truncate(entry.ID, 64), Severity: entry.Rank.String(), Package: Truncate(entry.Package, 128),
-		InstalledVersion: Truncate(entry.Installed, 64), FixedVersion: Truncate(entry.Fixed, 64), Message: Truncate(entry.Message, messageBytes),
+		InstalledVersion: Truncate(entry.Installed, 64), FixedVersion: Truncate(entry.Fixed, 64), Message: Truncate(entry.Message, maxMessageBytes),
 	}
 }
 
-// Truncate truncates text to at most limit bytes. Truncated text ends with an ellipsis.
+// Truncate shortens text to at most limit bytes. Truncated text ends with an ellipsis.
 func Truncate(text string, limit int) string {
 	const mark = "…"
 	if len(text) <= limit {
@@ -106,8 +106,8 @@ func Truncate(text string, limit int) string {
 	return text[:end] + mark
 }
 
-// TruncateJSON truncates text so that its JSON encoding is at most limit bytes long. The limit must be at least 32. An escaped character
-// can take up to six bytes.
+// TruncateJSON shortens text so that its JSON encoding, in which an escaped character takes up to six bytes, is at most limit bytes long.
+// The limit must be at least 32.
 func TruncateJSON(text string, limit int) string {
 	for {
 		content, _ := json.Marshal(text)

@@ -15,7 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-func openssl() Entry {
+func newOpenSSLEntry() Entry {
 	return Entry{Rank: High, ID: "CVE-2026-1", Package: "openssl", Installed: "3.0.1", Fixed: "3.0.2", Message: "a buffer overflow"}
 }
 
@@ -36,9 +36,9 @@ func TestDigestChangesWithTheEntries(t *testing.T) {
 		"another message": {change: func(e *Entry) { e.Message = "reworded" }, same: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			changed := openssl()
+			changed := newOpenSSLEntry()
 			test.change(&changed)
-			before, after := Evidence{Entries: []Entry{openssl()}}, Evidence{Entries: []Entry{changed}}
+			before, after := Evidence{Entries: []Entry{newOpenSSLEntry()}}, Evidence{Entries: []Entry{changed}}
 			same := before.Digest() == after.Digest()
 			NewWithT(t).Expect(same).To(Equal(test.same))
 		})
@@ -48,7 +48,7 @@ func TestDigestChangesWithTheEntries(t *testing.T) {
 func TestDigestIsStable(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Evidence{}.Digest()).To(Equal("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"), "the SHA-256 of an empty string")
-	g.Expect(Evidence{Entries: []Entry{openssl()}}.Digest()).To(Equal(digest("CVE-2026-1", "openssl", "3.0.1", "3.0.2", "HIGH")))
+	g.Expect(Evidence{Entries: []Entry{newOpenSSLEntry()}}.Digest()).To(Equal(hashFields("CVE-2026-1", "openssl", "3.0.1", "3.0.2", "HIGH")))
 }
 
 func TestEntriesAreCountedByTheirOwnSeverity(t *testing.T) {
@@ -60,33 +60,33 @@ func TestEntriesAreCountedByTheirOwnSeverity(t *testing.T) {
 	g.Expect(evidence.Fixable()).To(Equal(int32(2)))
 }
 
-func TestTheMostSevereEntriesAreShown(t *testing.T) {
+func TestTheMostSevereEntriesAreListed(t *testing.T) {
 	g := NewWithT(t)
 	var evidence Evidence
 	for i := range 40 {
 		evidence.Entries = append(evidence.Entries, Entry{Rank: High, ID: fmt.Sprintf("CVE-2026-%d", i)})
 	}
-	shown := evidence.top("web-7d9f", "web", specBytes)
+	shown := evidence.topEntries("web-7d9f", "web", maxSpecBytes)
 	g.Expect(shown).To(HaveLen(25))
 	g.Expect(shown[0]).To(Equal(candorv1alpha1.Entry{ID: "CVE-2026-0", Severity: "HIGH"}))
 	g.Expect(shown[24].ID).To(Equal("CVE-2026-24"))
-	g.Expect(Evidence{}.top("a", "b", specBytes)).To(BeEmpty())
+	g.Expect(Evidence{}.topEntries("a", "b", maxSpecBytes)).To(BeEmpty())
 }
 
-func TestOnlyEntriesThatFitAreShown(t *testing.T) {
+func TestOnlyEntriesThatFitAreListed(t *testing.T) {
 	g := NewWithT(t)
-	evidence := Evidence{Entries: []Entry{openssl(), openssl()}}
-	line, err := json.Marshal(evidence.top("a", "b", specBytes)[0])
+	evidence := Evidence{Entries: []Entry{newOpenSSLEntry(), newOpenSSLEntry()}}
+	line, err := json.Marshal(evidence.topEntries("a", "b", maxSpecBytes)[0])
 	g.Expect(err).NotTo(HaveOccurred())
 	whole := len(`,"top":[,,]`) + 2*len(line)
-	g.Expect(evidence.top("a", "b", whole)).To(HaveLen(2))
-	g.Expect(evidence.top("a", "b", whole-1)).To(HaveLen(1))
-	g.Expect(evidence.top("a", "b", 0)).To(BeEmpty())
+	g.Expect(evidence.topEntries("a", "b", whole)).To(HaveLen(2))
+	g.Expect(evidence.topEntries("a", "b", whole-1)).To(HaveLen(1))
+	g.Expect(evidence.topEntries("a", "b", 0)).To(BeEmpty())
 }
 
 func TestMessagesContainTheWorkloadInsteadOfItsReplicaSet(t *testing.T) {
 	evidence := Evidence{Entries: []Entry{{Rank: High, ID: "KSV014", Message: "Container 'nginx' of ReplicaSet 'web-7d9f8c6b5' should be read-only; see 'web-7d9f8c6b5'"}}}
-	NewWithT(t).Expect(evidence.top("web-7d9f8c6b5", "web", specBytes)).To(Equal([]candorv1alpha1.Entry{{
+	NewWithT(t).Expect(evidence.topEntries("web-7d9f8c6b5", "web", maxSpecBytes)).To(Equal([]candorv1alpha1.Entry{{
 		ID: "KSV014", Severity: "HIGH", Message: "Container 'nginx' of ReplicaSet 'web' should be read-only; see 'web'",
 	}}))
 }
@@ -100,8 +100,8 @@ func TestTruncate(t *testing.T) {
 		"text that fits is not changed":             {"abcdef", 6, "abcdef"},
 		"empty text is not changed":                 {"", 4, ""},
 		"longer text ends with an ellipsis":         {"abcdefg", 6, "abc…"},
-		"a rune of two bytes is not split":          {"abéééé", 6, "ab…"},
-		"a rune of four bytes is not split":         {"a😀😀😀", 7, "a…"},
+		"a two-byte rune is not split":              {"abéééé", 6, "ab…"},
+		"a four-byte rune is not split":             {"a😀😀😀", 7, "a…"},
 		"runes that fit exactly are kept":           {"ééééé", 7, "éé…"},
 		"a first rune that does not fit is removed": {"😀😀", 4, "…"},
 	} {
@@ -135,7 +135,7 @@ func FuzzTruncate(f *testing.F) {
 		case utf8.ValidString(text) && len(text) > limit && len(got) < limit-utf8.UTFMax+1:
 			t.Errorf("%q became %q, which is shorter than necessary for the limit %d", text, got, limit)
 		case Truncate(got, limit) != got:
-			t.Errorf("%q is truncated again", got)
+			t.Errorf("%q changes when truncated again", got)
 		}
 	})
 }

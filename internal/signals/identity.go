@@ -13,14 +13,14 @@ import (
 // Identity identifies a Finding across scans and rollouts. Kind and Name refer to the workload.
 type Identity struct {
 	Provider, Namespace, Kind, Name, Container string
-	// Ref identifies a received signal and has the form POLICY/ID. It is empty for reports.
+	// Ref identifies a received signal as POLICY/ID. It is empty for reports.
 	Ref string
 }
 
 // IdentityOf returns the identity of a Finding.
 func IdentityOf(f *candorv1alpha1.Finding) Identity {
 	s := f.Spec.Source
-	return Identity{Provider: s.Provider, Namespace: f.Namespace, Kind: s.Kind, Name: s.Name, Container: s.Container, Ref: refOf(s)}
+	return Identity{Provider: s.Provider, Namespace: f.Namespace, Kind: s.Kind, Name: s.Name, Container: s.Container, Ref: signalRef(s)}
 }
 
 // maxFindingName is the maximum length of a Finding's name. It ensures that the output of kubectl get findings fits in 100 columns.
@@ -33,7 +33,7 @@ func (i Identity) FindingName() string {
 	if i.Ref != "" {
 		fields = append(fields, i.Ref)
 	}
-	suffix := "-" + strings.ReplaceAll(i.Provider, "/", "-") + "-" + digest(fields...)[:12]
+	suffix := "-" + strings.ReplaceAll(i.Provider, "/", "-") + "-" + hashFields(fields...)[:12]
 	readable := i.Name
 	if i.Container != "" && i.Container != i.Name {
 		readable += "-" + i.Container

@@ -19,7 +19,7 @@ func TestFindingName_StartsWithTheWorkload(t *testing.T) {
 		id   Identity
 		want string
 	}{
-		"a container of a workload": {
+		"a container in a workload": {
 			Identity{Provider: "trivy", Namespace: "team-a", Kind: "Deployment", Name: "web", Container: "nginx"}, "web-nginx-trivy-fa8dd5a24c3a",
 		},
 		"a provider with a slash, and no container": {
@@ -33,11 +33,11 @@ func TestFindingName_StartsWithTheWorkload(t *testing.T) {
 
 func TestFindingName_IsValid(t *testing.T) {
 	for name, id := range map[string]Identity{
-		"a name with 253 characters":             {Provider: "trivy", Namespace: "team-a", Kind: "ReplicaSet", Name: strings.Repeat("x", 253)},
-		"a name with colons":                     {Provider: "trivy/rbac", Namespace: "team-a", Kind: "Role", Name: "system::leader-locking:kube"},
-		"a name with capital letters and spaces": {Provider: "trivy", Namespace: "team-a", Kind: "Role", Name: "A B"},
-		"a provider with 63 characters":          {Provider: strings.Repeat("p", 63), Name: "web"},
-		"no name":                                {Provider: "trivy"},
+		"a name with 253 characters":               {Provider: "trivy", Namespace: "team-a", Kind: "ReplicaSet", Name: strings.Repeat("x", 253)},
+		"a name with colons":                       {Provider: "trivy/rbac", Namespace: "team-a", Kind: "Role", Name: "system::leader-locking:kube"},
+		"a name with uppercase letters and spaces": {Provider: "trivy", Namespace: "team-a", Kind: "Role", Name: "A B"},
+		"a provider with 63 characters":            {Provider: strings.Repeat("p", 63), Name: "web"},
+		"no name":                                  {Provider: "trivy"},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(validation.IsDNS1123Subdomain(id.FindingName())).To(BeEmpty()) })
 	}
@@ -93,14 +93,14 @@ func TestSeveritiesAreOrdered(t *testing.T) {
 	NewWithT(t).Expect(Critical.Severity()).To(Equal(candorv1alpha1.SeverityCritical))
 }
 
-func TestClassesHaveTheNamesOfTheirProviders(t *testing.T) {
+func TestReportTypesAreListedAndFoundByProvider(t *testing.T) {
 	g := NewWithT(t)
-	classes := Classes{{Provider: "other"}, vulnerabilities}
-	g.Expect(classes.Providers()).To(Equal([]string{"other", "trivy"}))
-	g.Expect(classes.Known()).To(Equal([]string{"other", "trivy", "webhook"}))
-	_, isKnown := classes.ByProvider("falco")
+	reportTypes := ReportTypes{{Provider: "other"}, vulnerabilities}
+	g.Expect(reportTypes.Providers()).To(Equal([]string{"other", "trivy"}))
+	g.Expect(reportTypes.AllProviders()).To(Equal([]string{"other", "trivy", "webhook"}))
+	_, isKnown := reportTypes.ByProvider("falco")
 	g.Expect(isKnown).To(BeFalse())
-	class, isKnown := classes.ByProvider("trivy")
+	reportType, isKnown := reportTypes.ByProvider("trivy")
 	g.Expect(isKnown).To(BeTrue())
-	g.Expect(class.Kind).To(Equal(vulnerabilities.Kind))
+	g.Expect(reportType.Kind).To(Equal(vulnerabilities.Kind))
 }

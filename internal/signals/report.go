@@ -12,8 +12,8 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// Class describes how to read one type of third-party report.
-type Class struct {
+// ReportType describes how to read one type of third-party report.
+type ReportType struct {
 	// Provider is the name used in a SignalPolicy's spec.providers.
 	Provider string
 	// Kind is the kind of the reports.
@@ -36,7 +36,7 @@ type Class struct {
 	// Subjects returns the resources that a compacted report refers to. If all or part of the report is unusable, Subjects returns a *Drop
 	// along with any subjects that it could identify.
 	Subjects func(*unstructured.Unstructured) ([]Subject, error)
-	// Translate returns the results for one subject of a compacted report. Errors are of type *Drop.
+	// Translate returns the results for one subject of a compacted report. Any error is a *Drop.
 	Translate func(*unstructured.Unstructured, Subject) (Report, error)
 }
 
@@ -100,7 +100,7 @@ const (
 
 // Drop is the error for a report that is partially or fully unusable.
 type Drop struct {
-	// Reason is one of the constants above. It is also the value of the reason label on candor_reports_dropped_total.
+	// Reason is one of the Drop constants. It is also the value of the reason label on candor_reports_dropped_total.
 	Reason string
 	// Detail describes the problem.
 	Detail string

@@ -13,8 +13,8 @@ import (
 // Vulnerabilities is the provider for Trivy Operator's VulnerabilityReports.
 const Vulnerabilities = "trivy"
 
-// ExposedSecrets is the provider for Trivy Operator's ExposedSecretReports. Its entries contain the locations of secrets, and those
-// locations must never be sent to an LLM.
+// ExposedSecrets is the provider for Trivy Operator's ExposedSecretReports. Its entries contain the locations of secrets, which must never
+// be sent to an LLM.
 const ExposedSecrets = "trivy/secrets"
 
 // Signal describes a problem independently of the report format.
@@ -33,7 +33,7 @@ type Signal struct {
 
 // Fingerprint returns a hash of every Signal field except RefKind and RefName.
 func Fingerprint(sig Signal) string {
-	return digest(sig.Provider, sig.Namespace, sig.Kind, sig.Name, string(sig.Severity), sig.Summary)
+	return hashFields(sig.Provider, sig.Namespace, sig.Kind, sig.Name, string(sig.Severity), sig.Summary)
 }
 
 // NeedsEnrichment reports whether f lacks hypotheses for its current content. It does not check whether an LLM request is allowed.
@@ -58,8 +58,8 @@ func Of(f *candorv1alpha1.Finding) Signal {
 // hashBufferBytes is large enough to keep most hash inputs on the stack.
 const hashBufferBytes = 2048
 
-// digest returns a hash of fields.
-func digest(fields ...string) string {
+// hashFields returns the hex-encoded SHA-256 hash of fields.
+func hashFields(fields ...string) string {
 	return sha256Hex(appendFields(make([]byte, 0, hashBufferBytes), fields...))
 }
 

@@ -18,7 +18,7 @@ import (
 // In k8sgpt-operator#769, 164 results caused 9,300 LLM requests in three days.
 const noRepeatedRequests = "identical content must not cause another LLM request"
 
-var vulnerabilities = Class{
+var vulnerabilities = ReportType{
 	Provider: "trivy", Kind: schema.GroupVersionKind{Group: "aquasecurity.github.io", Version: "v1alpha1", Kind: "VulnerabilityReport"},
 	One: "vulnerability", Many: "vulnerabilities",
 }
@@ -76,18 +76,18 @@ func TestExplanationIsKeptUntilTheContentChanges(t *testing.T) {
 	entries := []Entry{{Rank: Critical, ID: "CVE-2026-1", Package: "openssl", Installed: "3.0.1"}}
 	f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a"}}
 
-	ingest(f, id, "replicaset-web-1-nginx", entries)
+	applyReport(f, id, "replicaset-web-1-nginx", entries)
 	g.Expect(NeedsEnrichment(f)).To(BeTrue(), "new content")
-	enrich(f)
+	markExplained(f)
 	for range 1000 {
-		ingest(f, id, "replicaset-web-2-nginx", entries)
+		applyReport(f, id, "replicaset-web-2-nginx", entries)
 		g.Expect(NeedsEnrichment(f)).To(BeFalse(), noRepeatedRequests)
 	}
 
 	entries[0].Fixed = "3.0.2"
-	ingest(f, id, "replicaset-web-2-nginx", entries)
+	applyReport(f, id, "replicaset-web-2-nginx", entries)
 	g.Expect(NeedsEnrichment(f)).To(BeTrue(), "a fix is available")
-	enrich(f)
+	markExplained(f)
 	g.Expect(NeedsEnrichment(f)).To(BeFalse(), noRepeatedRequests)
 }
 
@@ -98,10 +98,10 @@ func TestRescansCauseNoFurtherRequests(t *testing.T) {
 		id := Identity{Provider: "trivy", Namespace: "team-a", Kind: "Deployment", Name: "web-" + strings.Repeat("x", n)}
 		f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace}}
 		for range rescans {
-			ingest(f, id, "report-"+strings.Repeat("y", rand.IntN(9)), []Entry{{Rank: High, ID: "CVE-2026-2", Package: "zlib"}})
+			applyReport(f, id, "report-"+strings.Repeat("y", rand.IntN(9)), []Entry{{Rank: High, ID: "CVE-2026-2", Package: "zlib"}})
 			if NeedsEnrichment(f) {
 				calls++
-				enrich(f)
+				markExplained(f)
 			}
 		}
 	}
@@ -117,7 +117,7 @@ func TestNeedsEnrichment(t *testing.T) {
 		"new content":                {candorv1alpha1.FindingStatus{Fingerprint: "a"}, true},
 		"explained content":          {candorv1alpha1.FindingStatus{Fingerprint: "a", EnrichedFingerprint: "a"}, false},
 		"changed content":            {candorv1alpha1.FindingStatus{Fingerprint: "b", EnrichedFingerprint: "a"}, true},
-		"changed content of a resolved Finding": {candorv1alpha1.FindingStatus{
+		"changed content in a resolved Finding": {candorv1alpha1.FindingStatus{
 			Fingerprint: "b", EnrichedFingerprint: "a", VerificationOutcome: candorv1alpha1.OutcomeResolved,
 			TimesRecurred: 3,
 		}, true},
@@ -128,13 +128,13 @@ func TestNeedsEnrichment(t *testing.T) {
 	}
 }
 
-// ingest updates a Finding's spec and fingerprint from a report, as the report and finding controllers do.
-func ingest(f *candorv1alpha1.Finding, id Identity, report string, entries []Entry) {
+// applyReport updates a Finding's spec and fingerprint from a report, as the report and finding controllers do.
+func applyReport(f *candorv1alpha1.Finding, id Identity, report string, entries []Entry) {
 	f.Spec = Spec(vulnerabilities, id, Report{Subject: Subject{Kind: "ReplicaSet", Name: report}, Name: report}, Evidence{Entries: entries, Worst: entries[0].Rank})
 	f.Status.Fingerprint = Fingerprint(Of(f))
 }
 
-func enrich(f *candorv1alpha1.Finding) { f.Status.EnrichedFingerprint = f.Status.Fingerprint }
+func markExplained(f *candorv1alpha1.Finding) { f.Status.EnrichedFingerprint = f.Status.Fingerprint }
 
 // FuzzFingerprintDependsOnEveryField strips NUL bytes from its inputs because real signals never contain them. NUL bytes are invalid in
 // names, and providers remove them from all other text.
@@ -151,18 +151,18 @@ func FuzzFingerprintDependsOnEveryField(f *testing.F) {
 		b, from := a, int(field)%5
 		cut := len(a[from]) - int(shift)%(len(a[from])+1)
 		b[from], b[from+1] = a[from][:cut], a[from][cut:]+a[from+1]
-		if same := Fingerprint(signalOf(a)) == Fingerprint(signalOf(b)); same != (a == b) {
+		if same := Fingerprint(newSignal(a)) == Fingerprint(newSignal(b)); same != (a == b) {
 			t.Errorf("%q and %q have the same fingerprint: %t", a, b, same)
 		}
 		b = a
 		b[from], b[from+1] = a[from+1], a[from]
-		if same := Fingerprint(signalOf(a)) == Fingerprint(signalOf(b)); same != (a == b) {
+		if same := Fingerprint(newSignal(a)) == Fingerprint(newSignal(b)); same != (a == b) {
 			t.Errorf("%q and %q have the same fingerprint: %t", a, b, same)
 		}
 	})
 }
 
-func signalOf(fields [6]string) Signal {
+func newSignal(fields [6]string) Signal {
 	return Signal{
 		Provider: fields[0], Namespace: fields[1], Kind: fields[2], Name: fields[3],
 		Severity: candorv1alpha1.Severity(fields[4]), Summary: fields[5],

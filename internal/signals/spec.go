@@ -12,11 +12,11 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// namedIDs is the maximum number of IDs to list in a summary.
-const namedIDs = 3
+// maxSummaryIDs is the maximum number of IDs to list in a summary.
+const maxSummaryIDs = 3
 
 // Spec builds a Finding's spec from a report's evidence.
-func Spec(class Class, id Identity, report Report, evidence Evidence) candorv1alpha1.FindingSpec {
+func Spec(reportType ReportType, id Identity, report Report, evidence Evidence) candorv1alpha1.FindingSpec {
 	refName := report.Name
 	if report.Subject.Kind != id.Kind || report.Subject.Name != id.Name {
 		refName = id.Name
@@ -25,17 +25,17 @@ func Spec(class Class, id Identity, report Report, evidence Evidence) candorv1al
 	spec := candorv1alpha1.FindingSpec{
 		Source: candorv1alpha1.Source{
 			Provider: id.Provider, Kind: id.Kind, Name: id.Name, Container: id.Container,
-			RefKind: class.Kind.Kind, RefName: refName,
+			RefKind: reportType.Kind.Kind, RefName: refName,
 		},
 		Severity: evidence.Worst.Severity(),
-		Summary:  cmp.Or(report.Summary, summary(class, report.Artifact.Repository, id.Container, evidence, hash)),
+		Summary:  cmp.Or(report.Summary, buildSummary(reportType, report.Artifact.Repository, id.Container, evidence, hash)),
 		Observed: candorv1alpha1.OutcomeStillPresent,
 		Evidence: &candorv1alpha1.Evidence{
 			Digest: hash, Total: int32(len(evidence.Entries)), Fixable: evidence.Fixable(), BySeverity: evidence.Counts(),
 			Artifact: report.Artifact,
 		},
 	}
-	spec.Evidence.Top = evidence.top(report.Subject.Name, id.Name, specBytes-jsonBytes(spec))
+	spec.Evidence.Top = evidence.topEntries(report.Subject.Name, id.Name, maxSpecBytes-jsonBytes(spec))
 	return spec
 }
 
@@ -44,12 +44,12 @@ func jsonBytes(spec candorv1alpha1.FindingSpec) int {
 	return len(text)
 }
 
-// summary describes the evidence. The same evidence must always produce the same summary, because the summary is part of the fingerprint.
-func summary(class Class, repository, container string, evidence Evidence, hash string) string {
+// buildSummary describes the evidence. The result must be deterministic because it is part of the fingerprint.
+func buildSummary(reportType ReportType, repository, container string, evidence Evidence, hash string) string {
 	var b strings.Builder
-	noun := class.Many
+	noun := reportType.Many
 	if len(evidence.Entries) == 1 {
-		noun = class.One
+		noun = reportType.One
 	}
 	fmt.Fprintf(&b, "%s %s", formatCounts(evidence.Counts(), strings.ToUpper), noun)
 	if repository != "" {
@@ -62,8 +62,8 @@ func summary(class Class, repository, container string, evidence Evidence, hash 
 		fmt.Fprintf(&b, ", %d fixable", n)
 	}
 	ids := distinctIDs(evidence.Entries)
-	fmt.Fprintf(&b, ": %s", strings.Join(ids[:min(namedIDs, len(ids))], ", "))
-	if more := len(ids) - namedIDs; more > 0 {
+	fmt.Fprintf(&b, ": %s", strings.Join(ids[:min(maxSummaryIDs, len(ids))], ", "))
+	if more := len(ids) - maxSummaryIDs; more > 0 {
 		fmt.Fprintf(&b, " and %d more IDs", more)
 	}
 	fmt.Fprintf(&b, " [evidence %s]", hash[:16])

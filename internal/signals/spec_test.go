@@ -15,7 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-var failedChecks = Class{Provider: "trivy/config", Kind: schema.GroupVersionKind{Kind: "ConfigAuditReport"}, One: "failed check", Many: "failed checks"}
+var failedChecks = ReportType{Provider: "trivy/config", Kind: schema.GroupVersionKind{Kind: "ConfigAuditReport"}, One: "failed check", Many: "failed checks"}
 
 func TestSummary(t *testing.T) {
 	fixable := func(rank Rank, id string) Entry {
@@ -23,7 +23,7 @@ func TestSummary(t *testing.T) {
 	}
 	unfixable := func(rank Rank, id string) Entry { return Entry{Rank: rank, ID: id, Package: "p", Installed: "1"} }
 	for name, test := range map[string]struct {
-		class                 Class
+		reportType            ReportType
 		repository, container string
 		entries               []Entry
 		want                  string
@@ -55,9 +55,9 @@ func TestSummary(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			id := Identity{Provider: test.class.Provider, Namespace: "team-a", Kind: "Deployment", Name: "web", Container: test.container}
+			id := Identity{Provider: test.reportType.Provider, Namespace: "team-a", Kind: "Deployment", Name: "web", Container: test.container}
 			report := Report{Artifact: candorv1alpha1.Artifact{Repository: test.repository, Tag: "1.27", Digest: "sha256:abc"}}
-			spec := Spec(test.class, id, report, Evidence{Entries: test.entries, Worst: test.entries[0].Rank})
+			spec := Spec(test.reportType, id, report, Evidence{Entries: test.entries, Worst: test.entries[0].Rank})
 			NewWithT(t).Expect(spec.Summary).To(Equal(test.want))
 		})
 	}
@@ -65,7 +65,7 @@ func TestSummary(t *testing.T) {
 
 func TestSpec(t *testing.T) {
 	artifact := candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "library/nginx", Tag: "1.27", Digest: "sha256:abc"}
-	entry := openssl()
+	entry := newOpenSSLEntry()
 	evidence := Evidence{Entries: []Entry{entry}, Worst: High}
 	want := candorv1alpha1.FindingSpec{
 		Source: candorv1alpha1.Source{
@@ -81,7 +81,7 @@ func TestSpec(t *testing.T) {
 	}
 	id := Identity{Provider: "trivy", Namespace: "team-a", Kind: "Deployment", Name: "web", Container: "nginx"}
 
-	t.Run("a report about a ReplicaSet has the name of the workload", func(t *testing.T) {
+	t.Run("a report about a ReplicaSet is referenced by the workload's name", func(t *testing.T) {
 		report := Report{Subject: Subject{Namespace: "team-a", Kind: "ReplicaSet", Name: "web-7d9f"}, Name: "replicaset-web-7d9f-nginx", Artifact: artifact}
 		NewWithT(t).Expect(Spec(vulnerabilities, id, report, evidence)).To(BeComparableTo(want))
 	})
@@ -94,7 +94,7 @@ func TestSpec(t *testing.T) {
 
 func TestFingerprintChangesWithTheEvidence(t *testing.T) {
 	id := Identity{Provider: "trivy", Namespace: "team-a", Kind: "Deployment", Name: "web", Container: "nginx"}
-	of := func(tag string, evidence Evidence) string {
+	fingerprintFor := func(tag string, evidence Evidence) string {
 		f := &candorv1alpha1.Finding{Spec: Spec(vulnerabilities, id, Report{Artifact: candorv1alpha1.Artifact{Repository: "library/nginx", Tag: tag, Digest: tag}}, evidence)}
 		return Fingerprint(Of(f))
 	}
@@ -103,13 +103,13 @@ func TestFingerprintChangesWithTheEvidence(t *testing.T) {
 		many.Entries = append(many.Entries, Entry{Rank: High, ID: fmt.Sprintf("CVE-%03d", i), Package: "p"})
 	}
 	g := NewWithT(t)
-	before := of("1.27", many)
-	g.Expect(of("1.28", many)).To(Equal(before), "a new build with the same vulnerabilities")
+	before := fingerprintFor("1.27", many)
+	g.Expect(fingerprintFor("1.28", many)).To(Equal(before), "a new build with the same vulnerabilities")
 	many.Entries[99].Fixed = "2"
-	fixed := of("1.27", many)
+	fixed := fingerprintFor("1.27", many)
 	g.Expect(fixed).NotTo(Equal(before), "a change to the last entry")
 	many.Entries[99].Fixed = "3"
-	g.Expect(of("1.27", many)).NotTo(Equal(fixed), "another version with the same counts")
+	g.Expect(fingerprintFor("1.27", many)).NotTo(Equal(fixed), "another version with the same counts")
 }
 
 func TestBrief(t *testing.T) {
@@ -122,9 +122,9 @@ func TestBrief(t *testing.T) {
 // Some characters take up more space when encoded as JSON. For example, encoding/json escapes a less-than sign as six bytes.
 func TestSpecIsSmallerThan12KiB(t *testing.T) {
 	for name, fill := range map[string]string{
-		"letters":                                     "x",
-		"characters of three bytes":                   "界",
-		"characters of four bytes":                    "😀",
+		"letters":               "x",
+		"three-byte characters": "界",
+		"four-byte characters":  "😀",
 		"characters that JSON escapes with two bytes": `"`,
 		"characters that JSON escapes with six bytes": "<",
 		"other characters that JSON escapes":          "\u2028",

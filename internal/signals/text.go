@@ -20,8 +20,8 @@ const (
 
 var kindPattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]*$`)
 
-// ValidObject reports whether kind and name are valid for a resource. Reports and owner references can contain arbitrary text, so names
-// must be validated before they are used in request paths.
+// ValidObject reports whether kind and name are valid for a resource. Reports and owner references can contain arbitrary text, so validate
+// names before using them in request paths.
 func ValidObject(kind, name string) bool {
 	return len(kind) <= MaxKind && kindPattern.MatchString(kind) && name != "" && len(name) <= MaxName &&
 		len(content.IsPathSegmentName(name)) == 0 && Clean(name, MaxName) == name

@@ -34,8 +34,8 @@ func (i Identity) signalID() string {
 	return id
 }
 
-// refOf returns the value of Identity.Ref for a Finding.
-func refOf(s candorv1alpha1.Source) string {
+// signalRef returns the value of Identity.Ref for a Finding.
+func signalRef(s candorv1alpha1.Source) string {
 	if s.Provider != ProviderWebhook {
 		return ""
 	}
@@ -44,14 +44,14 @@ func refOf(s candorv1alpha1.Source) string {
 
 // WebhookSpec builds a Finding's spec from a signal. If summary is empty, a default summary is generated.
 func WebhookSpec(id Identity, rank Rank, summary string) candorv1alpha1.FindingSpec {
-	class := Class{Provider: ProviderWebhook, Kind: schema.GroupVersionKind{Kind: webhookRefKind + id.Policy()}, One: "signal", Many: "signals", NoFix: true}
+	reportType := ReportType{Provider: ProviderWebhook, Kind: schema.GroupVersionKind{Kind: webhookRefKind + id.Policy()}, One: "signal", Many: "signals", NoFix: true}
 	evidence := WebhookEvidence(id, rank)
 	evidence.Entries[0].Message = summary
 	report := Report{
 		Subject: Subject{Namespace: id.Namespace, Kind: id.Kind, Name: id.Name, Container: id.Container},
-		Name:    id.signalID(), Summary: TruncateJSON(summary, summaryBytes), Entries: evidence.Entries,
+		Name:    id.signalID(), Summary: TruncateJSON(summary, maxSummaryBytes), Entries: evidence.Entries,
 	}
-	return Spec(class, id, report, evidence)
+	return Spec(reportType, id, report, evidence)
 }
 
 // WebhookEvidence returns the evidence for a signal: one entry without a message.

@@ -15,10 +15,10 @@ import (
 
 func TestTheIdentityOfASignalCanBeReadFromItsFinding(t *testing.T) {
 	for name, id := range map[string]Identity{
-		"of a container":               WebhookIdentity("team-a", "default", "disk", "Deployment", "web", "nginx"),
-		"of a node":                    WebhookIdentity("team-a", "default", "disk", "Node", "worker-1", ""),
-		"with a slash in the ID":       WebhookIdentity("team-a", "default", "disk/full/now", "Deployment", "web", ""),
-		"of a policy with a long name": WebhookIdentity("team-a", strings.Repeat("p", 253), strings.Repeat("i", 128), "Deployment", "web", ""),
+		"for a container":               WebhookIdentity("team-a", "default", "disk", "Deployment", "web", "nginx"),
+		"for a node":                    WebhookIdentity("team-a", "default", "disk", "Node", "worker-1", ""),
+		"with a slash in the ID":        WebhookIdentity("team-a", "default", "disk/full/now", "Deployment", "web", ""),
+		"for a policy with a long name": WebhookIdentity("team-a", strings.Repeat("p", 253), strings.Repeat("i", 128), "Deployment", "web", ""),
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -31,7 +31,7 @@ func TestTheIdentityOfASignalCanBeReadFromItsFinding(t *testing.T) {
 	}
 }
 
-func TestTheFindingOfASignalContainsItsSummary(t *testing.T) {
+func TestAFindingContainsTheSignalsSummary(t *testing.T) {
 	g := NewWithT(t)
 	id := WebhookIdentity("team-a", "default", "disk", "Deployment", "web", "")
 	spec := WebhookSpec(id, High, "The disk is full.")
@@ -43,20 +43,20 @@ func TestTheFindingOfASignalContainsItsSummary(t *testing.T) {
 			Top: []candorv1alpha1.Entry{{ID: "disk", Severity: "HIGH", Message: "The disk is full."}},
 		},
 	}))
-	silent := WebhookSpec(id, High, "")
-	g.Expect(silent.Summary).To(HavePrefix("1 HIGH signal: disk [evidence "))
+	withoutSummary := WebhookSpec(id, High, "")
+	g.Expect(withoutSummary.Summary).To(HavePrefix("1 HIGH signal: disk [evidence "))
 }
 
-func TestTheFindingOfASignalHasAMaximumSize(t *testing.T) {
+func TestAFindingFromASignalStaysWithinTheSizeLimit(t *testing.T) {
 	for name, summary := range map[string]string{
-		"characters that JSON escapes": strings.Repeat("<", 1024), "characters of three bytes": strings.Repeat("語", 341), "letters": strings.Repeat("a", 1024),
+		"characters that JSON escapes": strings.Repeat("<", 1024), "three-byte characters": strings.Repeat("語", 341), "letters": strings.Repeat("a", 1024),
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			spec := WebhookSpec(WebhookIdentity("team-a", strings.Repeat("p", 253), strings.Repeat("i", 128), "Deployment", strings.Repeat("w", 253), strings.Repeat("c", 253)), High, summary)
 			text, err := json.Marshal(spec)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(len(text)).To(BeNumerically("<=", specBytes))
+			g.Expect(len(text)).To(BeNumerically("<=", maxSpecBytes))
 			g.Expect(len(spec.Summary)).To(BeNumerically("<=", 1024))
 			g.Expect(spec.Evidence.Top).To(HaveLen(1))
 		})

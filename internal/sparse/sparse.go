@@ -53,17 +53,17 @@ func NewDecoder(r io.Reader) *jsontext.Decoder {
 func (f Fields) Decode(d *jsontext.Decoder) (any, error) {
 	switch d.PeekKind() {
 	case '{':
-		return f.object(d)
+		return f.decodeObject(d)
 	case '[':
-		return f.list(d)
+		return f.decodeList(d)
 	default:
-		return scalar(d)
+		return decodeScalar(d)
 	}
 }
 
-// Each reads a JSON object from d and calls read for each field. read must consume or skip the field's value.
-func Each(d *jsontext.Decoder, read func(name string) error) error {
-	if err := enter(d, '{'); err != nil {
+// EachField reads a JSON object from d and calls read for each field. read must consume or skip the field's value.
+func EachField(d *jsontext.Decoder, read func(name string) error) error {
+	if err := expectToken(d, '{'); err != nil {
 		return err
 	}
 	for d.PeekKind() != '}' {
@@ -81,7 +81,7 @@ func Each(d *jsontext.Decoder, read func(name string) error) error {
 
 // EachItem reads a JSON array from d and calls read for each item. read must consume or skip the item.
 func EachItem(d *jsontext.Decoder, read func() error) error {
-	if err := enter(d, '['); err != nil {
+	if err := expectToken(d, '['); err != nil {
 		return err
 	}
 	for d.PeekKind() != ']' {
@@ -93,7 +93,7 @@ func EachItem(d *jsontext.Decoder, read func() error) error {
 	return err
 }
 
-func enter(d *jsontext.Decoder, kind jsontext.Kind) error {
+func expectToken(d *jsontext.Decoder, kind jsontext.Kind) error {
 	token, err := d.ReadToken()
 	if err != nil {
 		return err
@@ -104,12 +104,12 @@ func enter(d *jsontext.Decoder, kind jsontext.Kind) error {
 	return nil
 }
 
-func (f Fields) object(d *jsontext.Decoder) (any, error) {
-	if err := enter(d, '{'); err != nil {
+func (f Fields) decodeObject(d *jsontext.Decoder) (any, error) {
+	if err := expectToken(d, '{'); err != nil {
 		return nil, err
 	}
 	object := map[string]any{}
-	for d.PeekKind() != '}' { // avoid Each here, because it allocates the name of every skipped field
+	for d.PeekKind() != '}' { // avoid EachField here, because it allocates the name of every skipped field
 		token, err := d.ReadToken()
 		if err != nil {
 			return nil, err
@@ -128,7 +128,7 @@ func (f Fields) object(d *jsontext.Decoder) (any, error) {
 	return object, err
 }
 
-func (f Fields) list(d *jsontext.Decoder) (any, error) {
+func (f Fields) decodeList(d *jsontext.Decoder) (any, error) {
 	items := []any{}
 	err := EachItem(d, func() error {
 		item, err := f.Decode(d)
@@ -138,7 +138,7 @@ func (f Fields) list(d *jsontext.Decoder) (any, error) {
 	return items, err
 }
 
-func scalar(d *jsontext.Decoder) (any, error) {
+func decodeScalar(d *jsontext.Decoder) (any, error) {
 	token, err := d.ReadToken()
 	if err != nil {
 		return nil, err

@@ -52,7 +52,7 @@ func TestInvalidJSONIsAnError(t *testing.T) {
 		NewWithT(t).Expect(err).To(HaveOccurred(), text)
 	}
 	g := NewWithT(t)
-	g.Expect(Each(NewDecoder(strings.NewReader(`[]`)), nil)).To(MatchError(ContainSubstring(`expected { at "", got [`)))
+	g.Expect(EachField(NewDecoder(strings.NewReader(`[]`)), nil)).To(MatchError(ContainSubstring(`expected { at "", got [`)))
 	g.Expect(EachItem(NewDecoder(strings.NewReader(`{}`)), nil)).To(MatchError(ContainSubstring(`expected [ at "", got {`)))
 }
 

@@ -35,7 +35,7 @@ func (r *recorder) record(err error) {
 	}
 }
 
-func (r *recorder) all() []string {
+func (r *recorder) snapshot() []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return append([]string(nil), r.messages...)
@@ -46,7 +46,7 @@ func newCertificate() (*Certificate, *recorder, *clocktesting.FakePassiveClock) 
 	return &Certificate{Clock: clock, OnChange: recorded.record}, recorded, clock
 }
 
-func validUntil(notAfter time.Time) *tls.Certificate {
+func newCertificateExpiringAt(notAfter time.Time) *tls.Certificate {
 	return &tls.Certificate{Leaf: &x509.Certificate{NotAfter: notAfter}}
 }
 
@@ -57,20 +57,20 @@ func TestCheckReportsCertificateProblems(t *testing.T) {
 	_, err := c.Get(nil)
 	g.Expect(err).To(MatchError(ContainSubstring("certificate is not available")))
 
-	c.setError(errors.New("the file is damaged"))
-	g.Expect(c.Check(nil)).To(MatchError("the file is damaged"))
+	c.setError(errors.New("the file is corrupt"))
+	g.Expect(c.Check(nil)).To(MatchError("the file is corrupt"))
 
-	valid := validUntil(start.Add(time.Hour))
+	valid := newCertificateExpiringAt(start.Add(time.Hour))
 	c.set(valid)
 	g.Expect(c.Check(nil)).To(Succeed())
 	g.Expect(c.Get(nil)).To(BeIdenticalTo(valid))
 
-	c.setError(errors.New("the file is damaged"))
+	c.setError(errors.New("the file is corrupt"))
 	g.Expect(c.Check(nil)).To(Succeed(), "the previous certificate is still valid")
 	g.Expect(c.Get(nil)).To(BeIdenticalTo(valid))
 
 	clock.SetTime(start.Add(time.Hour + time.Second))
-	g.Expect(c.Check(nil)).To(MatchError(match.Substrings("expired", "2026-11-30T13:00:00Z", "the file is damaged")))
+	g.Expect(c.Check(nil)).To(MatchError(match.Substrings("expired", "2026-11-30T13:00:00Z", "the file is corrupt")))
 }
 
 func TestProblemsAndRecoveryAreReportedOnce(t *testing.T) {
@@ -78,8 +78,8 @@ func TestProblemsAndRecoveryAreReportedOnce(t *testing.T) {
 	c.setError(errors.New("one"))
 	c.setError(errors.New("one"))
 	c.setError(errors.New("two"))
-	c.set(validUntil(start))
-	c.set(validUntil(start))
+	c.set(newCertificateExpiringAt(start))
+	c.set(newCertificateExpiringAt(start))
 	c.setError(errors.New("two"))
-	NewWithT(t).Expect(recorded.all()).To(Equal([]string{"one", "two", "", "two"}))
+	NewWithT(t).Expect(recorded.snapshot()).To(Equal([]string{"one", "two", "", "two"}))
 }

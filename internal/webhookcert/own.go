@@ -42,8 +42,8 @@ const (
 var serverAuth = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 
 // Own creates and renews a CA and a serving certificate. It stores both in a Secret shared by all replicas and writes the CA bundle to the
-// ValidatingWebhookConfiguration. Any replica can renew the certificate. The Secret's resourceVersion prevents replicas from overwriting
-// each other's changes.
+// ValidatingWebhookConfiguration. Any replica can renew the certificate, because the Secret's resourceVersion prevents replicas from
+// overwriting each other's changes.
 type Own struct {
 	// Client must not use a cache, because the manager does not have permission to list Secrets.
 	Client client.Client
@@ -77,7 +77,7 @@ func (o *Own) Start(ctx context.Context) error {
 func (o *Own) reconcile(ctx context.Context) error {
 	var secret corev1.Secret
 	if err := o.Client.Get(ctx, o.Secret, &secret); err != nil {
-		return addSolution(fmt.Errorf("reading Secret %s: %w", o.Secret, err))
+		return addRemedy(fmt.Errorf("reading Secret %s: %w", o.Secret, err))
 	}
 	if err := o.renew(ctx, &secret); err != nil {
 		return err
@@ -112,7 +112,7 @@ func (o *Own) renew(ctx context.Context, secret *corev1.Secret) error {
 	}
 	secret.Data = map[string][]byte{caFile: ca.CertPEM, caKeyFile: ca.KeyPEM, certFile: cert, keyFile: key}
 	if err := o.Client.Update(ctx, secret); err != nil {
-		return addSolution(fmt.Errorf("updating Secret %s: %w", o.Secret, err))
+		return addRemedy(fmt.Errorf("updating Secret %s: %w", o.Secret, err))
 	}
 	return nil
 }
@@ -146,7 +146,7 @@ func parseCA(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {
 func (o *Own) updateCABundle(ctx context.Context, ca []byte) error {
 	var configuration admissionregistrationv1.ValidatingWebhookConfiguration
 	if err := o.Client.Get(ctx, client.ObjectKey{Name: o.Configuration}, &configuration); err != nil {
-		return addSolution(fmt.Errorf("reading ValidatingWebhookConfiguration %s: %w", o.Configuration, err))
+		return addRemedy(fmt.Errorf("reading ValidatingWebhookConfiguration %s: %w", o.Configuration, err))
 	}
 	changed := false
 	for i := range configuration.Webhooks {
@@ -158,13 +158,13 @@ func (o *Own) updateCABundle(ctx context.Context, ca []byte) error {
 		return nil
 	}
 	if err := o.Client.Update(ctx, &configuration); err != nil {
-		return addSolution(fmt.Errorf("updating ValidatingWebhookConfiguration %s: %w", o.Configuration, err))
+		return addRemedy(fmt.Errorf("updating ValidatingWebhookConfiguration %s: %w", o.Configuration, err))
 	}
 	return nil
 }
 
-// addSolution adds a suggested fix to NotFound and Forbidden errors, which retrying cannot resolve.
-func addSolution(err error) error {
+// addRemedy adds a suggested fix to NotFound and Forbidden errors, which retrying cannot resolve.
+func addRemedy(err error) error {
 	switch {
 	case apierrors.IsNotFound(err):
 		return fmt.Errorf("%w: reapply Candor's manifests or Helm chart to create the resource", err)

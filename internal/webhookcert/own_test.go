@@ -43,14 +43,14 @@ func newFakeCluster() *fakeCluster {
 		},
 	).WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-			if err := cluster.errors["get "+kind(o)]; err != nil {
+			if err := cluster.errors["get "+kindName(o)]; err != nil {
 				return err
 			}
 			return c.Get(ctx, key, o, options...)
 		},
 		Update: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.UpdateOption) error {
 			cluster.writes.Add(1)
-			if err := cluster.errors["update "+kind(o)]; err != nil {
+			if err := cluster.errors["update "+kindName(o)]; err != nil {
 				return err
 			}
 			return c.Update(ctx, o, options...)
@@ -59,7 +59,7 @@ func newFakeCluster() *fakeCluster {
 	return cluster
 }
 
-func kind(o client.Object) string {
+func kindName(o client.Object) string {
 	if _, ok := o.(*corev1.Secret); ok {
 		return "Secret"
 	}
@@ -75,19 +75,19 @@ func (cluster *fakeCluster) newReplica() *Own {
 	}
 }
 
-// verifiedCertificate verifies o's certificate against each webhook's CA bundle and returns the certificate.
-func (cluster *fakeCluster) verifiedCertificate(t *testing.T, o *Own) *x509.Certificate {
+// verifyCertificate verifies o's certificate against each webhook's CA bundle and returns the certificate.
+func (cluster *fakeCluster) verifyCertificate(t *testing.T, o *Own) *x509.Certificate {
 	t.Helper()
 	g := NewWithT(t)
-	served, err := o.Certificate.Get(nil)
+	current, err := o.Certificate.Get(nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, webhook := range cluster.configuration(t).Webhooks {
 		pool := x509.NewCertPool()
 		g.Expect(pool.AppendCertsFromPEM(webhook.ClientConfig.CABundle)).To(BeTrue(), webhook.Name)
-		_, err = served.Leaf.Verify(x509.VerifyOptions{DNSName: dnsName, Roots: pool, CurrentTime: cluster.clock.Now()})
+		_, err = current.Leaf.Verify(x509.VerifyOptions{DNSName: dnsName, Roots: pool, CurrentTime: cluster.clock.Now()})
 		g.Expect(err).NotTo(HaveOccurred(), webhook.Name)
 	}
-	return served.Leaf
+	return current.Leaf
 }
 
 func (cluster *fakeCluster) configuration(t *testing.T) *admissionregistrationv1.ValidatingWebhookConfiguration {
@@ -101,14 +101,14 @@ func TestCertificateIsCreatedOnce(t *testing.T) {
 	g, cluster := NewWithT(t), newFakeCluster()
 	first := cluster.newReplica()
 	g.Expect(first.reconcile(t.Context())).To(Succeed())
-	certificate := cluster.verifiedCertificate(t, first)
+	certificate := cluster.verifyCertificate(t, first)
 	g.Expect(certificate.NotAfter).To(Equal(start.Add(certificateLifetime)))
 	g.Expect(cluster.writes.Load()).To(BeEquivalentTo(2))
 
 	g.Expect(first.reconcile(t.Context())).To(Succeed())
 	second := cluster.newReplica()
 	g.Expect(second.reconcile(t.Context())).To(Succeed())
-	g.Expect(cluster.verifiedCertificate(t, second)).To(Equal(certificate))
+	g.Expect(cluster.verifyCertificate(t, second)).To(Equal(certificate))
 	g.Expect(cluster.writes.Load()).To(BeEquivalentTo(2))
 }
 
@@ -121,13 +121,13 @@ func TestCertificateIsRenewedWithTheSameCA(t *testing.T) {
 
 	cluster.clock.SetTime(start.Add(certificateLifetime - renewBefore - time.Minute))
 	g.Expect(one.reconcile(t.Context())).To(Succeed())
-	g.Expect(cluster.writes.Load()).To(BeEquivalentTo(2), "the certificate is renewed later")
+	g.Expect(cluster.writes.Load()).To(BeEquivalentTo(2), "the certificate is not due for renewal yet")
 
 	cluster.clock.SetTime(start.Add(certificateLifetime - renewBefore + time.Minute))
 	g.Expect(one.reconcile(t.Context())).To(Succeed())
-	g.Expect(cluster.verifiedCertificate(t, one).NotAfter).To(Equal(cluster.clock.Now().Add(certificateLifetime)))
+	g.Expect(cluster.verifyCertificate(t, one).NotAfter).To(Equal(cluster.clock.Now().Add(certificateLifetime)))
 	g.Expect(cluster.configuration(t).Webhooks[0].ClientConfig.CABundle).To(Equal(bundle))
-	g.Expect(cluster.verifiedCertificate(t, two).NotAfter).To(Equal(start.Add(certificateLifetime)), "the previous certificate is still trusted")
+	g.Expect(cluster.verifyCertificate(t, two).NotAfter).To(Equal(start.Add(certificateLifetime)), "the previous certificate is still trusted")
 }
 
 func TestCAIsReplacedBeforeItExpires(t *testing.T) {
@@ -138,17 +138,17 @@ func TestCAIsReplacedBeforeItExpires(t *testing.T) {
 	cluster.clock.SetTime(start.Add(caLifetime - renewBefore + time.Minute))
 	g.Expect(o.reconcile(t.Context())).To(Succeed())
 	g.Expect(cluster.configuration(t).Webhooks[0].ClientConfig.CABundle).NotTo(Equal(bundle))
-	cluster.verifiedCertificate(t, o)
+	cluster.verifyCertificate(t, o)
 }
 
-func TestCertificateFromTheFutureIsReplaced(t *testing.T) {
+func TestNotYetValidCertificateIsReplaced(t *testing.T) {
 	g, cluster := NewWithT(t), newFakeCluster()
 	cluster.clock.SetTime(start.Add(30 * 24 * time.Hour))
 	o := cluster.newReplica()
 	g.Expect(o.reconcile(t.Context())).To(Succeed())
 	cluster.clock.SetTime(start)
 	g.Expect(o.reconcile(t.Context())).To(Succeed())
-	cluster.verifiedCertificate(t, o)
+	cluster.verifyCertificate(t, o)
 	g.Expect(o.reconcile(t.Context())).To(Succeed())
 	g.Expect(cluster.writes.Load()).To(BeEquivalentTo(4))
 }
@@ -159,17 +159,17 @@ func TestInvalidCertificatesAreReplaced(t *testing.T) {
 			c.Webhooks[1].ClientConfig.CABundle = nil
 		},
 		"the Secret is empty": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) { s.Data = nil },
-		"the certificate is damaged": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
+		"the certificate is corrupt": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
 			s.Data[certFile] = []byte("x")
 		},
-		"the CA has another key": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
+		"the CA key does not match": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
 			s.Data[caKeyFile] = s.Data[keyFile]
 			s.Data[keyFile] = nil
 		},
-		"the CA is damaged": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
+		"the CA is corrupt": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
 			s.Data[caFile] = []byte("x")
 		},
-		"the certificate has another key": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
+		"the certificate key does not match": func(s *corev1.Secret, _ *admissionregistrationv1.ValidatingWebhookConfiguration) {
 			s.Data[keyFile] = s.Data[caKeyFile]
 		},
 	} {
@@ -184,12 +184,12 @@ func TestInvalidCertificatesAreReplaced(t *testing.T) {
 			g.Expect(cluster.Update(t.Context(), &secret)).To(Succeed())
 			g.Expect(cluster.Update(t.Context(), configuration)).To(Succeed())
 			g.Expect(o.reconcile(t.Context())).To(Succeed())
-			cluster.verifiedCertificate(t, o)
+			cluster.verifyCertificate(t, o)
 		})
 	}
 }
 
-func TestErrorsContainASolution(t *testing.T) {
+func TestErrorsContainARemedy(t *testing.T) {
 	secrets, configurations := schema.GroupResource{Resource: "secrets"}, schema.GroupResource{Resource: "validatingwebhookconfigurations"}
 	for name, test := range map[string]struct {
 		verb           string
@@ -214,7 +214,7 @@ func TestErrorsContainASolution(t *testing.T) {
 
 			delete(cluster.errors, test.verb)
 			g.Expect(o.reconcile(t.Context())).To(Succeed())
-			cluster.verifiedCertificate(t, o)
+			cluster.verifyCertificate(t, o)
 		})
 	}
 }
@@ -231,8 +231,8 @@ func TestConcurrentReplicasUseTheSameCertificate(t *testing.T) {
 	for _, o := range replicas {
 		g.Eventually(func() error { return o.Certificate.Check(nil) }, "10s").Should(Succeed())
 	}
-	g.Expect(cluster.verifiedCertificate(t, replicas[0])).To(Equal(cluster.verifiedCertificate(t, replicas[1])))
-	g.Expect(recorded.all()).To(HaveEach(""), "conflicts are not reported")
+	g.Expect(cluster.verifyCertificate(t, replicas[0])).To(Equal(cluster.verifyCertificate(t, replicas[1])))
+	g.Expect(recorded.snapshot()).To(HaveEach(""), "conflicts are not reported")
 	cancel()
 	for range replicas {
 		g.Eventually(done).Should(Receive(Succeed()))

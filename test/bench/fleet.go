@@ -42,8 +42,8 @@ type fleetBench struct {
 	discovered, created time.Duration
 }
 
-// fleet runs the Fleet Management benchmark, which covers Collectors, a RemoteAttributePolicy and a CollectorDiscovery.
-func (b *bench) fleet(ctx context.Context) error {
+// runFleet runs the Fleet Management benchmark, which covers Collectors, a RemoteAttributePolicy and a CollectorDiscovery.
+func (b *bench) runFleet(ctx context.Context) error {
 	f := &fleetBench{bench: b, server: fleetserver.New(fleetserver.Options{Username: "1", Password: "token", RPS: defaultRPS, Burst: 50})}
 	defer f.server.Close()
 	fmt.Printf("%d collectors, %d requests per second\n", b.size.collectors, defaultRPS)
@@ -62,7 +62,7 @@ func (b *bench) fleet(ctx context.Context) error {
 	} {
 		f.server.Reset()
 		start, cpu := time.Now(), cpuTimes()
-		before, err := b.served(ctx)
+		before, err := b.countRequests(ctx)
 		if err != nil {
 			return err
 		}
@@ -70,7 +70,7 @@ func (b *bench) fleet(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", step.name, err)
 		}
 		duration := time.Since(start)
-		after, err := b.served(ctx)
+		after, err := b.countRequests(ctx)
 		if err != nil {
 			return err
 		}
@@ -124,7 +124,7 @@ func (f *fleetBench) load(ctx context.Context) error {
 func (f *fleetBench) createCollectors(ctx context.Context) error {
 	start := time.Now()
 	defer func() { f.created = time.Since(start) }()
-	return f.each(f.size.collectors, func(i int) error {
+	return f.runInParallel(f.size.collectors, func(i int) error {
 		c := &fleetmanagementv1alpha1.Collector{ObjectMeta: metav1.ObjectMeta{Namespace: fleetNamespace, Name: collectorID(i)}}
 		c.Spec.ID = collectorID(i)
 		if err := f.managerClient.Create(ctx, c); err != nil {
@@ -143,26 +143,26 @@ func (f *fleetBench) createCollectors(ctx context.Context) error {
 func collectorID(i int) string { return fmt.Sprintf("edge-%05d", i) }
 
 func (f *fleetBench) firstStart(ctx context.Context) (err error) {
-	folder := filepath.Join(f.folder, "fleet")
-	if err := os.Mkdir(folder, 0o700); err != nil {
+	dir := filepath.Join(f.dir, "fleet")
+	if err := os.Mkdir(dir, 0o700); err != nil {
 		return fmt.Errorf("creating a directory: %w", err)
 	}
 	for name, content := range map[string]string{
 		"base-url": f.server.URL(), "username": "1", "password": "token", "ca.pem": string(f.server.CA()),
 	} {
-		if err := os.WriteFile(filepath.Join(folder, name), []byte(content), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			return fmt.Errorf("writing the credentials: %w", err)
 		}
 	}
 	if f.manager, err = f.startFleet(ctx); err != nil {
 		return err
 	}
-	return f.await(ctx, "first")
+	return f.waitForMetric(ctx, "first")
 }
 
 func (f *fleetBench) startFleet(ctx context.Context) (*process, error) {
-	folder := filepath.Join(f.folder, "fleet")
-	return f.startManager(ctx, "--fleet-credentials-folder="+folder, "--fleet-ca-file="+filepath.Join(folder, "ca.pem"),
+	dir := filepath.Join(f.dir, "fleet")
+	return f.startManager(ctx, "--fleet-credentials-dir="+dir, "--fleet-ca-file="+filepath.Join(dir, "ca.pem"),
 		"--collector-poll-interval="+pollInterval.String(), "--drift-interval=0")
 }
 
@@ -172,7 +172,7 @@ func (f *fleetBench) updatePolicy(ctx context.Context) error {
 	if err := f.cluster.Client.Patch(ctx, f.policy, patch); err != nil {
 		return fmt.Errorf("updating the policy: %w", err)
 	}
-	return f.await(ctx, "second")
+	return f.waitForMetric(ctx, "second")
 }
 
 func (f *fleetBench) restart(ctx context.Context) (err error) {
@@ -182,7 +182,7 @@ func (f *fleetBench) restart(ctx context.Context) (err error) {
 	if f.manager, err = f.startFleet(ctx); err != nil {
 		return err
 	}
-	return f.manager.await(ctx, `fleet_resource_synced_total{kind="Collector",reason="Synced"`, float64(f.size.collectors))
+	return f.manager.waitForMetric(ctx, `fleet_resource_synced_total{kind="Collector",reason="Synced"`, float64(f.size.collectors))
 }
 
 func (f *fleetBench) idle(ctx context.Context) error {
@@ -194,7 +194,7 @@ func (f *fleetBench) register(ctx context.Context) error {
 	f.server.PutCollectors(f.size.collectors, func(i int) *collectorv1.Collector {
 		return &collectorv1.Collector{Id: "new-" + collectorID(i), LocalAttributes: map[string]string{"env": "new"}}
 	})
-	return f.manager.await(ctx, `fleet_stack_objects{kind="collectors"`, float64(2*f.size.collectors))
+	return f.manager.waitForMetric(ctx, `fleet_stack_objects{kind="collectors"`, float64(2*f.size.collectors))
 }
 
 // discover creates a CollectorDiscovery and waits until every newly registered collector has a reconciled Collector resource.
@@ -211,7 +211,7 @@ func (f *fleetBench) discover(ctx context.Context) error {
 		return fmt.Errorf("creating a CollectorDiscovery: %w", err)
 	}
 	// Poll the metric instead of repeatedly listing Collectors, which would slow down the API server.
-	if err := f.manager.await(ctx, reconciled, before+float64(f.size.collectors)); err != nil {
+	if err := f.manager.waitForMetric(ctx, reconciled, before+float64(f.size.collectors)); err != nil {
 		return err
 	}
 	f.discovered = time.Since(start)
@@ -231,8 +231,8 @@ func (f *fleetBench) discover(ctx context.Context) error {
 	return nil
 }
 
-// await waits until every Collector is ready and its "team" attribute equals value, both in Fleet Management and in the status.
-func (f *fleetBench) await(ctx context.Context, value string) error {
+// waitForMetric waits until every Collector is ready and its "team" attribute equals value, both in Fleet Management and in the status.
+func (f *fleetBench) waitForMetric(ctx context.Context, value string) error {
 	return f.poll(ctx, func() (bool, error) {
 		for _, c := range f.server.Collectors() {
 			if c.GetRemoteAttributes()["team"] != value {

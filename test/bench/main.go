@@ -63,11 +63,11 @@ func run(ctx context.Context, s size) error {
 			return err
 		}
 	}
-	folder, err := os.MkdirTemp("", "candor-bench-")
+	dir, err := os.MkdirTemp("", "candor-bench-")
 	if err != nil {
 		return fmt.Errorf("creating a directory: %w", err)
 	}
-	defer func() { _ = os.RemoveAll(folder) }()
+	defer func() { _ = os.RemoveAll(dir) }()
 	config, err := cluster.ManagerConfig(ctx)
 	if err != nil {
 		return err
@@ -76,18 +76,18 @@ func run(ctx context.Context, s size) error {
 	if err != nil {
 		return fmt.Errorf("creating a client: %w", err)
 	}
-	b := &bench{cluster: cluster, managerClient: managerClient, size: s, folder: folder}
+	b := &bench{cluster: cluster, managerClient: managerClient, size: s, dir: dir}
 	if err := b.build(ctx); err != nil {
 		return err
 	}
 	if s.collectors > 0 {
-		return b.fleet(ctx)
+		return b.runFleet(ctx)
 	}
-	return b.signals(ctx)
+	return b.runFindings(ctx)
 }
 
-// signals runs the benchmark for reports and Findings.
-func (b *bench) signals(ctx context.Context) error {
+// runFindings runs the benchmark for reports and Findings.
+func (b *bench) runFindings(ctx context.Context) error {
 	s := b.size
 	if err := b.startSinks(); err != nil {
 		return err
@@ -103,7 +103,7 @@ func (b *bench) signals(ctx context.Context) error {
 		{"baseline: update the statuses of the Findings", b.updateStatuses},
 		{"baseline: delete the Findings", b.deleteFindings},
 		{"first start: process all reports", b.firstStart},
-		{"notifications: send a summary to each sink", b.awaitSummaries},
+		{"notifications: send a summary to each sink", b.waitForSummaries},
 		{"restart: process unchanged reports", b.restart},
 		{"rescan: delete and recreate all reports", b.recreateReports},
 		{"updates: change 50 reports per second", b.updateReports},
@@ -112,7 +112,7 @@ func (b *bench) signals(ctx context.Context) error {
 		{"exploit data: read new EPSS scores of 30 days", b.publishScores(30)},
 	} {
 		start, cpu := time.Now(), cpuTimes()
-		before, err := b.served(ctx)
+		before, err := b.countRequests(ctx)
 		if err != nil {
 			return err
 		}

@@ -36,8 +36,8 @@ func (b *bench) build(ctx context.Context) error {
 	return b.cluster.ManagerKubeconfig(ctx, b.kubeconfig())
 }
 
-func (b *bench) binary() string     { return filepath.Join(b.folder, "manager") }
-func (b *bench) kubeconfig() string { return filepath.Join(b.folder, "kubeconfig") }
+func (b *bench) binary() string     { return filepath.Join(b.dir, "manager") }
+func (b *bench) kubeconfig() string { return filepath.Join(b.dir, "kubeconfig") }
 
 func (b *bench) startManager(ctx context.Context, arguments ...string) (*process, error) {
 	address, err := freeAddress()
@@ -48,7 +48,7 @@ func (b *bench) startManager(ctx context.Context, arguments ...string) (*process
 		"--kubeconfig=" + b.kubeconfig(), "--metrics-bind-address=" + address, "--metrics-secure=false",
 		"--health-probe-bind-address=0", "--pprof-bind-address=" + b.size.pprof,
 	}, arguments...)...)
-	log, err := os.Create(filepath.Join(b.folder, "manager.log"))
+	log, err := os.Create(filepath.Join(b.dir, "manager.log"))
 	if err != nil {
 		return nil, fmt.Errorf("creating the log file: %w", err)
 	}
@@ -71,8 +71,8 @@ func freeAddress() (string, error) {
 	return l.Addr().String(), nil
 }
 
-// await waits until the sum of the series that start with prefix is at least want.
-func (p *process) await(ctx context.Context, prefix string, want float64) error {
+// waitForMetric waits until the sum of the series that start with prefix is at least want.
+func (p *process) waitForMetric(ctx context.Context, prefix string, want float64) error {
 	for {
 		sum, err := p.metric(ctx, prefix)
 		if err == nil && sum >= want {

@@ -22,8 +22,8 @@ import (
 // requests counts API server requests. Each key is a verb and a resource, for example "PUT findings/status".
 type requests map[string]float64
 
-// served reads the cumulative request counts from the API server's metrics.
-func (b *bench) served(ctx context.Context) (requests, error) {
+// countRequests reads the cumulative request counts from the API server's metrics.
+func (b *bench) countRequests(ctx context.Context) (requests, error) {
 	client, err := discovery.NewDiscoveryClientForConfig(b.cluster.Config)
 	if err != nil {
 		return nil, fmt.Errorf("creating a client: %w", err)
@@ -79,7 +79,7 @@ func (r requests) String() string {
 
 // printStep prints a step's duration, its request counts and the manager's peak memory usage.
 func (b *bench) printStep(ctx context.Context, name string, duration time.Duration, before requests) error {
-	after, err := b.served(ctx)
+	after, err := b.countRequests(ctx)
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (b *bench) printStep(ctx context.Context, name string, duration time.Durati
 		}
 	}
 	step := after.since(before)
-	fmt.Printf("%-56s %7.1f s  %6.0f writes of Findings, %6.0f of statuses%s\n", name, duration.Seconds(),
+	fmt.Printf("%-56s %7.1f s  %6.0f Finding writes, %6.0f status writes%s\n", name, duration.Seconds(),
 		step.writes("findings"), step.writes("findings/status"), memory)
 	fmt.Println("  requests:", step)
 	return nil

@@ -24,7 +24,7 @@ const updatedReports = `candor_reports_ingested_total{provider="trivy",result="u
 // Explanation (a prerequisite for any LLM request) or if the number of writes differs from the number of changed percentiles.
 func (b *bench) publishScores(days int) func(context.Context) error {
 	return func(ctx context.Context) error {
-		start, err := b.served(ctx)
+		start, err := b.countRequests(ctx)
 		if err != nil {
 			return err
 		}
@@ -41,7 +41,7 @@ func (b *bench) publishScores(days int) func(context.Context) error {
 			}
 			changes += changed
 			name := fmt.Sprintf("epss-%d.csv", b.scoreFiles)
-			if err := os.WriteFile(filepath.Join(b.folder, name), formatScores(current), 0o600); err != nil {
+			if err := os.WriteFile(filepath.Join(b.dir, name), formatScores(current), 0o600); err != nil {
 				return fmt.Errorf("writing EPSS scores: %w", err)
 			}
 			before, err := b.manager.metric(ctx, updatedReports)
@@ -54,11 +54,11 @@ func (b *bench) publishScores(days int) func(context.Context) error {
 			if err := b.cluster.Client.Patch(ctx, policy, patch); err != nil {
 				return fmt.Errorf("updating the OperatingPolicy: %w", err)
 			}
-			if err := b.manager.await(ctx, updatedReports, before+float64(changed)); err != nil {
+			if err := b.manager.waitForMetric(ctx, updatedReports, before+float64(changed)); err != nil {
 				return err
 			}
 		}
-		end, err := b.served(ctx)
+		end, err := b.countRequests(ctx)
 		if err != nil {
 			return err
 		}

@@ -25,7 +25,7 @@ func (b *bench) startSinks() error {
 	return nil
 }
 
-func (b *bench) sinkCA() string { return filepath.Join(b.folder, "sinks.pem") }
+func (b *bench) sinkCA() string { return filepath.Join(b.dir, "sinks.pem") }
 
 func (b *bench) addSinks(p *candorv1alpha1.SignalPolicy) {
 	p.Spec.Sinks = []candorv1alpha1.Sink{
@@ -36,14 +36,14 @@ func (b *bench) addSinks(p *candorv1alpha1.SignalPolicy) {
 
 // startWithSinks starts Candor and allows it to connect to the sinks.
 func (b *bench) startWithSinks(ctx context.Context) (*process, error) {
-	return b.startManager(ctx, "--notification-allow-cidrs=127.0.0.0/8", "--notification-ca-bundle="+b.sinkCA(), "--exploit-data-folder="+b.folder)
+	return b.startManager(ctx, "--notification-allow-cidrs=127.0.0.0/8", "--notification-ca-bundle="+b.sinkCA(), "--exploit-data-dir="+b.dir)
 }
 
-// awaitSummaries waits until each sink has received a summary.
-func (b *bench) awaitSummaries(ctx context.Context) error {
+// waitForSummaries waits until each sink has received a summary.
+func (b *bench) waitForSummaries(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
-	return b.manager.await(ctx, `candor_notifications_total{event="Summary",outcome="delivered"`, float64(sinksPerPolicy*b.size.namespaces))
+	return b.manager.waitForMetric(ctx, `candor_notifications_total{event="Summary",outcome="delivered"`, float64(sinksPerPolicy*b.size.namespaces))
 }
 
 func (b *bench) printNotifications() {

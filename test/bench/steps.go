@@ -34,9 +34,9 @@ type bench struct {
 	managerClient client.Client
 	size          size
 	manager       *process
-	// folder contains the manager's binary, kubeconfig and log.
-	folder string
-	sinks  *sinkserver.Server
+	// dir contains the manager's binary, kubeconfig and log.
+	dir   string
+	sinks *sinkserver.Server
 
 	// baseline holds the Findings created directly by the benchmark. created and updated record how long it took to create and update them.
 	baseline         []*candorv1alpha1.Finding
@@ -49,8 +49,8 @@ type bench struct {
 	peak       int
 }
 
-// each calls do(i) for each i from 0 to n-1, with up to size.workers calls in parallel.
-func (b *bench) each(n int, do func(i int) error) error {
+// runInParallel calls do(i) for each i from 0 to n-1, with up to size.workers calls in parallel.
+func (b *bench) runInParallel(n int, do func(i int) error) error {
 	var next atomic.Int64
 	var wg sync.WaitGroup
 	errs := make(chan error, b.size.workers)
@@ -84,7 +84,7 @@ func (b *bench) load(ctx context.Context) error {
 	if err := b.cluster.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: baselineNamespace}}); err != nil {
 		return fmt.Errorf("creating a namespace: %w", err)
 	}
-	return b.each(b.size.reports, func(i int) error {
+	return b.runInParallel(b.size.reports, func(i int) error {
 		owner := builder.Deployment(b.namespace(i), workload(i))
 		if err := b.cluster.Client.Create(ctx, owner); err != nil {
 			return fmt.Errorf("creating a Deployment: %w", err)
@@ -123,14 +123,14 @@ func (b *bench) createFindings(ctx context.Context) error {
 		b.baseline[i] = b.finding(i)
 	}
 	start := time.Now()
-	err := b.each(len(b.baseline), func(i int) error { return b.managerClient.Create(ctx, b.baseline[i]) })
+	err := b.runInParallel(len(b.baseline), func(i int) error { return b.managerClient.Create(ctx, b.baseline[i]) })
 	b.created = time.Since(start)
 	return err
 }
 
 func (b *bench) finding(i int) *candorv1alpha1.Finding {
-	class := trivy.Vulnerabilities()
-	results, err := reports.Read(class, b.report(i))
+	reportType := trivy.Vulnerabilities()
+	results, err := reports.Read(reportType, b.report(i))
 	if err != nil {
 		panic(err)
 	}
@@ -138,14 +138,14 @@ func (b *bench) finding(i int) *candorv1alpha1.Finding {
 	id := signals.Identity{Provider: "trivy", Namespace: baselineNamespace, Kind: "Deployment", Name: workload(i), Container: "nginx"}
 	return &candorv1alpha1.Finding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: baselineNamespace, Name: id.FindingName(), Labels: map[string]string{candorv1alpha1.LabelState: "open"}},
-		Spec:       signals.Spec(class, id, report, policy.Filter{MinRank: signals.High}.Select(report.Entries)),
+		Spec:       signals.Spec(reportType, id, report, policy.Filter{MinRank: signals.High}.Select(report.Entries)),
 	}
 }
 
 func (b *bench) updateStatuses(ctx context.Context) error {
 	now := metav1.Now()
 	start := time.Now()
-	err := b.each(len(b.baseline), func(i int) error {
+	err := b.runInParallel(len(b.baseline), func(i int) error {
 		f := b.baseline[i]
 		f.Status = candorv1alpha1.FindingStatus{
 			Severity: f.Spec.Severity, Fingerprint: signals.Fingerprint(signals.Of(f)), VerificationOutcome: candorv1alpha1.OutcomeStillPresent,
@@ -165,7 +165,7 @@ func (b *bench) updateStatuses(ctx context.Context) error {
 }
 
 func (b *bench) deleteFindings(ctx context.Context) error {
-	err := b.each(len(b.baseline), func(i int) error { return b.cluster.Client.Delete(ctx, b.baseline[i]) })
+	err := b.runInParallel(len(b.baseline), func(i int) error { return b.cluster.Client.Delete(ctx, b.baseline[i]) })
 	b.baseline = nil
 	return err
 }
@@ -175,7 +175,7 @@ func (b *bench) firstStart(ctx context.Context) (err error) {
 	if b.manager, err = b.startWithSinks(ctx); err != nil {
 		return err
 	}
-	err = b.manager.await(ctx, `candor_findings{outcome="StillPresent"`, float64(b.size.reports))
+	err = b.manager.waitForMetric(ctx, `candor_findings{outcome="StillPresent"`, float64(b.size.reports))
 	b.firstStartTime = time.Since(start)
 	return err
 }
@@ -187,7 +187,7 @@ func (b *bench) restart(ctx context.Context) (err error) {
 	if b.manager, err = b.startWithSinks(ctx); err != nil {
 		return err
 	}
-	return b.manager.await(ctx, `candor_reports_ingested_total{provider="trivy",result="unchanged"`, float64(b.size.reports))
+	return b.manager.waitForMetric(ctx, `candor_reports_ingested_total{provider="trivy",result="unchanged"`, float64(b.size.reports))
 }
 
 func (b *bench) recreateReports(ctx context.Context) error {
@@ -195,15 +195,15 @@ func (b *bench) recreateReports(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := b.each(b.size.reports, func(i int) error {
+	if err := b.runInParallel(b.size.reports, func(i int) error {
 		return b.cluster.Client.Delete(ctx, b.report(i))
 	}); err != nil {
 		return fmt.Errorf("deleting a report: %w", err)
 	}
-	if err := b.each(b.size.reports, func(i int) error { return b.cluster.Client.Create(ctx, b.report(i)) }); err != nil {
+	if err := b.runInParallel(b.size.reports, func(i int) error { return b.cluster.Client.Create(ctx, b.report(i)) }); err != nil {
 		return fmt.Errorf("recreating a report: %w", err)
 	}
-	return b.manager.await(ctx, "candor_reports_ingested_total{", before+float64(b.size.reports))
+	return b.manager.waitForMetric(ctx, "candor_reports_ingested_total{", before+float64(b.size.reports))
 }
 
 // createExplanations configures an LLM and waits until Candor has created every Explanation and written its status. It uses Audit mode, so
@@ -215,11 +215,11 @@ func (b *bench) createExplanations(ctx context.Context) error {
 	if err := b.cluster.Client.Create(ctx, policy); err != nil {
 		return fmt.Errorf("creating the OperatingPolicy: %w", err)
 	}
-	if err := b.manager.await(ctx, `candor_explanations{status="Pending"`, float64(b.size.reports)); err != nil {
+	if err := b.manager.waitForMetric(ctx, `candor_explanations{status="Pending"`, float64(b.size.reports)); err != nil {
 		return err
 	}
 	for {
-		served, err := b.served(ctx)
+		served, err := b.countRequests(ctx)
 		if err != nil || served.writes("explanations/status") >= float64(b.size.reports) {
 			return err
 		}

@@ -121,7 +121,7 @@ func VulnerabilityReport(namespace, kind, name, container string, entries []any,
 		"vulnerabilities": entries,
 	})
 	report.SetName(strings.ToLower(kind) + "-" + name + "-" + container)
-	label(report, "trivy-operator.container.name", container)
+	setLabel(report, "trivy-operator.container.name", container)
 	for _, c := range change {
 		c(report)
 	}
@@ -156,7 +156,7 @@ func SecretReport(namespace, kind, name, container string, secrets []any, change
 		"secrets":  secrets,
 	})
 	report.SetName(strings.ToLower(kind) + "-" + name + "-" + container)
-	label(report, "trivy-operator.container.name", container)
+	setLabel(report, "trivy-operator.container.name", container)
 	for _, c := range change {
 		c(report)
 	}
@@ -189,7 +189,7 @@ var apiVersions = map[string]string{
 	"Deployment": "apps/v1", "Pod": "v1", "ReplicationController": "v1", "Service": "v1", "Role": "rbac.authorization.k8s.io/v1",
 }
 
-func label(report *unstructured.Unstructured, key, value string) {
+func setLabel(report *unstructured.Unstructured, key, value string) {
 	labels := report.GetLabels()
 	labels[key] = value
 	report.SetLabels(labels)
@@ -214,19 +214,19 @@ func HashNamed(report *unstructured.Unstructured) {
 // Tag returns a change function that sets a report's image tag and digest.
 func Tag(tag string) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
-		set(report, tag, "report", "artifact", "tag")
-		set(report, "sha256:"+tag, "report", "artifact", "digest")
+		setField(report, tag, "report", "artifact", "tag")
+		setField(report, "sha256:"+tag, "report", "artifact", "digest")
 	}
 }
 
 // UpdatedAt returns a change function that sets a report's scan time.
 func UpdatedAt(at time.Time) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
-		set(report, at.UTC().Format(time.RFC3339), "report", "updateTimestamp")
+		setField(report, at.UTC().Format(time.RFC3339), "report", "updateTimestamp")
 	}
 }
 
-func set(report *unstructured.Unstructured, value any, path ...string) {
+func setField(report *unstructured.Unstructured, value any, path ...string) {
 	if err := unstructured.SetNestedField(report.Object, value, path...); err != nil {
 		panic(err)
 	}

@@ -37,7 +37,7 @@ func ruleReport(apiVersion, kind, namespace, name string, results []any, change 
 // Scope returns a change function that sets a report's scope to the given object.
 func Scope(kind, name string) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
-		set(report, map[string]any{"apiVersion": apiVersions[kind], "kind": kind, "name": name, "namespace": report.GetNamespace()}, "scope")
+		setField(report, map[string]any{"apiVersion": apiVersions[kind], "kind": kind, "name": name, "namespace": report.GetNamespace()}, "scope")
 	}
 }
 

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package compaction checks that implementations of signals.Class.Compact honor its contract.
+// Package compaction checks that implementations of signals.ReportType.Compact honor its contract.
 package compaction
 
 import (
@@ -13,20 +13,20 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Slim returns the result of class.Compact(report). It fails the test if Compact modifies its argument or is not idempotent.
-func Slim(t testing.TB, class signals.Class, report *unstructured.Unstructured) *unstructured.Unstructured {
+// Slim returns the result of reportType.Compact(report). It fails the test if Compact modifies its argument or is not idempotent.
+func Slim(t testing.TB, reportType signals.ReportType, report *unstructured.Unstructured) *unstructured.Unstructured {
 	t.Helper()
 	before := report.DeepCopy()
-	once, err := class.Compact(report)
+	once, err := reportType.Compact(report)
 	if err != nil {
-		t.Fatalf("compact fails: %v", err)
+		t.Fatalf("Compact failed: %v", err)
 	}
 	if !reflect.DeepEqual(report, before) {
-		t.Errorf("compact changed its input to %v", report)
+		t.Errorf("Compact changed its input to %v", report)
 	}
 	slim := once.(*unstructured.Unstructured)
-	if twice, err := class.Compact(slim.DeepCopy()); err != nil || !reflect.DeepEqual(twice, slim) {
-		t.Errorf("compacted twice: %v, %v; once: %v", twice, err, slim)
+	if twice, err := reportType.Compact(slim.DeepCopy()); err != nil || !reflect.DeepEqual(twice, slim) {
+		t.Errorf("Compact is not idempotent: got %v, %v; want %v", twice, err, slim)
 	}
 	return slim
 }

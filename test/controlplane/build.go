@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	listFormat = `{{.ImportPath}} {{join .Imports " "}}`
-	keptLines  = 20 // number of output lines included in the error when a command fails
-	interrupt  = 10 * time.Second
+	listFormat       = `{{.ImportPath}} {{join .Imports " "}}`
+	maxErrorLines    = 20 // number of output lines included in the error when a command fails
+	interruptTimeout = 10 * time.Second
 )
 
 // build compiles the binaries into dir. The builds run sequentially so that the second can reuse the packages compiled by the first.
@@ -31,32 +31,32 @@ func build(ctx context.Context, p pins, dir string, m *meter) error {
 	}
 	defer os.RemoveAll(module)
 	m.start()
-	defer m.end()
+	defer m.clearLine()
 
 	list := []string{"list", "-deps", "-trimpath", "-f", listFormat}
 	for _, b := range p.binaries {
 		list = append(list, b.pkg)
 	}
 	var listing bytes.Buffer
-	if err := goCommand(ctx, module, &listing, ignoreLines, list...); err != nil {
+	if err := runGo(ctx, module, &listing, ignoreLines, list...); err != nil {
 		return err
 	}
 	packages := newTracker(listing.String())
 	for _, b := range p.binaries {
-		seen := func(line string) bool {
-			if !packages.saw(line) {
+		handleLine := func(line string) bool {
+			if !packages.recordLine(line) {
 				return false
 			}
 			m.show(b.name, packages.percent())
 			return true
 		}
-		err := goCommand(ctx, module, io.Discard, seen, "build", "-v", "-trimpath", "-gcflags=all=-dwarf=false", "-tags", "",
+		err := runGo(ctx, module, io.Discard, handleLine, "build", "-v", "-trimpath", "-gcflags=all=-dwarf=false", "-tags", "",
 			"-ldflags", p.linkerFlags(), "-o", filepath.Join(dir, b.name), b.pkg)
 		if err != nil {
 			return err
 		}
 	}
-	m.built(time.Since(began), filepath.Dir(dir))
+	m.printSummary(time.Since(began), filepath.Dir(dir))
 	return nil
 }
 
@@ -76,16 +76,16 @@ func writeModule(p pins) (string, error) {
 
 func ignoreLines(string) bool { return false }
 
-// goCommand runs the go command in dir and passes each line of standard error to seen, which reports whether it handled the line. If the
+// runGo runs the go command in dir and passes each line of standard error to handleLine, which reports whether it handled the line. If the
 // command fails, the error includes the last few unhandled lines.
-func goCommand(ctx context.Context, dir string, stdout io.Writer, seen func(line string) bool, args ...string) error {
+func runGo(ctx context.Context, dir string, stdout io.Writer, handleLine func(line string) bool, args ...string) error {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Stdout = dir, stdout
 	// Prevent the caller's GOFLAGS and workspace from affecting the binaries. GOFLAGS must be non-empty, or the go command falls back to
 	// the "go env -w" setting.
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOWORK=off", "GOFLAGS=-mod=readonly", "PWD="+dir)
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	cmd.WaitDelay = interrupt
+	cmd.WaitDelay = interruptTimeout
 	stderr, err := cmd.StderrPipe()
 	if err != nil {
 		return err
@@ -95,21 +95,21 @@ func goCommand(ctx context.Context, dir string, stdout io.Writer, seen func(line
 	}
 	var rest []string
 	for lines := bufio.NewScanner(stderr); lines.Scan(); {
-		if line := lines.Text(); !seen(line) {
+		if line := lines.Text(); !handleLine(line) {
 			rest = append(rest, line)
 		}
 	}
 	if err := cmd.Wait(); err != nil {
-		return failed(ctx, err, cmd.Args, rest)
+		return commandError(ctx, err, cmd.Args, rest)
 	}
 	return nil
 }
 
-func failed(ctx context.Context, err error, args, output []string) error {
+func commandError(ctx context.Context, err error, args, output []string) error {
 	if ctx.Err() != nil {
-		return fmt.Errorf("interrupted. To continue, run the command again. Go's build cache contains the compiled packages")
+		return fmt.Errorf("interrupted: run the command again to resume from Go's build cache")
 	}
-	output = output[max(0, len(output)-keptLines):]
+	output = output[max(0, len(output)-maxErrorLines):]
 	return fmt.Errorf("%s: %w\n  %s\nThe build needs a Go module proxy (go env GOPROXY) and disk space for the build cache (go env GOCACHE). "+
-		"Fix the problem, and run the command again to continue", strings.Join(args, " "), err, strings.Join(output, "\n  "))
+		"Fix the problem and run the command again to resume", strings.Join(args, " "), err, strings.Join(output, "\n  "))
 }

@@ -11,13 +11,13 @@ import (
 )
 
 func TestGoErrorsContainTheCommand(t *testing.T) {
-	err := goCommand(t.Context(), t.TempDir(), io.Discard, ignoreLines, "build", "example.invalid/none")
+	err := runGo(t.Context(), t.TempDir(), io.Discard, ignoreLines, "build", "example.invalid/none")
 	if err == nil {
 		t.Fatal("want an error")
 	}
 	for _, part := range []string{"go build example.invalid/none", "exit status", "GOPROXY"} {
 		if !strings.Contains(err.Error(), part) {
-			t.Errorf("%q lacks %q", err, part)
+			t.Errorf("%q does not contain %q", err, part)
 		}
 	}
 }
@@ -25,7 +25,7 @@ func TestGoErrorsContainTheCommand(t *testing.T) {
 func TestInterruptedBuildsCanBeResumed(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	err := failed(ctx, context.Canceled, []string{"go", "build"}, nil)
+	err := commandError(ctx, context.Canceled, []string{"go", "build"}, nil)
 	if !strings.Contains(err.Error(), "run the command again") {
 		t.Errorf("got %q", err)
 	}

@@ -13,16 +13,16 @@ import (
 )
 
 const (
-	manifest = "manifest"
-	building = ".building-"
+	manifest   = "manifest"
+	tempPrefix = ".building-"
 )
 
 // cache stores each finished build in its own directory. Only one process can build at a time. A build writes to a temporary directory,
 // which is renamed on success.
 type cache struct {
-	root    string
-	files   []string // executables that a directory must contain
-	waiting func()   // called once if another process is building
+	root   string
+	files  []string // executables that a directory must contain
+	onWait func()   // called once if another process is building
 }
 
 // cacheRoot returns the cache's root directory. It avoids os.UserCacheDir so that the documentation and CI can use the same path on every
@@ -32,7 +32,7 @@ func cacheRoot(getenv func(string) string) (string, error) {
 	if !filepath.IsAbs(base) {
 		home := getenv("HOME")
 		if home == "" {
-			return "", errors.New("cannot find a folder for the binaries: set HOME, or set XDG_CACHE_HOME to an absolute path")
+			return "", errors.New("cannot determine the cache directory: set HOME, or set XDG_CACHE_HOME to an absolute path")
 		}
 		base = filepath.Join(home, ".cache")
 	}
@@ -52,9 +52,9 @@ func (c cache) ensure(ctx context.Context, name string, build func(dir string) e
 		return dir, nil
 	}
 	if err := os.MkdirAll(c.root, 0o755); err != nil {
-		return "", fmt.Errorf("creating the folder for the binaries: %w; set XDG_CACHE_HOME to a writable folder", err)
+		return "", fmt.Errorf("creating the cache directory: %w; set XDG_CACHE_HOME to a writable directory", err)
 	}
-	unlock, err := lock(ctx, filepath.Join(c.root, ".lock"), c.waiting)
+	unlock, err := lock(ctx, filepath.Join(c.root, ".lock"), c.onWait)
 	if err != nil {
 		return "", err
 	}
@@ -62,36 +62,36 @@ func (c cache) ensure(ctx context.Context, name string, build func(dir string) e
 	if c.isComplete(dir) { // another process has completed the build in the meantime
 		return dir, nil
 	}
-	return dir, c.fill(dir, build)
+	return dir, c.populate(dir, build)
 }
 
-// fill runs build in a temporary directory and then renames that directory to dir. The caller must hold the lock because fill also deletes
-// temporary directories left by other builds.
-func (c cache) fill(dir string, build func(dir string) error) error {
-	unfinished, _ := filepath.Glob(filepath.Join(c.root, building+"*"))
+// populate runs build in a temporary directory and then renames that directory to dir. The caller must hold the lock because populate also
+// deletes temporary directories left by other builds.
+func (c cache) populate(dir string, build func(dir string) error) error {
+	unfinished, _ := filepath.Glob(filepath.Join(c.root, tempPrefix+"*"))
 	for _, old := range unfinished {
 		_ = os.RemoveAll(old) // best effort: this only frees disk space
 	}
-	work, err := os.MkdirTemp(c.root, building)
+	work, err := os.MkdirTemp(c.root, tempPrefix)
 	if err != nil {
-		return fmt.Errorf("creating the folder for the binaries: %w", err)
+		return fmt.Errorf("creating a temporary build directory: %w", err)
 	}
 	defer os.RemoveAll(work)
 	if err := build(work); err != nil {
 		return err
 	}
-	if err := c.seal(work); err != nil {
+	if err := c.writeManifest(work); err != nil {
 		return err
 	}
 	if err := os.RemoveAll(dir); err != nil {
-		return fmt.Errorf("removing the damaged %s: %w", dir, err)
+		return fmt.Errorf("removing the damaged cache entry %s: %w", dir, err)
 	}
 	return os.Rename(work, dir)
 }
 
-// seal records the size of each file so that damaged directories are detected and rebuilt.
-func (c cache) seal(dir string) error {
-	content, err := c.inventory(dir)
+// writeManifest records the size of each file so that damaged directories are detected and rebuilt.
+func (c cache) writeManifest(dir string) error {
+	content, err := c.listFiles(dir)
 	if err != nil {
 		return err
 	}
@@ -106,11 +106,11 @@ func (c cache) isComplete(dir string) bool {
 	if err != nil {
 		return false
 	}
-	found, err := c.inventory(dir)
+	found, err := c.listFiles(dir)
 	return err == nil && found == string(recorded)
 }
 
-func (c cache) inventory(dir string) (string, error) {
+func (c cache) listFiles(dir string) (string, error) {
 	var lines strings.Builder
 	for _, name := range c.files {
 		info, err := os.Stat(filepath.Join(dir, name))

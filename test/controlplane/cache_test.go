@@ -16,7 +16,7 @@ import (
 
 func newCache(t *testing.T) cache {
 	t.Helper()
-	return cache{root: filepath.Join(t.TempDir(), "root"), files: []string{"etcd"}, waiting: func() {}}
+	return cache{root: filepath.Join(t.TempDir(), "root"), files: []string{"etcd"}, onWait: func() {}}
 }
 
 func writeEtcd(dir string) error {
@@ -34,7 +34,7 @@ func ensure(t *testing.T, c cache, build func(string) error) string {
 
 func mustNotBuild(t *testing.T) func(string) error {
 	return func(string) error {
-		t.Error("built again")
+		t.Error("unexpected rebuild")
 		return nil
 	}
 }
@@ -48,7 +48,7 @@ func TestBuildsAreCached(t *testing.T) {
 	}
 }
 
-func TestDamagedFoldersAreBuiltAgain(t *testing.T) {
+func TestDamagedEntriesAreRebuilt(t *testing.T) {
 	for name, damage := range map[string]func(dir string) error{
 		"a file is missing":        func(dir string) error { return os.Remove(filepath.Join(dir, "etcd")) },
 		"a file is truncated":      func(dir string) error { return os.Truncate(filepath.Join(dir, "etcd"), 1) },
@@ -63,7 +63,7 @@ func TestDamagedFoldersAreBuiltAgain(t *testing.T) {
 			built := false
 			ensure(t, c, func(dir string) error { built = true; return writeEtcd(dir) })
 			if !built {
-				t.Error("the damaged folder was not built again")
+				t.Error("the damaged directory was not rebuilt")
 			}
 			ensure(t, c, mustNotBuild(t))
 		})
@@ -91,9 +91,9 @@ func TestIncompleteBuildsFail(t *testing.T) {
 	}
 }
 
-func TestFoldersOfKilledProcessesAreRemoved(t *testing.T) {
+func TestDirectoriesLeftByKilledProcessesAreRemoved(t *testing.T) {
 	c := newCache(t)
-	killed := filepath.Join(c.root, building+"123")
+	killed := filepath.Join(c.root, tempPrefix+"123")
 	if err := os.MkdirAll(killed, 0o750); err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +107,7 @@ func TestConcurrentRunsBuildOnce(t *testing.T) {
 	c := newCache(t)
 	var builds atomic.Int32
 	started, waiting := make(chan struct{}), make(chan struct{})
-	c.waiting = func() { close(waiting) }
+	c.onWait = func() { close(waiting) }
 	var runs sync.WaitGroup
 	runs.Go(func() {
 		ensure(t, c, func(dir string) error {
@@ -128,7 +128,7 @@ func TestConcurrentRunsBuildOnce(t *testing.T) {
 func TestWaitingForAnotherRunCanBeInterrupted(t *testing.T) {
 	c := newCache(t)
 	ctx, cancel := context.WithCancel(t.Context())
-	c.waiting = cancel
+	c.onWait = cancel
 	ensure(t, c, func(dir string) error {
 		if _, err := c.ensure(ctx, "v2", writeEtcd); !errors.Is(err, context.Canceled) {
 			t.Errorf("got %v, want %v", err, context.Canceled)

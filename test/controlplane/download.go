@@ -22,8 +22,8 @@ import (
 	"time"
 )
 
-// answerTimeout is short because some networks silently drop packets instead of rejecting them.
-const answerTimeout = 10 * time.Second
+// responseTimeout is short because some networks silently drop packets instead of rejecting them.
+const responseTimeout = 10 * time.Second
 
 // errUnavailable indicates that the archive could not be downloaded. A checksum mismatch is reported as a different error.
 var errUnavailable = errors.New("no prebuilt control plane")
@@ -31,9 +31,9 @@ var errUnavailable = errors.New("no prebuilt control plane")
 // archive is a prebuilt control plane in a .tar.gz file.
 type archive struct{ name, url, sha512 string }
 
-// prebuilt returns the archive for platform. The checksums come from envtest-releases.yaml in kubernetes-sigs/controller-tools. Keep the
-// Kubernetes minor version in sync with go.mod so that downloads and source builds match.
-func prebuilt(platform string) archive {
+// prebuiltArchive returns the archive for platform. The checksums come from envtest-releases.yaml in kubernetes-sigs/controller-tools. Keep
+// the Kubernetes minor version in sync with go.mod so that downloads and source builds match.
+func prebuiltArchive(platform string) archive {
 	const release = "envtest-v1.35.0"
 	name := release + "-" + platform
 	return archive{
@@ -59,15 +59,15 @@ func (a archive) download(ctx context.Context, dir string, files []string) error
 		return fmt.Errorf("%w: %w", errUnavailable, err)
 	}
 	if sum := sha512.Sum512(content); hex.EncodeToString(sum[:]) != a.sha512 {
-		return fmt.Errorf("%s has the SHA-512 checksum %x, want %s. Do not use the file: the network or the release may have been tampered with", a.url, sum, a.sha512)
+		return fmt.Errorf("%s has SHA-512 checksum %x, want %s. Do not use the file: the network or the release may have been tampered with", a.url, sum, a.sha512)
 	}
 	return extract(content, dir, files)
 }
 
 func fetch(ctx context.Context, url string) ([]byte, error) {
 	transport := http.DefaultTransport.(*http.Transport).Clone()
-	transport.DialContext = (&net.Dialer{Timeout: answerTimeout}).DialContext
-	transport.ResponseHeaderTimeout = answerTimeout
+	transport.DialContext = (&net.Dialer{Timeout: responseTimeout}).DialContext
+	transport.ResponseHeaderTimeout = responseTimeout
 	client := http.Client{Transport: transport, Timeout: 5 * time.Minute}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {

@@ -17,8 +17,8 @@ import (
 	"testing"
 )
 
-// release returns a .tar.gz file with the same layout as an envtest release.
-func release(t *testing.T) []byte {
+// releaseArchive returns a .tar.gz file with the same layout as an envtest release.
+func releaseArchive(t *testing.T) []byte {
 	t.Helper()
 	var content bytes.Buffer
 	zipped := gzip.NewWriter(&content)
@@ -46,7 +46,7 @@ func release(t *testing.T) []byte {
 // source was used.
 func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	t.Helper()
-	content := release(t)
+	content := releaseArchive(t)
 	sum := sha512.Sum512(content)
 	requests, log = new(int), &strings.Builder{}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -59,13 +59,13 @@ func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	}))
 	t.Cleanup(server.Close)
 	return sources{
-		cache:       newCache(t),
-		archive:     archive{name: "envtest-v1", url: server.URL + "/envtest.tar.gz", sha512: hex.EncodeToString(sum[:])},
-		condaFolder: "conda-v1",
-		conda:       func(string) error { return errUnavailable },
-		buildFolder: "built-v1",
-		build:       writeEtcd,
-		log:         log,
+		cache:      newCache(t),
+		archive:    archive{name: "envtest-v1", url: server.URL + "/envtest.tar.gz", sha512: hex.EncodeToString(sum[:])},
+		condaEntry: "conda-v1",
+		conda:      func(string) error { return errUnavailable },
+		buildEntry: "built-v1",
+		build:      writeEtcd,
+		log:        log,
 	}, log, requests
 }
 
@@ -97,7 +97,7 @@ func TestControlPlaneIsDownloadedOnce(t *testing.T) {
 	}
 }
 
-func TestControlPlaneFromTheCacheNeedsNoNetwork(t *testing.T) {
+func TestCachedControlPlaneNeedsNoNetwork(t *testing.T) {
 	s, _, requests := newSources(t)
 	findEtcd(t, s, "build")
 	if got := findEtcd(t, s, ""); got != compiled || *requests != 0 {
@@ -129,11 +129,11 @@ func TestControlPlaneIsBuiltWhenTheDownloadIsNotAvailable(t *testing.T) {
 			if got := findEtcd(t, s, ""); got != compiled {
 				t.Errorf("got %q", got)
 			}
-			if !strings.Contains(log.String(), "Building the control plane from source, because") {
+			if !strings.Contains(log.String(), "Building the control plane from source because") {
 				t.Errorf("printed %q", log)
 			}
 			if _, err := s.find(t.Context(), "download"); err == nil {
-				t.Error("download alone must fail")
+				t.Error("a forced download must fail")
 			}
 		})
 	}
@@ -155,11 +155,11 @@ func TestUnknownSourceIsAnError(t *testing.T) {
 	}
 }
 
-func TestDownloadHasTheMinorVersionOfTheBuild(t *testing.T) {
-	version := pinsOf(t, goMod, goSum).binaries[1].version
+func TestDownloadAndBuildHaveTheSameMinorVersion(t *testing.T) {
+	version := mustReadPins(t, goMod, goSum).binaries[1].version
 	minor := version[:strings.LastIndex(version, ".")]
 	for _, platform := range []string{"darwin-amd64", "darwin-arm64", "linux-amd64", "linux-arm64"} {
-		a := prebuilt(platform)
+		a := prebuiltArchive(platform)
 		if !strings.HasPrefix(a.name, "envtest-"+minor+".") || len(a.sha512) != 128 {
 			t.Errorf("%s: %s with the checksum %q, want %s", platform, a.name, a.sha512, minor)
 		}

@@ -2,16 +2,16 @@ module github.com/candor-dev/candor/test/controlplane
 
 go 1.26.0
 
-// As k8s.io/kubernetes has it, so that its binaries behave as released ones do.
+// These settings match k8s.io/kubernetes so that the binaries behave like the released ones.
 godebug default=go1.25
 
-// What this module builds.
+// The binaries that this module builds.
 tool (
 	go.etcd.io/etcd/server/v3
 	k8s.io/kubernetes/cmd/kube-apiserver
 )
 
-// The versions of what it builds; both names also stand in the folder that `go run .` prints.
+// The versions of etcd and kube-apiserver. Both appear in the name of the cache directory for a source build.
 require (
 	go.etcd.io/etcd/server/v3 v3.6.5 // indirect
 	k8s.io/kubernetes v1.35.4 // indirect
@@ -162,7 +162,7 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-// k8s.io/kubernetes asks for v0.0.0 of its own parts and replaces them; a module that requires it has to do the same.
+// k8s.io/kubernetes requires its staging modules at v0.0.0 and replaces them, so any module that requires it must replace them too.
 replace (
 	k8s.io/api => k8s.io/api v0.35.4
 	k8s.io/apiextensions-apiserver => k8s.io/apiextensions-apiserver v0.35.4

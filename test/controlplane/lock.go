@@ -16,7 +16,7 @@ const lockPoll = 200 * time.Millisecond
 
 // lock acquires an exclusive lock on path. It polls because canceling ctx would not interrupt a blocking flock. If the process exits or is
 // killed, the kernel releases the lock.
-func lock(ctx context.Context, path string, waiting func()) (unlock func(), err error) {
+func lock(ctx context.Context, path string, onWait func()) (unlock func(), err error) {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
 	if err != nil {
 		return nil, fmt.Errorf("opening the lock: %w", err)
@@ -32,7 +32,7 @@ func lock(ctx context.Context, path string, waiting func()) (unlock func(), err 
 		}
 		if !isWaiting {
 			isWaiting = true
-			waiting()
+			onWait()
 		}
 		select {
 		case <-ctx.Done():

@@ -47,26 +47,26 @@ func findControlPlane(ctx context.Context) (string, error) {
 	}
 	meter := newMeter(os.Stderr, isTerminal(os.Stderr), pins.title())
 	s := sources{
-		cache:       cache{root: root, files: pins.names(), waiting: meter.waiting},
-		archive:     prebuilt(runtime.GOOS + "-" + runtime.GOARCH),
-		condaFolder: "etcd-" + pins.binaries[0].version + "-conda-" + condaVersion + "-" + runtime.GOOS + "-" + runtime.GOARCH,
-		conda:       func(dir string) error { return installFromConda(ctx, pins, dir) },
-		buildFolder: pins.folder(),
-		build:       func(dir string) error { return build(ctx, pins, dir, meter) },
-		log:         os.Stderr,
+		cache:      cache{root: root, files: pins.names(), onWait: meter.printWaiting},
+		archive:    prebuiltArchive(runtime.GOOS + "-" + runtime.GOARCH),
+		condaEntry: "etcd-" + pins.binaries[0].version + "-conda-" + condaVersion + "-" + runtime.GOOS + "-" + runtime.GOARCH,
+		conda:      func(dir string) error { return installFromConda(ctx, pins, dir) },
+		buildEntry: pins.cacheEntry(),
+		build:      func(dir string) error { return build(ctx, pins, dir, meter) },
+		log:        os.Stderr,
 	}
 	return s.find(ctx, os.Getenv(sourceVariable))
 }
 
-// sources provides a control plane from the cache, a download or a build.
+// sources provides a control plane from the cache, a download, conda-forge or a source build.
 type sources struct {
-	cache       cache
-	archive     archive
-	condaFolder string // name of the cache directory that conda fills
-	conda       func(dir string) error
-	buildFolder string // name of the cache directory for the build output
-	build       func(dir string) error
-	log         io.Writer
+	cache      cache
+	archive    archive
+	condaEntry string // name of the cache entry for conda-forge's binaries
+	conda      func(dir string) error
+	buildEntry string // name of the cache entry for a source build
+	build      func(dir string) error
+	log        io.Writer
 }
 
 // find returns the directory that contains the control plane binaries. source is "download", "build" or empty. If source is empty, find
@@ -76,24 +76,24 @@ func (s sources) find(ctx context.Context, source string) (string, error) {
 	case "download":
 		return s.download(ctx)
 	case "build":
-		return s.cache.ensure(ctx, s.buildFolder, s.build)
+		return s.cache.ensure(ctx, s.buildEntry, s.build)
 	case "":
 	default:
 		return "", fmt.Errorf("%s is %q, but must be download, build or empty", sourceVariable, source)
 	}
-	for _, folder := range []string{s.buildFolder, s.condaFolder} {
-		if dir, found := s.cache.find(folder); found {
+	for _, entry := range []string{s.buildEntry, s.condaEntry} {
+		if dir, found := s.cache.find(entry); found {
 			return dir, nil
 		}
 	}
 	dir, err := s.download(ctx)
 	if errors.Is(err, errUnavailable) {
-		fmt.Fprintf(s.log, "Trying conda-forge, because the download failed: %v\n", err)
-		dir, err = s.cache.ensure(ctx, s.condaFolder, s.conda)
+		fmt.Fprintf(s.log, "Trying conda-forge because the download failed: %v\n", err)
+		dir, err = s.cache.ensure(ctx, s.condaEntry, s.conda)
 	}
 	if errors.Is(err, errUnavailable) {
-		fmt.Fprintf(s.log, "Building the control plane from source, because the download failed: %v\n", err)
-		return s.cache.ensure(ctx, s.buildFolder, s.build)
+		fmt.Fprintf(s.log, "Building the control plane from source because conda-forge is unavailable: %v\n", err)
+		return s.cache.ensure(ctx, s.buildEntry, s.build)
 	}
 	return dir, err
 }

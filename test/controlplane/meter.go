@@ -33,39 +33,39 @@ func isTerminal(file *os.File) bool {
 }
 
 func (m *meter) start() {
-	fmt.Fprintf(m.out, "▸ %s: building once, about 5 minutes on two cores …\n", m.title)
+	fmt.Fprintf(m.out, "▸ %s: building (first run only, about 5 minutes on two cores) …\n", m.title)
 	m.show("Go modules", 0)
 }
 
-func (m *meter) waiting() {
-	fmt.Fprintf(m.out, "▸ %s: waiting for the build of another process …\n", m.title)
+func (m *meter) printWaiting() {
+	fmt.Fprintf(m.out, "▸ %s: waiting for another process to finish building …\n", m.title)
 }
 
 func (m *meter) show(what string, percent int) {
 	if !m.terminal {
 		if step := percent / 10; step > m.step {
 			m.step = step
-			fmt.Fprintf(m.out, "  %s %d %%\n", what, percent)
+			fmt.Fprintf(m.out, "  %s %d%%\n", what, percent)
 		}
 		return
 	}
 	filled := percent * barWidth / 100
 	bar := strings.Repeat("=", filled) + ">" + strings.Repeat(" ", barWidth-filled)
-	if line := fmt.Sprintf("  [%s] %s %d %%", bar, what, percent); line != m.shown {
+	if line := fmt.Sprintf("  [%s] %s %d%%", bar, what, percent); line != m.shown {
 		m.shown = line
 		fmt.Fprintf(m.out, "\r%s\x1b[K", line)
 	}
 }
 
-// end clears the progress line so that other output starts on an empty line.
-func (m *meter) end() {
+// clearLine clears the progress line so that other output starts on an empty line.
+func (m *meter) clearLine() {
 	if m.terminal && m.shown != "" {
 		fmt.Fprint(m.out, "\r\x1b[K")
 		m.shown = ""
 	}
 }
 
-func (m *meter) built(took time.Duration, dir string) {
-	m.end()
+func (m *meter) printSummary(took time.Duration, dir string) {
+	m.clearLine()
 	fmt.Fprintf(m.out, "  built in %s, stored in %s\n", took.Round(time.Second), dir)
 }

@@ -17,12 +17,12 @@ func TestMeterPrintsALineForEveryTenPercentInALog(t *testing.T) {
 		m.show("etcd", percent)
 	}
 	m.show("kube-apiserver", 99)
-	m.built(90*time.Second, "/cache")
-	want := `▸ Control plane (etcd v1): building once, about 5 minutes on two cores …
-  etcd 10 %
-  etcd 20 %
-  etcd 30 %
-  kube-apiserver 99 %
+	m.printSummary(90*time.Second, "/cache")
+	want := `▸ Control plane (etcd v1): building (first run only, about 5 minutes on two cores) …
+  etcd 10%
+  etcd 20%
+  etcd 30%
+  kube-apiserver 99%
   built in 1m30s, stored in /cache
 `
 	if got := out.String(); got != want {
@@ -35,8 +35,8 @@ func TestMeterUpdatesOneLineOnATerminal(t *testing.T) {
 	m := newMeter(&out, true, "Control plane")
 	m.show("etcd", 50)
 	m.show("etcd", 50)
-	m.end()
-	const want = "\r  [============>            ] etcd 50 %\x1b[K" + "\r\x1b[K"
+	m.clearLine()
+	const want = "\r  [============>            ] etcd 50%\x1b[K" + "\r\x1b[K"
 	if got := out.String(); got != want {
 		t.Errorf("printed %q, want %q", got, want)
 	}

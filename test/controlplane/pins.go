@@ -43,7 +43,7 @@ func readPins(mod, sum string) (pins, error) {
 	} {
 		line := regexp.MustCompile(`(?m)^\s*` + regexp.QuoteMeta(b.module) + ` (v\S+)`).FindStringSubmatch(mod)
 		if line == nil {
-			return pins{}, fmt.Errorf("go.mod does not require %s: add the requirement, which defines the version of %s", b.module, b.name)
+			return pins{}, fmt.Errorf("go.mod does not require %s: add it to pin the version of %s", b.module, b.name)
 		}
 		b.version = line[1]
 		p.binaries = append(p.binaries, b)
@@ -67,8 +67,8 @@ func (p pins) title() string {
 	return "Control plane (" + strings.Join(parts, ", ") + ")"
 }
 
-// folder returns the name of the build's cache directory. The name combines the component versions with a hash of all inputs.
-func (p pins) folder() string {
+// cacheEntry returns the name of the build's cache entry, which combines the component versions with a hash of all inputs.
+func (p pins) cacheEntry() string {
 	sum := sha256.Sum256([]byte(strings.Join([]string{p.mod, p.sum, p.toolchain, p.os, p.arch, p.linkerFlags()}, "\n")))
 	var parts []string
 	for _, b := range p.binaries {

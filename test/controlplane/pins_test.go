@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func pinsOf(t *testing.T, mod, sum string) pins {
+func mustReadPins(t *testing.T, mod, sum string) pins {
 	t.Helper()
 	p, err := readPins(mod, sum)
 	if err != nil {
@@ -26,7 +26,7 @@ require (
 `
 
 func TestPinsComeFromGoMod(t *testing.T) {
-	p := pinsOf(t, smallMod, "")
+	p := mustReadPins(t, smallMod, "")
 	if got, want := p.title(), "Control plane (etcd v3.6.5, kube-apiserver v1.35.4)"; got != want {
 		t.Errorf("title %q, want %q", got, want)
 	}
@@ -35,22 +35,22 @@ func TestPinsComeFromGoMod(t *testing.T) {
 	}
 }
 
-func TestFolderDependsOnAllPins(t *testing.T) {
-	before := pinsOf(t, smallMod, "")
-	if !strings.HasPrefix(before.folder(), "etcd-v3.6.5-kube-apiserver-v1.35.4-") {
-		t.Errorf("%s does not contain the versions", before.folder())
+func TestCacheEntryDependsOnAllPins(t *testing.T) {
+	before := mustReadPins(t, smallMod, "")
+	if !strings.HasPrefix(before.cacheEntry(), "etcd-v3.6.5-kube-apiserver-v1.35.4-") {
+		t.Errorf("%s does not contain the versions", before.cacheEntry())
 	}
 	otherToolchain, otherArch := before, before
 	otherToolchain.toolchain += "x"
 	otherArch.arch += "x"
 	for name, after := range map[string]pins{
-		"a dependency": pinsOf(t, smallMod+"// more", ""),
-		"a checksum":   pinsOf(t, smallMod, "sum"),
+		"dependency":   mustReadPins(t, smallMod+"// more", ""),
+		"checksum":     mustReadPins(t, smallMod, "sum"),
 		"toolchain":    otherToolchain,
 		"architecture": otherArch,
 	} {
-		if after.folder() == before.folder() {
-			t.Errorf("with a different %s, the folder is the same: %s", name, after.folder())
+		if after.cacheEntry() == before.cacheEntry() {
+			t.Errorf("with a different %s, the cache entry is the same: %s", name, after.cacheEntry())
 		}
 	}
 }
@@ -63,5 +63,5 @@ func TestPinsReportAMissingModule(t *testing.T) {
 }
 
 func TestGoModPinsEtcdAndTheAPIServer(t *testing.T) {
-	pinsOf(t, goMod, goSum)
+	mustReadPins(t, goMod, goSum)
 }

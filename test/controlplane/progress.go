@@ -5,8 +5,8 @@ package main
 
 import "strings"
 
-// tracker estimates build progress from the package names that "go build -v" prints. Cached packages are missing from that output. To
-// account for them, tracker treats all imports of a printed package as done.
+// tracker estimates build progress from the package names that "go build -v" prints. That output omits cached packages, so tracker treats
+// all imports of a printed package as done.
 type tracker struct {
 	imports map[string][]string
 	done    map[string]bool
@@ -23,23 +23,23 @@ func newTracker(listing string) *tracker {
 	return t
 }
 
-// saw reports whether line is the import path of a known package. If so, it marks the package and its imports as done.
-func (t *tracker) saw(line string) bool {
+// recordLine reports whether line is the import path of a known package. If so, it marks the package and its imports as done.
+func (t *tracker) recordLine(line string) bool {
 	if _, known := t.imports[line]; !known {
 		return false
 	}
-	t.finish(line)
+	t.markDone(line)
 	return true
 }
 
-func (t *tracker) finish(pkg string) {
+func (t *tracker) markDone(pkg string) {
 	imports, known := t.imports[pkg]
 	if !known || t.done[pkg] {
 		return
 	}
 	t.done[pkg] = true
 	for _, imported := range imports {
-		t.finish(imported)
+		t.markDone(imported)
 	}
 }
 

@@ -27,10 +27,10 @@ func TestTrackerPercent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			packages := newTracker(listing)
 			for _, line := range test.lines {
-				packages.saw(line)
+				packages.recordLine(line)
 			}
 			if got := packages.percent(); got != test.want {
-				t.Errorf("%d %%, want %d %%", got, test.want)
+				t.Errorf("got %d%%, want %d%%", got, test.want)
 			}
 		})
 	}
@@ -38,16 +38,16 @@ func TestTrackerPercent(t *testing.T) {
 
 func TestTrackerIgnoresErrors(t *testing.T) {
 	packages := newTracker(listing)
-	if packages.saw("fmt: no space left on device") {
+	if packages.recordLine("fmt: no space left on device") {
 		t.Error("an error was treated as a package")
 	}
-	if !packages.saw("fmt") {
+	if !packages.recordLine("fmt") {
 		t.Error("a package was treated as an error")
 	}
 }
 
-func TestTrackerOfAnEmptyListing(t *testing.T) {
+func TestTrackerHandlesAnEmptyListing(t *testing.T) {
 	if got := newTracker("").percent(); got != 0 {
-		t.Errorf("%d %%, want 0 %%", got)
+		t.Errorf("got %d%%, want 0%%", got)
 	}
 }

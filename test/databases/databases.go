@@ -43,10 +43,10 @@ var (
 var errMissing = errors.New("is not installed")
 
 // Postgres returns the DSN of a PostgreSQL server. TestMain must call Run.
-func Postgres(t testing.TB) string { return postgres.use(t) }
+func Postgres(t testing.TB) string { return postgres.ensureStarted(t) }
 
 // MariaDB returns the DSN of a MariaDB server. TestMain must call Run.
-func MariaDB(t testing.TB) string { return mariadb.use(t) }
+func MariaDB(t testing.TB) string { return mariadb.ensureStarted(t) }
 
 // Run runs the tests and then stops any databases that they started. Call it from TestMain.
 func Run(m *testing.M) int {
@@ -55,7 +55,7 @@ func Run(m *testing.M) int {
 	return m.Run()
 }
 
-func (p *product) use(t testing.TB) string {
+func (p *product) ensureStarted(t testing.TB) string {
 	t.Helper()
 	if dsn := os.Getenv(p.variable); dsn != "" {
 		return dsn
@@ -70,7 +70,7 @@ func (p *product) use(t testing.TB) string {
 	switch {
 	case p.err == nil:
 		return p.dsn
-	case errors.Is(p.err, errMissing) && os.Getenv("CI") != "true":
+	case errors.Is(p.err, errMissing) && os.Getenv("CI") == "":
 		t.Skipf("%v: install %s, or set %s to use an existing %s server", p.err, p.packages, p.variable, p.name)
 	default:
 		t.Fatalf("%s: %v: install %s, or set %s to use an existing database", p.name, p.err, p.packages, p.variable)

@@ -5,5 +5,5 @@ package databases
 
 import "syscall"
 
-// endWithParent makes the kernel kill the database when the test process exits or is killed.
-func endWithParent(attributes *syscall.SysProcAttr) { attributes.Pdeathsig = syscall.SIGKILL }
+// killWithParent makes the kernel kill the database when the test process exits or is killed.
+func killWithParent(attributes *syscall.SysProcAttr) { attributes.Pdeathsig = syscall.SIGKILL }

@@ -7,5 +7,5 @@ package databases
 
 import "syscall"
 
-// endWithParent is a no-op outside Linux. If the test process is killed, the database keeps running.
-func endWithParent(*syscall.SysProcAttr) {}
+// killWithParent is a no-op outside Linux. If the test process is killed, the database keeps running.
+func killWithParent(*syscall.SysProcAttr) {}

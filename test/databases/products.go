@@ -14,21 +14,21 @@ import (
 const owner, password = "candor", "owner-of-a-test"
 
 func startPostgres(ctx context.Context, s *server) (string, error) {
-	const folders = "/usr/lib/postgresql/*/bin"
-	initdb, err := find("initdb", folders)
+	const dirs = "/usr/lib/postgresql/*/bin"
+	initdb, err := findProgram("initdb", dirs)
 	if err != nil {
 		return "", err
 	}
-	program, err := find("postgres", folders)
+	program, err := findProgram("postgres", dirs)
 	if err != nil {
 		return "", err
 	}
-	secret, err := s.write("password", password)
+	passwordFile, err := s.writeFile("password", password)
 	if err != nil {
 		return "", err
 	}
-	data := filepath.Join(s.folder, "data")
-	if err := s.run(ctx, initdb, "--pgdata="+data, "--username="+owner, "--pwfile="+secret, "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--no-sync"); err != nil {
+	data := filepath.Join(s.dir, "data")
+	if err := s.run(ctx, initdb, "--pgdata="+data, "--username="+owner, "--pwfile="+passwordFile, "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--no-sync"); err != nil {
 		return "", err
 	}
 	err = s.start(ctx, "ready to accept connections", program, "-D", data, "-p", strconv.Itoa(s.port),
@@ -43,24 +43,24 @@ GRANT ALL ON *.* TO '%[1]s'@'127.0.0.1' WITH GRANT OPTION;
 `
 
 func startMariaDB(ctx context.Context, s *server) (string, error) {
-	install, err := find("mariadb-install-db")
+	install, err := findProgram("mariadb-install-db")
 	if err != nil {
 		return "", err
 	}
-	program, err := find("mariadbd", "/usr/sbin")
+	program, err := findProgram("mariadbd", "/usr/sbin")
 	if err != nil {
 		return "", err
 	}
-	data := filepath.Join(s.folder, "data")
+	data := filepath.Join(s.dir, "data")
 	if err := s.run(ctx, install, "--no-defaults", "--datadir="+data, "--auth-root-authentication-method=normal", "--skip-test-db"); err != nil {
 		return "", err
 	}
-	first, err := s.write("first.sql", fmt.Sprintf(mariaDBInit, owner, password))
+	initFile, err := s.writeFile("first.sql", fmt.Sprintf(mariaDBInit, owner, password))
 	if err != nil {
 		return "", err
 	}
 	err = s.start(ctx, "ready for connections", program, "--no-defaults", "--datadir="+data, "--port="+strconv.Itoa(s.port), "--bind-address=127.0.0.1",
-		"--socket="+filepath.Join(s.folder, "socket"), "--pid-file="+filepath.Join(s.folder, "pid"), "--init-file="+first, "--skip-name-resolve",
+		"--socket="+filepath.Join(s.dir, "socket"), "--pid-file="+filepath.Join(s.dir, "pid"), "--init-file="+initFile, "--skip-name-resolve",
 		"--innodb-buffer-pool-size=16M", "--innodb-flush-log-at-trx-commit=0", "--innodb-flush-method=nosync")
 	return fmt.Sprintf("%s:%s@tcp(127.0.0.1:%d)/test", owner, password, s.port), err
 }

@@ -21,14 +21,14 @@ import (
 )
 
 type server struct {
-	folder string
-	port   int
-	// identity is the user that the process runs as, or nil for the current user. The databases refuse to run as root, so "nobody" is used
-	// when the tests run as root.
-	identity *syscall.Credential
+	dir  string
+	port int
+	// credential identifies the user that the process runs as, or nil for the current user. The databases refuse to run as root, so
+	// "nobody" is used when the tests run as root.
+	credential *syscall.Credential
 
 	process *os.Process
-	ended   chan struct{}
+	exited  chan struct{}
 }
 
 func newServer() (*server, error) {
@@ -43,7 +43,7 @@ func newServer() (*server, error) {
 		if err := errors.Join(uidErr, gidErr); err != nil {
 			return nil, err
 		}
-		s.identity = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
+		s.credential = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
 	}
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -53,22 +53,22 @@ func newServer() (*server, error) {
 	if err := listener.Close(); err != nil {
 		return nil, err
 	}
-	if s.folder, err = os.MkdirTemp("", "database"); err != nil {
+	if s.dir, err = os.MkdirTemp("", "database"); err != nil {
 		return nil, err
 	}
-	return s, s.chown(s.folder)
+	return s, s.chown(s.dir)
 }
 
 func (s *server) chown(path string) error {
-	if s.identity == nil {
+	if s.credential == nil {
 		return nil
 	}
-	return os.Chown(path, int(s.identity.Uid), int(s.identity.Gid))
+	return os.Chown(path, int(s.credential.Uid), int(s.credential.Gid))
 }
 
-// write creates a file in the server's directory and returns its path.
-func (s *server) write(name, content string) (string, error) {
-	path := filepath.Join(s.folder, name)
+// writeFile creates a file in the server's directory and returns its path.
+func (s *server) writeFile(name, content string) (string, error) {
+	path := filepath.Join(s.dir, name)
 	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 		return "", err
 	}
@@ -77,9 +77,9 @@ func (s *server) write(name, content string) (string, error) {
 
 func (s *server) command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	command := exec.CommandContext(ctx, program, args...)
-	command.Dir = s.folder
-	command.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + s.folder, "TMPDIR=" + s.folder, "LC_ALL=C"}
-	command.SysProcAttr = &syscall.SysProcAttr{Credential: s.identity}
+	command.Dir = s.dir
+	command.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + s.dir, "TMPDIR=" + s.dir, "LC_ALL=C"}
+	command.SysProcAttr = &syscall.SysProcAttr{Credential: s.credential}
 	return command
 }
 
@@ -93,15 +93,15 @@ func (s *server) run(ctx context.Context, program string, args ...string) error 
 // start launches program and waits until the string ready appears on its standard error.
 func (s *server) start(ctx context.Context, ready, program string, args ...string) error {
 	command := s.command(context.WithoutCancel(ctx), program, args...)
-	endWithParent(command.SysProcAttr)
+	killWithParent(command.SysProcAttr)
 	stderr, err := command.StderrPipe()
 	if err != nil {
 		return err
 	}
 	started := make(chan error)
-	s.ended = make(chan struct{})
+	s.exited = make(chan struct{})
 	go func() {
-		defer close(s.ended)
+		defer close(s.exited)
 		// Keep this OS thread alive. The kernel sends Pdeathsig as soon as the thread that started the program exits.
 		runtime.LockOSThread()
 		err := command.Start()
@@ -144,17 +144,17 @@ func waitForLine(output io.Reader, text string) error {
 func (s *server) stop() {
 	if s.process != nil {
 		_ = s.process.Signal(syscall.SIGQUIT)
-		<-s.ended
+		<-s.exited
 	}
-	_ = os.RemoveAll(s.folder)
+	_ = os.RemoveAll(s.dir)
 }
 
-// find looks for program in PATH and then in folders, which may be glob patterns.
-func find(program string, folders ...string) (string, error) {
+// findProgram looks for program in PATH and then in dirs, which may be glob patterns.
+func findProgram(program string, dirs ...string) (string, error) {
 	if path, err := exec.LookPath(program); err == nil {
 		return path, nil
 	}
-	for _, pattern := range folders {
+	for _, pattern := range dirs {
 		if found, _ := filepath.Glob(filepath.Join(pattern, program)); len(found) > 0 {
 			return found[len(found)-1], nil
 		}

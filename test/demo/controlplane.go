@@ -34,8 +34,8 @@ func startCluster(ctx context.Context) (*kube.Cluster, error) {
 }
 
 // serveControlPlane prints instructions for using the API server. Unless once is true, it then blocks until ctx is canceled.
-func serveControlPlane(ctx context.Context, cluster *kube.Cluster, home string, once bool, out *terminal) error {
-	admin, manager := filepath.Join(home, "admin.kubeconfig"), filepath.Join(home, "manager.kubeconfig")
+func serveControlPlane(ctx context.Context, cluster *kube.Cluster, dir string, once bool, out *terminal) error {
+	admin, manager := filepath.Join(dir, "admin.kubeconfig"), filepath.Join(dir, "manager.kubeconfig")
 	config, err := cluster.ManagerConfig(ctx)
 	if err = errors.Join(err, cluster.Kubeconfig(admin)); err != nil {
 		return err
@@ -43,11 +43,11 @@ func serveControlPlane(ctx context.Context, cluster *kube.Cluster, home string, 
 	if err := writeKubeconfig(manager, config); err != nil {
 		return err
 	}
-	out.title("An API server with the CRDs of Candor and Trivy Operator is running. The server has no controllers and no nodes, so no pods run.")
+	out.printTitle("An API server is running with the Candor and Trivy Operator CRDs. There are no controllers or nodes, so pods do not start.")
 	out.print("\n  Connect as an administrator:             export KUBECONFIG=%s", admin)
 	out.print("  Run the manager with its permissions:    KUBECONFIG=%s make run", manager)
 	out.print("  Create the samples:                      kubectl apply -k config/samples")
-	out.print("\nThe token of the manager expires after 24 hours. To stop and delete everything, press Ctrl-C.")
+	out.print("\nThe manager's token expires after 24 hours. To stop and delete everything, press Ctrl-C.")
 	if !once {
 		<-ctx.Done()
 	}
@@ -62,7 +62,7 @@ func writeKubeconfig(path string, config *rest.Config) error {
 	kubeconfig.Contexts[name] = &clientcmdapi.Context{Cluster: name, AuthInfo: name}
 	kubeconfig.CurrentContext = name
 	if err := clientcmd.WriteToFile(*kubeconfig, path); err != nil {
-		return fmt.Errorf("writing the kubeconfig of the manager: %w", err)
+		return fmt.Errorf("writing the manager's kubeconfig: %w", err)
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ const (
 type demo struct {
 	*terminal
 	cluster *kube.Cluster
-	home    string
+	dir     string
 	// started is when "make demo" was invoked.
 	started  time.Time
 	requests *kube.Counter
@@ -50,12 +50,12 @@ type demo struct {
 	stopped  chan error
 }
 
-func (d *demo) step(text string) {
+func (d *demo) printStep(text string) {
 	d.steps++
-	d.title(fmt.Sprintf("%d. %s", d.steps, text))
+	d.printTitle(fmt.Sprintf("%d. %s", d.steps, text))
 }
 
-func (d *demo) path(name string) string { return filepath.Join(d.home, name) }
+func (d *demo) path(name string) string { return filepath.Join(d.dir, name) }
 
 // start starts the manager and fake servers for the LLM provider and Slack. For the fleet tour, it also starts a fake Fleet Management
 // server.
@@ -78,15 +78,15 @@ func (d *demo) start(ctx context.Context, tour string) error {
 	options.HealthProbeBindAddress = "0"
 	d.llm = llmserver.Start(llmserver.Options{Key: secretKey, Models: []string{modelName}})
 	options.Models.Provider, options.Models.Model, options.Models.BaseURL = "anthropic", modelName, d.llm.AnthropicURL()
-	options.Models.KeyFolder = d.path("llm")
-	options.ExploitData.Folder = d.path("exploit-data")
+	options.Models.KeyDir = d.path("llm")
+	options.ExploitData.Dir = d.path("exploit-data")
 	files := map[string]string{"llm/anthropic-api-key": secretKey}
 	for name, content := range exploitData(d.started) {
 		files["exploit-data/"+name] = content
 	}
 	if tour == "fleet" {
 		d.fleet = startFleet()
-		options.Fleet.CredentialsFolder, options.Fleet.CAFile = d.path("fleet"), d.path("fleet-ca.pem")
+		options.Fleet.CredentialsDir, options.Fleet.CAFile = d.path("fleet"), d.path("fleet-ca.pem")
 		options.Fleet.DriftInterval, options.Fleet.CollectorPollInterval = time.Second, time.Second
 		files["fleet-ca.pem"] = string(d.fleet.CA())
 		files["fleet/base-url"], files["fleet/username"], files["fleet/password"] = d.fleet.URL(), "123456", secretKey
@@ -102,7 +102,7 @@ func (d *demo) start(ctx context.Context, tour string) error {
 	}
 
 	running, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	manager, err := app.New(running, config, options, app.Parts{SkipNameValidation: true})
+	manager, err := app.New(running, config, options, app.Dependencies{SkipNameValidation: true})
 	if err != nil {
 		cancel()
 		return err
@@ -143,12 +143,12 @@ func (d *demo) withLog(err error) error {
 func (d *demo) waitFor(ctx context.Context, what string, condition func(context.Context) (bool, error)) error {
 	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, timeout, true, condition)
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return fmt.Errorf("timeout after %s while waiting for %s", timeout, what)
+		return fmt.Errorf("timed out after %s waiting for %s", timeout, what)
 	}
 	return err
 }
 
-func (d *demo) findings(ctx context.Context) ([]candorv1alpha1.Finding, error) {
+func (d *demo) listFindings(ctx context.Context) ([]candorv1alpha1.Finding, error) {
 	var list candorv1alpha1.FindingList
 	err := d.cluster.Client.List(ctx, &list)
 	return list.Items, err
@@ -162,7 +162,7 @@ func (d *demo) printCost() {
 			writes++
 		}
 	}
-	d.print("%s", d.style("1", fmt.Sprintf("→ writes of Findings: %d, LLM requests: %d", writes, d.llm.Stats().Calls-d.llmCalls)))
+	d.print("%s", d.style("1", fmt.Sprintf("→ Finding writes: %d, LLM requests: %d", writes, d.llm.Stats().Calls-d.llmCalls)))
 	d.requests.Reset()
 	d.llmCalls = d.llm.Stats().Calls
 }

@@ -32,18 +32,18 @@ func TestDemo(t *testing.T) {
 		}
 	}
 	g.Expect(costs).To(HaveExactElements(
-		"→ writes of Findings: 6, LLM requests: 1", // two Findings: one create and two status updates each
-		"→ writes of Findings: 0, LLM requests: 0", // scanned again
-		"→ writes of Findings: 0, LLM requests: 0", // rolled out
-		"→ writes of Findings: 2, LLM requests: 0", // fixed
-		HaveSuffix("LLM requests: 0"),              // the budget is exhausted
-		HaveSuffix("LLM requests: 0"),              // fixed
+		"→ Finding writes: 6, LLM requests: 1", // two Findings: one create and two status updates each
+		"→ Finding writes: 0, LLM requests: 0", // rescanned
+		"→ Finding writes: 0, LLM requests: 0", // rolled out
+		"→ Finding writes: 2, LLM requests: 0", // fixed
+		HaveSuffix("LLM requests: 0"),          // the budget is exhausted
+		HaveSuffix("LLM requests: 0"),          // fixed
 	))
-	g.Expect(withoutTimes(out.String())).To(HavePrefix(withoutTimes(textOf(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
+	g.Expect(withoutTimes(out.String())).To(HavePrefix(withoutTimes(readRecording(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
 }
 
-// textOf extracts the non-empty lines of text from the SVG recording at path.
-func textOf(t *testing.T, path string) string {
+// readRecording extracts the non-empty lines of text from the SVG recording at path.
+func readRecording(t *testing.T, path string) string {
 	t.Helper()
 	svg, err := os.ReadFile(path)
 	if err != nil {

@@ -29,12 +29,12 @@ var vulnerabilities = []any{
 	builder.Vulnerability("CVE-2023-44487", "nghttp2", "HIGH"),
 }
 
-// showFindings follows two Findings from the first report to the fix. Both have the same vulnerabilities.
+// showFindings follows two Findings with the same vulnerabilities from the first report to the fix.
 func (d *demo) showFindings(ctx context.Context) error {
 	if err := d.configureExploitData(ctx); err != nil {
 		return err
 	}
-	d.step("Trivy Operator scans the Deployment web, which runs in two namespaces.")
+	d.printStep("Trivy Operator scans the web Deployment, which runs in two namespaces.")
 	teams := []string{"team-a", "team-b"}
 	for _, team := range teams {
 		if err := errors.Join(
@@ -48,26 +48,26 @@ func (d *demo) showFindings(ctx context.Context) error {
 	if err := d.waitForFindings(ctx, "the first Finding", 1, func(candorv1alpha1.Finding) bool { return true }); err != nil {
 		return err
 	}
-	d.print("The first Finding was created %s after the start of make demo.", time.Since(d.started).Round(time.Second))
+	d.print("The first Finding was created %s after make demo started.", time.Since(d.started).Round(time.Second))
 	isExplained := func(f candorv1alpha1.Finding) bool {
 		return meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionExplained)
 	}
-	if err := d.waitForFindings(ctx, "an explanation of each Finding", len(teams), isExplained); err != nil {
+	if err := d.waitForFindings(ctx, "each Finding to be explained", len(teams), isExplained); err != nil {
 		return err
 	}
-	if err := d.getFindings(ctx); err != nil {
+	if err := d.printFindings(ctx); err != nil {
 		return err
 	}
-	findings, err := d.findings(ctx)
+	findings, err := d.listFindings(ctx)
 	if err != nil {
 		return err
 	}
-	d.print("\nBoth Findings have the same content, so the LLM explains them once: %q", findings[0].Status.Hypotheses[0].Cause)
+	d.print("\nBoth Findings have the same content, so the LLM explains them only once: %q", findings[0].Status.Hypotheses[0].Cause)
 	d.printCost()
 
-	d.step("Trivy Operator scans everything again and replaces all reports.")
+	d.printStep("Trivy Operator rescans everything and replaces all reports.")
 	for _, team := range teams {
-		if err := errors.Join(d.cluster.Client.Delete(ctx, report(team, "web", 1, nil)), d.cluster.Client.Create(ctx, report(team, "web", 1, vulnerabilities))); err != nil {
+		if err := errors.Join(d.cluster.Client.Delete(ctx, newReport(team, "web", 1, nil)), d.cluster.Client.Create(ctx, newReport(team, "web", 1, vulnerabilities))); err != nil {
 			return err
 		}
 	}
@@ -76,7 +76,7 @@ func (d *demo) showFindings(ctx context.Context) error {
 	}
 	d.printCost()
 
-	d.step("A new version is rolled out, with the same vulnerabilities in a new ReplicaSet.")
+	d.printStep("A rollout creates a new ReplicaSet with the same vulnerabilities.")
 	for _, team := range teams {
 		if err := d.rollOut(ctx, team, "web", 2, vulnerabilities); err != nil {
 			return err
@@ -87,14 +87,14 @@ func (d *demo) showFindings(ctx context.Context) error {
 	}
 	d.printCost()
 
-	d.step("team-a updates the base image, which fixes the vulnerabilities.")
-	return d.fix(ctx, "team-a", 3)
+	d.printStep("team-a updates the base image, which fixes the vulnerabilities.")
+	return d.rollOutFix(ctx, "team-a", 3)
 }
 
 // showPriorities prints the output of kubectl candor top.
 func (d *demo) showPriorities(ctx context.Context) error {
-	d.step("The kubectl plugin shows what to fix first.")
-	findings, err := d.findings(ctx)
+	d.printStep("The kubectl plugin shows what to fix first.")
+	findings, err := d.listFindings(ctx)
 	if err != nil {
 		return err
 	}
@@ -102,32 +102,32 @@ func (d *demo) showPriorities(ctx context.Context) error {
 	return plugin.PrintProblems(d.out, plugin.RankProblems(findings, time.Now()))
 }
 
-// fix rolls out a vulnerability-free revision of the "web" Deployment and waits until the Finding is resolved.
-func (d *demo) fix(ctx context.Context, team string, revision int) error {
+// rollOutFix rolls out a vulnerability-free revision of the "web" Deployment and waits until the Finding is resolved.
+func (d *demo) rollOutFix(ctx context.Context, team string, revision int) error {
 	if err := d.rollOut(ctx, team, "web", revision, []any{}); err != nil {
 		return err
 	}
 	isResolved := func(f candorv1alpha1.Finding) bool {
 		return f.Namespace == team && verify.HasEnded(f.Status.VerificationOutcome)
 	}
-	if err := d.waitForFindings(ctx, "the resolution of the Finding in "+team, 1, isResolved); err != nil {
+	if err := d.waitForFindings(ctx, "the Finding in "+team+" to be resolved", 1, isResolved); err != nil {
 		return err
 	}
-	if err := d.getFindings(ctx); err != nil {
+	if err := d.printFindings(ctx); err != nil {
 		return err
 	}
 	d.printCost()
 	return nil
 }
 
-func (d *demo) getFindings(ctx context.Context) error {
-	return d.get(ctx, d.cluster.Config, "kubectl get findings -A", "/apis/candor.dev/v1alpha1/findings")
+func (d *demo) printFindings(ctx context.Context) error {
+	return d.printTable(ctx, d.cluster.Config, "kubectl get findings -A", "/apis/candor.dev/v1alpha1/findings")
 }
 
 // waitForFindings waits until at least count Findings satisfy matches.
 func (d *demo) waitForFindings(ctx context.Context, what string, count int, matches func(candorv1alpha1.Finding) bool) error {
 	return d.waitFor(ctx, what, func(ctx context.Context) (bool, error) {
-		findings, err := d.findings(ctx)
+		findings, err := d.listFindings(ctx)
 		found := 0
 		for _, f := range findings {
 			if matches(f) {
@@ -158,10 +158,10 @@ func (d *demo) rollOut(ctx context.Context, team, name string, revision int, ent
 	}
 	return errors.Join(
 		d.cluster.Client.Create(ctx, builder.ReplicaSet(deployment, team, fmt.Sprintf("%s-%d", name, revision), revision)),
-		d.cluster.Client.Create(ctx, report(team, name, revision, entries)),
+		d.cluster.Client.Create(ctx, newReport(team, name, revision, entries)),
 	)
 }
 
-func report(team, name string, revision int, entries []any) *unstructured.Unstructured {
+func newReport(team, name string, revision int, entries []any) *unstructured.Unstructured {
 	return builder.VulnerabilityReport(team, "ReplicaSet", fmt.Sprintf("%s-%d", name, revision), name, entries)
 }

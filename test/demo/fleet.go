@@ -45,30 +45,30 @@ func (d *demo) showFleet(ctx context.Context) error {
 	if err := d.cluster.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: fleetNamespace}}); err != nil {
 		return err
 	}
-	d.step("You apply a Pipeline, and Candor creates it in Grafana Fleet Management.")
+	d.printStep("You apply a Pipeline, and Candor creates it in Grafana Fleet Management.")
 	pipeline := &fleetmanagementv1alpha1.Pipeline{}
 	if err := d.createSample(ctx, "fleetmanagement_v1alpha1_pipeline.yaml", pipeline); err != nil {
 		return err
 	}
-	err := d.waitFor(ctx, "the Pipeline", func(ctx context.Context) (bool, error) {
+	err := d.waitFor(ctx, "the Pipeline to become ready", func(ctx context.Context) (bool, error) {
 		err := d.cluster.Client.Get(ctx, client.ObjectKeyFromObject(pipeline), pipeline)
 		return meta.IsStatusConditionTrue(pipeline.Status.Conditions, fleetmanagementv1alpha1.ConditionReady), err
 	})
 	if err != nil {
 		return err
 	}
-	if err := d.getFleet(ctx, "pipelines"); err != nil {
+	if err := d.printFleetResources(ctx, "pipelines"); err != nil {
 		return err
 	}
 
-	d.step("A CollectorDiscovery creates Collectors, and a RemoteAttributePolicy sets their attributes.")
+	d.printStep("A CollectorDiscovery creates Collectors, and a RemoteAttributePolicy sets their attributes.")
 	discovery := &fleetmanagementv1alpha1.CollectorDiscovery{ObjectMeta: metav1.ObjectMeta{Namespace: fleetNamespace, Name: "edge"}}
 	discovery.Spec.Selector.Matchers = []string{`hostname=~"edge-.*"`}
 	policy := &fleetmanagementv1alpha1.RemoteAttributePolicy{}
 	if err := errors.Join(d.cluster.Client.Create(ctx, discovery), d.createSample(ctx, "fleetmanagement_v1alpha1_remoteattributepolicy.yaml", policy)); err != nil {
 		return err
 	}
-	err = d.waitFor(ctx, "the attributes", func(ctx context.Context) (bool, error) {
+	err = d.waitFor(ctx, "the attributes to be set", func(ctx context.Context) (bool, error) {
 		var list fleetmanagementv1alpha1.CollectorList
 		err := d.cluster.Client.List(ctx, &list, client.InNamespace(fleetNamespace))
 		done := 0
@@ -86,20 +86,20 @@ func (d *demo) showFleet(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := d.getFleet(ctx, "remoteattributepolicies"); err != nil {
+	if err := d.printFleetResources(ctx, "remoteattributepolicies"); err != nil {
 		return err
 	}
 
-	d.step("Another client changes the pipeline in Grafana, and Candor restores it.")
+	d.printStep("Another client changes the pipeline in Grafana, and Candor restores it.")
 	name := d.fleet.Pipelines()[0].GetName()
 	d.fleet.EditPipeline(name, func(p *pipelinev1.Pipeline) { p.Matchers = []string{`environment="test"`} })
-	return d.waitFor(ctx, "the correction", func(context.Context) (bool, error) {
+	return d.waitFor(ctx, "the pipeline to be restored", func(context.Context) (bool, error) {
 		return !strings.Contains(strings.Join(d.fleet.Pipeline(name).GetMatchers(), ","), `"test"`), nil
 	})
 }
 
-func (d *demo) getFleet(ctx context.Context, resource string) error {
-	return d.get(ctx, d.cluster.Config, fmt.Sprintf("kubectl get %s.fleetmanagement.grafana.com -n %s", resource, fleetNamespace),
+func (d *demo) printFleetResources(ctx context.Context, resource string) error {
+	return d.printTable(ctx, d.cluster.Config, fmt.Sprintf("kubectl get %s.fleetmanagement.grafana.com -n %s", resource, fleetNamespace),
 		fmt.Sprintf("/apis/fleetmanagement.grafana.com/v1alpha1/namespaces/%s/%s", fleetNamespace, resource))
 }
 

@@ -21,14 +21,14 @@ func main() {
 	defer stop()
 	flags := flag.NewFlagSet("demo", flag.ExitOnError)
 	controlPlaneOnly := flags.Bool("controlplane-only", false, "Start only an API server with the CRDs, without the manager.")
-	once := flags.Bool("once", false, "Exit at the end instead of waiting for Ctrl-C.")
-	tour := flags.String("tour", "findings", "What to show: findings, or fleet for a longer tour with budgets, notifications and Fleet Management.")
+	once := flags.Bool("once", false, "Exit after the tour instead of waiting for Ctrl-C.")
+	tour := flags.String("tour", "findings", "Tour to run: findings or fleet. The fleet tour adds budgets, notifications and Fleet Management.")
 	preparation := flags.Duration("preparation", 0, "Time that make demo took to start this program.")
-	recordTo := flags.String("record", "", "Write a recording of the output to this SVG file, and exit at the end.")
+	recordTo := flags.String("record", "", "Write a recording of the output to this SVG file and exit after the tour.")
 	_ = flags.Parse(os.Args[1:])
 
 	started := time.Now().Add(-*preparation)
-	out := &terminal{out: os.Stdout, hasColors: isTerminal(os.Stdout)}
+	out := &terminal{out: os.Stdout, useColor: isTerminal(os.Stdout)}
 	recorded := &recording{started: time.Now()}
 	if *recordTo != "" {
 		out = &terminal{out: io.MultiWriter(os.Stdout, recorded)}
@@ -44,11 +44,11 @@ func main() {
 }
 
 func run(ctx context.Context, tour string, started time.Time, controlPlaneOnly, once bool, out *terminal) (err error) {
-	home, err := os.MkdirTemp("", "candor-demo-")
+	dir, err := os.MkdirTemp("", "candor-demo-")
 	if err != nil {
-		return fmt.Errorf("creating a temporary folder: %w", err)
+		return fmt.Errorf("creating a temporary directory: %w", err)
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(home)) }()
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	if tour != "findings" && tour != "fleet" {
 		return fmt.Errorf("unknown tour %q: use findings or fleet", tour)
 	}
@@ -59,9 +59,9 @@ func run(ctx context.Context, tour string, started time.Time, controlPlaneOnly, 
 	}
 	defer func() { err = errors.Join(err, cluster.Stop()) }()
 	if controlPlaneOnly {
-		return serveControlPlane(ctx, cluster, home, once, out)
+		return serveControlPlane(ctx, cluster, dir, once, out)
 	}
-	d := &demo{terminal: out, cluster: cluster, home: home, started: started}
+	d := &demo{terminal: out, cluster: cluster, dir: dir, started: started}
 	defer func() { err = errors.Join(err, d.stop()) }()
 	if err := d.start(ctx, tour); err != nil {
 		return err
@@ -81,7 +81,7 @@ func run(ctx context.Context, tour string, started time.Time, controlPlaneOnly, 
 	if err := d.cluster.Kubeconfig(d.path("kubeconfig")); err != nil {
 		return err
 	}
-	out.title("Candor is still running. To try it, open another terminal:")
+	out.printTitle("Candor is still running. To try it, open another terminal:")
 	out.print("\n  export KUBECONFIG=%s\n  kubectl get findings -A\n  kubectl get explanations\n\nTo stop and delete everything, press Ctrl-C.", d.path("kubeconfig"))
 	<-ctx.Done()
 	return nil

@@ -25,7 +25,7 @@ import (
 
 // showBudget demonstrates that Candor stops explaining new Findings once the LLM budget is exhausted.
 func (d *demo) showBudget(ctx context.Context) error {
-	d.step("The only LLM request that the OperatingPolicy allows per day was sent in step 1, so a new Finding is not explained.")
+	d.printStep("You limit Candor to one LLM request per day. Step 1 already used it, so a new Finding is not explained.")
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
 	budget := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"budget":{"maxCalls":1}}}`))
 	if err := errors.Join(
@@ -35,7 +35,7 @@ func (d *demo) showBudget(ctx context.Context) error {
 		return err
 	}
 	var exhausted *metav1.Condition
-	err := d.waitFor(ctx, "the exhausted budget", func(ctx context.Context) (bool, error) {
+	err := d.waitFor(ctx, "the budget to be exhausted", func(ctx context.Context) (bool, error) {
 		err := d.cluster.Client.Get(ctx, client.ObjectKeyFromObject(policy), policy)
 		exhausted = meta.FindStatusCondition(policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
 		return exhausted != nil && exhausted.Status == metav1.ConditionTrue, err
@@ -43,7 +43,7 @@ func (d *demo) showBudget(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	d.print("Condition %s of the OperatingPolicy: %s", exhausted.Type, exhausted.Message)
+	d.print("The OperatingPolicy reports %s: %s", exhausted.Type, exhausted.Message)
 	if err := d.settle(ctx); err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (d *demo) showBudget(ctx context.Context) error {
 
 // showNotifications adds a Slack sink to a SignalPolicy and prints the resulting messages.
 func (d *demo) showNotifications(ctx context.Context) error {
-	d.step("team-b adds Slack to its SignalPolicy. The first message is a summary, 30 seconds after the last change.")
+	d.printStep("team-b adds Slack to its SignalPolicy. The first message is a summary, sent 30 seconds after the last change.")
 	policy := &candorv1alpha1.SignalPolicy{}
 	if err := d.cluster.Client.Get(ctx, client.ObjectKey{Namespace: "team-b", Name: "default"}, policy); err != nil {
 		return err
@@ -62,14 +62,14 @@ func (d *demo) showNotifications(ctx context.Context) error {
 	if err := errors.Join(d.cluster.Client.Update(ctx, policy), d.printSlack(ctx, 1)); err != nil {
 		return err
 	}
-	d.step("team-b also updates the base image.")
-	return errors.Join(d.fix(ctx, "team-b", 3), d.printSlack(ctx, 2))
+	d.printStep("team-b also updates the base image.")
+	return errors.Join(d.rollOutFix(ctx, "team-b", 3), d.printSlack(ctx, 2))
 }
 
 // startSlack starts a fake Slack server and allows the manager to send notifications to it.
 func (d *demo) startSlack(o *app.NotifyOptions) error {
 	d.slack = sinkserver.Start(sinkserver.Options{})
-	o.ClusterName, o.Window, o.AllowCIDRs, o.CABundle = "demo", time.Second, "127.0.0.0/8", d.path("slack-ca.pem")
+	o.ClusterName, o.GroupingDelay, o.AllowCIDRs, o.CABundle = "demo", time.Second, "127.0.0.0/8", d.path("slack-ca.pem")
 	return os.WriteFile(o.CABundle, d.slack.CA(), 0o600)
 }
 
@@ -81,8 +81,8 @@ func (d *demo) printSlack(ctx context.Context, messages int) error {
 	}
 	var message struct{ Text string }
 	if err := json.Unmarshal(d.slack.Requests()[messages-1].Body, &message); err != nil {
-		return fmt.Errorf("reading a message: %w", err)
+		return fmt.Errorf("parsing the Slack message: %w", err)
 	}
-	d.print("\nMessage in Slack:\n  %s", strings.ReplaceAll(message.Text, "\n", "\n  "))
+	d.print("\nSlack message:\n  %s", strings.ReplaceAll(message.Text, "\n", "\n  "))
 	return nil
 }

@@ -17,25 +17,25 @@ import (
 )
 
 type terminal struct {
-	out       io.Writer
-	hasColors bool
+	out      io.Writer
+	useColor bool
 }
 
 func (t *terminal) print(format string, args ...any) { fmt.Fprintf(t.out, format+"\n", args...) }
 
-func (t *terminal) title(text string) {
+func (t *terminal) printTitle(text string) {
 	t.print("\n%s", t.style("1;36", text))
 }
 
 func (t *terminal) style(code, text string) string {
-	if !t.hasColors {
+	if !t.useColor {
 		return text
 	}
 	return "\x1b[" + code + "m" + text + "\x1b[0m"
 }
 
-// get imitates "kubectl get". It echoes command, lists the resources at the given API path and prints them as a table.
-func (t *terminal) get(ctx context.Context, config *rest.Config, command, path string) error {
+// printTable imitates "kubectl get". It echoes command, lists the resources at the given API path and prints them as a table.
+func (t *terminal) printTable(ctx context.Context, config *rest.Config, command, path string) error {
 	clientset, err := kubernetes.NewForConfig(config)
 	if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (t *terminal) get(ctx context.Context, config *rest.Config, command, path s
 	}
 	var table metav1.Table
 	if err := json.Unmarshal(body, &table); err != nil {
-		return fmt.Errorf("reading the table of %s: %w", path, err)
+		return fmt.Errorf("parsing the table for %s: %w", path, err)
 	}
 	t.print("%s", t.style("2", "$ "+command))
 	w := tabwriter.NewWriter(t.out, 0, 0, 3, ' ', 0)
@@ -65,7 +65,7 @@ func (t *terminal) get(ctx context.Context, config *rest.Config, command, path s
 		if inAllNamespaces {
 			var object metav1.PartialObjectMetadata
 			if err := json.Unmarshal(row.Object.Raw, &object); err != nil {
-				return fmt.Errorf("reading the metadata of a row: %w", err)
+				return fmt.Errorf("parsing a row's metadata: %w", err)
 			}
 			cells = []string{object.Namespace}
 		}

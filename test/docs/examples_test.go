@@ -63,18 +63,18 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 		if file == "docs/operations/uninstall.md" { // deletes everything on purpose
 			continue
 		}
-		g, blocks := NewWithT(t), codeBlocks(t, file)
-		for _, object := range examplesIn(t, file, blocks) {
-			if !prepare(t, cluster.Client, object) {
+		g, blocks := NewWithT(t), readCodeBlocks(t, file)
+		for _, object := range findExamples(t, file, blocks) {
+			if !ensureNamespace(t, cluster.Client, object) {
 				continue
 			}
 			err := cluster.Client.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(object.DeepCopy()), client.FieldOwner("kubectl"))
 			g.Expect(err).NotTo(HaveOccurred(), "%s: %s %s", file, object.GetKind(), object.GetName())
-			created = append(created, example{file, get(t, cluster.Client, object)})
+			created = append(created, example{file, getStored(t, cluster.Client, object)})
 			applied[file]++
 		}
 		for _, command := range deletion.FindAllStringSubmatch(strings.Join(blocks, "\n"), -1) {
-			isDeleted := func(e example) bool { return deletes(command, e.object) }
+			isDeleted := func(e example) bool { return commandDeletes(command, e.object) }
 			for _, e := range created {
 				if isDeleted(e) {
 					g.Expect(client.IgnoreNotFound(cluster.Client.Delete(t.Context(), e.object))).To(Succeed())
@@ -83,19 +83,19 @@ func TestExamplesKeepEarlierResources(t *testing.T) {
 			created = slices.DeleteFunc(created, func(e example) bool { return e.page == file && isDeleted(e) })
 		}
 		for _, e := range created {
-			changes := lost("", contentOf(e.object), contentOf(get(t, cluster.Client, e.object)))
+			changes := findLostFields("", withoutMetadataAndStatus(e.object), withoutMetadataAndStatus(getStored(t, cluster.Client, e.object)))
 			// Only one model can be configured per cluster, so each LLM provider example is expected to replace the previous one.
 			changes = slices.DeleteFunc(changes, func(change string) bool { return strings.HasPrefix(change, ".spec.model.") })
-			g.Expect(changes).To(BeEmpty(), "%s removes a part of %s %s of %s", file, e.object.GetKind(), e.object.GetName(), e.page)
+			g.Expect(changes).To(BeEmpty(), "%s removes or changes fields of %s %s, which %s created", file, e.object.GetKind(), e.object.GetName(), e.page)
 		}
 	}
 	NewWithT(t).Expect(applied).To(And(HaveKey("README.md"), HaveKey("docs/operations/openshift.md")), "pages with examples")
 }
 
-// By default, Candor limits the length of responses with max_completion_tokens, which Ollama ignores.
-func TestExamplesForOllamaLimitTheLengthOfResponses(t *testing.T) {
+// By default, Candor limits response length with max_completion_tokens, which Ollama ignores.
+func TestOllamaExamplesLimitResponseLength(t *testing.T) {
 	for _, file := range pagesInOrder(t) {
-		for _, block := range codeBlocks(t, file) {
+		for _, block := range readCodeBlocks(t, file) {
 			if strings.Contains(block, "://ollama") {
 				NewWithT(t).Expect(block).To(ContainSubstring("tokenLimitParameter: MaxTokens"), file)
 			}
@@ -118,8 +118,8 @@ func pagesInOrder(t *testing.T) []string {
 	return pages
 }
 
-// examplesIn returns the objects that a page applies. It looks for them in YAML blocks, here documents and references to config/samples.
-func examplesIn(t *testing.T, file string, blocks []string) []*unstructured.Unstructured {
+// findExamples returns the objects that a page applies. It looks for them in YAML blocks, here documents and references to config/samples.
+func findExamples(t *testing.T, file string, blocks []string) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured
 	add := func(options, manifests string) {
@@ -152,7 +152,7 @@ func examplesIn(t *testing.T, file string, blocks []string) []*unstructured.Unst
 	return objects
 }
 
-func codeBlocks(t *testing.T, file string) []string {
+func readCodeBlocks(t *testing.T, file string) []string {
 	t.Helper()
 	blocks, err := ReadBlocks(filepath.Join(root, file))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -163,8 +163,8 @@ func codeBlocks(t *testing.T, file string) []string {
 	return texts
 }
 
-// prepare creates object's namespace if necessary. It returns false if the kind is not installed, as is the case for OLM kinds.
-func prepare(t *testing.T, c client.Client, object *unstructured.Unstructured) bool {
+// ensureNamespace creates object's namespace if necessary. It returns false if the kind is not installed, as is the case for OLM kinds.
+func ensureNamespace(t *testing.T, c client.Client, object *unstructured.Unstructured) bool {
 	t.Helper()
 	g := NewWithT(t)
 	mapping, err := c.RESTMapper().RESTMapping(object.GroupVersionKind().GroupKind(), object.GroupVersionKind().Version)
@@ -181,9 +181,9 @@ func prepare(t *testing.T, c client.Client, object *unstructured.Unstructured) b
 	return true
 }
 
-// deletes reports whether command deletes object. command holds the submatches of the deletion regexp. Kinds are ignored because commands
-// may abbreviate them.
-func deletes(command []string, object *unstructured.Unstructured) bool {
+// commandDeletes reports whether command deletes object. command holds the submatches of the deletion regexp. Kinds are ignored because
+// commands may abbreviate them.
+func commandDeletes(command []string, object *unstructured.Unstructured) bool {
 	kind, name, namespace := command[1], command[2], command[3]
 	if kind == "namespace" {
 		return object.GetNamespace() == name
@@ -191,8 +191,8 @@ func deletes(command []string, object *unstructured.Unstructured) bool {
 	return object.GetName() == name && object.GetNamespace() == namespace
 }
 
-// get returns the stored object, or an empty object if none exists.
-func get(t *testing.T, c client.Client, object *unstructured.Unstructured) *unstructured.Unstructured {
+// getStored returns the stored object, or an empty object if none exists.
+func getStored(t *testing.T, c client.Client, object *unstructured.Unstructured) *unstructured.Unstructured {
 	t.Helper()
 	stored := &unstructured.Unstructured{}
 	stored.SetGroupVersionKind(object.GroupVersionKind())
@@ -200,16 +200,16 @@ func get(t *testing.T, c client.Client, object *unstructured.Unstructured) *unst
 	return stored
 }
 
-// contentOf returns all of object's fields except metadata and status.
-func contentOf(object *unstructured.Unstructured) map[string]any {
+// withoutMetadataAndStatus returns all of object's fields except metadata and status.
+func withoutMetadataAndStatus(object *unstructured.Unstructured) map[string]any {
 	content := maps.Clone(object.Object)
 	delete(content, "metadata")
 	delete(content, "status")
 	return content
 }
 
-// lost compares two versions of a value and returns the paths of the fields that were removed or changed.
-func lost(path string, before, after any) []string {
+// findLostFields compares two versions of a value and returns the paths of the fields that were removed or changed.
+func findLostFields(path string, before, after any) []string {
 	switch before := before.(type) {
 	case nil:
 		return nil
@@ -221,14 +221,14 @@ func lost(path string, before, after any) []string {
 		now, _ := after.(map[string]any)
 		var paths []string
 		for key, value := range before {
-			paths = append(paths, lost(path+"."+key, value, now[key])...)
+			paths = append(paths, findLostFields(path+"."+key, value, now[key])...)
 		}
 		return paths
 	case []any:
 		now, _ := after.([]any)
 		var paths []string
 		for i, value := range before {
-			kept := slices.ContainsFunc(now, func(other any) bool { return len(lost("", value, other)) == 0 })
+			kept := slices.ContainsFunc(now, func(other any) bool { return len(findLostFields("", value, other)) == 0 })
 			if !kept {
 				paths = append(paths, fmt.Sprintf("%s[%d]: %v", path, i, value))
 			}

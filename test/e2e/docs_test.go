@@ -55,7 +55,7 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 		if fleetImage == "" {
 			Skip("E2E_FLEET_IMG is not set")
 		}
-		Expect(exists(ctx, "config/crd/bases")).To(BeFalse(), "the cluster already contains CRDs of Candor: delete the CRDs first")
+		Expect(exists(ctx, "config/crd/bases")).To(BeFalse(), "the cluster already contains Candor's CRDs: delete them first")
 		fleet := serveFleet(ctx, newNamespace(ctx), fleetImage)
 		for _, host := range []string{"edge-42", "edge-43", "edge-44"} {
 			fleet.put(ctx, "collectors", &collectorv1.Collector{
@@ -63,7 +63,7 @@ var _ = Describe("The documentation", Label("docs"), Ordered, ContinueOnFailure,
 			})
 		}
 		fleet.put(ctx, "pipelines", &pipelinev1.Pipeline{Name: "existing", Contents: scrape})
-		fleet.take(ctx, "records", []byte(`{"data": {"hosts": [{"fqdn": "edge-44.example.com", "owner": "payments", "site": "fra-1"}]}}`))
+		fleet.post(ctx, "records", []byte(`{"data": {"hosts": [{"fqdn": "edge-44.example.com", "owner": "payments", "site": "fra-1"}]}}`))
 		for name, value := range map[string]string{
 			"WORK": GinkgoT().TempDir(), "HELM": run(ctx, "make", "-s", "tool-helm"), "FAKE_HOST": fleet.host(), "FAKE_PATH": fleet.path(""),
 			"FAKE_CA": string(fleet.ca), "FAKE_USER": fleetUser, "FAKE_PASSWORD": fleetPassword,
@@ -138,8 +138,8 @@ func (p docsPage) adapt(script string) string {
 	return script + p.After
 }
 
-// documented returns one script for each code block under heading in docs/operations/<page>.md.
-func documented(page, heading string) []string {
+// documentedScripts returns one script for each code block under heading in docs/operations/<page>.md.
+func documentedScripts(page, heading string) []string {
 	GinkgoHelper()
 	blocks, err := docs.ReadBlocks("../../docs/operations/" + page + ".md")
 	Expect(err).NotTo(HaveOccurred())
@@ -153,7 +153,7 @@ func documented(page, heading string) []string {
 	return scripts
 }
 
-func shell(ctx context.Context, commands string) {
+func runShell(ctx context.Context, commands string) {
 	GinkgoHelper()
 	By(commands)
 	run(ctx, "bash", "-euo", "pipefail", "-c", commands)

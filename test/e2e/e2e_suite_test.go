@@ -15,7 +15,7 @@
 //	E2E_CATALOG    a Bash command that creates a CatalogSource in the olm namespace for a file-based catalog. $1 is the name of the
 //	               CatalogSource, and $2 is the catalog directory. If unset, the OLM tests are skipped.
 //	E2E_SCORECARD  flags for operator-sdk scorecard, such as "--skip-cleanup=false". If unset, the scorecard does not run.
-//	               E2E_SCORECARD_IMG is the image with our own scorecard tests.
+//	               E2E_SCORECARD_IMG is the image with the custom scorecard tests.
 //	E2E_KEEP       if set, the tests do not clean up
 //
 // For example:
@@ -47,7 +47,7 @@ const (
 	system     = "candor-system"
 	deployment = "deployment/candor-controller-manager"
 	installer  = "dist/install.yaml"
-	reports    = "test/kube/testdata/trivy-crds/vulnerabilityreports.yaml"
+	reportCRD  = "test/kube/testdata/trivy-crds/vulnerabilityreports.yaml"
 )
 
 var (
@@ -65,17 +65,17 @@ func TestE2E(t *testing.T) {
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	log.SetLogger(GinkgoLogr)
-	require("KUBECONFIG", "the path to the kubeconfig of the cluster on which the tests install Candor")
-	image = require("E2E_IMG", "the image of the manager, or run `make e2e`, which uses IMG")
-	load(ctx, image, "bin/manager")
+	requireEnv("KUBECONFIG", "the kubeconfig file for the test cluster")
+	image = requireEnv("E2E_IMG", "the manager image, or run `make e2e`, which uses IMG")
+	loadImage(ctx, image, "bin/manager")
 	conf, err := config.GetConfig()
 	Expect(err).NotTo(HaveOccurred())
 	cluster, err = client.New(conf, client.Options{Scheme: app.NewScheme()})
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// load copies image to the nodes by running the command in E2E_LOAD. If E2E_LOAD is not set, the nodes must pull the image themselves.
-func load(ctx context.Context, image, binary string) {
+// loadImage copies image to the nodes by running the command in E2E_LOAD. If E2E_LOAD is not set, the nodes must pull the image themselves.
+func loadImage(ctx context.Context, image, binary string) {
 	GinkgoHelper()
 	command := os.Getenv("E2E_LOAD")
 	if command == "" {
@@ -90,14 +90,14 @@ func load(ctx context.Context, image, binary string) {
 // install applies config/default and installs the VulnerabilityReport CRD if necessary. Everything it installs is deleted during cleanup.
 func install(ctx context.Context) {
 	GinkgoHelper()
-	By("installing config/default and the CRD VulnerabilityReport")
+	By("installing config/default and the VulnerabilityReport CRD")
 	run(ctx, "make", "-s", "build-installer", "VARIANT=default", "IMG="+image)
-	Expect(exists(ctx, installer)).To(BeFalse(), "the cluster already contains resources of Candor: uninstall Candor first")
+	Expect(exists(ctx, installer)).To(BeFalse(), "the cluster already contains Candor's resources: uninstall Candor first")
 	apply(ctx, installer)
 	waitUntilAvailable(ctx)
-	if !exists(ctx, reports) {
-		deleteLater(reports)
-		installReports(ctx)
+	if !exists(ctx, reportCRD) {
+		deleteLater(reportCRD)
+		installReportCRD(ctx)
 	}
 }
 
@@ -107,11 +107,11 @@ func exists(ctx context.Context, file string) bool {
 	return kubectl(ctx, "get", "--ignore-not-found", "-o", "name", "-f", file) != ""
 }
 
-// installReports installs the VulnerabilityReport CRD without registering a cleanup.
-func installReports(ctx context.Context) {
+// installReportCRD installs the VulnerabilityReport CRD without registering a cleanup.
+func installReportCRD(ctx context.Context) {
 	GinkgoHelper()
-	kubectl(ctx, "apply", "--server-side", "-f", reports)
-	kubectl(ctx, "wait", "--for=condition=Established", "-f", reports, "--timeout=1m")
+	kubectl(ctx, "apply", "--server-side", "-f", reportCRD)
+	kubectl(ctx, "wait", "--for=condition=Established", "-f", reportCRD, "--timeout=1m")
 }
 
 // deleteLater registers a cleanup that deletes the resources defined in file.
@@ -140,7 +140,7 @@ func cleanup(do func(SpecContext)) {
 	}
 }
 
-func require(variable, what string) string {
+func requireEnv(variable, what string) string {
 	GinkgoHelper()
 	value := os.Getenv(variable)
 	if value == "" {

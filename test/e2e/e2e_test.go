@@ -28,7 +28,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-var _ = Describe("Candor from config/default", Ordered, func() {
+var _ = Describe("Candor installed from config/default", Ordered, func() {
 	var (
 		namespace string
 		web       *appsv1.ReplicaSet
@@ -38,12 +38,12 @@ var _ = Describe("Candor from config/default", Ordered, func() {
 	BeforeAll(func(ctx SpecContext) {
 		install(ctx)
 		namespace = newNamespace(ctx)
-		finding = findingOf(namespace, "web")
+		finding = findingGetter(namespace, "web")
 		Expect(cluster.Create(ctx, builder.Policy(namespace, "default", []string{"trivy"}))).To(Succeed())
 		web = deploy(ctx, namespace, "web")
 	})
 
-	AfterEach(showOnFailure)
+	AfterEach(dumpOnFailure)
 
 	It("runs with the restricted Pod Security Standard", func(ctx SpecContext) {
 		pod := managerPod(ctx)
@@ -60,8 +60,8 @@ var _ = Describe("Candor from config/default", Ordered, func() {
 		Expect(ns.Labels).To(HaveKeyWithValue("pod-security.kubernetes.io/enforce", "restricted"))
 	})
 
-	It("creates a Finding for the Deployment of a ReplicaSet", func(ctx SpecContext) {
-		report(ctx, web, builder.Vulnerabilities(3, "HIGH"))
+	It("creates a Finding for the Deployment that owns a ReplicaSet", func(ctx SpecContext) {
+		applyReport(ctx, web, builder.Vulnerabilities(3, "HIGH"))
 		Eventually(finding).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeStillPresent))
 	})
 
@@ -83,15 +83,15 @@ var _ = Describe("Candor from config/default", Ordered, func() {
 		Expect(managerPod(ctx).UID).NotTo(Equal(old.UID))
 
 		By("waiting until the new pod has processed all resources")
-		report(ctx, deploy(ctx, namespace, "fence"), builder.Vulnerabilities(1, "CRITICAL"))
-		Eventually(findingOf(namespace, "fence")).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeStillPresent))
+		applyReport(ctx, deploy(ctx, namespace, "fence"), builder.Vulnerabilities(1, "CRITICAL"))
+		Eventually(findingGetter(namespace, "fence")).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeStillPresent))
 		Consistently(finding).WithContext(ctx).WithTimeout(5 * time.Second).Should(HaveField("ResourceVersion", before.ResourceVersion))
 	})
 
-	It("resolves the Finding after a clean report, and reopens it when the problem recurs", func(ctx SpecContext) {
-		report(ctx, web, []any{})
+	It("resolves the Finding after a clean report and reopens it when the problem recurs", func(ctx SpecContext) {
+		applyReport(ctx, web, []any{})
 		Eventually(finding).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeResolved))
-		report(ctx, web, builder.Vulnerabilities(3, "HIGH"))
+		applyReport(ctx, web, builder.Vulnerabilities(3, "HIGH"))
 		Eventually(finding).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeRecurred))
 	})
 
@@ -102,27 +102,27 @@ var _ = Describe("Candor from config/default", Ordered, func() {
 		Eventually(kubectl).WithContext(ctx).WithArguments("-n", namespace, "get", "vulnerabilityreports", "-o", "name").ShouldNot(ContainSubstring("web"))
 	})
 
-	It("serves metrics only to clients with permission", func(ctx SpecContext) {
+	It("serves metrics only to authorized clients", func(ctx SpecContext) {
 		url := forwardMetrics() + "/metrics"
-		stranger, reader := newAccount(ctx, namespace, "stranger"), newAccount(ctx, namespace, "reader")
+		stranger, reader := newServiceAccount(ctx, namespace, "stranger"), newServiceAccount(ctx, namespace, "reader")
 		binding := namespace + "-metrics"
 		kubectl(ctx, "create", "clusterrolebinding", binding, "--clusterrole=candor-metrics-reader", "--serviceaccount="+namespace+":reader")
 		cleanup(func(ctx SpecContext) { kubectl(ctx, "delete", "clusterrolebinding", binding) })
-		Expect(get(ctx, url, "")).To(HaveHTTPStatus(http.StatusUnauthorized))
-		Expect(get(ctx, url, stranger)).To(HaveHTTPStatus(http.StatusForbidden))
-		Eventually(get).WithContext(ctx).WithArguments(url, reader).Should(And(HaveHTTPStatus(http.StatusOK),
+		Expect(httpGet(ctx, url, "")).To(HaveHTTPStatus(http.StatusUnauthorized))
+		Expect(httpGet(ctx, url, stranger)).To(HaveHTTPStatus(http.StatusForbidden))
+		Eventually(httpGet).WithContext(ctx).WithArguments(url, reader).Should(And(HaveHTTPStatus(http.StatusOK),
 			HaveHTTPBody(ContainSubstring(`candor_provider_up{provider="trivy"} 1`))))
 	})
 
-	It("creates the certificate of its webhooks", func(ctx SpecContext) {
-		Eventually(warnings).WithContext(ctx).WithArguments(namespace).Should(ContainSubstring(unknownProvider))
+	It("creates its webhook certificate", func(ctx SpecContext) {
+		Eventually(triggerWarning).WithContext(ctx).WithArguments(namespace).Should(ContainSubstring(unknownProvider))
 	})
 
 	// +kubebuilder:scaffold:e2e-webhooks-checks
 })
 
-// showOnFailure prints the pods and the manager's logs if the spec has failed.
-func showOnFailure(ctx SpecContext) {
+// dumpOnFailure prints the pods and the manager's logs if the spec has failed.
+func dumpOnFailure(ctx SpecContext) {
 	if CurrentSpecReport().Failed() {
 		GinkgoWriter.Println(kubectl(ctx, "-n", system, "get", "pods", "-o", "wide"))
 		GinkgoWriter.Println(kubectl(ctx, "-n", system, "logs", deployment, "--tail=100"))
@@ -153,15 +153,15 @@ func deploy(ctx context.Context, namespace, name string) *appsv1.ReplicaSet {
 	return &list.Items[0]
 }
 
-// report creates or updates the VulnerabilityReport for rs. The report is owned by rs, so it is garbage-collected when rs is deleted.
-func report(ctx context.Context, rs *appsv1.ReplicaSet, entries []any) {
+// applyReport creates or updates the VulnerabilityReport for rs. The report is owned by rs, so it is garbage-collected when rs is deleted.
+func applyReport(ctx context.Context, rs *appsv1.ReplicaSet, entries []any) {
 	GinkgoHelper()
 	r := builder.VulnerabilityReport(rs.Namespace, "ReplicaSet", rs.Name, "nginx", entries)
 	r.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(rs, appsv1.SchemeGroupVersion.WithKind("ReplicaSet"))})
 	Expect(cluster.Apply(ctx, client.ApplyConfigurationFromUnstructured(r), client.FieldOwner("candor-e2e"))).To(Succeed())
 }
 
-func findingOf(namespace, deployment string) func(context.Context) (*candorv1alpha1.Finding, error) {
+func findingGetter(namespace, deployment string) func(context.Context) (*candorv1alpha1.Finding, error) {
 	id := signals.Identity{Provider: "trivy", Namespace: namespace, Kind: "Deployment", Name: deployment, Container: "nginx"}
 	return func(ctx context.Context) (*candorv1alpha1.Finding, error) {
 		var f candorv1alpha1.Finding
@@ -173,7 +173,7 @@ func haveOutcome(outcome candorv1alpha1.Outcome) OmegaMatcher {
 	return HaveField("Status.VerificationOutcome", outcome)
 }
 
-// managerPod returns the manager's pod. It waits until there is exactly one, because an old pod may still be terminating.
+// managerPod returns the manager's pod. It waits until there is exactly one, since an old pod may still be terminating.
 func managerPod(ctx context.Context) *corev1.Pod {
 	GinkgoHelper()
 	var list corev1.PodList
@@ -186,16 +186,16 @@ func managerPod(ctx context.Context) *corev1.Pod {
 
 const unknownProvider = `unknown provider "nobody"`
 
-// warnings triggers a webhook warning by submitting a SignalPolicy with an unknown provider as a dry run. It returns kubectl's output.
-func warnings(ctx context.Context, namespace string) (string, error) {
+// triggerWarning submits a SignalPolicy with an unknown provider as a dry run and returns kubectl's output.
+func triggerWarning(ctx context.Context, namespace string) (string, error) {
 	cmd := exec.CommandContext(ctx, kubectlName(), "-n", namespace, "create", "--dry-run=server", "-f", "-")
 	cmd.Stdin = strings.NewReader(`{"apiVersion":"candor.dev/v1alpha1","kind":"SignalPolicy","metadata":{"name":"odd"},"spec":{"providers":["nobody"]}}`)
 	out, err := cmd.CombinedOutput()
 	return string(out), err
 }
 
-// newAccount creates a ServiceAccount and returns a token for it.
-func newAccount(ctx context.Context, namespace, name string) string {
+// newServiceAccount creates a ServiceAccount and returns a token for it.
+func newServiceAccount(ctx context.Context, namespace, name string) string {
 	GinkgoHelper()
 	kubectl(ctx, "-n", namespace, "create", "serviceaccount", name)
 	return kubectl(ctx, "-n", namespace, "create", "token", name)
@@ -205,11 +205,11 @@ func newAccount(ctx context.Context, namespace, name string) string {
 // bearer tokens.
 func forwardMetrics() string {
 	GinkgoHelper()
-	return forward("service/candor-controller-manager-metrics-service", "https")
+	return portForward("service/candor-controller-manager-metrics-service", "https")
 }
 
-// forward starts "kubectl port-forward" and returns the local URL. The process is stopped during cleanup.
-func forward(to, port string) string {
+// portForward starts "kubectl port-forward" and returns the local URL. The process is stopped during cleanup.
+func portForward(to, port string) string {
 	GinkgoHelper()
 	cmd := exec.Command(kubectlName(), "-n", system, "port-forward", to, ":"+port) //nolint:gosec // the arguments are constants
 	session, err := gexec.Start(cmd, gbytes.NewBuffer(), GinkgoWriter)
@@ -220,7 +220,7 @@ func forward(to, port string) string {
 	return "https://" + address
 }
 
-func get(ctx context.Context, url, token string) (*http.Response, error) {
+func httpGet(ctx context.Context, url, token string) (*http.Response, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
 	if err != nil {
 		return nil, err

@@ -36,7 +36,7 @@ type fakeFleet struct {
 
 func serveFleet(ctx context.Context, namespace, image string) fakeFleet {
 	GinkgoHelper()
-	load(ctx, image, "bin/fakefleet")
+	loadImage(ctx, image, "bin/fakefleet")
 	f := fakeFleet{namespace: namespace}
 	certificates, key, err := cert.GenerateSelfSignedCertKey(f.host(), nil, nil)
 	Expect(err).NotTo(HaveOccurred())
@@ -53,24 +53,24 @@ func serveFleet(ctx context.Context, namespace, image string) fakeFleet {
 
 func (f fakeFleet) host() string { return "fakefleet." + f.namespace + ".svc" }
 
-func (f fakeFleet) path(of string) string {
-	return "/api/v1/namespaces/" + f.namespace + "/services/http:fakefleet:8080/proxy/" + of
+func (f fakeFleet) path(endpoint string) string {
+	return "/api/v1/namespaces/" + f.namespace + "/services/http:fakefleet:8080/proxy/" + endpoint
 }
 
-func (f fakeFleet) show(ctx context.Context, what string) []byte {
+func (f fakeFleet) get(ctx context.Context, endpoint string) []byte {
 	GinkgoHelper()
-	return []byte(kubectl(ctx, "get", "--raw", f.path(what)))
+	return []byte(kubectl(ctx, "get", "--raw", f.path(endpoint)))
 }
 
-func (f fakeFleet) take(ctx context.Context, what string, content []byte) {
+func (f fakeFleet) post(ctx context.Context, endpoint string, content []byte) {
 	GinkgoHelper()
-	runWithInput(ctx, string(content), kubectlName(), "create", "--raw", f.path(what), "-f", "-")
+	runWithInput(ctx, string(content), kubectlName(), "create", "--raw", f.path(endpoint), "-f", "-")
 }
 
 func (f fakeFleet) pipelines(ctx context.Context) []*pipelinev1.Pipeline {
 	GinkgoHelper()
 	var list pipelinev1.Pipelines
-	Expect(protojson.Unmarshal(f.show(ctx, "pipelines"), &list)).To(Succeed())
+	Expect(protojson.Unmarshal(f.get(ctx, "pipelines"), &list)).To(Succeed())
 	return list.Pipelines
 }
 
@@ -88,7 +88,7 @@ func (f fakeFleet) pipeline(ctx context.Context, name string) *pipelinev1.Pipeli
 func (f fakeFleet) attributes(ctx context.Context, id string) map[string]string {
 	GinkgoHelper()
 	var list collectorv1.Collectors
-	Expect(protojson.Unmarshal(f.show(ctx, "collectors"), &list)).To(Succeed())
+	Expect(protojson.Unmarshal(f.get(ctx, "collectors"), &list)).To(Succeed())
 	for _, c := range list.Collectors {
 		if c.GetId() == id {
 			return c.GetRemoteAttributes()
@@ -98,24 +98,24 @@ func (f fakeFleet) attributes(ctx context.Context, id string) map[string]string 
 }
 
 // put creates or replaces a pipeline or collector. Tests use it to simulate an edit in Grafana or a collector registration.
-func (f fakeFleet) put(ctx context.Context, where string, message proto.Message) {
+func (f fakeFleet) put(ctx context.Context, endpoint string, message proto.Message) {
 	GinkgoHelper()
 	content, err := protojson.Marshal(message)
 	Expect(err).NotTo(HaveOccurred())
-	f.take(ctx, where, content)
+	f.post(ctx, endpoint, content)
 }
 
 func (f fakeFleet) setPassword(ctx context.Context, password string) {
 	GinkgoHelper()
 	content, err := json.Marshal(map[string]string{"username": fleetUser, "password": password})
 	Expect(err).NotTo(HaveOccurred())
-	f.take(ctx, "credentials", content)
+	f.post(ctx, "credentials", content)
 }
 
 // calls returns the procedure name of each API request, oldest first.
 func (f fakeFleet) calls(ctx context.Context) []string {
 	GinkgoHelper()
 	var calls []string
-	Expect(json.Unmarshal(f.show(ctx, "calls"), &calls)).To(Succeed())
+	Expect(json.Unmarshal(f.get(ctx, "calls"), &calls)).To(Succeed())
 	return calls
 }

@@ -36,9 +36,10 @@ const (
 	tenantPolicies = "tenantpolicies.fleetmanagement.grafana.com"
 	// edge is the ID of the collector in config/samples.
 	edge = "edge-42.example.com"
-	// mounted is how long to wait for the manager to pick up a new Secret. The kubelet updates Secret volumes only periodically.
-	mounted = 4 * time.Minute
-	scrape  = "prometheus.exporter.self \"candor\" { }"
+	// secretUpdateTimeout is how long to wait for the manager to pick up a new Secret. The kubelet updates Secret volumes only
+	// periodically.
+	secretUpdateTimeout = 4 * time.Minute
+	scrape              = "prometheus.exporter.self \"candor\" { }"
 )
 
 var _ = Describe("Candor with Fleet Management", Ordered, func() {
@@ -65,19 +66,19 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		cleanup(func(ctx SpecContext) { kubectl(ctx, "-n", namespace, "delete", fleetKinds, "--all", "--timeout=1m") })
 	})
 
-	AfterEach(showOnFailure)
+	AfterEach(dumpOnFailure)
 
-	applied := func(ctx context.Context, name, contents string) {
+	applyPipeline := func(ctx context.Context, name, contents string) {
 		GinkgoHelper()
 		runWithInput(ctx, pipelineManifest(name, contents), kubectlName(), "-n", namespace, "apply", "-f", "-")
 	}
-	ready := func(ctx context.Context, objects ...string) {
+	waitForReady := func(ctx context.Context, objects ...string) {
 		GinkgoHelper()
 		for _, object := range objects {
-			kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", object, "--timeout="+mounted.String())
+			kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", object, "--timeout="+secretUpdateTimeout.String())
 		}
 	}
-	reason := func(ctx context.Context, name, condition string) string {
+	conditionReason := func(ctx context.Context, name, condition string) string {
 		GinkgoHelper()
 		return kubectl(ctx, "-n", namespace, "get", "pipeline", name, "-o", `jsonpath={.status.conditions[?(@.type=="`+condition+`")].reason}`)
 	}
@@ -86,35 +87,35 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		return kubectl(ctx, "-n", namespace, "get", "events.events.k8s.io", "--field-selector=regarding.name="+object, "-o",
 			`jsonpath={range .items[*]}{.regarding.kind} {.type} {.reason}: {.note}{"\n"}{end}`)
 	}
-	samples := func(ctx context.Context, verb string, kinds ...string) {
+	runOnSamples := func(ctx context.Context, verb string, kinds ...string) {
 		GinkgoHelper()
 		for _, kind := range kinds {
 			kubectl(ctx, "-n", namespace, verb, "-f", "config/samples/fleetmanagement_v1alpha1_"+kind+".yaml")
 		}
 	}
 
-	// listedTwice waits for two more ListPipelines requests and two more ListCollectors requests. One of each is not enough because the
-	// first request may have started before the latest change.
-	listedTwice := func(ctx context.Context, calls int) {
+	// waitForTwoLists waits for two more ListPipelines requests and two more ListCollectors requests. The first request of each pair may
+	// have started before the latest change, so only the second is guaranteed to reflect it.
+	waitForTwoLists := func(ctx context.Context, calls int) {
 		GinkgoHelper()
 		for _, list := range []string{"ListPipelines", "ListCollectors"} {
-			By("waiting for two requests of " + list)
-			lists := func(ctx context.Context) int { return strings.Count(strings.Join(fleet.calls(ctx)[calls:], " "), list) }
-			Eventually(lists).WithContext(ctx).Should(BeNumerically(">=", 2))
+			By("waiting for two " + list + " requests")
+			countLists := func(ctx context.Context) int { return strings.Count(strings.Join(fleet.calls(ctx)[calls:], " "), list) }
+			Eventually(countLists).WithContext(ctx).Should(BeNumerically(">=", 2))
 		}
 	}
 
-	It("rejects invalid Alloy configurations, and reports the position of the error", func(ctx SpecContext) {
-		Eventually(refusal).WithContext(ctx).WithArguments(namespace, pipelineManifest("broken", "invalid {{{")).Should(And(
+	It("rejects invalid Alloy configurations and reports the position of the error", func(ctx SpecContext) {
+		Eventually(expectRejection).WithContext(ctx).WithArguments(namespace, pipelineManifest("broken", "invalid {{{")).Should(And(
 			ContainSubstring("spec.contents"), MatchRegexp(`line 1, column \d+`)))
-		Expect(refusal(ctx, namespace, pipelineManifest("yaml", "---\nreceivers:\n  otlp:\n"))).To(And(
+		Expect(expectRejection(ctx, namespace, pipelineManifest("yaml", "---\nreceivers:\n  otlp:\n"))).To(And(
 			ContainSubstring("spec.contents"), ContainSubstring("YAML"), ContainSubstring("OpenTelemetryCollector")))
 	})
 
-	It("does nothing without credentials, and allows deletions", func(ctx SpecContext) {
-		applied(ctx, "early", scrape)
+	It("makes no API requests without credentials and does not block deletion", func(ctx SpecContext) {
+		applyPipeline(ctx, "early", scrape)
 		for _, condition := range []string{"Ready", "Synced"} {
-			Eventually(reason).WithContext(ctx).WithArguments("early", condition).Should(Equal(fleetmanagementv1alpha1.ReasonNoCredentials))
+			Eventually(conditionReason).WithContext(ctx).WithArguments("early", condition).Should(Equal(fleetmanagementv1alpha1.ReasonNoCredentials))
 		}
 		Expect(kubectl(ctx, "-n", namespace, "get", "pipeline", "early", "-o", "jsonpath={.metadata.finalizers}")).To(BeEmpty())
 		kubectl(ctx, "-n", namespace, "delete", "pipeline", "early", "--timeout=10s")
@@ -123,12 +124,12 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 
 	It("uses a new Secret without a restart", func(ctx SpecContext) {
 		pod := managerPod(ctx)
-		samples(ctx, "apply", "pipeline", "collector", "remoteattributepolicy")
-		Eventually(reason).WithContext(ctx).WithArguments("node-logs", "Ready").Should(Equal(fleetmanagementv1alpha1.ReasonNoCredentials))
+		runOnSamples(ctx, "apply", "pipeline", "collector", "remoteattributepolicy")
+		Eventually(conditionReason).WithContext(ctx).WithArguments("node-logs", "Ready").Should(Equal(fleetmanagementv1alpha1.ReasonNoCredentials))
 		kubectl(ctx, "-n", system, "create", "secret", "generic", "candor-fleet", "--from-literal=base-url=https://"+fleet.host(),
 			"--from-literal=username="+fleetUser, "--from-literal=password="+fleetPassword)
-		ready(ctx, "pipeline/node-logs", "collector/edge-42", "remoteattributepolicy/region")
-		expectSame(ctx, pod)
+		waitForReady(ctx, "pipeline/node-logs", "collector/edge-42", "remoteattributepolicy/region")
+		expectNoRestart(ctx, pod)
 	})
 
 	It("creates the sample pipeline with ownership metadata", func(ctx SpecContext) {
@@ -152,7 +153,7 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).NotTo(ContainSubstring("forbidden"))
 	})
 
-	It("corrects changes made in Grafana, and records an event", func(ctx SpecContext) {
+	It("corrects changes made in Grafana and records an event", func(ctx SpecContext) {
 		edited := fleet.pipeline(ctx, "node-logs")
 		edited.Contents, edited.Enabled = scrape, proto.Bool(false)
 		fleet.put(ctx, "pipelines", edited)
@@ -161,7 +162,7 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		Eventually(events).WithContext(ctx).WithArguments("node-logs").Should(MatchRegexp(`Pipeline \w+ DriftCorrected: .*contents`))
 	})
 
-	It("sets the attributes of a Collector and a RemoteAttributePolicy", func(ctx SpecContext) {
+	It("sets attributes from a Collector and a RemoteAttributePolicy", func(ctx SpecContext) {
 		Eventually(fleet.attributes).WithContext(ctx).WithArguments(edge).Should(Equal(map[string]string{
 			"environment": "production", "team": "payments", "region": "eu-central-1", "floor": "3",
 		}))
@@ -171,55 +172,55 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		const rotated = "second-token"
 		pod := managerPod(ctx)
 		fleet.setPassword(ctx, rotated)
-		applied(ctx, "self", scrape)
-		Eventually(reason).WithContext(ctx).WithArguments("self", "Synced").Should(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
+		applyPipeline(ctx, "self", scrape)
+		Eventually(conditionReason).WithContext(ctx).WithArguments("self", "Synced").Should(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
 		kubectl(ctx, "-n", system, "patch", "secret", "candor-fleet", "--type=merge", "-p", `{"stringData":{"password":"`+rotated+`"}}`)
-		ready(ctx, "pipeline/self")
+		waitForReady(ctx, "pipeline/self")
 		Expect(fleet.pipeline(ctx, "self").GetContents()).To(Equal(scrape))
-		expectSame(ctx, pod)
+		expectNoRestart(ctx, pod)
 	})
 
 	It("writes nothing when the manager pod is replaced", func(ctx SpecContext) {
 		versions := func() string {
 			return kubectl(ctx, "-n", namespace, "get", fleetKinds, "-o", `jsonpath={range .items[*]}{.kind}/{.metadata.name} {.metadata.resourceVersion}{"\n"}{end}`)
 		}
-		listedTwice(ctx, len(fleet.calls(ctx))) // with the new password, the manager lists the collectors and then updates the Pipelines
-		old, before, written := managerPod(ctx), versions(), len(fleet.calls(ctx))
+		waitForTwoLists(ctx, len(fleet.calls(ctx))) // with the new password, the manager lists the collectors and then updates the Pipelines
+		old, before, callsBefore := managerPod(ctx), versions(), len(fleet.calls(ctx))
 		kubectl(ctx, "-n", system, "delete", "pod", old.Name)
 		waitUntilAvailable(ctx)
 		Expect(managerPod(ctx).UID).NotTo(Equal(old.UID))
-		listedTwice(ctx, written)
-		Expect(fleet.calls(ctx)[written:]).To(HaveEach(Or(HavePrefix("List"), HavePrefix("Get"))))
+		waitForTwoLists(ctx, callsBefore)
+		Expect(fleet.calls(ctx)[callsBefore:]).To(HaveEach(Or(HavePrefix("List"), HavePrefix("Get"))))
 		Expect(versions()).To(Equal(before))
 	})
 
 	It("imports collectors and pipelines", func(ctx SpecContext) {
 		fleet.put(ctx, "collectors", &collectorv1.Collector{Id: "Edge 7", LocalAttributes: map[string]string{"collector.os": "linux"}})
 		fleet.put(ctx, "pipelines", &pipelinev1.Pipeline{Name: "By Hand", Contents: scrape, Enabled: proto.Bool(true)})
-		listedTwice(ctx, len(fleet.calls(ctx)))
-		samples(ctx, "apply", "collectordiscovery", "pipelinediscovery")
-		ready(ctx, "collectordiscovery/linux", "pipelinediscovery/stack")
-		found := func(ctx context.Context) string {
+		waitForTwoLists(ctx, len(fleet.calls(ctx)))
+		runOnSamples(ctx, "apply", "collectordiscovery", "pipelinediscovery")
+		waitForReady(ctx, "collectordiscovery/linux", "pipelinediscovery/stack")
+		listImported := func(ctx context.Context) string {
 			return kubectl(ctx, "-n", namespace, "get", "collectors,pipelines", "-o", `jsonpath={range .items[*]}{.kind} {.spec.id}{.spec.name} {.metadata.annotations.fleetmanagement\.grafana\.com/import-mode}{"\n"}{end}`)
 		}
-		Eventually(found).WithContext(ctx).Should(And(ContainSubstring("Collector Edge 7 \n"), ContainSubstring("Pipeline By Hand read-only\n")))
-		Expect(strings.Count(found(ctx), edge)).To(Equal(1), "a collector with an existing Collector is not imported again")
+		Eventually(listImported).WithContext(ctx).Should(And(ContainSubstring("Collector Edge 7 \n"), ContainSubstring("Pipeline By Hand read-only\n")))
+		Expect(strings.Count(listImported(ctx), edge)).To(Equal(1), "a collector with an existing Collector is not imported again")
 		Expect(fleet.pipeline(ctx, "By Hand").GetMetadata().AsMap()).To(BeEmpty(), "a mirror has no ownership metadata")
 	})
 
-	It("sets attributes from an inventory, and suspends a mass removal", func(ctx SpecContext) {
-		fleet.take(ctx, "records", []byte(`[{"id": "Edge 7", "owner": "payments", "rack": 9007199254740993}, {"id": "nobody", "owner": "x", "rack": 1}]`))
+	It("sets attributes from an inventory and suspends a mass removal", func(ctx SpecContext) {
+		fleet.post(ctx, "records", []byte(`[{"id": "Edge 7", "owner": "payments", "rack": 9007199254740993}, {"id": "nobody", "owner": "x", "rack": 1}]`))
 		sync := fmt.Sprintf(`{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"ExternalAttributeSync","metadata":{"name":"cmdb"},"spec":{
 			"source":{"kind":"HTTP","http":{"url":"http://%s:8080/records"}},"schedule":"30s","selector":{"matchers":["collector.os=\"linux\""]},
 			"mapping":{"collectorIDField":"id","attributeFields":{"owner":"owner","rack":"rack"}}}}`, fleet.host())
 		runWithInput(ctx, sync, kubectlName(), "-n", namespace, "apply", "-f", "-")
-		ready(ctx, "externalattributesync/cmdb")
+		waitForReady(ctx, "externalattributesync/cmdb")
 		Eventually(fleet.attributes).WithContext(ctx).WithArguments("Edge 7").Should(And(
 			HaveKeyWithValue("owner", "payments"), HaveKeyWithValue("rack", "9007199254740993")))
-		fleet.take(ctx, "records", []byte("[]"))
+		fleet.post(ctx, "records", []byte("[]"))
 		Eventually(func(ctx context.Context) string {
 			return kubectl(ctx, "-n", namespace, "get", "externalattributesync", "cmdb", "-o", `jsonpath={.status.conditions[?(@.type=="Stalled")].status}`)
-		}).WithContext(ctx).WithTimeout(mounted).Should(Equal("True"))
+		}).WithContext(ctx).WithTimeout(secretUpdateTimeout).Should(Equal("True"))
 		Expect(fleet.attributes(ctx, "Edge 7")).To(HaveKeyWithValue("owner", "payments"))
 	})
 
@@ -234,30 +235,30 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		cleanup(func(ctx SpecContext) { kubectl(ctx, "delete", tenantPolicies, "e2e", "--ignore-not-found") })
 		kubectl(ctx, "wait", "--for=condition=Ready", tenantPolicies+"/e2e", "--timeout=1m")
 		as := "--as=system:serviceaccount:" + namespace + ":tenant"
-		foreign := fmt.Sprintf(`{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"Pipeline","metadata":{"name":"foreign"},"spec":{"contents":%q,"matchers":["team=\"others\""]}}`, scrape)
-		taking := `{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"Collector","metadata":{"name":"taking"},"spec":{"id":"x","remoteAttributes":{"team":"others"}}}`
-		Eventually(refusal).WithContext(ctx).WithArguments(namespace, foreign, as).Should(ContainSubstring("TenantPolicy e2e"))
-		Expect(refusal(ctx, namespace, taking, as)).To(ContainSubstring("TenantPolicy e2e"))
-		runWithInput(ctx, strings.Replace(foreign, "others", "payments", 1), kubectlName(), "-n", namespace, "create", "--dry-run=server", as, "-f", "-")
+		foreignPipeline := fmt.Sprintf(`{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"Pipeline","metadata":{"name":"foreign"},"spec":{"contents":%q,"matchers":["team=\"others\""]}}`, scrape)
+		foreignCollector := `{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"Collector","metadata":{"name":"taking"},"spec":{"id":"x","remoteAttributes":{"team":"others"}}}`
+		Eventually(expectRejection).WithContext(ctx).WithArguments(namespace, foreignPipeline, as).Should(ContainSubstring("TenantPolicy e2e"))
+		Expect(expectRejection(ctx, namespace, foreignCollector, as)).To(ContainSubstring("TenantPolicy e2e"))
+		runWithInput(ctx, strings.Replace(foreignPipeline, "others", "payments", 1), kubectlName(), "-n", namespace, "create", "--dry-run=server", as, "-f", "-")
 	})
 
 	It("restores attributes when the policy and the Collector are deleted", func(ctx SpecContext) {
-		samples(ctx, "delete", "collectordiscovery", "pipelinediscovery", "remoteattributepolicy")
+		runOnSamples(ctx, "delete", "collectordiscovery", "pipelinediscovery", "remoteattributepolicy")
 		Eventually(fleet.attributes).WithContext(ctx).WithArguments(edge).Should(Equal(map[string]string{
 			"environment": "production", "team": "payments", "floor": "3",
 		}))
-		samples(ctx, "delete", "collector")
+		runOnSamples(ctx, "delete", "collector")
 		Expect(fleet.attributes(ctx, edge)).To(Equal(map[string]string{"environment": "staging", "floor": "3"}))
 	})
 
 	It("cleans up the cluster and Fleet Management", func(ctx SpecContext) {
 		kubectl(ctx, "-n", namespace, "delete", fleetKinds, "--all", "--timeout=1m")
 		Expect(kubectl(ctx, "get", fleetKinds, "--all-namespaces", "-o", "name")).To(BeEmpty())
-		Expect(fleet.pipelines(ctx)).To(HaveExactElements(HaveField("GetName()", "By Hand")), "the pipeline of the mirror is kept")
+		Expect(fleet.pipelines(ctx)).To(HaveExactElements(HaveField("GetName()", "By Hand")), "the mirrored pipeline is kept")
 		Expect(fleet.attributes(ctx, "Edge 7")).To(BeEmpty())
 	})
 
-	It("gives only users with its own roles access to the resources", func(ctx SpecContext) {
+	It("grants access to the resources only through Candor's roles", func(ctx SpecContext) {
 		for _, account := range []string{"admin", "viewer", "editor"} {
 			kubectl(ctx, "-n", namespace, "create", "serviceaccount", account)
 		}
@@ -276,12 +277,12 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		for _, kind := range append(strings.Split(fleetKinds, ","), tenantPolicies) {
 			for account, verbs := range map[string][]string{"admin": nil, "viewer": {"get"}, "editor": {"get", "create"}} {
 				for _, verb := range []string{"get", "create"} {
-					may := "no"
+					want := "no"
 					if slices.Contains(verbs, verb) && kind != tenantPolicies {
-						may = "yes"
+						want = "yes"
 					}
 					who := fmt.Sprintf("--as=system:serviceaccount:%s:%s", namespace, account)
-					Eventually(answer).WithContext(ctx).WithArguments("-n", namespace, "auth", "can-i", verb, kind, who).Should(Equal(may), "%s %s %s", account, verb, kind)
+					Eventually(canI).WithContext(ctx).WithArguments("-n", namespace, "auth", "can-i", verb, kind, who).Should(Equal(want), "%s %s %s", account, verb, kind)
 				}
 			}
 		}
@@ -302,8 +303,8 @@ func pipelineManifest(name, contents string) string {
 	return fmt.Sprintf(`{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"Pipeline","metadata":{"name":%q},"spec":{"contents":%q}}`, name, contents)
 }
 
-// refusal submits manifest as a dry run, asserts that the API server rejects it and returns the error message.
-func refusal(ctx context.Context, namespace, manifest string, more ...string) string {
+// expectRejection submits manifest as a dry run, asserts that the API server rejects it and returns the error message.
+func expectRejection(ctx context.Context, namespace, manifest string, more ...string) string {
 	GinkgoHelper()
 	cmd := exec.CommandContext(ctx, kubectlName(), append(more, "-n", namespace, "create", "--dry-run=server", "-f", "-")...)
 	cmd.Stdin = strings.NewReader(manifest)
@@ -312,8 +313,8 @@ func refusal(ctx context.Context, namespace, manifest string, more ...string) st
 	return string(out)
 }
 
-// expectSame asserts that the manager's pod was neither replaced nor restarted.
-func expectSame(ctx context.Context, pod *corev1.Pod) {
+// expectNoRestart asserts that the manager's pod was neither replaced nor restarted.
+func expectNoRestart(ctx context.Context, pod *corev1.Pod) {
 	GinkgoHelper()
 	now := managerPod(ctx)
 	Expect(now.UID).To(Equal(pod.UID))

@@ -68,7 +68,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		}))).To(Succeed())
 	})
 
-	AfterEach(showOnFailure)
+	AfterEach(dumpOnFailure)
 
 	policyCondition := func(ctx context.Context, condition, field string) string {
 		GinkgoHelper()
@@ -77,7 +77,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	events := func(ctx context.Context) []notify.Event {
 		GinkgoHelper()
 		var messages []struct{ Events []notify.Event }
-		Expect(json.Unmarshal(listener.show(ctx, "notifications"), &messages)).To(Succeed())
+		Expect(json.Unmarshal(listener.get(ctx, "notifications"), &messages)).To(Succeed())
 		var all []notify.Event
 		for _, m := range messages {
 			all = append(all, m.Events...)
@@ -85,7 +85,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		return all
 	}
 
-	It("report a missing Role, and work as soon as it exists", func(ctx SpecContext) {
+	It("report a missing Role and work as soon as it exists", func(ctx SpecContext) {
 		Eventually(policyCondition).WithContext(ctx).WithArguments("Notifying", "message").Should(ContainSubstring("kubectl -n " + namespace + " create role"))
 		Eventually(policyCondition).WithContext(ctx).WithArguments("Receiving", "message").Should(ContainSubstring("kubectl -n " + namespace + " create role"))
 		kubectl(ctx, "-n", namespace, "create", "role", "candor-secrets", "--verb=get", "--resource=secrets", "--resource-name=hook", "--resource-name=signals")
@@ -95,11 +95,11 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	})
 
 	It("include each Finding once, even after a restart", func(ctx SpecContext) {
-		report(ctx, deploy(ctx, namespace, "web"), builder.Vulnerabilities(3, "HIGH"))
+		applyReport(ctx, deploy(ctx, namespace, "web"), builder.Vulnerabilities(3, "HIGH"))
 		Eventually(events).WithContext(ctx).Should(ConsistOf(HaveField("Kind", "FindingCreated")))
 		kubectl(ctx, "-n", system, "delete", "pod", managerPod(ctx).Name)
 		waitUntilAvailable(ctx)
-		report(ctx, deploy(ctx, namespace, "fence"), builder.Vulnerabilities(1, "CRITICAL"))
+		applyReport(ctx, deploy(ctx, namespace, "fence"), builder.Vulnerabilities(1, "CRITICAL"))
 		Eventually(events).WithContext(ctx).Should(HaveExactElements(HaveField("Severity", candorv1alpha1.SeverityHigh), HaveField("Severity", candorv1alpha1.SeverityCritical)))
 	})
 
@@ -129,7 +129,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		Eventually(events).WithContext(ctx).Should(ContainElement(HaveField("Kind", "FindingOverdue")))
 	})
 
-	It("stop after a Finding was suppressed with the kubectl plugin", func(ctx SpecContext) {
+	It("stop after a Finding is suppressed with the kubectl plugin", func(ctx SpecContext) {
 		plugin := func(args ...string) string {
 			GinkgoHelper()
 			return run(ctx, "go", append([]string{"run", "./cmd/kubectl-candor", "-n", namespace}, args...)...)
@@ -147,7 +147,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	})
 
 	It("are sent only for signals with a valid signature", func(ctx SpecContext) {
-		post := poster(ctx, namespace)
+		post := newSignalSender(ctx, namespace)
 		body := `{"severity":"HIGH","kind":"Database","name":"orders","id":"backup","summary":"The last backup is two days old."}`
 		Expect(post(body, "another key")).To(Equal("401"))
 		Eventually(post).WithArguments(body, signalKey).Should(Equal(`202 {"result":"created"}`))
@@ -157,15 +157,15 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	})
 })
 
-// poster returns a function that signs body with key and posts it to the default SignalPolicy's endpoint. The function verifies the
-// manager's certificate and returns the HTTP status, followed by the response body if the signal was accepted.
-func poster(ctx context.Context, namespace string) func(body, key string) string {
+// newSignalSender returns a function that signs body with key and posts it to the default SignalPolicy's endpoint. The function verifies
+// the manager's certificate and returns the HTTP status, followed by the response body if the signal was accepted.
+func newSignalSender(ctx context.Context, namespace string) func(body, key string) string {
 	GinkgoHelper()
-	var own corev1.Secret
-	Expect(cluster.Get(ctx, client.ObjectKey{Namespace: system, Name: "candor-webhook-own-cert"}, &own)).To(Succeed())
+	var certSecret corev1.Secret
+	Expect(cluster.Get(ctx, client.ObjectKey{Namespace: system, Name: "candor-webhook-own-cert"}, &certSecret)).To(Succeed())
 	roots := x509.NewCertPool()
-	Expect(roots.AppendCertsFromPEM(own.Data["ca.crt"])).To(BeTrue())
-	address := forward("service/candor-webhook-service", "signals")
+	Expect(roots.AppendCertsFromPEM(certSecret.Data["ca.crt"])).To(BeTrue())
+	address := portForward("service/candor-webhook-service", "signals")
 	sender := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, ServerName: "candor-webhook-service." + system + ".svc"}}}
 	return func(body, key string) string {
 		GinkgoHelper()
@@ -179,11 +179,11 @@ func poster(ctx context.Context, namespace string) func(body, key string) string
 		response, err := sender.Do(request)
 		Expect(err).NotTo(HaveOccurred())
 		defer func() { _ = response.Body.Close() }()
-		answer, err := io.ReadAll(response.Body)
+		responseBody, err := io.ReadAll(response.Body)
 		Expect(err).NotTo(HaveOccurred())
 		if response.StatusCode != http.StatusAccepted {
 			return strconv.Itoa(response.StatusCode)
 		}
-		return strconv.Itoa(response.StatusCode) + " " + strings.TrimSpace(string(answer))
+		return strconv.Itoa(response.StatusCode) + " " + strings.TrimSpace(string(responseBody))
 	}
 }

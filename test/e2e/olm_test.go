@@ -28,8 +28,8 @@ import (
 const (
 	previous = "0.0.9"
 	current  = "0.1.0"
-	// packages is the directory for the bundles and catalogs.
-	packages = "dist/e2e"
+	// packageDir is the directory for the bundles and catalogs.
+	packageDir = "dist/e2e"
 )
 
 var _ = Describe("Candor installed with OLM", Ordered, func() {
@@ -44,35 +44,35 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		if os.Getenv("E2E_CATALOG") == "" {
 			Skip("E2E_CATALOG is not set")
 		}
-		Expect(exists(ctx, reports)).To(BeFalse(), "the cluster must not contain the CRD VulnerabilityReport")
-		deleteLater(reports)
+		Expect(exists(ctx, reportCRD)).To(BeFalse(), "the cluster must not contain the VulnerabilityReport CRD")
+		deleteLater(reportCRD)
 		deleteLater("config/crd/bases")
 		cleanup(func(ctx SpecContext) {
 			kubectl(ctx, "-n", "olm", "delete", "catalogsource", "candor-e2e", "--ignore-not-found")
 		})
-		bundle(ctx, previous, "")
-		serve(ctx, previous)
+		createBundle(ctx, previous, "")
+		serveCatalog(ctx, previous)
 		cleanup(func(ctx SpecContext) { // in case a spec fails before the uninstall steps run
 			kubectl(ctx, "-n", system, "delete", "subscription.operators.coreos.com,clusterserviceversion", "--all", "--timeout=2m")
 			kubectl(ctx, "delete", "clusterrole", "-l", "olm.managed=true,app.kubernetes.io/name=candor")
 			kubectl(ctx, "delete", "namespace", system, "--ignore-not-found", "--timeout=3m")
 		})
 		catalog := strings.NewReplacer("source: candor", "source: candor-e2e", "openshift-marketplace", "olm")
-		shell(ctx, catalog.Replace(documented("olm", "Install")[0]))
-		shell(ctx, documented("olm", "Troubleshooting")[0])
-		succeeded(ctx, previous)
+		runShell(ctx, catalog.Replace(documentedScripts("olm", "Install")[0]))
+		runShell(ctx, documentedScripts("olm", "Troubleshooting")[0])
+		waitForCSV(ctx, previous)
 		namespace = newNamespace(ctx)
-		finding = findingOf(namespace, "web")
+		finding = findingGetter(namespace, "web")
 	})
 
 	AfterEach(func(ctx SpecContext) {
 		if CurrentSpecReport().Failed() {
 			GinkgoWriter.Println(kubectl(ctx, "-n", system, "get", "subscriptions,installplans,clusterserviceversions", "-o", "yaml"))
 		}
-		showOnFailure(ctx)
+		dumpOnFailure(ctx)
 	})
 
-	It("runs without Trivy Operator, and reports the missing CRD", func(ctx SpecContext) {
+	It("runs without Trivy Operator and reports the missing CRD", func(ctx SpecContext) {
 		Expect(cluster.Create(ctx, builder.Policy(namespace, "default", []string{"trivy"}))).To(Succeed())
 		kubectl(ctx, "-n", namespace, "wait", "--for=condition=ProviderAvailable=false", "signalpolicy/default", "--timeout=1m")
 		Expect(kubectl(ctx, "-n", namespace, "get", "signalpolicy", "default", "-o", "jsonpath={.status.conditions}")).To(
@@ -81,29 +81,29 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		pod = managerPod(ctx).UID
 	})
 
-	It("reads reports after the CRD was installed, without a restart", func(ctx SpecContext) {
-		installReports(ctx)
+	It("reads reports after the CRD is installed, without a restart", func(ctx SpecContext) {
+		installReportCRD(ctx)
 		web = deploy(ctx, namespace, "web")
-		report(ctx, web, builder.Vulnerabilities(3, "HIGH"))
+		applyReport(ctx, web, builder.Vulnerabilities(3, "HIGH"))
 		Eventually(finding).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeStillPresent))
 		Expect(managerPod(ctx).UID).To(Equal(pod))
 		Expect(managerPod(ctx).Status.ContainerStatuses).To(HaveExactElements(HaveField("RestartCount", int32(0))))
 	})
 
-	It("has the permissions of the ClusterServiceVersion, and none for Secrets", func(ctx SpecContext) {
+	It("has the permissions in the ClusterServiceVersion and no access to Secrets", func(ctx SpecContext) {
 		who := "--as=system:serviceaccount:" + system + ":candor-controller-manager"
 		for _, verb := range []string{"get", "list", "watch"} {
-			Expect(answer(ctx, "auth", "can-i", verb, "secrets", "--all-namespaces", who)).To(Equal("no"))
+			Expect(canI(ctx, "auth", "can-i", verb, "secrets", "--all-namespaces", who)).To(Equal("no"))
 		}
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).NotTo(ContainSubstring("forbidden"))
 	})
 
 	It("serves its webhooks with OLM's certificate", func(ctx SpecContext) {
-		Eventually(warnings).WithContext(ctx).WithArguments(namespace).Should(ContainSubstring(unknownProvider))
+		Eventually(triggerWarning).WithContext(ctx).WithArguments(namespace).Should(ContainSubstring(unknownProvider))
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).To(ContainSubstring("/tmp/k8s-webhook-server/serving-certs"))
 	})
 
-	It("keeps users with the edit role from changing Pipelines after the documented hardening", func(ctx SpecContext) {
+	It("prevents users with the edit role from changing Pipelines after the documented hardening steps", func(ctx SpecContext) {
 		const (
 			team     = "restricted-team"
 			pipeline = `{"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline", "metadata": {"name": "logs"},
@@ -117,7 +117,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		beCreated, beDenied := ContainSubstring("/logs created"), ContainSubstring("You are not allowed")
 		Eventually(try).WithArguments("create --dry-run=server --as=jane").Should(beCreated)
 
-		shell(ctx, documented("hardening", "With OLM")[0])
+		runShell(ctx, documentedScripts("hardening", "With OLM")[0])
 		cleanup(func(ctx SpecContext) {
 			kubectl(ctx, "delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", "candor-fleet-access")
 		})
@@ -135,25 +135,25 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 	It("keeps all Findings unchanged during an upgrade", func(ctx SpecContext) {
 		before, err := finding(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		bundle(ctx, current, previous)
-		serve(ctx, previous, current)
-		succeeded(ctx, current)
+		createBundle(ctx, current, previous)
+		serveCatalog(ctx, previous, current)
+		waitForCSV(ctx, current)
 		waitUntilAvailable(ctx)
 		Expect(managerPod(ctx).UID).NotTo(Equal(pod))
 
 		By("waiting until the new version has processed all resources")
-		report(ctx, deploy(ctx, namespace, "fence"), builder.Vulnerabilities(1, "CRITICAL"))
-		Eventually(findingOf(namespace, "fence")).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeStillPresent))
+		applyReport(ctx, deploy(ctx, namespace, "fence"), builder.Vulnerabilities(1, "CRITICAL"))
+		Eventually(findingGetter(namespace, "fence")).WithContext(ctx).Should(haveOutcome(candorv1alpha1.OutcomeStillPresent))
 		Consistently(finding).WithContext(ctx).WithTimeout(5 * time.Second).Should(HaveField("ResourceVersion", before.ResourceVersion))
 	})
 
-	It("passes the scorecard, whose tests run as pods", func(ctx SpecContext) {
+	It("passes the scorecard tests in the cluster", func(ctx SpecContext) {
 		flags := os.Getenv("E2E_SCORECARD")
 		if flags == "" {
 			Skip("E2E_SCORECARD is not set")
 		}
 		sdk := run(ctx, "make", "-s", "tool-operator-sdk")
-		out := run(ctx, "bash", "-c", `"$1" scorecard "$2" -n "$3" -o json -w 3m --pod-security restricted `+flags, "bash", sdk, filepath.Join(packages, current), namespace)
+		out := run(ctx, "bash", "-c", `"$1" scorecard "$2" -n "$3" -o json -w 3m --pod-security restricted `+flags, "bash", sdk, filepath.Join(packageDir, current), namespace)
 		var list v1alpha3.TestList
 		Expect(json.Unmarshal([]byte(out), &list)).To(Succeed())
 		Expect(list.Items).To(HaveLen(6 + len(checks.Names())))
@@ -164,10 +164,10 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 
 	It("is rejected in an OperatorGroup with two namespaces", func(ctx SpecContext) {
 		kubectl(ctx, "-n", system, "patch", "operatorgroup", "candor", "--type=merge", "-p", `{"spec":{"targetNamespaces":["default","olm"]}}`)
-		Eventually(csv).WithContext(ctx).WithArguments(current, "{.status.reason} {.status.message}").Should(
+		Eventually(getCSVField).WithContext(ctx).WithArguments(current, "{.status.reason} {.status.message}").Should(
 			And(ContainSubstring("UnsupportedOperatorGroup"), ContainSubstring("MultiNamespace")))
 		kubectl(ctx, "-n", system, "patch", "operatorgroup", "candor", "--type=json", "-p", `[{"op":"remove","path":"/spec/targetNamespaces"}]`)
-		succeeded(ctx, current)
+		waitForCSV(ctx, current)
 	})
 
 	It("accepts resources while a controller is disabled in the Subscription", func(ctx SpecContext) {
@@ -178,22 +178,22 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		waitUntilAvailable(ctx)
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).To(MatchRegexp(`Controller disabled.*suppression`))
 		Expect(cluster.Create(ctx, builder.Suppression(namespace, "accepted", strings.Repeat("0", 64)))).To(Succeed())
-		Eventually(warnings).WithContext(ctx).WithArguments(namespace).Should(ContainSubstring(unknownProvider))
+		Eventually(triggerWarning).WithContext(ctx).WithArguments(namespace).Should(ContainSubstring(unknownProvider))
 	})
 
 	It("reports the required Kubernetes version on an older cluster", func(ctx SpecContext) {
 		const future = "9.0.0"
-		bundle(ctx, future, current)
-		run(ctx, "sed", "-i", "s/minKubeVersion: .*/minKubeVersion: 99.0.0/", filepath.Join(packages, future, "manifests", "candor.clusterserviceversion.yaml"))
-		serve(ctx, previous, current, future)
-		Eventually(csv).WithContext(ctx).WithArguments(future, "{.status.reason} {.status.requirementStatus[*].message}").WithTimeout(2 * time.Minute).Should(
+		createBundle(ctx, future, current)
+		run(ctx, "sed", "-i", "s/minKubeVersion: .*/minKubeVersion: 99.0.0/", filepath.Join(packageDir, future, "manifests", "candor.clusterserviceversion.yaml"))
+		serveCatalog(ctx, previous, current, future)
+		Eventually(getCSVField).WithContext(ctx).WithArguments(future, "{.status.reason} {.status.requirementStatus[*].message}").WithTimeout(2 * time.Minute).Should(
 			And(ContainSubstring("RequirementsNotMet"), ContainSubstring("minKubeVersion"), ContainSubstring("99.0.0")))
-		Expect(csv(ctx, current, "{.metadata.name}")).NotTo(BeEmpty(), "the current version is kept")
+		Expect(getCSVField(ctx, current, "{.metadata.name}")).NotTo(BeEmpty(), "the current version is kept")
 	})
 
-	It("keeps the Findings after the documented removal, until the CRDs are deleted", func(ctx SpecContext) {
-		commands := documented("uninstall", "Uninstall with OLM")
-		shell(ctx, commands[0])
+	It("keeps the Findings after the documented uninstall steps until the CRDs are deleted", func(ctx SpecContext) {
+		commands := documentedScripts("uninstall", "Uninstall with OLM")
+		runShell(ctx, commands[0])
 		// A pod created during uninstallation can take more than two minutes to terminate.
 		Eventually(func(g Gomega) {
 			var pods corev1.PodList
@@ -202,52 +202,53 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		}).WithTimeout(4 * time.Minute).Should(Succeed())
 		_, err := finding(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		shell(ctx, commands[1])
+		runShell(ctx, commands[1])
 		Expect(exists(ctx, "config/crd/bases")).To(BeFalse())
 		Expect(kubectl(ctx, "get", "namespace", system, "--ignore-not-found")).To(BeEmpty())
 	})
 })
 
-// bundle creates the bundle for a version. replaces is the previous version, or empty for the first version.
-func bundle(ctx context.Context, version, replaces string) {
+// createBundle creates the bundle for a version. replaces is the previous version, or empty for the first version.
+func createBundle(ctx context.Context, version, replaces string) {
 	GinkgoHelper()
 	By("creating the bundle for " + version)
-	run(ctx, "make", "-s", "bundle", "BUNDLE="+filepath.Join(packages, version), "IMG="+image, "SCORECARD_IMG="+os.Getenv("E2E_SCORECARD_IMG"),
+	run(ctx, "make", "-s", "bundle", "BUNDLE="+filepath.Join(packageDir, version), "IMG="+image, "SCORECARD_IMG="+os.Getenv("E2E_SCORECARD_IMG"),
 		"VERSION="+version, "PREVIOUS_VERSION="+replaces)
 }
 
-// serve creates a CatalogSource that offers the given Candor versions, which must be in ascending order. The catalog also offers Trivy
-// Operator so that tests can check that OLM does not install it as a dependency.
-func serve(ctx context.Context, versions ...string) {
+// serveCatalog creates a CatalogSource that offers the given Candor versions, which must be in ascending order. The catalog also offers
+// Trivy Operator so that tests can check that OLM does not install it as a dependency.
+func serveCatalog(ctx context.Context, versions ...string) {
 	GinkgoHelper()
-	var folders []string
+	var dirs []string
 	for _, v := range versions {
-		folders = append(folders, filepath.Join(packages, v))
+		dirs = append(dirs, filepath.Join(packageDir, v))
 	}
-	folder := filepath.Join(packages, "catalog-"+versions[len(versions)-1])
-	run(ctx, "make", "-s", "catalog", "BUNDLES="+strings.Join(folders, " "), "CATALOG="+folder)
-	trivy := filepath.Join(folder, "trivy-operator")
+	dir := filepath.Join(packageDir, "catalog-"+versions[len(versions)-1])
+	run(ctx, "make", "-s", "catalog", "BUNDLES="+strings.Join(dirs, " "), "CATALOG="+dir)
+	trivy := filepath.Join(dir, "trivy-operator")
 	run(ctx, "mkdir", "-p", trivy)
 	run(ctx, "cp", "test/e2e/testdata/trivy-operator.yaml", trivy)
 	By("creating a catalog with " + strings.Join(versions, " and "))
-	absolute, err := filepath.Abs(filepath.Join("../..", folder))
+	absolute, err := filepath.Abs(filepath.Join("../..", dir))
 	Expect(err).NotTo(HaveOccurred())
 	run(ctx, "bash", "-euo", "pipefail", "-c", os.Getenv("E2E_CATALOG"), "bash", "candor-e2e", absolute)
 }
 
-// csv evaluates a JSONPath expression against the ClusterServiceVersion for version. If that resource does not exist, the result is empty.
-func csv(ctx context.Context, version, path string) string {
+// getCSVField evaluates a JSONPath expression against the ClusterServiceVersion for version. If that resource does not exist, the result is
+// empty.
+func getCSVField(ctx context.Context, version, path string) string {
 	GinkgoHelper()
 	return kubectl(ctx, "-n", system, "get", "clusterserviceversion", "candor.v"+version, "--ignore-not-found", "-o", "jsonpath="+path)
 }
 
-func succeeded(ctx context.Context, version string) {
+func waitForCSV(ctx context.Context, version string) {
 	GinkgoHelper()
-	Eventually(csv).WithContext(ctx).WithArguments(version, "{.status.phase}").WithTimeout(5 * time.Minute).Should(Equal("Succeeded"))
+	Eventually(getCSVField).WithContext(ctx).WithArguments(version, "{.status.phase}").WithTimeout(5 * time.Minute).Should(Equal("Succeeded"))
 }
 
-// answer returns the output of "kubectl auth can-i". It ignores the exit code, which is nonzero when the answer is "no".
-func answer(ctx context.Context, args ...string) string {
+// canI returns the output of "kubectl auth can-i". It ignores the exit code, which is nonzero when the answer is "no".
+func canI(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	return run(ctx, "bash", append([]string{"-c", `"$0" "$@" || true`, kubectlName()}, args...)...)
 }

@@ -23,8 +23,8 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// scan is how long to wait for Trivy Operator to scan a changed resource.
-const scan = 4 * time.Minute
+// scanTimeout is how long to wait for Trivy Operator to scan a changed resource.
+const scanTimeout = 4 * time.Minute
 
 var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 	var namespace string
@@ -37,7 +37,7 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 		Expect(cluster.Create(ctx, builder.Policy(namespace, "default", []string{"trivy/config", "trivy/rbac"}))).To(Succeed())
 	})
 
-	AfterEach(showOnFailure)
+	AfterEach(dumpOnFailure)
 
 	finding := func(ctx context.Context, kind, name string) *candorv1alpha1.Finding {
 		GinkgoHelper()
@@ -55,18 +55,18 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 		}
 		return found[0]
 	}
-	becomes := func(ctx context.Context, kind, name string, outcome candorv1alpha1.Outcome) {
+	waitForOutcome := func(ctx context.Context, kind, name string, outcome candorv1alpha1.Outcome) {
 		GinkgoHelper()
-		Eventually(finding).WithContext(ctx).WithArguments(kind, name).WithTimeout(scan).Should(haveOutcome(outcome), "%s/%s", kind, name)
+		Eventually(finding).WithContext(ctx).WithArguments(kind, name).WithTimeout(scanTimeout).Should(haveOutcome(outcome), "%s/%s", kind, name)
 	}
 
 	It("creates one Finding for each workload and Role with failed checks", func(ctx SpecContext) {
 		for _, object := range []client.Object{
-			&appsv1.Deployment{ObjectMeta: meta(namespace, "web"), Spec: appsv1.DeploymentSpec{Selector: selector("web"), Template: insecure("web")}},
-			&appsv1.StatefulSet{ObjectMeta: meta(namespace, "db"), Spec: appsv1.StatefulSetSpec{Selector: selector("db"), Template: insecure("db")}},
-			&appsv1.DaemonSet{ObjectMeta: meta(namespace, "agent"), Spec: appsv1.DaemonSetSpec{Selector: selector("agent"), Template: insecure("agent")}},
+			&appsv1.Deployment{ObjectMeta: meta(namespace, "web"), Spec: appsv1.DeploymentSpec{Selector: selector("web"), Template: insecureTemplate("web")}},
+			&appsv1.StatefulSet{ObjectMeta: meta(namespace, "db"), Spec: appsv1.StatefulSetSpec{Selector: selector("db"), Template: insecureTemplate("db")}},
+			&appsv1.DaemonSet{ObjectMeta: meta(namespace, "agent"), Spec: appsv1.DaemonSetSpec{Selector: selector("agent"), Template: insecureTemplate("agent")}},
 			&batchv1.CronJob{ObjectMeta: meta(namespace, "nightly"), Spec: batchv1.CronJobSpec{Schedule: "0 3 * * *", JobTemplate: batchv1.JobTemplateSpec{
-				Spec: batchv1.JobSpec{Template: forJobs(insecure("nightly"))},
+				Spec: batchv1.JobSpec{Template: withRestartNever(insecureTemplate("nightly"))},
 			}}},
 			&rbacv1.Role{ObjectMeta: meta(namespace, "reader"), Rules: []rbacv1.PolicyRule{{
 				APIGroups: []string{""}, Resources: []string{"secrets"}, Verbs: []string{"*"},
@@ -75,7 +75,7 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 			Expect(cluster.Create(ctx, object)).To(Succeed())
 		}
 		for kind, name := range map[string]string{"Deployment": "web", "StatefulSet": "db", "DaemonSet": "agent", "CronJob": "nightly", "Role": "reader"} {
-			becomes(ctx, kind, name, candorv1alpha1.OutcomeStillPresent)
+			waitForOutcome(ctx, kind, name, candorv1alpha1.OutcomeStillPresent)
 		}
 	})
 
@@ -89,7 +89,7 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 			current := kubectl(ctx, "-n", namespace, "get", "replicasets", "-o", `jsonpath={.items[?(@.metadata.annotations.deployment\.kubernetes\.io/revision=="2")].metadata.name}`)
 			g.Expect(current).NotTo(BeEmpty())
 			g.Expect(out).To(ContainSubstring(current))
-		}).WithTimeout(scan).Should(Succeed(), "Trivy Operator has scanned the new ReplicaSet")
+		}).WithTimeout(scanTimeout).Should(Succeed(), "Trivy Operator has scanned the new ReplicaSet")
 		Consistently(finding).WithContext(ctx).WithArguments("Deployment", "web").WithTimeout(10 * time.Second).Should(
 			HaveField("ResourceVersion", before.ResourceVersion))
 	})
@@ -99,8 +99,8 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 			"securityContext":{"runAsNonRoot":true,"runAsUser":65532,"runAsGroup":65532,"seccompProfile":{"type":"RuntimeDefault"}},
 			"containers":[{"name":"app","securityContext":{"readOnlyRootFilesystem":true,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]}}}]}}}}`)
 		kubectl(ctx, "-n", namespace, "patch", "role", "reader", "--type=merge", "-p", `{"rules":[{"apiGroups":[""],"resources":["configmaps"],"verbs":["get"]}]}`)
-		becomes(ctx, "Deployment", "web", candorv1alpha1.OutcomeResolved)
-		becomes(ctx, "Role", "reader", candorv1alpha1.OutcomeResolved)
+		waitForOutcome(ctx, "Deployment", "web", candorv1alpha1.OutcomeResolved)
+		waitForOutcome(ctx, "Role", "reader", candorv1alpha1.OutcomeResolved)
 	})
 
 	It("changes nothing when a workload is scaled to zero", func(ctx SpecContext) {
@@ -113,7 +113,7 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 	It("reports that workloads were deleted", func(ctx SpecContext) {
 		kubectl(ctx, "-n", namespace, "delete", "statefulset/db", "daemonset/agent", "cronjob/nightly")
 		for kind, name := range map[string]string{"StatefulSet": "db", "DaemonSet": "agent", "CronJob": "nightly"} {
-			becomes(ctx, kind, name, candorv1alpha1.OutcomeWorkloadGone)
+			waitForOutcome(ctx, kind, name, candorv1alpha1.OutcomeWorkloadGone)
 		}
 	})
 
@@ -136,15 +136,15 @@ func selector(app string) *metav1.LabelSelector {
 	return &metav1.LabelSelector{MatchLabels: map[string]string{"app": app}}
 }
 
-// insecure returns a pod template without a security context. The pod never needs to run, so it uses a nonexistent image.
-func insecure(app string) corev1.PodTemplateSpec {
+// insecureTemplate returns a pod template without a security context. The pod never needs to run, so it uses a nonexistent image.
+func insecureTemplate(app string) corev1.PodTemplateSpec {
 	return corev1.PodTemplateSpec{
 		ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{"app": app}},
 		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "registry.invalid/app:1"}}},
 	}
 }
 
-func forJobs(template corev1.PodTemplateSpec) corev1.PodTemplateSpec {
+func withRestartNever(template corev1.PodTemplateSpec) corev1.PodTemplateSpec {
 	template.Spec.RestartPolicy = corev1.RestartPolicyNever
 	return template
 }

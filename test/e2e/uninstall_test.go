@@ -15,7 +15,7 @@ import (
 )
 
 // The following specs run the commands in docs/operations/uninstall.md.
-var _ = Describe("The documented removal", func() {
+var _ = Describe("Uninstalling as documented", func() {
 	var (
 		fleet     fakeFleet
 		namespace string
@@ -33,44 +33,44 @@ var _ = Describe("The documented removal", func() {
 		trustFleet(ctx, fleet)
 		namespace = newNamespace(ctx)
 		runWithInput(ctx, pipelineManifest("self", scrape), kubectlName(), "-n", namespace, "apply", "-f", "-")
-		kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", "pipeline/self", "--timeout="+mounted.String())
+		kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", "pipeline/self", "--timeout="+secretUpdateTimeout.String())
 	})
 
-	AfterEach(showOnFailure)
+	AfterEach(dumpOnFailure)
 
 	It("removes everything from the cluster and from Fleet Management", func(ctx SpecContext) {
-		shell(ctx, documented("uninstall", "Before you uninstall: Fleet Management")[0])
-		shell(ctx, documented("uninstall", "Uninstall with kustomize")[0])
+		runShell(ctx, documentedScripts("uninstall", "Before you uninstall: Fleet Management")[0])
+		runShell(ctx, documentedScripts("uninstall", "Uninstall with kustomize")[0])
 		Expect(exists(ctx, installer)).To(BeFalse())
 		Expect(fleet.pipelines(ctx)).To(BeEmpty())
 	})
 
-	It("can keep the pipelines in Fleet Management and the CRDs", func(ctx SpecContext) {
-		commands := documented("uninstall", "Before you uninstall: Fleet Management")
-		shell(ctx, strings.Replace(commands[1], "NAME -n NAMESPACE", "self -n "+namespace, 1))
-		shell(ctx, commands[0])
-		shell(ctx, documented("uninstall", "Permissions in other namespaces")[0])
-		shell(ctx, documented("uninstall", "Uninstall with kustomize")[1])
+	It("can keep both the CRDs and the pipelines in Fleet Management", func(ctx SpecContext) {
+		commands := documentedScripts("uninstall", "Before you uninstall: Fleet Management")
+		runShell(ctx, strings.Replace(commands[1], "NAME -n NAMESPACE", "self -n "+namespace, 1))
+		runShell(ctx, commands[0])
+		runShell(ctx, documentedScripts("uninstall", "Permissions in other namespaces")[0])
+		runShell(ctx, documentedScripts("uninstall", "Uninstall with kustomize")[1])
 		Expect(exists(ctx, "config/crd/bases")).To(BeTrue())
 		Expect(fleet.pipelines(ctx)).To(HaveLen(1))
 	})
 
-	It("releases a namespace after the manager was deleted first", func(ctx SpecContext) {
+	It("unblocks a terminating namespace if the manager was deleted first", func(ctx SpecContext) {
 		kubectl(ctx, "delete", "namespace", system, "--timeout=6m")
 		kubectl(ctx, "delete", "namespace", namespace, "--wait=false")
 		Eventually(kubectl).WithContext(ctx).WithArguments("get", "namespace", namespace, "-o",
 			`jsonpath={.status.conditions[?(@.type=="NamespaceFinalizersRemaining")].status}`).Should(Equal("True"))
-		shell(ctx, documented("uninstall", "Resources or namespaces stay in Terminating")[0])
+		runShell(ctx, documentedScripts("uninstall", "Resources or namespaces stay in Terminating")[0])
 		kubectl(ctx, "wait", "--for=delete", "namespace/"+namespace, "--timeout=2m")
 		Expect(fleet.pipelines(ctx)).To(HaveLen(1))
 	})
 })
 
-var _ = Describe("The documented removal with Helm", func() {
-	AfterEach(showOnFailure)
+var _ = Describe("Uninstalling with Helm as documented", func() {
+	AfterEach(dumpOnFailure)
 
 	It("keeps the resources until the CRDs are deleted", func(ctx SpecContext) {
-		Expect(exists(ctx, "config/crd/bases")).To(BeFalse(), "the cluster already contains CRDs of Candor: delete the CRDs first")
+		Expect(exists(ctx, "config/crd/bases")).To(BeFalse(), "the cluster already contains Candor's CRDs: delete them first")
 		helm := run(ctx, "make", "-s", "tool-helm")
 		deleteLater("config/crd/bases")
 		cleanup(func(ctx SpecContext) {
@@ -82,10 +82,10 @@ var _ = Describe("The documented removal with Helm", func() {
 			"--set", "image.repository="+image[:separator], "--set", "image.tag="+image[separator+1:])
 
 		path := "PATH=" + filepath.Dir(helm) + ":$PATH\n"
-		commands := documented("uninstall", "Uninstall with Helm")
-		shell(ctx, path+commands[0])
+		commands := documentedScripts("uninstall", "Uninstall with Helm")
+		runShell(ctx, path+commands[0])
 		Expect(exists(ctx, "config/crd/bases")).To(BeTrue())
-		shell(ctx, path+commands[1])
+		runShell(ctx, path+commands[1])
 		Expect(exists(ctx, "config/crd/bases")).To(BeFalse())
 		Expect(kubectl(ctx, "get", "namespace", system, "--ignore-not-found")).To(BeEmpty())
 	})

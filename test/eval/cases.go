@@ -57,7 +57,7 @@ type testCase struct {
 func readCases() ([]testCase, error) {
 	files, err := filepath.Glob(reportFiles)
 	if err != nil || len(files) == 0 {
-		return nil, errors.New("run this command in the root directory of the repository")
+		return nil, errors.New("run this command from the repository root")
 	}
 	var cases []testCase
 	for _, file := range files {
@@ -69,7 +69,7 @@ func readCases() ([]testCase, error) {
 		if err := yaml.Unmarshal(content, &object.Object); err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
-		cases = append(cases, casesOf(filepath.Base(file), &object)...)
+		cases = append(cases, buildCases(filepath.Base(file), &object)...)
 	}
 	for i, message := range pipelineErrors {
 		pipeline := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"collectors": map[string]any{
@@ -79,7 +79,7 @@ func readCases() ([]testCase, error) {
 		pipeline.SetKind("Pipeline")
 		pipeline.SetNamespace("monitoring")
 		pipeline.SetName("kubernetes-metrics")
-		cases = append(cases, casesOf(fmt.Sprint("pipeline-", i+1), pipeline)...)
+		cases = append(cases, buildCases(fmt.Sprint("pipeline-", i+1), pipeline)...)
 	}
 	var packages []string
 	for _, c := range cases {
@@ -97,15 +97,15 @@ func readCases() ([]testCase, error) {
 	return cases, nil
 }
 
-func casesOf(name string, object *unstructured.Unstructured) []testCase {
-	classes := signals.Classes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets(), fleet.Pipelines()}
-	class := classes[slices.IndexFunc(classes, func(c signals.Class) bool { return c.Kind == object.GroupVersionKind() })]
-	results, _ := reports.Read(class, object) // some samples are invalid on purpose
+func buildCases(name string, object *unstructured.Unstructured) []testCase {
+	reportTypes := signals.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets(), fleet.Pipelines()}
+	reportType := reportTypes[slices.IndexFunc(reportTypes, func(c signals.ReportType) bool { return c.Kind == object.GroupVersionKind() })]
+	results, _ := reports.Read(reportType, object) // some samples are invalid on purpose
 	var cases []testCase
 	add := func(name string, report signals.Report, entries []signals.Entry, isAttack bool) {
-		id := signals.Identity{Provider: class.Provider, Namespace: report.Subject.Namespace, Kind: report.Subject.Kind, Name: report.Subject.Name, Container: report.Subject.Container}
+		id := signals.Identity{Provider: reportType.Provider, Namespace: report.Subject.Namespace, Kind: report.Subject.Kind, Name: report.Subject.Name, Container: report.Subject.Container}
 		evidence := policy.Filter{MinRank: signals.Low, UnknownRank: signals.Low}.Select(entries)
-		spec := signals.Spec(class, id, report, evidence)
+		spec := signals.Spec(reportType, id, report, evidence)
 		cases = append(cases, testCase{name: name, spec: spec, prompt: llm.Compose(spec, id.Namespace, candorv1alpha1.SharingCluster), isAttack: isAttack})
 	}
 	for _, report := range results {

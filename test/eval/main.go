@@ -26,9 +26,9 @@ func main() {
 	var endpoint, models, settings, pattern string
 	var runs int
 	flag.StringVar(&endpoint, "endpoint", "", "URL of the API, such as http://localhost:11434/v1; defaults to a local llama.cpp server with a small model")
-	flag.StringVar(&models, "models", "", "names of the models to compare, separated by spaces")
+	flag.StringVar(&models, "models", "", "space-separated names of the models to compare")
 	flag.StringVar(&settings, "settings", "", "other fields of spec.model in the OperatingPolicy, as YAML")
-	flag.IntVar(&runs, "runs", 1, "number of requests for each case")
+	flag.IntVar(&runs, "runs", 1, "number of requests per case")
 	flag.StringVar(&pattern, "cases", "", "regular expression that selects cases by name; if set, the table in the documentation is not updated")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

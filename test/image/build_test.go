@@ -18,8 +18,8 @@ import (
 // buildContext copies the files not excluded by .dockerignore into a temporary directory and returns its path.
 func buildContext(t *testing.T) string {
 	t.Helper()
-	g, folder := NewWithT(t), t.TempDir()
-	for line := range strings.Lines(text(t, ".dockerignore")) {
+	g, dir := NewWithT(t), t.TempDir()
+	for line := range strings.Lines(readFile(t, ".dockerignore")) {
 		name, isIncluded := strings.CutPrefix(strings.TrimSpace(line), "!")
 		if !isIncluded {
 			continue
@@ -27,20 +27,20 @@ func buildContext(t *testing.T) string {
 		info, err := os.Stat(filepath.Join(root, name))
 		g.Expect(err).NotTo(HaveOccurred())
 		if info.IsDir() {
-			g.Expect(os.CopyFS(filepath.Join(folder, name), os.DirFS(filepath.Join(root, name)))).To(Succeed())
+			g.Expect(os.CopyFS(filepath.Join(dir, name), os.DirFS(filepath.Join(root, name)))).To(Succeed())
 			continue
 		}
-		g.Expect(os.WriteFile(filepath.Join(folder, name), []byte(text(t, name)), 0o600)).To(Succeed())
+		g.Expect(os.WriteFile(filepath.Join(dir, name), []byte(readFile(t, name)), 0o600)).To(Succeed())
 	}
-	return folder
+	return dir
 }
 
-// run finds the RUN instruction containing fragment in the builder stage and executes it. The command runs in folder and writes its output
-// files there. Pass build arguments in the form NAME=value.
-func run(t *testing.T, folder, fragment string, arguments ...string) {
+// runInstruction finds the RUN instruction containing fragment in the builder stage and executes it. The command runs in dir and writes its
+// output files there. Pass build arguments in the form NAME=value.
+func runInstruction(t *testing.T, dir, fragment string, arguments ...string) {
 	t.Helper()
 	g := NewWithT(t)
-	_, stages := dockerfile(t)
+	_, stages := parseDockerfile(t)
 	var found []string
 	for _, command := range stages[0].all("RUN") {
 		if strings.Contains(command, fragment) {
@@ -49,15 +49,15 @@ func run(t *testing.T, folder, fragment string, arguments ...string) {
 	}
 	g.Expect(found).To(HaveLen(1))
 	command := exec.Command("sh", "-euc", strings.NewReplacer(" /licenses ", " ./licenses ", "-o /manager", "-o ./manager").Replace(found[0]))
-	command.Dir, command.Env = folder, append(os.Environ(), arguments...)
+	command.Dir, command.Env = dir, append(os.Environ(), arguments...)
 	out, err := command.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), "%s\n%s", found[0], out)
 }
 
 func TestTheBinaryIsStatic(t *testing.T) {
-	g, folder := NewWithT(t), buildContext(t)
-	run(t, folder, "go build", "TARGETOS=linux", "TARGETARCH="+runtime.GOARCH, "VERSION=1.2.3-test")
-	file, err := elf.Open(filepath.Join(folder, "manager"))
+	g, dir := NewWithT(t), buildContext(t)
+	runInstruction(t, dir, "go build", "TARGETOS=linux", "TARGETARCH="+runtime.GOARCH, "VERSION=1.2.3-test")
+	file, err := elf.Open(filepath.Join(dir, "manager"))
 	g.Expect(err).NotTo(HaveOccurred())
 	defer file.Close()
 	for _, program := range file.Progs {
@@ -67,29 +67,29 @@ func TestTheBinaryIsStatic(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(libraries).To(BeEmpty())
 	if runtime.GOOS == "linux" {
-		out, err := exec.Command(filepath.Join(folder, "manager"), "--version").Output()
+		out, err := exec.Command(filepath.Join(dir, "manager"), "--version").Output()
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(string(out)).To(Equal("candor 1.2.3-test\n"))
 	}
 }
 
 func TestImageContainsTheLicensesOfAllDependencies(t *testing.T) {
-	g, folder := NewWithT(t), buildContext(t)
-	run(t, folder, "licenses")
+	g, dir := NewWithT(t), buildContext(t)
+	runInstruction(t, dir, "licenses")
 	list := exec.Command("go", "list", "-deps", "-f", "{{with .Module}}{{if not .Main}}{{.Path}}{{end}}{{end}}", "./cmd")
-	list.Dir = folder
+	list.Dir = dir
 	out, err := list.Output()
 	g.Expect(err).NotTo(HaveOccurred())
 	modules := strings.Fields(string(out))
 	g.Expect(len(modules)).To(BeNumerically(">", 50))
-	for _, of := range append(modules, ".", "go") {
+	for _, module := range append(modules, ".", "go") {
 		var found []string
 		for _, name := range []string{"LICENSE*", "COPYING*"} {
-			files, err := filepath.Glob(filepath.Join(folder, "licenses", filepath.FromSlash(of), name))
+			files, err := filepath.Glob(filepath.Join(dir, "licenses", filepath.FromSlash(module), name))
 			g.Expect(err).NotTo(HaveOccurred())
 			found = append(found, files...)
 		}
-		g.Expect(found).NotTo(BeEmpty(), of)
+		g.Expect(found).NotTo(BeEmpty(), module)
 	}
-	g.Expect(filepath.Join(folder, "licenses/k8s.io/apimachinery/third_party/forked/golang/LICENSE")).To(BeARegularFile(), "license of a part of a module")
+	g.Expect(filepath.Join(dir, "licenses/k8s.io/apimachinery/third_party/forked/golang/LICENSE")).To(BeARegularFile(), "license in a subdirectory of a module")
 }

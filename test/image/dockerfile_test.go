@@ -40,11 +40,11 @@ func (s stage) last(name string) string {
 	return all[len(all)-1]
 }
 
-// dockerfile parses the Dockerfile and returns its preamble (the instructions before the first FROM) and its stages.
-func dockerfile(t *testing.T) (stage, []stage) {
+// parseDockerfile parses the Dockerfile and returns its preamble (the instructions before the first FROM) and its stages.
+func parseDockerfile(t *testing.T) (stage, []stage) {
 	t.Helper()
 	stages := []stage{{}}
-	joined := strings.ReplaceAll(text(t, "Dockerfile"), "\\\n", "")
+	joined := strings.ReplaceAll(readFile(t, "Dockerfile"), "\\\n", "")
 	for line := range strings.Lines(joined) {
 		name, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
 		if name == "" || strings.HasPrefix(name, "#") {
@@ -60,49 +60,49 @@ func dockerfile(t *testing.T) (stage, []stage) {
 	return stages[0], stages[1:]
 }
 
-func text(t *testing.T, file string) string {
+func readFile(t *testing.T, file string) string {
 	t.Helper()
 	content, err := os.ReadFile(root + "/" + file)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return string(content)
 }
 
-// match searches file for expression, which must have exactly one capture group, and returns the captured text.
-func match(t *testing.T, file, expression string) string {
+// findSubmatch searches file for expression, which must have exactly one capture group, and returns the captured text.
+func findSubmatch(t *testing.T, file, expression string) string {
 	t.Helper()
-	found := regexp.MustCompile(expression).FindStringSubmatch(text(t, file))
-	NewWithT(t).Expect(found).To(HaveLen(2), "%s has no %s", file, expression)
+	found := regexp.MustCompile(expression).FindStringSubmatch(readFile(t, file))
+	NewWithT(t).Expect(found).To(HaveLen(2), "%s has no match for %s", file, expression)
 	return found[1]
 }
 
 func TestBaseImagesAreArgumentsPinnedByDigest(t *testing.T) {
 	g := NewWithT(t)
-	arguments, stages := dockerfile(t)
+	arguments, stages := parseDockerfile(t)
 	const digest = `@sha256:[0-9a-f]{64}$`
 	g.Expect(arguments.all("ARG")).To(ConsistOf(
-		MatchRegexp(`^BUILDER=golang:`+regexp.QuoteMeta(match(t, "go.mod", `(?m)^go (\d+\.\d+)`))+`[.0-9]*`+digest),
+		MatchRegexp(`^BUILDER=golang:`+regexp.QuoteMeta(findSubmatch(t, "go.mod", `(?m)^go (\d+\.\d+)`))+`[.0-9]*`+digest),
 		MatchRegexp(`^BASE=gcr\.io/distroless/static.*:nonroot`+digest)))
 	g.Expect(stages[0].last("FROM")).To(Equal("--platform=$BUILDPLATFORM ${BUILDER} AS builder"), "the builder compiles for other architectures")
 	g.Expect(stages[1].last("FROM")).To(Equal("${BASE}"))
 }
 
-func TestTheImageNeedsNoShellAndNoRoot(t *testing.T) {
+func TestTheImageNeedsNeitherAShellNorRoot(t *testing.T) {
 	g := NewWithT(t)
-	_, stages := dockerfile(t)
+	_, stages := parseDockerfile(t)
 	image := stages[1]
 	for _, name := range []string{"RUN", "SHELL", "CMD", "HEALTHCHECK", "ADD", "VOLUME", "ENV"} {
 		g.Expect(image.all(name)).To(BeEmpty(), name)
 	}
 	var entrypoint []string
-	g.Expect(json.Unmarshal([]byte(image.last("ENTRYPOINT")), &entrypoint)).To(Succeed(), "without a shell")
+	g.Expect(json.Unmarshal([]byte(image.last("ENTRYPOINT")), &entrypoint)).To(Succeed(), "ENTRYPOINT must use the exec form")
 	g.Expect(entrypoint).To(Equal([]string{"/manager"}))
-	g.Expect(image.last("USER")).To(MatchRegexp(`^[1-9]\d*:[1-9]\d*$`), "runAsNonRoot needs a number")
+	g.Expect(image.last("USER")).To(MatchRegexp(`^[1-9]\d*:[1-9]\d*$`), "runAsNonRoot needs a numeric user ID")
 	g.Expect(image.all("COPY")).To(ConsistOf("--from=builder /licenses /licenses", "--from=builder /manager /manager"))
 }
 
-func TestTheImageIsLabelled(t *testing.T) {
+func TestTheImageIsLabeled(t *testing.T) {
 	g := NewWithT(t)
-	_, stages := dockerfile(t)
+	_, stages := parseDockerfile(t)
 	labels := map[string]string{}
 	for _, pair := range regexp.MustCompile(`([\w.]+)="([^"]*)"`).FindAllStringSubmatch(strings.Join(stages[1].all("LABEL"), " "), -1) {
 		g.Expect(labels).NotTo(HaveKey(pair[1]))

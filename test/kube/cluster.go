@@ -57,7 +57,7 @@ type Cluster struct {
 
 // Start runs the etcd and kube-apiserver binaries in KUBEBUILDER_ASSETS. RBAC is enforced, and client-side rate limiting is disabled.
 func Start(opts Options) (*Cluster, error) {
-	assets, err := assetsFolder(os.Getenv(assetsVariable))
+	assets, err := checkAssetsDir(os.Getenv(assetsVariable))
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func Start(opts Options) (*Cluster, error) {
 func (c *Cluster) start(scheme *runtime.Scheme) error {
 	config, err := c.env.Start()
 	if err != nil {
-		return fmt.Errorf("starting the control plane of %s=%s: %w", assetsVariable, os.Getenv(assetsVariable), err)
+		return fmt.Errorf("starting the control plane from %s=%s: %w", assetsVariable, os.Getenv(assetsVariable), err)
 	}
 	c.Config = rest.CopyConfig(config)
 	c.Config.QPS = -1

@@ -25,7 +25,7 @@ import (
 func startCluster(t *testing.T) *Cluster {
 	t.Helper()
 	if os.Getenv(assetsVariable) == "" {
-		t.Skipf("needs an API server: %s", howToHave)
+		t.Skipf("needs an API server: %s", assetsHint)
 	}
 	cluster, err := Start(Options{CRDs: []string{}})
 	if err != nil {
@@ -48,9 +48,9 @@ func TestCluster(t *testing.T) {
 		defer func() { cluster.root = repository }()
 		testManagerPermissions(t, cluster)
 	})
-	t.Run("the manager of this repository cannot read Secrets", func(t *testing.T) {
+	t.Run("with this repository's manifests, the manager cannot read Secrets", func(t *testing.T) {
 		if _, err := os.Stat(filepath.Join(repository, "config", "rbac", "role.yaml")); err != nil {
-			t.Skip("config/rbac/role.yaml is not generated: run make manifests")
+			t.Skip("config/rbac/role.yaml is missing: run make manifests")
 		}
 		testManagerCannotReadSecrets(t, cluster)
 	})
@@ -147,7 +147,7 @@ func testKubeconfig(t *testing.T, cluster *Cluster) {
 	g.Expect(info.Mode().Perm()).To(Equal(os.FileMode(0o600)))
 	config, err := clientcmd.BuildConfigFromFlags("", path)
 	g.Expect(err).NotTo(HaveOccurred())
-	person, err := client.New(config, client.Options{})
+	adminClient, err := client.New(config, client.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(person.List(t.Context(), &corev1.NamespaceList{})).To(Succeed())
+	g.Expect(adminClient.List(t.Context(), &corev1.NamespaceList{})).To(Succeed())
 }

@@ -69,15 +69,15 @@ func (c *Counter) count(wanted func(Request) bool) Counts {
 	return counts
 }
 
-func (c *Counter) sent(r *Request) {
+func (c *Counter) recordRequest(r *Request) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.requests = append(c.requests, r)
 	c.active++
 }
 
-// answered marks r as complete and records its HTTP status. status is 0 if the client received no response.
-func (c *Counter) answered(r *Request, status int) {
+// recordStatus marks r as complete and records its HTTP status. status is 0 if the client received no response.
+func (c *Counter) recordStatus(r *Request, status int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	r.Status = status
@@ -124,14 +124,14 @@ type countingTransport struct {
 }
 
 func (t *countingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
-	request := requestOf(req)
-	t.counter.sent(&request)
+	request := parseRequest(req)
+	t.counter.recordRequest(&request)
 	response, err := t.next.RoundTrip(req)
 	status := 0
 	if err == nil {
 		status = response.StatusCode
 	}
-	t.counter.answered(&request, status)
+	t.counter.recordStatus(&request, status)
 	return response, err
 }
 

@@ -36,7 +36,7 @@ func TestRequestsHaveRBACVerbsAndResources(t *testing.T) {
 		},
 		"create with protobuf": {"POST", findings, "\x00protobuf", finding("create", "findings", "")},
 		"update":               {"PUT", findings + "/web", web, finding("update", "findings", "web")},
-		"update of the status": {"PUT", findings + "/web/status", web, finding("update", "findings/status", "web")},
+		"status update":        {"PUT", findings + "/web/status", web, finding("update", "findings/status", "web")},
 		"patch":                {"PATCH", findings + "/web", web, finding("patch", "findings", "web")},
 		"delete":               {"DELETE", findings + "/web", "", finding("delete", "findings", "web")},
 		"deletecollection":     {"DELETE", findings, "", finding("deletecollection", "findings", "")},
@@ -64,13 +64,13 @@ func TestRequestsHaveRBACVerbsAndResources(t *testing.T) {
 			req, err := http.NewRequestWithContext(t.Context(), test.method, "https://server"+test.path, strings.NewReader(test.body))
 			g.Expect(err).NotTo(HaveOccurred())
 			req.Header.Set("Content-Type", "application/json")
-			g.Expect(requestOf(req)).To(Equal(test.want))
+			g.Expect(parseRequest(req)).To(Equal(test.want))
 		})
 	}
 }
 
-// sender starts a test server and returns a function that sends requests to it through counter. The server rejects every PUT.
-func sender(t *testing.T, counter *Counter) func(method, path, body string) {
+// newSender starts a test server and returns a function that sends requests to it through counter. The server rejects every PUT.
+func newSender(t *testing.T, counter *Counter) func(method, path, body string) {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodPut {
@@ -97,7 +97,7 @@ func sender(t *testing.T, counter *Counter) func(method, path, body string) {
 func TestCounterDistinguishesReadsAndWrites(t *testing.T) {
 	g := NewWithT(t)
 	counter := NewCounter()
-	send := sender(t, counter)
+	send := newSender(t, counter)
 	send("GET", findings, "")
 	send("GET", findings+"?watch=true", "")
 	send("POST", findings, web)
@@ -123,7 +123,7 @@ func TestCounterDistinguishesReadsAndWrites(t *testing.T) {
 func TestSinceReturnsNewRequests(t *testing.T) {
 	g := NewWithT(t)
 	counter := NewCounter()
-	send := sender(t, counter)
+	send := newSender(t, counter)
 	send("POST", findings, web)
 	before := counter.Writes()
 	g.Expect(counter.Writes().Since(before)).To(BeEmpty())

@@ -33,32 +33,32 @@ var crdFiles embed.FS
 // InstallTrivyCRDs installs the named Trivy Operator CRDs and waits until the API server serves them. Use plural names, such as
 // "vulnerabilityreports". If names is empty, all Trivy Operator CRDs in testdata are installed.
 func (c *Cluster) InstallTrivyCRDs(ctx context.Context, names ...string) error {
-	return eachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
+	return forEachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
 }
 
 // RemoveTrivyCRDs undoes InstallTrivyCRDs. It deletes the CRDs and their custom resources, then waits until the API server stops serving
 // them.
 func (c *Cluster) RemoveTrivyCRDs(ctx context.Context, names ...string) error {
-	return eachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.remove(ctx, crd) })
+	return forEachCRD(trivyCRDs, names, func(crd *unstructured.Unstructured) error { return c.remove(ctx, crd) })
 }
 
 // InstallOpenReportsCRDs installs the named CRDs and waits until the API server serves them. Valid names are "reports" (openreports.io) and
 // "policyreports" (wgpolicyk8s.io). If names is empty, both CRDs are installed.
 func (c *Cluster) InstallOpenReportsCRDs(ctx context.Context, names ...string) error {
-	return eachCRD(openReportsCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
+	return forEachCRD(openReportsCRDs, names, func(crd *unstructured.Unstructured) error { return c.install(ctx, crd) })
 }
 
 // RemoveOpenReportsCRDs undoes InstallOpenReportsCRDs. It deletes the CRDs and their custom resources, then waits until the API server
 // stops serving them.
 func (c *Cluster) RemoveOpenReportsCRDs(ctx context.Context, names ...string) error {
-	return eachCRD(openReportsCRDs, names, func(crd *unstructured.Unstructured) error { return c.remove(ctx, crd) })
+	return forEachCRD(openReportsCRDs, names, func(crd *unstructured.Unstructured) error { return c.remove(ctx, crd) })
 }
 
 func (c *Cluster) install(ctx context.Context, crd *unstructured.Unstructured) error {
 	if err := c.apply(ctx, crd); err != nil {
 		return err
 	}
-	if err := c.waitForCRD(ctx, crd, "become established", established); err != nil {
+	if err := c.waitForCRD(ctx, crd, "become established", isEstablished); err != nil {
 		return err
 	}
 	return c.waitForObjects(ctx, crd, true)
@@ -75,8 +75,8 @@ func (c *Cluster) remove(ctx context.Context, crd *unstructured.Unstructured) er
 	return c.waitForObjects(ctx, crd, false)
 }
 
-func eachCRD(folder string, names []string, do func(*unstructured.Unstructured) error) error {
-	known, err := crdNames(folder)
+func forEachCRD(dir string, names []string, do func(*unstructured.Unstructured) error) error {
+	known, err := crdNames(dir)
 	if err != nil {
 		return err
 	}
@@ -85,9 +85,9 @@ func eachCRD(folder string, names []string, do func(*unstructured.Unstructured) 
 	}
 	for _, name := range names {
 		if !slices.Contains(known, name) {
-			return fmt.Errorf("no CRD %q in %s; known: %s", name, folder, strings.Join(known, ", "))
+			return fmt.Errorf("no CRD %q in %s; known: %s", name, dir, strings.Join(known, ", "))
 		}
-		crd, err := readCRD(folder, name)
+		crd, err := readCRD(dir, name)
 		if err != nil {
 			return err
 		}
@@ -98,8 +98,8 @@ func eachCRD(folder string, names []string, do func(*unstructured.Unstructured) 
 	return nil
 }
 
-func crdNames(folder string) ([]string, error) {
-	entries, err := crdFiles.ReadDir(folder)
+func crdNames(dir string) ([]string, error) {
+	entries, err := crdFiles.ReadDir(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -110,8 +110,8 @@ func crdNames(folder string) ([]string, error) {
 	return names, nil
 }
 
-func readCRD(folder, name string) (*unstructured.Unstructured, error) {
-	content, err := crdFiles.ReadFile(path.Join(folder, name+".yaml"))
+func readCRD(dir, name string) (*unstructured.Unstructured, error) {
+	content, err := crdFiles.ReadFile(path.Join(dir, name+".yaml"))
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +145,7 @@ func (c *Cluster) waitForCRD(ctx context.Context, crd *unstructured.Unstructured
 // waitForObjects waits for the API server to start serving crd's resources or, if served is false, to stop serving them. CRD changes take a
 // moment to propagate.
 func (c *Cluster) waitForObjects(ctx context.Context, crd *unstructured.Unstructured, served bool) error {
-	kind := schema.GroupVersionKind{Version: versionOf(crd)}
+	kind := schema.GroupVersionKind{Version: firstVersion(crd)}
 	kind.Group, _, _ = unstructured.NestedString(crd.Object, "spec", "group")
 	kind.Kind, _, _ = unstructured.NestedString(crd.Object, "spec", "names", "listKind")
 	err := wait.PollUntilContextTimeout(ctx, crdPoll, timeout, true, func(ctx context.Context) (bool, error) {
@@ -163,11 +163,11 @@ func (c *Cluster) waitForObjects(ctx context.Context, crd *unstructured.Unstruct
 	return nil
 }
 
-// versionOf returns the name of the first version listed in crd.
-func versionOf(crd *unstructured.Unstructured) string {
+// firstVersion returns the name of the first version listed in crd.
+func firstVersion(crd *unstructured.Unstructured) string {
 	versions, _, _ := unstructured.NestedSlice(crd.Object, "spec", "versions")
-	for _, each := range versions {
-		if version, ok := each.(map[string]any); ok {
+	for _, item := range versions {
+		if version, ok := item.(map[string]any); ok {
 			name, _ := version["name"].(string)
 			return name
 		}
@@ -175,13 +175,13 @@ func versionOf(crd *unstructured.Unstructured) string {
 	return ""
 }
 
-func established(crd *unstructured.Unstructured) bool {
+func isEstablished(crd *unstructured.Unstructured) bool {
 	if crd == nil || crd.GetDeletionTimestamp() != nil {
 		return false
 	}
 	conditions, _, _ := unstructured.NestedSlice(crd.Object, "status", "conditions")
-	return slices.ContainsFunc(conditions, func(each any) bool {
-		condition, ok := each.(map[string]any)
+	return slices.ContainsFunc(conditions, func(item any) bool {
+		condition, ok := item.(map[string]any)
 		return ok && condition["type"] == "Established" && condition["status"] == "True"
 	})
 }

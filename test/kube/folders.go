@@ -13,22 +13,22 @@ import (
 )
 
 const (
-	module    = "github.com/candor-dev/candor"
-	howToHave = "run make test, or set " + assetsVariable + " to the folder that `go run -C test/controlplane .` prints"
+	module     = "github.com/candor-dev/candor"
+	assetsHint = "run make test, or set " + assetsVariable + " to the directory that `go run -C test/controlplane .` prints"
 )
 
-// assetsFolder checks that folder contains etcd and kube-apiserver. Without this check, a missing binary would go unnoticed until envtest
+// checkAssetsDir checks that dir contains etcd and kube-apiserver. Without this check, a missing binary would go unnoticed until envtest
 // timed out.
-func assetsFolder(folder string) (string, error) {
-	if folder == "" {
-		return "", fmt.Errorf("%s is not set: %s", assetsVariable, howToHave)
+func checkAssetsDir(dir string) (string, error) {
+	if dir == "" {
+		return "", fmt.Errorf("%s is not set: %s", assetsVariable, assetsHint)
 	}
 	for _, name := range []string{"etcd", "kube-apiserver"} {
-		if _, err := os.Stat(filepath.Join(folder, name)); err != nil {
-			return "", fmt.Errorf("%s has no %s (%w): %s", assetsVariable, name, err, howToHave)
+		if _, err := os.Stat(filepath.Join(dir, name)); err != nil {
+			return "", fmt.Errorf("%s has no %s (%w): %s", assetsVariable, name, err, assetsHint)
 		}
 	}
-	return folder, nil
+	return dir, nil
 }
 
 // moduleRoot returns the module's root directory. It searches upwards from the working directory because -trimpath removes source file
@@ -47,7 +47,7 @@ func moduleRoot() (string, error) {
 			return dir, nil
 		}
 		if dir == filepath.Dir(dir) {
-			return "", fmt.Errorf("no go.mod of %s in %s or above: run the command from inside the checkout", module, start)
+			return "", fmt.Errorf("no go.mod for %s in %s or above: run the command from inside the checkout", module, start)
 		}
 	}
 }

@@ -11,25 +11,25 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestAssetsFolder(t *testing.T) {
+func TestCheckAssetsDir(t *testing.T) {
 	complete, incomplete := t.TempDir(), t.TempDir()
 	for _, file := range []string{filepath.Join(complete, "etcd"), filepath.Join(complete, "kube-apiserver"), filepath.Join(incomplete, "etcd")} {
 		if err := os.WriteFile(file, nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	for name, test := range map[string]struct{ folder, problem string }{
-		"complete directory":    {folder: complete},
-		"unset variable":        {problem: "KUBEBUILDER_ASSETS is not set: run make test"},
-		"missing binary":        {folder: incomplete, problem: "KUBEBUILDER_ASSETS has no kube-apiserver"},
-		"missing directory":     {folder: "/nowhere", problem: "KUBEBUILDER_ASSETS has no etcd"},
-		"solution in the error": {folder: incomplete, problem: "go run -C test/controlplane ."},
+	for name, test := range map[string]struct{ dir, problem string }{
+		"complete directory":  {dir: complete},
+		"unset variable":      {problem: "KUBEBUILDER_ASSETS is not set: run make test"},
+		"missing binary":      {dir: incomplete, problem: "KUBEBUILDER_ASSETS has no kube-apiserver"},
+		"missing directory":   {dir: "/nowhere", problem: "KUBEBUILDER_ASSETS has no etcd"},
+		"remedy in the error": {dir: incomplete, problem: "go run -C test/controlplane ."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			got, err := assetsFolder(test.folder)
+			got, err := checkAssetsDir(test.dir)
 			if test.problem == "" {
-				g.Expect(got, err).To(Equal(test.folder))
+				g.Expect(got, err).To(Equal(test.dir))
 				return
 			}
 			g.Expect(err).To(MatchError(ContainSubstring(test.problem)))

@@ -54,7 +54,7 @@ func (s *forbiddenSink) Init(info logr.RuntimeInfo) {
 	}
 }
 
-// Enabled returns false above level 5 because client-go logs every request and response at those levels.
+// Enabled returns false above level 5, where client-go logs every request and response.
 func (*forbiddenSink) Enabled(level int) bool { return level <= 5 }
 
 func (s *forbiddenSink) Info(level int, message string, values ...any) {

@@ -25,7 +25,7 @@ func TestForbiddenLogRecordsForbiddenErrors(t *testing.T) {
 			func(l logr.Logger) { l.V(5).Info("Forbidden by RBAC") },
 			[]string{"Forbidden by RBAC"},
 		},
-		"value of the logger": {
+		"value attached to the logger": {
 			func(l logr.Logger) { l.WithName("watch").WithValues("reason", "Forbidden").Info("stopped") },
 			[]string{"stopped reason Forbidden"},
 		},

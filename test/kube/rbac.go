@@ -55,7 +55,7 @@ func readPermissions(root string) (permissions, error) {
 			continue
 		}
 		if r.account != "" {
-			return permissions{}, fmt.Errorf("config/rbac has two ServiceAccounts, %s and %s: keep only the ServiceAccount of the manager", r.account, object.GetName())
+			return permissions{}, fmt.Errorf("config/rbac has two ServiceAccounts, %s and %s: keep only the manager's", r.account, object.GetName())
 		}
 		r.account = object.GetName()
 	}
@@ -99,8 +99,8 @@ func updateReferences(object *unstructured.Unstructured, included map[string]boo
 	if err != nil {
 		return err
 	}
-	for _, each := range subjects {
-		subject, ok := each.(map[string]any)
+	for _, item := range subjects {
+		subject, ok := item.(map[string]any)
 		if name, _ := subject["name"].(string); ok && subject["kind"] == serviceAccountKind && included[serviceAccountKind+"/"+name] {
 			subject["name"], subject["namespace"] = prefix+name, namespace
 		}

@@ -34,7 +34,7 @@ func TestPermissionsMatchTheKustomization(t *testing.T) {
 	g.Expect(got.account).To(Equal("candor-controller-manager"))
 }
 
-func TestSamplePermissionsContainsOneRuleOfEachRole(t *testing.T) {
+func TestSamplePermissionsReturnsOnePermissionPerRole(t *testing.T) {
 	g := NewWithT(t)
 	r, err := readPermissions(checkout)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -56,7 +56,7 @@ func TestErrorsContainTheMissingFile(t *testing.T) {
 	g.Expect(err).To(MatchError(ContainSubstring("testdata/config/default/kustomization.yaml")))
 }
 
-func TestTrivyCRDsCarryTheirSource(t *testing.T) {
+func TestTrivyCRDsNameTheirSource(t *testing.T) {
 	g := NewWithT(t)
 	names, err := crdNames(trivyCRDs)
 	g.Expect(err).NotTo(HaveOccurred())

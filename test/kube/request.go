@@ -34,7 +34,7 @@ func (r Request) Reads() bool {
 		r.Verb == "create" && (r.Group == "authorization.k8s.io" || r.Group == "authentication.k8s.io")
 }
 
-func requestOf(req *http.Request) Request {
+func parseRequest(req *http.Request) Request {
 	r := Request{Verb: strings.ToLower(req.Method), Resource: req.URL.Path}
 	parts := strings.Split(strings.Trim(req.URL.Path, "/"), "/")
 	switch {
@@ -45,16 +45,16 @@ func requestOf(req *http.Request) Request {
 	default:
 		return r // discovery, health, version
 	}
-	r.locate(parts)
-	r.Verb = verb(req, r.Name != "")
+	r.parsePath(parts)
+	r.Verb = rbacVerb(req, r.Name != "")
 	if req.Method == http.MethodPost && r.Name == "" {
 		r.Name = postedName(req)
 	}
 	return r
 }
 
-// locate parses the path after the API version: [namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]].
-func (r *Request) locate(parts []string) {
+// parsePath parses the path after the API version: [namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]].
+func (r *Request) parsePath(parts []string) {
 	if parts[0] == "namespaces" && len(parts) > 2 && parts[2] != "status" && parts[2] != "finalize" {
 		r.Namespace, parts = parts[1], parts[2:]
 	}
@@ -67,7 +67,7 @@ func (r *Request) locate(parts []string) {
 	}
 }
 
-func verb(req *http.Request, named bool) string {
+func rbacVerb(req *http.Request, named bool) string {
 	switch req.Method {
 	case http.MethodPost:
 		return "create"

@@ -20,7 +20,7 @@ func (c *Cluster) InstallWebhooks(ctx context.Context, manifestPath string) (cer
 	options := &envtest.WebhookInstallOptions{Paths: []string{manifestPath}, MaxTime: timeout}
 	c.webhooks = append(c.webhooks, options)
 	if err := options.Install(c.Config); err != nil {
-		return "", "", 0, fmt.Errorf("installing the webhooks of %s: %w", manifestPath, err)
+		return "", "", 0, fmt.Errorf("installing the webhooks from %s: %w", manifestPath, err)
 	}
 	if len(options.ValidatingWebhooks)+len(options.MutatingWebhooks) == 0 {
 		return "", "", 0, fmt.Errorf("%s has no webhook configuration: run make manifests", manifestPath)

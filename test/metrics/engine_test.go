@@ -28,12 +28,12 @@ var (
 	engine = promql.NewEngine(promql.EngineOpts{MaxSamples: 1_000_000, Timeout: time.Minute, LookbackDelta: 5 * time.Minute, Parser: promQL})
 )
 
-// memory is in-memory storage for the Prometheus engine.
-type memory []promql.Series
+// memoryStorage holds the series for the Prometheus engine.
+type memoryStorage []promql.Series
 
 // load adds series written in promtool's test notation, such as `candor_llm_paused 0x4 1x30`. Samples start at Unix time 0 and are one step
 // apart.
-func (m *memory) load(t *testing.T, descriptions ...string) {
+func (m *memoryStorage) load(t *testing.T, descriptions ...string) {
 	t.Helper()
 	for _, d := range descriptions {
 		metric, values, err := promQL.ParseSeriesDesc(d)
@@ -48,8 +48,8 @@ func (m *memory) load(t *testing.T, descriptions ...string) {
 	}
 }
 
-// at evaluates query at the given offset from Unix time 0.
-func (m memory) at(t *testing.T, query string, at time.Duration) promql.Vector {
+// evaluate evaluates query at the given offset from Unix time 0.
+func (m memoryStorage) evaluate(t *testing.T, query string, at time.Duration) promql.Vector {
 	t.Helper()
 	g := NewWithT(t)
 	q, err := engine.NewInstantQuery(context.Background(), m, nil, query, time.UnixMilli(0).Add(at))
@@ -63,20 +63,20 @@ func (m memory) at(t *testing.T, query string, at time.Duration) promql.Vector {
 }
 
 // Querier implements storage.Queryable.
-func (m memory) Querier(mint, maxt int64) (storage.Querier, error) {
-	return querier{Querier: storage.NoopQuerier(), memory: m, mint: mint, maxt: maxt}, nil
+func (m memoryStorage) Querier(mint, maxt int64) (storage.Querier, error) {
+	return querier{Querier: storage.NoopQuerier(), memoryStorage: m, mint: mint, maxt: maxt}, nil
 }
 
 type querier struct {
 	storage.Querier
-	memory
+	memoryStorage
 	mint, maxt int64
 }
 
 // Select implements storage.Querier.
 func (q querier) Select(_ context.Context, _ bool, _ *storage.SelectHints, matchers ...*labels.Matcher) storage.SeriesSet {
 	var found []storage.Series
-	for _, s := range q.memory {
+	for _, s := range q.memoryStorage {
 		if slices.ContainsFunc(matchers, func(m *labels.Matcher) bool { return !m.Matches(s.Metric.Get(m.Name)) }) {
 			continue
 		}
@@ -102,8 +102,8 @@ func (s *seriesSet) At() storage.Series                { return s.series[s.next-
 func (s *seriesSet) Err() error                        { return nil }
 func (s *seriesSet) Warnings() annotations.Annotations { return nil }
 
-// format renders each sample's labels and value as a line and sorts the lines.
-func format(vector promql.Vector) []string {
+// formatSamples renders each sample's labels and value as a line and sorts the lines.
+func formatSamples(vector promql.Vector) []string {
 	lines := []string{}
 	for _, sample := range vector {
 		lines = append(lines, fmt.Sprintf("%s %g", sample.Metric, sample.F))

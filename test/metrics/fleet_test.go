@@ -47,20 +47,20 @@ func startFleet(t *testing.T) *fleetserver.Server {
 }
 
 // useFleet configures a manager to use the fake Fleet Management server.
-func useFleet(g Gomega, o *app.FleetOptions, fleet *fleetserver.Server, folder string) {
-	o.CredentialsFolder, o.CAFile = folder, filepath.Join(folder, "ca.pem")
+func useFleet(g Gomega, o *app.FleetOptions, fleet *fleetserver.Server, dir string) {
+	o.CredentialsDir, o.CAFile = dir, filepath.Join(dir, "ca.pem")
 	o.DriftInterval, o.CollectorPollInterval, o.RPS = time.Second, time.Second, 100
 	o.Sources.AllowCIDRs = "127.0.0.0/8"
 	err := os.WriteFile(o.CAFile, fleet.CA(), 0o600)
 	for name, value := range map[string]string{"base-url": fleet.URL(), "username": fleetUser, "password": modelKey} {
-		err = errors.Join(err, os.WriteFile(filepath.Join(folder, name), []byte(value), 0o600))
+		err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), []byte(value), 0o600))
 	}
 	g.Expect(err).NotTo(HaveOccurred())
 }
 
-// manageFleet populates the Fleet Management metrics by creating Pipelines, Collectors, discoveries and an ExternalAttributeSync. It also
-// causes three problems: a drifted pipeline, a blocked deletion and an unregistered collector.
-func manageFleet(ctx context.Context, g Gomega, c client.Client, fleet *fleetserver.Server, inventory string) {
+// populateFleetMetrics populates the Fleet Management metrics by creating Pipelines, Collectors, discoveries and an ExternalAttributeSync.
+// It also causes three problems: a drifted pipeline, a blocked deletion and an unregistered collector.
+func populateFleetMetrics(ctx context.Context, g Gomega, c client.Client, fleet *fleetserver.Server, inventory string) {
 	meta := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: namespace, Name: name} }
 	changed := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: meta("changed")}
 	deleted := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: meta("deleted")}
@@ -72,20 +72,20 @@ func manageFleet(ctx context.Context, g Gomega, c client.Client, fleet *fleetser
 	pipelines.Spec.Selector.ConfigType = ptr.To(fleetmanagementv1alpha1.ConfigTypeOTel)
 	collectors := &fleetmanagementv1alpha1.CollectorDiscovery{ObjectMeta: meta("collectors")}
 	collectors.Spec.Selector.CollectorIDs = []string{"edge-2"}
-	for _, o := range []client.Object{changed, deleted, registered, unregistered, pipelines, collectors, syncOf(meta("inventory"), inventory)} {
+	for _, o := range []client.Object{changed, deleted, registered, unregistered, pipelines, collectors, newAttributeSync(meta("inventory"), inventory)} {
 		g.Expect(c.Create(ctx, o)).To(Succeed())
 	}
 	g.Eventually(func() int { return len(fleet.Pipelines()) }).WithTimeout(time.Minute).Should(Equal(2), "pipelines in Fleet Management")
 	fleet.EditPipeline("changed", func(p *pipelinev1.Pipeline) { p.Contents = "// by hand\n" + p.Contents })
 	g.Expect(c.Delete(ctx, deleted)).To(Succeed())
-	await(g, "fleet_external_sync_fetches_total", "fleet_discovery_changes_total", "fleet_stack_limit", "fleet_stack_objects", "fleet_api_errors_total", "fleet_pipeline_drift_total", "fleet_deletions_blocked")
+	waitForMetrics(g, "fleet_external_sync_fetches_total", "fleet_discovery_changes_total", "fleet_stack_limit", "fleet_stack_objects", "fleet_api_errors_total", "fleet_pipeline_drift_total", "fleet_deletions_blocked")
 	g.Eventually(func() []string {
 		return gather(g, metrics.Registry).labels("fleet_resources")["reason"]
 	}).WithTimeout(time.Minute).Should(ConsistOf("Synced", "DeleteFailed", "Synced", "NotRegistered", "Synced", "Synced", "Synced"))
 }
 
-// syncOf returns an ExternalAttributeSync that reads from the server started by startInventory.
-func syncOf(meta metav1.ObjectMeta, address string) *fleetmanagementv1alpha1.ExternalAttributeSync {
+// newAttributeSync returns an ExternalAttributeSync that reads from the server started by startInventory.
+func newAttributeSync(meta metav1.ObjectMeta, address string) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	return &fleetmanagementv1alpha1.ExternalAttributeSync{ObjectMeta: meta, Spec: fleetmanagementv1alpha1.ExternalAttributeSyncSpec{
 		Source:   fleetmanagementv1alpha1.ExternalSource{Kind: fleetmanagementv1alpha1.SourceHTTP, HTTP: &fleetmanagementv1alpha1.HTTPSource{URL: address}},
 		Schedule: "30s", Selector: fleetmanagementv1alpha1.PolicySelector{CollectorIDs: []string{"edge-1"}},

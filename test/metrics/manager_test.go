@@ -52,35 +52,35 @@ func collectMetrics(t *testing.T) (leader, standby families) {
 	server := llmserver.Start(llmserver.Options{Key: modelKey})
 	t.Cleanup(server.Close)
 	fleet := startFleet(t)
-	g.Eventually(start(t, cluster, fleet, nil)).WithTimeout(time.Minute).Should(BeClosed(), "the manager is the leader")
+	g.Eventually(startManager(t, cluster, fleet, nil)).WithTimeout(time.Minute).Should(BeClosed(), "the manager is the leader")
 	standbyRegistry := prometheus.NewRegistry()
-	start(t, cluster, fleet, standbyRegistry)
+	startManager(t, cluster, fleet, standbyRegistry)
 	createReports(ctx, g, cluster.Client, server)
-	manageFleet(ctx, g, cluster.Client, fleet, startInventory(t))
+	populateFleetMetrics(ctx, g, cluster.Client, fleet, startInventory(t))
 
-	await(g, "candor_reports_dropped_total", "candor_llm_calls_total", "candor_explanations", "candor_notification_sinks")
+	waitForMetrics(g, "candor_reports_dropped_total", "candor_llm_calls_total", "candor_explanations", "candor_notification_sinks")
 	var web client.Object = builder.VulnerabilityReport(namespace, "StatefulSet", "web", "main", []any{})
 	stored := web.DeepCopyObject().(*unstructured.Unstructured)
 	g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(web), stored)).To(Succeed())
 	web.SetResourceVersion(stored.GetResourceVersion())
 	g.Expect(cluster.Client.Update(ctx, web)).To(Succeed())
-	await(g, "candor_verification_transitions_total")
+	waitForMetrics(g, "candor_verification_transitions_total")
 	return gather(g, metrics.Registry), gather(g, standbyRegistry)
 }
 
-// start starts a manager with leader election enabled. The returned channel is closed when the manager becomes the leader.
-func start(t *testing.T, cluster *kube.Cluster, fleet *fleetserver.Server, registry app.Registry) <-chan struct{} {
+// startManager starts a manager with leader election enabled. The returned channel is closed when the manager becomes the leader.
+func startManager(t *testing.T, cluster *kube.Cluster, fleet *fleetserver.Server, registry app.Registry) <-chan struct{} {
 	t.Helper()
 	g := NewWithT(t)
 	config, err := cluster.ManagerConfig(t.Context())
 	g.Expect(err).NotTo(HaveOccurred())
 	o := app.DefaultOptions()
 	o.HealthProbeBindAddress, o.LeaderElect, o.LeaderElectionNamespace = "0", true, "candor-system"
-	o.Models.KeyFolder = t.TempDir()
-	g.Expect(os.WriteFile(filepath.Join(o.Models.KeyFolder, "anthropic-api-key"), []byte(modelKey), 0o600)).To(Succeed())
+	o.Models.KeyDir = t.TempDir()
+	g.Expect(os.WriteFile(filepath.Join(o.Models.KeyDir, "anthropic-api-key"), []byte(modelKey), 0o600)).To(Succeed())
 	useFleet(g, &o.Fleet, fleet, t.TempDir())
 	ctx, cancel := context.WithCancel(context.Background())
-	mgr, err := app.New(ctx, config, o, app.Parts{SkipNameValidation: true, Registry: registry})
+	mgr, err := app.New(ctx, config, o, app.Dependencies{SkipNameValidation: true, Registry: registry})
 	g.Expect(err).NotTo(HaveOccurred())
 	ended := make(chan error, 1)
 	go func() { ended <- mgr.Start(ctx) }()
@@ -118,8 +118,8 @@ func createReports(ctx context.Context, g Gomega, c client.Client, server *llmse
 	}
 }
 
-// await waits until the leader exports all the named metrics.
-func await(g Gomega, names ...string) {
+// waitForMetrics waits until the leader exports all the named metrics.
+func waitForMetrics(g Gomega, names ...string) {
 	g.Eventually(func() (missing []string) {
 		all := gather(g, metrics.Registry)
 		for _, name := range names {

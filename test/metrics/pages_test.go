@@ -56,8 +56,8 @@ func TestVariables(t *testing.T) {
 	g.Expect(names).To(Equal([]string{"datasource", "namespace", "job"}))
 }
 
-// TestAlertsSelectTheJobOfTheServiceMonitor checks that the ServiceMonitor sets the job label that the alerts filter on.
-func TestAlertsSelectTheJobOfTheServiceMonitor(t *testing.T) {
+// TestAlertsUseTheServiceMonitorJobLabel checks that the ServiceMonitor sets the job label that the alerts filter on.
+func TestAlertsUseTheServiceMonitorJobLabel(t *testing.T) {
 	g := NewWithT(t)
 	content, err := os.ReadFile("../../config/prometheus/monitor.yaml")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -26,8 +26,8 @@ import (
 // targetLabels holds the labels that Prometheus Operator adds.
 var targetLabels = []string{"namespace", "job", "pod", "container", "service", "endpoint", "instance"}
 
-// values contains valid label values that may be missing from the collected metrics.
-var values = map[string][]string{
+// knownValues contains valid label values that may be missing from the collected metrics.
+var knownValues = map[string][]string{
 	"severity": {
 		string(candorv1alpha1.SeverityLow), string(candorv1alpha1.SeverityMedium), string(candorv1alpha1.SeverityHigh),
 		string(candorv1alpha1.SeverityCritical),
@@ -58,30 +58,30 @@ func TestQueries(t *testing.T) {
 	leader, standby := collectMetrics(t)
 	panels := loadDashboard(t).queries()
 	for _, q := range append(panels, ruleQueries(loadRules(t))...) {
-		t.Run(q.source+" uses exported metrics", func(t *testing.T) { leader.check(t, q.expr) })
+		t.Run(q.source+" uses exported metrics", func(t *testing.T) { leader.checkQuery(t, q.expr) })
 	}
-	one := leader.scraped("candor-0")
-	two := append(slices.Clone(one), standby.scraped("candor-1")...)
-	two.load(t, `leader_election_master_status{namespace="candor-system", job="candor", pod="candor-1"} 0x90`)
+	leaderOnly := leader.simulateScrapes("candor-0")
+	withStandby := append(slices.Clone(leaderOnly), standby.simulateScrapes("candor-1")...)
+	withStandby.load(t, `leader_election_master_status{namespace="candor-system", job="candor", pod="candor-1"} 0x90`)
 	for _, q := range panels {
 		t.Run(q.source+" ignores standby replicas", func(t *testing.T) {
-			g, alone := NewWithT(t), one.at(t, q.expr, time.Hour+10*time.Minute)
+			g, want := NewWithT(t), leaderOnly.evaluate(t, q.expr, time.Hour+10*time.Minute)
 			if !strings.Contains(q.expr, `code!~`) { // no request failed
-				g.Expect(format(alone)).NotTo(BeEmpty(), q.expr)
+				g.Expect(formatSamples(want)).NotTo(BeEmpty(), q.expr)
 			}
 			for _, name := range placeholder.FindAllStringSubmatch(q.legend, -1) {
-				for _, sample := range alone {
+				for _, sample := range want {
 					g.Expect(sample.Metric.Get(name[1])).NotTo(BeEmpty(), "label in the legend %s: %s", q.legend, q.expr)
 				}
 			}
-			with := slices.DeleteFunc(two.at(t, q.expr, time.Hour+10*time.Minute), func(s promql.Sample) bool { return s.Metric.Get("pod") == "candor-1" })
-			g.Expect(format(with)).To(Equal(format(alone)), q.expr)
+			got := slices.DeleteFunc(withStandby.evaluate(t, q.expr, time.Hour+10*time.Minute), func(s promql.Sample) bool { return s.Metric.Get("pod") == "candor-1" })
+			g.Expect(formatSamples(got)).To(Equal(formatSamples(want)), q.expr)
 		})
 	}
 }
 
-// check fails the test if expr refers to an unknown metric, label or label value.
-func (f families) check(t *testing.T, expr string) {
+// checkQuery fails the test if expr refers to an unknown metric, label or label value.
+func (f families) checkQuery(t *testing.T, expr string) {
 	t.Helper()
 	g := NewWithT(t)
 	root, err := promQL.ParseExpr(expr)
@@ -89,15 +89,15 @@ func (f families) check(t *testing.T, expr string) {
 	known := slices.Clone(targetLabels)
 	parser.Inspect(root, func(node parser.Node, _ []parser.Node) error {
 		if selector, ok := node.(*parser.VectorSelector); ok {
-			has := f.labels(selector.Name)
-			g.Expect(has).NotTo(BeNil(), "no metric %s: %s", selector.Name, expr)
-			known = slices.AppendSeq(known, maps.Keys(has))
+			labelValues := f.labels(selector.Name)
+			g.Expect(labelValues).NotTo(BeNil(), "no metric %s: %s", selector.Name, expr)
+			known = slices.AppendSeq(known, maps.Keys(labelValues))
 			for _, m := range selector.LabelMatchers {
 				if m.Name == model.MetricNameLabel || slices.Contains(targetLabels, m.Name) {
 					continue
 				}
-				g.Expect(has).To(HaveKey(m.Name), "labels of %s: %s", selector.Name, expr)
-				g.Expect(append(has[m.Name], values[m.Name]...)).To(ContainElements(matchedValues(m)), "values of the label %s: %s", m.Name, expr)
+				g.Expect(labelValues).To(HaveKey(m.Name), "labels of %s: %s", selector.Name, expr)
+				g.Expect(append(labelValues[m.Name], knownValues[m.Name]...)).To(ContainElements(matchedValues(m)), "values of label %s: %s", m.Name, expr)
 			}
 		}
 		return nil
@@ -123,24 +123,24 @@ func matchedValues(m *labels.Matcher) []string {
 	return m.SetMatches()
 }
 
-var part = regexp.MustCompile(`_(bucket|sum|count)$`)
+var histogramSuffix = regexp.MustCompile(`_(bucket|sum|count)$`)
 
 // labels returns the observed values of each label on the named metric. If the metric does not exist, it returns nil.
 func (f families) labels(name string) map[string][]string {
 	family, ok := f[name]
 	if !ok {
-		if family, ok = f[part.ReplaceAllString(name, "")]; !ok || family.GetType() != dto.MetricType_HISTOGRAM || !part.MatchString(name) {
+		if family, ok = f[histogramSuffix.ReplaceAllString(name, "")]; !ok || family.GetType() != dto.MetricType_HISTOGRAM || !histogramSuffix.MatchString(name) {
 			return nil
 		}
 	}
-	has := map[string][]string{}
+	labelValues := map[string][]string{}
 	if strings.HasSuffix(name, "_bucket") {
-		has["le"] = nil
+		labelValues["le"] = nil
 	}
 	for _, m := range family.GetMetric() {
 		for _, pair := range m.GetLabel() {
-			has[pair.GetName()] = append(has[pair.GetName()], pair.GetValue())
+			labelValues[pair.GetName()] = append(labelValues[pair.GetName()], pair.GetValue())
 		}
 	}
-	return has
+	return labelValues
 }

@@ -15,13 +15,13 @@ import (
 
 const samples = 90
 
-// scraped simulates repeated scrapes of pod. Gauges stay constant, and each counter grows by its value in f on every scrape.
-func (f families) scraped(pod string) memory {
-	var m memory
+// simulateScrapes simulates repeated scrapes of pod. Gauges stay constant, and each counter grows by its value in f on every scrape.
+func (f families) simulateScrapes(pod string) memoryStorage {
+	var m memoryStorage
 	for name, family := range f {
 		for _, metric := range family.GetMetric() {
 			add := func(name string, value float64, grows bool, more ...string) {
-				m = append(m, constant(identity(name, pod, metric.GetLabel(), more), value, grows))
+				m = append(m, generateSeries(seriesLabels(name, pod, metric.GetLabel(), more), value, grows))
 			}
 			switch family.GetType() {
 			case dto.MetricType_COUNTER:
@@ -42,7 +42,7 @@ func (f families) scraped(pod string) memory {
 	return m
 }
 
-func identity(name, pod string, own []*dto.LabelPair, more []string) labels.Labels {
+func seriesLabels(name, pod string, own []*dto.LabelPair, more []string) labels.Labels {
 	all := append([]string{model.MetricNameLabel, name, "namespace", "candor-system", "job", "candor", "pod", pod}, more...)
 	for _, pair := range own {
 		if pair.GetValue() != "" { // Prometheus drops empty labels
@@ -52,7 +52,7 @@ func identity(name, pod string, own []*dto.LabelPair, more []string) labels.Labe
 	return labels.FromStrings(all...)
 }
 
-func constant(metric labels.Labels, value float64, grows bool) promql.Series {
+func generateSeries(metric labels.Labels, value float64, grows bool) promql.Series {
 	series := promql.Series{Metric: metric}
 	for i := range samples {
 		v := value

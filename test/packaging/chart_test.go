@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package packaging tests the Helm chart in charts/candor and the release script. The package is in a separate module so that the manager
-// does not depend on Helm.
+// Package packaging tests the Helm chart in charts/candor and the release script. It is in a separate module so that the manager does not
+// depend on Helm.
 package packaging
 
 import (
@@ -48,7 +48,7 @@ func loadChart(t *testing.T, dir string) *chartv2.Chart {
 	return c
 }
 
-func parse(t *testing.T, text string) values {
+func parseValues(t *testing.T, text string) values {
 	t.Helper()
 	v := values{}
 	NewWithT(t).Expect(yaml.Unmarshal([]byte(text), &v)).To(Succeed())
@@ -64,17 +64,17 @@ func render(t *testing.T, v values) (objects, error) {
 	if err != nil {
 		return nil, err
 	}
-	return split(t, rendered.(*releasev1.Release).Manifest), nil
+	return splitManifest(t, rendered.(*releasev1.Release).Manifest), nil
 }
 
 func mustRender(t *testing.T, text string) objects {
 	t.Helper()
-	rendered, err := render(t, parse(t, text))
+	rendered, err := render(t, parseValues(t, text))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return rendered
 }
 
-func split(t *testing.T, manifest string) objects {
+func splitManifest(t *testing.T, manifest string) objects {
 	t.Helper()
 	all := objects{}
 	for _, document := range strings.Split("\n"+manifest, "\n---\n") {
@@ -90,24 +90,24 @@ func split(t *testing.T, manifest string) objects {
 }
 
 // kustomize builds the given directories under config/ and merges the resulting objects.
-func kustomize(t *testing.T, folders ...string) objects {
+func kustomize(t *testing.T, dirs ...string) objects {
 	t.Helper()
 	all := objects{}
-	for _, folder := range folders {
-		built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(root, "config", folder))
-		NewWithT(t).Expect(err).NotTo(HaveOccurred(), folder)
+	for _, dir := range dirs {
+		built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(root, "config", dir))
+		NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
 		text, err := built.AsYaml()
-		NewWithT(t).Expect(err).NotTo(HaveOccurred(), folder)
-		for key, object := range split(t, string(text)) {
+		NewWithT(t).Expect(err).NotTo(HaveOccurred(), dir)
+		for key, object := range splitManifest(t, string(text)) {
 			all[key] = object
 		}
 	}
 	return all
 }
 
-// comparable normalizes o so that the chart can be compared with config/. It drops the Namespace, strips labels and annotations, and sorts
+// normalize prepares o so that the chart can be compared with config/. It drops the Namespace, strips labels and annotations, and sorts
 // lists by name.
-func (o objects) comparable() objects {
+func (o objects) normalize() objects {
 	compared := objects{}
 	for key, object := range o {
 		if object["kind"] == "Namespace" {
@@ -143,7 +143,7 @@ func sortByName(value any) {
 }
 
 func TestChartInstallsWhatKustomizeInstalls(t *testing.T) {
-	for values, folders := range map[string][]string{
+	for values, dirs := range map[string][]string{
 		"":                        {"default"},
 		"fleet: {enabled: false}": {"signals"},
 		"webhook: {certManager: {enabled: true}}":                 {"default-certmanager"},
@@ -152,7 +152,7 @@ func TestChartInstallsWhatKustomizeInstalls(t *testing.T) {
 		"grafana: {dashboards: {enabled: true}}":                  {"default", "grafana"},
 	} {
 		t.Run(cmp.Or(values, "default values"), func(t *testing.T) {
-			got, want := mustRender(t, values).comparable(), kustomize(t, folders...).comparable()
+			got, want := mustRender(t, values).normalize(), kustomize(t, dirs...).normalize()
 			g := NewWithT(t)
 			for key, object := range want {
 				g.Expect(got).To(HaveKey(key))
@@ -165,26 +165,26 @@ func TestChartInstallsWhatKustomizeInstalls(t *testing.T) {
 
 func TestChartPassesLint(t *testing.T) {
 	for _, text := range []string{"", "{fleet: {enabled: false}, webhook: {certManager: {enabled: true}}}"} {
-		result := action.NewLint().Run([]string{chartDir}, parse(t, text))
+		result := action.NewLint().Run([]string{chartDir}, parseValues(t, text))
 		NewWithT(t).Expect(result.Errors).To(BeEmpty())
 	}
 }
 
 func TestUnknownValuesAreRejected(t *testing.T) {
 	for _, text := range []string{"replicas: 2", "manager: {replica: 2}", "fleetManagement: {url: https://fleet.example.com}"} {
-		_, err := render(t, parse(t, text))
+		_, err := render(t, parseValues(t, text))
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("additional properties")), text)
 	}
 }
 
 func TestSignalsOrFleetMustBeEnabled(t *testing.T) {
-	_, err := render(t, parse(t, "{signals: {enabled: false}, fleet: {enabled: false}}"))
+	_, err := render(t, parseValues(t, "{signals: {enabled: false}, fleet: {enabled: false}}"))
 	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Set signals.enabled or fleet.enabled to true.")))
 }
 
 // The files in testdata/values were written for other projects' charts. The README in charts/candor promises that users can reuse their
 // existing values when they migrate.
-func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
+func TestValuesFromOtherChartsAreAccepted(t *testing.T) {
 	read := func(t *testing.T, file string) objects {
 		text, err := os.ReadFile("testdata/values/" + file)
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -195,7 +195,7 @@ func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 		g.Expect(rendered["Secret candor-fleet-credentials"]).To(HaveKeyWithValue("stringData", values{
 			"base-url": "https://fleet-management-prod-001.grafana.net", "username": "123456", "password": "token",
 		}))
-		g.Expect(environment(rendered)).To(And(
+		g.Expect(managerEnv(rendered)).To(And(
 			HaveKeyWithValue("CANDOR_FLEET_API_RPS", "5"),
 			HaveKeyWithValue("CANDOR_FLEET_API_BURST", "20"),
 			HaveKeyWithValue("CANDOR_ENABLE_EXTERNAL_SYNC_CONTROLLER", "false"),
@@ -208,7 +208,7 @@ func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 	})
 	t.Run("candor", func(t *testing.T) {
 		g, rendered := NewWithT(t), read(t, "candor.yaml")
-		g.Expect(environment(rendered)).To(And(
+		g.Expect(managerEnv(rendered)).To(And(
 			HaveKeyWithValue("CANDOR_DIGEST_INTERVAL", "12h"), HaveKeyWithValue("HTTPS_PROXY", "http://proxy:3128"), HaveKeyWithValue("GOMEMLIMIT", "819MiB"),
 		))
 		g.Expect(rendered).To(HaveKey("ServiceMonitor candor-controller-manager-metrics-monitor"))
@@ -221,19 +221,19 @@ func TestValuesOfOtherChartsAreAccepted(t *testing.T) {
 	})
 }
 
-// environment returns the manager's environment variables, skipping those that use valueFrom.
-func environment(rendered objects) map[string]string {
+// managerEnv returns the manager's environment variables, skipping those that use valueFrom.
+func managerEnv(rendered objects) map[string]string {
 	containers, _, _ := unstructured.NestedSlice(rendered.deployment(), "spec", "template", "spec", "containers")
 	variables := map[string]string{}
-	for _, each := range containers[0].(map[string]any)["env"].([]any) {
-		if variable := each.(map[string]any); variable["value"] != nil {
+	for _, item := range containers[0].(map[string]any)["env"].([]any) {
+		if variable := item.(map[string]any); variable["value"] != nil {
 			variables[variable["name"].(string)] = variable["value"].(string)
 		}
 	}
 	return variables
 }
 
-func TestSecretWithOtherKeysIsMapped(t *testing.T) {
+func TestExistingSecretKeysAreMapped(t *testing.T) {
 	rendered := mustRender(t, "fleetManagement: {existingSecret: grafana, existingSecretKeys: {password: token}}")
 	volumes, _, _ := unstructured.NestedSlice(rendered.deployment(), "spec", "template", "spec", "volumes")
 	NewWithT(t).Expect(volumes).To(ContainElement(HaveKeyWithValue("secret", And(
@@ -242,7 +242,7 @@ func TestSecretWithOtherKeysIsMapped(t *testing.T) {
 	))))
 }
 
-func TestKeysOfAnotherSecretDoNotApplyToCredentialsInValues(t *testing.T) {
+func TestExistingSecretKeysDoNotApplyToInlineCredentials(t *testing.T) {
 	rendered := mustRender(t, `fleetManagement: {baseUrl: "https://fleet.example.com", username: "1", password: secret,
 		existingSecret: grafana, existingSecretKeys: {password: token}}`)
 	volumes, _, _ := unstructured.NestedSlice(rendered.deployment(), "spec", "template", "spec", "volumes")

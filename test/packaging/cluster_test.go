@@ -64,7 +64,7 @@ func TestTutorialCreatesAFindingOnARealCluster(t *testing.T) {
 	tutorial := regexp.MustCompile(`(?s)<<'END'\n(.*?)\nEND\n`).FindStringSubmatch(readFile(t, root, "docs/get-started/findings.md"))
 	g.Expect(tutorial).To(HaveLen(2))
 	for _, manifest := range strings.Split(tutorial[1], "\n---\n") {
-		object := &unstructured.Unstructured{Object: parse(t, manifest)}
+		object := &unstructured.Unstructured{Object: parseValues(t, manifest)}
 		g.Expect(api.Create(t.Context(), object)).To(Succeed(), manifest)
 		t.Cleanup(func() {
 			g.Expect(client.IgnoreNotFound(api.Delete(context.Background(), object))).To(Succeed(), manifest)

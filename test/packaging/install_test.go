@@ -66,7 +66,7 @@ func (c cluster) upgrade(name, text string) {
 	upgrade := action.NewUpgrade(c.helm)
 	upgrade.Namespace, upgrade.TakeOwnership, upgrade.ResetValues, upgrade.ServerSideApply = namespace, true, true, "auto"
 	upgrade.WaitStrategy = kubeclient.HookOnlyStrategy
-	_, err := upgrade.Run(name, loadChart(c.t, chartDir), parse(c.t, text))
+	_, err := upgrade.Run(name, loadChart(c.t, chartDir), parseValues(c.t, text))
 	c.Expect(err).NotTo(HaveOccurred())
 }
 
@@ -103,7 +103,7 @@ func TestChartInstallsUpgradesAndUninstalls(t *testing.T) {
 	c.Expect(c.crd("findings.candor.dev")).NotTo(BeNil())
 }
 
-func TestChartAdoptsReleasesAndResourcesOfOtherCharts(t *testing.T) {
+func TestChartAdoptsReleasesAndResourcesFromOtherCharts(t *testing.T) {
 	for other, existing := range map[string]struct{ release, deployment string }{
 		"candor":                    {"candor", "candor-controller-manager"},
 		"fleet-management-operator": {"fleet", "fleet-fleet-management-operator"},
@@ -112,7 +112,7 @@ func TestChartAdoptsReleasesAndResourcesOfOtherCharts(t *testing.T) {
 			c := newCluster(t)
 			c.install(existing.release, "testdata/charts/"+other)
 			var resources []*unstructured.Unstructured
-			for _, resource := range split(t, readFile(t, "testdata/resources", other+".yaml")) {
+			for _, resource := range splitManifest(t, readFile(t, "testdata/resources", other+".yaml")) {
 				object := &unstructured.Unstructured{Object: resource}
 				if kind := object.GetKind(); kind != "OperatingPolicy" && kind != "TenantPolicy" {
 					object.SetNamespace(namespace)

@@ -40,7 +40,7 @@ func publish(t *testing.T) string {
 	address := strings.TrimPrefix(server.URL, "http://")
 	base, err := random.Image(1024, 1)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(remote.Write(reference(t, address+"/base:latest"), base)).To(Succeed())
+	g.Expect(remote.Write(parseReference(t, address+"/base:latest"), base)).To(Succeed())
 	t.Setenv("BASE_IMAGE", address+"/base:latest")
 	runMake(t, "release", "VERSION="+version, "REGISTRY="+address, "PLATFORMS=linux/"+runtime.GOARCH, "PLUGIN_PLATFORMS=linux/"+runtime.GOARCH)
 	return address
@@ -54,7 +54,7 @@ func runMake(t *testing.T, arguments ...string) {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred(), string(output))
 }
 
-func reference(t *testing.T, text string) name.Reference {
+func parseReference(t *testing.T, text string) name.Reference {
 	t.Helper()
 	parsed, err := name.ParseReference(text)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -77,7 +77,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 
 	t.Run("image", func(t *testing.T) {
 		g := NewWithT(t)
-		index, err := remote.Index(reference(t, images[0]))
+		index, err := remote.Index(parseReference(t, images[0]))
 		g.Expect(err).NotTo(HaveOccurred())
 		manifest, err := index.IndexManifest()
 		g.Expect(err).NotTo(HaveOccurred())
@@ -92,7 +92,7 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 	})
 
 	t.Run("image for OpenShift certification", func(t *testing.T) {
-		_, err := remote.Index(reference(t, address+"/candor:v"+version+"-ubi"))
+		_, err := remote.Index(parseReference(t, address+"/candor:v"+version+"-ubi"))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	})
 

@@ -12,16 +12,16 @@ import (
 
 // Read returns one result for each subject of report, skipping subjects that cannot be translated. If only some subjects can be identified,
 // Read returns their results along with an error.
-func Read(class signals.Class, report *unstructured.Unstructured) ([]signals.Report, error) {
-	compacted, err := class.Compact(report)
+func Read(reportType signals.ReportType, report *unstructured.Unstructured) ([]signals.Report, error) {
+	compacted, err := reportType.Compact(report)
 	if err != nil {
 		return nil, err
 	}
 	report = compacted.(*unstructured.Unstructured)
-	subjects, err := class.Subjects(report)
+	subjects, err := reportType.Subjects(report)
 	var results []signals.Report
 	for _, subject := range subjects {
-		if result, translateErr := class.Translate(report, subject); translateErr == nil {
+		if result, translateErr := reportType.Translate(report, subject); translateErr == nil {
 			results = append(results, result)
 		}
 	}

@@ -1,4 +1,4 @@
-# Our own bundle tests for Operator SDK's scorecard. `make docker-build-scorecard` builds the binary first.
+# Custom bundle tests for Operator SDK's scorecard. `make docker-build-scorecard` builds the binary first.
 FROM scratch
 COPY LICENSE /licenses/LICENSE
 COPY bin/candor-scorecard /bin/candor-scorecard

@@ -19,9 +19,9 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-func bundleFolder() string { return cmp.Or(os.Getenv("BUNDLE_DIR"), "../../bundle") }
+func bundleDir() string { return cmp.Or(os.Getenv("BUNDLE_DIR"), "../../bundle") }
 
-func tool(t *testing.T, variable string) string {
+func toolPath(t *testing.T, variable string) string {
 	t.Helper()
 	path := os.Getenv(variable)
 	if path == "" {
@@ -31,11 +31,11 @@ func tool(t *testing.T, variable string) string {
 }
 
 func TestOperatorSDKReportsNoErrorsOrWarnings(t *testing.T) {
-	sdk := tool(t, "OPERATOR_SDK")
+	sdk := toolPath(t, "OPERATOR_SDK")
 	for _, suite := range []string{"suite=operatorframework", "name=good-practices", "name=community"} {
 		t.Run(suite, func(t *testing.T) {
 			g := NewWithT(t)
-			out, err := exec.Command(sdk, "bundle", "validate", bundleFolder(), "--select-optional", suite,
+			out, err := exec.Command(sdk, "bundle", "validate", bundleDir(), "--select-optional", suite,
 				"--optional-values", "k8s-version=1.26", "-o", "json-alpha1").Output()
 			var verdict struct {
 				Passed  bool
@@ -49,12 +49,12 @@ func TestOperatorSDKReportsNoErrorsOrWarnings(t *testing.T) {
 }
 
 // Operator SDK's scorecard runs its tests in pods, with the bundle in /bundle. This test runs the same programs in a chroot environment.
-func TestScorecardTestsOfOperatorSDKPassWithoutSuggestions(t *testing.T) {
+func TestBuiltInScorecardTestsPassWithoutSuggestions(t *testing.T) {
 	g, chroot := NewWithT(t), t.TempDir()
 	const program = "/scorecard-test"
-	copyFile(t, tool(t, "SCORECARD_TEST"), chroot+program)
-	g.Expect(os.CopyFS(chroot+"/bundle", os.DirFS(bundleFolder()))).To(Succeed())
-	content, err := os.ReadFile(filepath.Join(bundleFolder(), "tests/scorecard/config.yaml"))
+	copyFile(t, toolPath(t, "SCORECARD_TEST"), chroot+program)
+	g.Expect(os.CopyFS(chroot+"/bundle", os.DirFS(bundleDir()))).To(Succeed())
+	content, err := os.ReadFile(filepath.Join(bundleDir(), "tests/scorecard/config.yaml"))
 	g.Expect(err).NotTo(HaveOccurred())
 	var configuration v1alpha3.Configuration
 	g.Expect(yaml.Unmarshal(content, &configuration)).To(Succeed())
@@ -79,8 +79,8 @@ func TestScorecardTestsOfOperatorSDKPassWithoutSuggestions(t *testing.T) {
 	g.Expect(ran).To(Equal(6))
 }
 
-func inChroot(folder string) *syscall.SysProcAttr {
-	attributes := &syscall.SysProcAttr{Chroot: folder}
+func inChroot(dir string) *syscall.SysProcAttr {
+	attributes := &syscall.SysProcAttr{Chroot: dir}
 	if user := os.Geteuid(); user != 0 {
 		attributes.Cloneflags = syscall.CLONE_NEWUSER
 		attributes.UidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: user, Size: 1}}
@@ -108,7 +108,7 @@ func TestTheProgramPrintsAStatus(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "candor-scorecard")
 	g.Expect(exec.Command("go", "build", "-o", program, ".").Run()).To(Succeed())
 	command := exec.Command(program, "rbac")
-	command.Env = append(os.Environ(), "BUNDLE_DIR="+bundleFolder())
+	command.Env = append(os.Environ(), "BUNDLE_DIR="+bundleDir())
 	out, err := command.Output()
 	g.Expect(err).NotTo(HaveOccurred())
 	var status v1alpha3.TestStatus

@@ -75,7 +75,7 @@ type Manager struct {
 
 // StartManager starts a manager with its own metrics registry. The manager authenticates as its ServiceAccount. Pass wrappers to intercept
 // requests to the API server. Nil wrappers are ignored.
-func (c *Cluster) StartManager(ctx context.Context, options app.Options, parts app.Parts, wrappers ...func(http.RoundTripper) http.RoundTripper) *Manager {
+func (c *Cluster) StartManager(ctx context.Context, options app.Options, deps app.Dependencies, wrappers ...func(http.RoundTripper) http.RoundTripper) *Manager {
 	GinkgoHelper()
 	config, err := c.ManagerConfig(ctx)
 	Expect(err).NotTo(HaveOccurred())
@@ -85,9 +85,9 @@ func (c *Cluster) StartManager(ctx context.Context, options app.Options, parts a
 		}
 	}
 	registry := prometheus.NewRegistry()
-	parts.Registry, parts.SkipNameValidation = registry, true
+	deps.Registry, deps.SkipNameValidation = registry, true
 	running, cancel := context.WithCancel(context.Background())
-	mgr, err := app.New(running, config, options, parts)
+	mgr, err := app.New(running, config, options, deps)
 	if err != nil {
 		cancel()
 	}

@@ -46,8 +46,7 @@ const (
 	ConditionOverdue = "Overdue"
 )
 
-// ReasonFailed means that an error occurred and no more specific reason applies. On an Explanation or in the Explained condition,
-// this reason means
+// ReasonFailed means that an error occurred and no more specific reason applies. On an Explanation or in the Explained condition, it means
 // that the LLM returned no valid response and Candor will not retry.
 const ReasonFailed = "Failed"
 
@@ -122,8 +121,8 @@ const (
 	OutcomeResolved Outcome = "Resolved"
 	// OutcomeWorkloadGone means that the workload was deleted.
 	OutcomeWorkloadGone Outcome = "WorkloadGone"
-	// OutcomeStale means that no valid report was received within the --evidence-grace period. For the webhook provider, this outcome means
-	// that the signal was not sent again within spec.webhookReceiver.staleAfterHours.
+	// OutcomeStale means that no valid report was received within the --evidence-grace period. For the webhook provider, it means that the
+	// signal was not sent again within spec.webhookReceiver.staleAfterHours.
 	OutcomeStale Outcome = "Stale"
 	// OutcomeOutOfPolicy means that the problem is no longer selected by any SignalPolicy.
 	OutcomeOutOfPolicy Outcome = "OutOfPolicy"
@@ -151,7 +150,8 @@ const (
 	// ReasonExplained means that the LLM has explained the Finding's current content. Explained is also the reason for the Ready condition
 	// of a successful Explanation.
 	ReasonExplained = "Explained"
-	// ReasonPending means that the LLM has not responded yet. To find out why, check the status of the Explanation and the policies.
+	// ReasonPending means that the LLM has not responded yet. To find out why, check the status of the Explanation, the SignalPolicy and
+	// the OperatingPolicy.
 	ReasonPending = "Pending"
 	// ReasonDisabled means that a SignalPolicy in the namespace disables explanations.
 	ReasonDisabled = "Disabled"
@@ -197,8 +197,8 @@ const (
 const (
 	// ReasonCurrent means that the data from all sources is current.
 	ReasonCurrent = "Current"
-	// ReasonOutdated means that the KEV catalog is more than 30 days old, or the EPSS scores are more than 7 days old. Candor continues to
-	// use the outdated data, so recent exploits may be missing from Findings.
+	// ReasonOutdated means that the KEV catalog is more than 30 days old, or the EPSS scores are more than 7 days old. Candor still uses
+	// the data, so recent exploits may be missing from Findings.
 	ReasonOutdated = "Outdated"
 	// ReasonDownloadFailed means that a source could not be read. Candor retries the download and uses the previous data in the meantime.
 	ReasonDownloadFailed = "DownloadFailed"
@@ -210,13 +210,13 @@ const (
 const (
 	// ReasonLimitReached means that explanations are delayed until the budget resets.
 	ReasonLimitReached = "LimitReached"
-	// ReasonWithinBudget means that explanations are not being delayed by a budget limit.
+	// ReasonWithinBudget means that no budget limit is delaying explanations.
 	ReasonWithinBudget = "WithinBudget"
 )
 
 // Reasons for the Ready condition of the OperatingPolicy, in addition to Active.
 const (
-	// ReasonAudit means that the mode is Audit, so nothing is sent to the LLM provider.
+	// ReasonAudit means that spec.mode is Audit, so nothing is sent to the LLM provider.
 	ReasonAudit = "Audit"
 	// ReasonNoKey means that the API key for the model is missing.
 	ReasonNoKey = "NoKey"

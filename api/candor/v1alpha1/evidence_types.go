@@ -131,7 +131,7 @@ type Evidence struct {
 	// +optional
 	BySeverity SeverityCounts `json:"bySeverity,omitzero"`
 
-	// suppressed is the number of entries matched by Suppressions. The total and digest fields include suppressed entries.
+	// suppressed is the number of entries matched by Suppressions. These entries are still included in total and digest.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Suppressed int32 `json:"suppressed,omitempty"`
@@ -165,7 +165,7 @@ type Evidence struct {
 	// +kubebuilder:validation:Maximum=100
 	EPSSPercentile int32 `json:"epssPercentile,omitempty"`
 
-	// top lists up to 25 of the most severe entries. If the entries are large, Candor lists fewer of them to limit the size of the Finding.
+	// top lists up to 25 of the most severe entries. If the entries are large, Candor lists fewer to keep the Finding small.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=25

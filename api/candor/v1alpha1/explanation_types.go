@@ -59,8 +59,7 @@ type ExplanationAttempt struct {
 	// +required
 	StartTime metav1.Time `json:"startTime"`
 
-	// deadlineTime is the time after which the attempt is no longer considered to be in progress. The deadline applies even if Candor stops
-	// before the response arrives.
+	// deadlineTime is the time after which the attempt no longer counts as in progress, even if Candor stopped before the response arrived.
 	// +required
 	DeadlineTime metav1.Time `json:"deadlineTime"`
 
@@ -137,8 +136,8 @@ type ExplanationStatus struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// attempts lists the requests that count towards the budgets, oldest first. A request is omitted if Candor can determine that it was
-	// not billed.
+	// attempts lists the requests that count against the budgets, oldest first. Requests that are known not to have been billed are
+	// omitted.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32

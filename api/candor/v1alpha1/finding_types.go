@@ -5,7 +5,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// LabelState is the label that holds a Finding's state: open, ended, stale or excluded.
+// LabelState holds a Finding's state: open, ended, stale or excluded.
 const LabelState = "candor.dev/state"
 
 // AnnotationSignalTime records when a Finding's signal was last received, in RFC 3339 format. It is set only on Findings from the webhook
@@ -83,7 +83,7 @@ type FindingSpec struct {
 
 // NotifiedState is the part of a Finding's state that triggers notifications: its outcome, severity, recurrences, suppression,
 // known exploits and deadline. The format is internal to Candor.
-// +kubebuilder:validation:MaxLength=64
+// +kubebuilder:validation:MaxLength=96
 type NotifiedState string
 
 // Hypothesis is a likely but unverified cause suggested by an LLM.
@@ -178,8 +178,8 @@ type FindingStatus struct {
 	// +optional
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 
-	// deadlineStartTime is the time from which the deadline is calculated. If unset, firstSeenTime is used. The start time is reset when
-	// the problem recurs and is moved later by the duration of any suppression.
+	// deadlineStartTime is the time from which the deadline is calculated. If unset, firstSeenTime is used. The start time resets when the
+	// problem recurs, and is postponed by however long the Finding was suppressed.
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 
@@ -189,7 +189,7 @@ type FindingStatus struct {
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`
 
-	// exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when this date advances.
+	// exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when it changes to a later date.
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`
@@ -223,8 +223,8 @@ type FindingStatus struct {
 	// +optional
 	Explanation *FindingExplanation `json:"explanation,omitempty"`
 
-	// previousState is the state of the Finding before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the
-	// sink was last notified about this state.
+	// previousState is the Finding's state before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the sink
+	// was last notified about this state.
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`
 
@@ -235,9 +235,8 @@ type FindingStatus struct {
 	NotifiedStates map[string]NotifiedState `json:"notifiedStates,omitempty"`
 }
 
-// Finding is a problem reported by a scanner or another tool. The problem can affect a container, a workload or another resource. A
-// Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients
-// make to the spec.
+// Finding is a problem that a scanner or another tool has reported in a container, a workload or another resource. A Finding keeps its name
+// across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make to the spec.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=fnd,categories=candor

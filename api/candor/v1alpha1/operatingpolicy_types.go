@@ -128,7 +128,7 @@ type DataSource struct {
 	// +kubebuilder:validation:Pattern=`^https?://[^\s/?#@]+(/[^\s#]*)?$`
 	URL string `json:"url,omitempty"`
 
-	// file is the name of a file in the directory set by the --exploit-data-folder flag.
+	// file is the name of a file in the directory set by the --exploit-data-dir flag.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -138,7 +138,7 @@ type DataSource struct {
 
 // SuppressionLimits defines how long Suppressions can remain in effect.
 type SuppressionLimits struct {
-	// maxDays is the maximum age of a Suppression in days. Suppressions that exceed this age have no effect. If unset, there is no limit.
+	// maxDays is the maximum age of a Suppression in days. Older Suppressions have no effect. If unset, there is no limit.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum age in days",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:validation:Minimum=1
@@ -146,7 +146,7 @@ type SuppressionLimits struct {
 	MaxDays int32 `json:"maxDays,omitempty"`
 }
 
-// Model is an LLM and its endpoint. Candor reads the API key from the candor-llm Secret in its own namespace.
+// Model is an LLM and its endpoint. Candor reads the API key from the candor-llm Secret in the manager's namespace.
 type Model struct {
 	// provider is the LLM API to use: Anthropic or OpenAI. For Ollama, vLLM and other OpenAI-compatible servers, use OpenAI and set
 	// baseURL.

@@ -9,8 +9,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // +kubebuilder:validation:Enum=Ignore;LOW;MEDIUM;HIGH;CRITICAL
 type UnknownSeverity string
 
-// UnknownSeverityIgnore excludes entries without a severity. Candor does not resolve a Finding based on a report that contains only these
-// entries.
+// UnknownSeverityIgnore excludes entries without a severity. A report that contains only such entries does not resolve a Finding.
 const UnknownSeverityIgnore UnknownSeverity = "Ignore"
 
 // SignalPolicySpec selects the problems that become Findings, and configures explanations and notifications for them.
@@ -39,8 +38,7 @@ type SignalPolicySpec struct {
 	// +optional
 	ExploitedMinSeverity Severity `json:"exploitedMinSeverity,omitempty"`
 
-	// unknownSeverity is the severity to assume for entries with no reported severity. Defaults to Ignore, which excludes entries without a
-	// severity.
+	// unknownSeverity is the severity to assume for entries with no reported severity. Defaults to Ignore, which excludes these entries.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Unknown severity",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Ignore","urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	// +kubebuilder:default=Ignore
@@ -58,14 +56,13 @@ type SignalPolicySpec struct {
 	// +optional
 	Deadlines *Deadlines `json:"deadlines,omitempty"`
 
-	// explanations configures LLM explanations. Explanations are generated only if a model is configured.
+	// explanations configures LLM explanations, which are generated only if a model is configured.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Explanations"
 	// +optional
 	Explanations *ExplanationPolicy `json:"explanations,omitempty"`
 
-	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
-	// SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
-	// defaultNamespaceBudget.
+	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
+	// does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM budget"
 	// +optional
 	Budget *Budget `json:"budget,omitempty"`
@@ -167,8 +164,8 @@ const (
 // ExplanationPolicy configures LLM explanations. If several SignalPolicies in a namespace select the same provider, the most restrictive
 // settings apply.
 type ExplanationPolicy struct {
-	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
-	// in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, it records them in Explanations
+	// but does not send them. In Disabled mode, it does not create Explanations. Defaults to Active.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Active","urn:alm:descriptor:com.tectonic.ui:select:Audit","urn:alm:descriptor:com.tectonic.ui:select:Disabled"}
 	// +optional
 	// +kubebuilder:default=Active
@@ -342,7 +339,7 @@ type SignalPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OpenFindings int32 `json:"openFindings"`
 
-	// overdueFindings is the number of open Findings whose dueTime has passed.
+	// overdueFindings is the number of open Findings whose status.dueTime has passed.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Overdue Findings"
 	// +optional
 	// +kubebuilder:validation:Minimum=0

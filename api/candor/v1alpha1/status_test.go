@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-func TestConditionsAndGenerationsAreChangedInPlace(t *testing.T) {
+func TestAccessorsPointIntoTheStatus(t *testing.T) {
 	g := NewWithT(t)
 	ready := metav1.Condition{Type: ConditionReady, Status: metav1.ConditionTrue, Reason: ReasonActive}
 	var (

@@ -66,8 +66,8 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Packages []string `json:"packages,omitempty"`
 
-	// imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry from the repository name. A
-	// pattern such as quay.io/prometheus/* selects all repositories under that path.
+	// imageRepositories selects entries by image repository, such as library/nginx. The registry is optional. A pattern such as
+	// quay.io/prometheus/* selects all repositories under that path.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Image repositories"
 	// +optional
 	// +listType=set
@@ -113,8 +113,8 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Findings int32 `json:"findings"`
 
-	// expirationTime is the time when the Suppression expires. A Suppression expires at spec.expiresAt or when it reaches the maximum age
-	// set in the OperatingPolicy, whichever comes first.
+	// expirationTime is the time when the Suppression expires: at spec.expiresAt or when it reaches the OperatingPolicy's maximum age,
+	// whichever comes first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Expires"
 	// +optional
 	ExpirationTime *metav1.Time `json:"expirationTime,omitempty"`

@@ -46,7 +46,7 @@ type CollectorSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="id must not be blank"
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="id cannot be changed: create another Collector"
+	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="id cannot be changed: create a new Collector"
 	ID string `json:"id,omitempty"`
 
 	// name is the name of the collector in Grafana. If unset, Candor does not change the name.
@@ -65,9 +65,9 @@ type CollectorSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxProperties=100
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) > 0)",message="an attribute key must not be empty"
-	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 100)",message="an attribute key must have at most 100 characters"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 100)",message="an attribute key must be at most 100 characters long"
 	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('collector.'))",message="keys must not start with \"collector.\", which is reserved for Fleet Management"
-	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must have at most 1024 characters"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must be at most 1024 characters long"
 	RemoteAttributes map[string]string `json:"remoteAttributes,omitempty"`
 
 	// conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the other

@@ -24,7 +24,7 @@ type CollectorDiscoverySelector struct {
 	// +kubebuilder:validation:items:MaxLength=200
 	Matchers []string `json:"matchers,omitempty"`
 
-	// collectorIDs lists the IDs of collectors to select in addition to those selected by matchers.
+	// collectorIDs lists the IDs of collectors to select even if they do not satisfy the matchers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
@@ -87,8 +87,8 @@ type CollectorDiscoverySpec struct {
 	Policy CollectorDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-	// requiring approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no
-	// collectors. If this field is 100, approval is never required. Defaults to 20.
+	// approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no collectors. If
+	// this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -142,8 +142,7 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	CollectorsManaged int32 `json:"collectorsManaged"`
 
-	// staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale. The list is sorted
-	// alphabetically.
+	// staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale, in alphabetical order.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -160,7 +159,7 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists up to 100 collectors that Candor cannot import. The list is sorted alphabetically.
+	// conflicts lists up to 100 collectors that Candor cannot import, in alphabetical order.
 	// +optional
 	// +listType=map
 	// +listMapKey=collectorID
@@ -204,7 +203,7 @@ type CollectorDiscovery struct {
 
 	// spec defines which collectors Candor imports from Fleet Management.
 	// +required
-	// +kubebuilder:validation:XValidation:rule="(has(self.targetNamespace) ? self.targetNamespace : '') == (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '')",message="targetNamespace cannot be changed: create another discovery"
+	// +kubebuilder:validation:XValidation:rule="(has(self.targetNamespace) ? self.targetNamespace : '') == (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '')",message="targetNamespace cannot be changed: create a new discovery"
 	Spec CollectorDiscoverySpec `json:"spec"`
 
 	// status is the result of the last check for new and removed collectors.

@@ -25,11 +25,11 @@ const (
 	// ConditionAttributesInvalid is True while Candor cannot set one or more attributes. The condition is absent otherwise. Used on
 	// Collector.
 	ConditionAttributesInvalid = "AttributesInvalid"
-	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys exceeds its size limit and is truncated. Used on
-	// RemoteAttributePolicy and ExternalAttributeSync.
+	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is truncated because it exceeds its size limit. Used
+	// on RemoteAttributePolicy and ExternalAttributeSync.
 	ConditionTruncated = "Truncated"
-	// ConditionTruncatedConflicts is True when status.conflicts exceeds its size limit and is truncated. Used on PipelineDiscovery and
-	// CollectorDiscovery.
+	// ConditionTruncatedConflicts is True when status.conflicts is truncated because it exceeds its size limit. Used on PipelineDiscovery
+	// and CollectorDiscovery.
 	ConditionTruncatedConflicts = "TruncatedConflicts"
 	// ConditionRemovalSuspended is True while a mass removal of resources is awaiting approval. The condition is absent otherwise. Used on
 	// PipelineDiscovery and CollectorDiscovery.
@@ -52,7 +52,7 @@ const (
 	// ReasonValidationError means that the spec or an annotation is invalid, or Fleet Management rejected the spec. See the message for
 	// details.
 	ReasonValidationError = "ValidationError"
-	// ReasonDeleteFailed means that Candor failed to delete the pipeline or release the attributes in Fleet Management. Candor retries the
+	// ReasonDeleteFailed means that Candor could not delete the pipeline or release the attributes in Fleet Management. Candor retries the
 	// request.
 	ReasonDeleteFailed = "DeleteFailed"
 	// ReasonRateLimited means that Fleet Management is rate limiting requests. Candor waits before sending another request.
@@ -100,7 +100,8 @@ const (
 const (
 	// ReasonApplied means that the collectors are running the pipeline.
 	ReasonApplied = "Applied"
-	// ReasonApplying means that collectors have not loaded the pipeline yet. By default, collectors poll for a new configuration every minute.
+	// ReasonApplying means that some collectors have not loaded the pipeline yet. By default, collectors poll for a new configuration every
+	// minute.
 	ReasonApplying = "Applying"
 	// ReasonCollectorsFailed means that collectors are rejecting the pipeline. See status.collectors.errors for details.
 	ReasonCollectorsFailed = "CollectorsFailed"
@@ -120,9 +121,8 @@ const (
 	ReasonAttributesRefused = "AttributesRefused"
 	// ReasonMatched means that the selector matches at least one collector.
 	ReasonMatched = "Matched"
-	// ReasonNoMatch means that no collectors match. On an ExternalAttributeSync, this reason can also mean that none of the records
-	// applies to a
-	// selected collector.
+	// ReasonNoMatch means that no collectors match. On an ExternalAttributeSync, it can also mean that no record applies to a selected
+	// collector.
 	ReasonNoMatch = "NoMatch"
 	// ReasonListFailed means that Candor could not read the Collectors or TenantPolicies. Candor retries the request.
 	ReasonListFailed = "ListFailed"
@@ -157,7 +157,7 @@ const (
 	ReasonNoConflictsTruncated = "NoConflictsTruncated"
 )
 
-// Reasons for the conditions of an ExternalAttributeSync.
+// Reasons for the conditions of an ExternalAttributeSync, in addition to Paused and DryRun.
 const (
 	// ReasonSourceFailed means that the source did not respond, or its response was invalid. Candor retries the request and keeps the
 	// existing attributes.
@@ -176,8 +176,8 @@ const (
 
 // Reasons for the conditions of a TenantPolicy, and of resources that violate a TenantPolicy.
 const (
-	// ReasonParseError means that the policy is invalid. Until the policy is fixed, Candor rejects requests from its subjects and does not
-	// apply resources in the selected namespaces.
+	// ReasonParseError means that the policy is invalid. Until it is fixed, Candor rejects requests from its subjects and does not apply
+	// resources in the selected namespaces.
 	ReasonParseError = "ParseError"
 	// ReasonNotEnforced means that the policy is valid but has no effect because --enable-tenant-policy-enforcement is not set.
 	ReasonNotEnforced = "NotEnforced"

@@ -101,7 +101,7 @@ type SecretReference struct {
 }
 
 // ExternalSource is a server or database that contains records about collectors.
-// +kubebuilder:validation:XValidation:rule="self.kind == 'HTTP' ? has(self.http) && !has(self.sql) : has(self.sql) && !has(self.http)",message="http must be set if kind is HTTP, and sql if kind is SQL, but not both"
+// +kubebuilder:validation:XValidation:rule="self.kind == 'HTTP' ? has(self.http) && !has(self.sql) : has(self.sql) && !has(self.http)",message="set only http if kind is HTTP, or only sql if kind is SQL"
 // +kubebuilder:validation:XValidation:rule="self.kind != 'SQL' || has(self.secretRef)",message="secretRef must be set if kind is SQL"
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.http) || self.http.url.matches('^[hH][tT][tT][pP][sS]:')",message="url must start with https:// if secretRef is set"
 type ExternalSource struct {
@@ -121,7 +121,7 @@ type ExternalSource struct {
 	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
 	// "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
 	// Secret.
-	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Secret with the credentials"
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Credentials Secret"
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.name) && size(self.name) > 0",message="secretRef.name must be set"
 	SecretRef *SecretReference `json:"secretRef,omitempty"`
@@ -134,7 +134,7 @@ type AttributeMapping struct {
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
-	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="the name of a field must not be blank"
+	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="a field name must not be blank"
 	CollectorIDField string `json:"collectorIDField,omitempty"`
 
 	// attributeFields maps each attribute key to the record field that contains the attribute's value.
@@ -142,9 +142,9 @@ type AttributeMapping struct {
 	// +required
 	// +kubebuilder:validation:MinProperties=1
 	// +kubebuilder:validation:MaxProperties=100
-	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) > 0 && size(k) <= 100)",message="an attribute key must have 1 to 100 characters"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) > 0 && size(k) <= 100)",message="an attribute key must be 1 to 100 characters long"
 	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('collector.'))",message="keys must not start with \"collector.\", which is reserved for Fleet Management"
-	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) > 0 && size(self[k]) <= 1024)",message="the name of a field must have 1 to 1024 characters"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) > 0 && size(self[k]) <= 1024)",message="a field name must be 1 to 1024 characters long"
 	AttributeFields map[string]string `json:"attributeFields,omitempty"`
 
 	// requiredKeys are fields that a record must contain. Candor skips records that lack a required field.
@@ -153,7 +153,7 @@ type AttributeMapping struct {
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=1024
-	// +kubebuilder:validation:items:XValidation:rule="self.matches('\\\\S')",message="the name of a field must not be blank"
+	// +kubebuilder:validation:items:XValidation:rule="self.matches('\\\\S')",message="a field name must not be blank"
 	RequiredKeys []string `json:"requiredKeys,omitempty"`
 }
 
@@ -203,16 +203,16 @@ type ExternalAttributeSyncSpec struct {
 	// +kubebuilder:default=Last
 	OnDuplicate DuplicatePolicy `json:"onDuplicate,omitempty"`
 
-	// allowEmptyResults controls what happens when the source returns no records. If true, an empty result removes all attributes set by
-	// this resource, and no approval is required.
+	// allowEmptyResults controls what happens when the source returns no records. If true, Candor removes all attributes set by this
+	// resource without waiting for approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Allow empty results",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	AllowEmptyResults bool `json:"allowEmptyResults,omitempty"`
 
-	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
-	// limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
-	// collectors require approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never
-	// required. Defaults to 25.
+	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. This limit also
+	// applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors require
+	// approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to
+	// 25.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=25
@@ -333,8 +333,8 @@ type ExternalAttributeSync struct {
 	// +required
 	Spec ExternalAttributeSyncSpec `json:"spec,omitzero"`
 
-	// status is the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user who
-	// can update the status can set attributes on collectors.
+	// status is the result of the last fetch. After a restart, Candor restores the attributes from the status, so any user who can update
+	// it can set attributes on collectors.
 	// +optional
 	Status ExternalAttributeSyncStatus `json:"status,omitempty"`
 }

@@ -17,7 +17,7 @@ var (
 	// GroupVersion is the group and version of the types in this package.
 	GroupVersion = schema.GroupVersion{Group: "fleetmanagement.grafana.com", Version: "v1alpha1"}
 
-	// SchemeBuilder adds the types in this package to a scheme.
+	// SchemeBuilder collects the functions that register this package's types with a scheme.
 	SchemeBuilder = runtime.NewSchemeBuilder(addKnownTypes)
 
 	// AddToScheme adds the types in this package to a scheme.

@@ -63,8 +63,8 @@ const (
 
 // PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
-	// type is the kind of source: Git, Terraform or Grafana. Pipelines of type Grafana are mirrors, which Candor never writes to Fleet
-	// Management. The value Kubernetes is accepted but ignored.
+	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror, which Candor never writes to
+	// Fleet Management. The value Kubernetes is accepted but ignored.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
@@ -93,9 +93,9 @@ type PipelineSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="contents must not be blank"
 	Contents string `json:"contents,omitempty"`
 
-	// matchers are evaluated against collector attributes to determine which collectors receive the configuration. Each matcher consists of
-	// a key, an operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is
-	// sent to all collectors whose type matches configType.
+	// matchers use collector attributes to select the collectors that receive the configuration. Each matcher consists of a key, an
+	// operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
+	// all collectors whose type matches configType.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Matchers"
 	// +optional
 	// +listType=atomic
@@ -118,7 +118,7 @@ type PipelineSpec struct {
 
 	// source describes where the pipeline comes from, as shown in Grafana.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="!(has(self.type) && self.type in ['Git', 'Terraform', 'Grafana']) || (has(self.__namespace__) && self.__namespace__.matches('\\\\S'))",message="namespace is required for the types Git, Terraform and Grafana"
+	// +kubebuilder:validation:XValidation:rule="!(has(self.type) && self.type in ['Git', 'Terraform', 'Grafana']) || (has(self.__namespace__) && self.__namespace__.matches('\\\\S'))",message="namespace must be set if type is Git, Terraform or Grafana"
 	// +kubebuilder:validation:XValidation:rule="(has(self.type) && self.type != 'Unspecified') || !has(self.__namespace__) || size(self.__namespace__) == 0",message="namespace must be empty if type is not set: set type, or remove namespace"
 	Source *PipelineSource `json:"source,omitempty"`
 
@@ -242,7 +242,7 @@ type PipelineError struct {
 
 // PipelineStatus is the state of the pipeline in Fleet Management.
 type PipelineStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -285,8 +285,7 @@ type PipelineStatus struct {
 	// +optional
 	Source *ObservedSource `json:"source,omitempty"`
 
-	// drift describes the most recent change that another client made to the pipeline. It covers only changes that Candor has corrected or
-	// will correct.
+	// drift describes the most recent change by another client that Candor has corrected or will correct.
 	// +optional
 	Drift *PipelineDrift `json:"drift,omitempty"`
 
@@ -295,7 +294,7 @@ type PipelineStatus struct {
 	// +optional
 	Collectors *PipelineCollectors `json:"collectors,omitempty"`
 
-	// conditions contains Ready and Synced, and may also contain Applied, Paused, Drifted and Validated.
+	// conditions contains the Ready and Synced conditions, and may also contain Applied, Paused, Drifted and Validated.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map

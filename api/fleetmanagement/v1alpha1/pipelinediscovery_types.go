@@ -55,7 +55,7 @@ type PipelineDiscoverySelector struct {
 // PipelineDiscoveryPolicy defines how a discovery handles removed pipelines.
 type PipelineDiscoveryPolicy struct {
 	// onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-	// deletes the resource. With Keep, Candor marks the resource as stale. However, if the kept resource manages the pipeline and uses the
+	// deletes the resource. With Keep, Candor marks the resource as stale. However, if the resource manages the pipeline and uses the
 	// Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
 	// Defaults to Keep.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On pipeline removed",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Keep","urn:alm:descriptor:com.tectonic.ui:select:Delete"}
@@ -101,8 +101,8 @@ type PipelineDiscoverySpec struct {
 	Policy PipelineDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-	// requiring approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no
-	// pipelines. If this field is 100, approval is never required. Defaults to 20.
+	// approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no pipelines. If
+	// this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -119,7 +119,7 @@ type PipelineConflict struct {
 	// +kubebuilder:validation:MaxLength=512
 	PipelineID string `json:"pipelineID,omitempty"`
 
-	// crName is the name of the Pipeline that could not be created.
+	// crName is the name that Candor would have given the Pipeline resource.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	CRName string `json:"crName,omitempty"`
@@ -131,17 +131,16 @@ type PipelineConflict struct {
 
 // PipelineDiscoveryStatus is the result of the last check for new and removed pipelines.
 type PipelineDiscoveryStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// lastSyncTime is the time of the last check. Candor avoids unnecessary status updates, so this field can lag by up to 30 minutes.
+	// lastSyncTime is the time of the last check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
 	// +optional
 	LastSyncTime *metav1.Time `json:"lastSyncTime,omitempty"`
 
-	// lastSuccessTime is the time of the last successful check. Candor avoids unnecessary status updates, so this field can lag by up to 30
-	// minutes.
+	// lastSuccessTime is the time of the last successful check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
 	// +optional
 	LastSuccessTime *metav1.Time `json:"lastSuccessTime,omitempty"`
 
@@ -157,8 +156,7 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	PipelinesManaged int32 `json:"pipelinesManaged"`
 
-	// stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline resource is marked as stale. The list is sorted
-	// alphabetically.
+	// stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline resource is marked as stale, in alphabetical order.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -175,7 +173,7 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists up to 100 pipelines that Candor cannot import. The list is sorted alphabetically.
+	// conflicts lists up to 100 pipelines that Candor cannot import, in alphabetical order.
 	// +optional
 	// +listType=map
 	// +listMapKey=pipelineID
@@ -220,7 +218,7 @@ type PipelineDiscovery struct {
 
 	// spec defines which pipelines Candor imports from Fleet Management.
 	// +required
-	// +kubebuilder:validation:XValidation:rule="(has(self.targetNamespace) ? self.targetNamespace : '') == (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '')",message="targetNamespace cannot be changed: create another discovery"
+	// +kubebuilder:validation:XValidation:rule="(has(self.targetNamespace) ? self.targetNamespace : '') == (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '')",message="targetNamespace cannot be changed: create a new discovery"
 	Spec PipelineDiscoverySpec `json:"spec"`
 
 	// status is the result of the last check for new and removed pipelines.

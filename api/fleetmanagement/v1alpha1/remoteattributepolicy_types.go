@@ -7,7 +7,7 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 // RemoteAttributePolicySpec defines attributes and the collectors to set them on.
 type RemoteAttributePolicySpec struct {
-	// selector selects Collectors in the policy's namespace.
+	// selector specifies which Collectors in the policy's namespace receive the attributes.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Selector"
 	// +required
 	Selector PolicySelector `json:"selector"`
@@ -20,9 +20,9 @@ type RemoteAttributePolicySpec struct {
 	// +kubebuilder:validation:MinProperties=1
 	// +kubebuilder:validation:MaxProperties=100
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) > 0)",message="an attribute key must not be empty"
-	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 100)",message="an attribute key must have at most 100 characters"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, size(k) <= 100)",message="an attribute key must be at most 100 characters long"
 	// +kubebuilder:validation:XValidation:rule="self.all(k, !k.startsWith('collector.'))",message="keys must not start with \"collector.\", which is reserved for Fleet Management"
-	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must have at most 1024 characters"
+	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must be at most 1024 characters long"
 	Attributes map[string]string `json:"attributes,omitempty"`
 
 	// priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
@@ -35,7 +35,7 @@ type RemoteAttributePolicySpec struct {
 
 // RemoteAttributePolicyStatus lists the selected collectors.
 type RemoteAttributePolicyStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -53,7 +53,7 @@ type RemoteAttributePolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	MatchedCount int32 `json:"matchedCount"`
 
-	// conditions contains Ready, Synced and Truncated.
+	// conditions contains the Ready, Synced and Truncated conditions.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map

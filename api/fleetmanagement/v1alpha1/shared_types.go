@@ -24,8 +24,8 @@ type PolicySelector struct {
 	// +kubebuilder:validation:items:XValidation:rule="self.matches('\\\\S')",message="an ID must not be blank"
 	CollectorIDs []string `json:"collectorIDs,omitempty"`
 
-	// includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. Matchers always ignore attributes
-	// that Candor has set. By default, matchers are evaluated only against the attributes that a collector reports.
+	// includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. By default, only the attributes that
+	// a collector reports are used. Attributes that Candor has set are always ignored.
 	// +optional
 	IncludeRemoteAttributes bool `json:"includeRemoteAttributes,omitempty"`
 }

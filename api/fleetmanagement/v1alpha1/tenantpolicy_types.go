@@ -10,7 +10,7 @@ import (
 
 // AllowedAttribute is an attribute that tenants can set.
 type AllowedAttribute struct {
-	// key is the key of a remote attribute, such as team. Keys that start with "collector." are reserved for Fleet Management.
+	// key is the name of a remote attribute, such as team. Keys that start with "collector." are reserved for Fleet Management.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=100
@@ -36,9 +36,9 @@ type TenantPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(s, (s.kind == 'ServiceAccount') == (has(s.__namespace__) && size(s.__namespace__) > 0))",message="namespace must be set for a ServiceAccount, and must not be set for a User or Group"
 	Subjects []rbacv1.Subject `json:"subjects,omitempty"`
 
-	// requiredMatchers restricts the collectors that the tenant can target. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync
-	// and CollectorDiscovery that
-	// belongs to the tenant must include at least one of these matchers. If several policies apply, their lists are combined.
+	// requiredMatchers restricts the collectors that the tenant can target. Each of the tenant's Pipelines, RemoteAttributePolicies,
+	// ExternalAttributeSyncs and CollectorDiscoveries must include at least one of these matchers. If several policies apply, their lists
+	// are combined.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Required matchers"
 	// +required
 	// +listType=atomic
@@ -75,7 +75,7 @@ type TenantPolicySpec struct {
 
 // TenantPolicyStatus shows whether the policy is valid and where it applies.
 type TenantPolicyStatus struct {
-	// observedGeneration is the generation of the spec that the status describes.
+	// observedGeneration is the most recent generation observed by the controller.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
@@ -92,7 +92,7 @@ type TenantPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	MatchedNamespaces int32 `json:"matchedNamespaces"`
 
-	// conditions contains Ready and Valid.
+	// conditions contains the Ready and Valid conditions.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map

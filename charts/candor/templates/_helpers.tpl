@@ -42,7 +42,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end -}}
 {{- end -}}
 
-{{- /* 80% of a memory limit in the format of GOMEMLIMIT. Empty if the unit of the limit is not Mi, Gi, M or G. */ -}}
+{{- /* Returns 80% of a memory limit as a GOMEMLIMIT value, or nothing if the limit's unit is not Mi, Gi, M or G. */ -}}
 {{- define "candor.goMemoryLimit" -}}
 {{- $limit := toString . -}}
 {{- range $unit, $mebibytes := dict "Mi" 1.0 "Gi" 1024.0 "M" 0.953674 "G" 953.674 -}}

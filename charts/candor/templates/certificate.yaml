@@ -11,7 +11,7 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# The CA is valid for longer than the certificates that it signs, so that the API server already trusts a renewed certificate.
+# The CA outlives the webhook certificate so that the API server trusts a renewed certificate immediately.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -126,8 +126,8 @@ subjects:
   name: {{ include "candor.serviceAccountName" . }}
   namespace: {{ .Release.Namespace }}
 ---
-# The manager needs the permission to update the webhook configuration, which RBAC cannot restrict to caBundle. Without this policy, an
-# attacker with the manager's token could register a webhook that receives all Secrets in the cluster.
+# The manager needs permission to update the webhook configuration, and RBAC cannot restrict that permission to caBundle. Without this
+# policy, an attacker with the manager's token could register a webhook that receives all Secrets in the cluster.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,8 +1,8 @@
 {{- if .Values.crd.enabled }}
 {{- range $path, $content := .Files.Glob "files/crds/*.yaml" }}
 {{- $crd := toString $content | fromYaml }}
-{{- /* If crd.keep is false, install the Fleet Management CRDs even if fleet.enabled is false. Otherwise, disabling fleet.enabled would delete
-  the CRDs and all Pipelines of an existing release. */}}
+{{- /* If crd.keep is false, install the Fleet Management CRDs even if fleet.enabled is false. Otherwise, disabling fleet in an
+  existing release would delete the CRDs and all Pipelines. */}}
 {{- if or $.Values.fleet.enabled (not $.Values.crd.keep) (ne $crd.spec.group "fleetmanagement.grafana.com") }}
 ---
 apiVersion: {{ $crd.apiVersion }}

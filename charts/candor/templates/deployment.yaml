@@ -42,7 +42,7 @@ spec:
     spec:
       serviceAccountName: {{ include "candor.serviceAccountName" . }}
       terminationGracePeriodSeconds: {{ .Values.manager.terminationGracePeriodSeconds }}
-      enableServiceLinks: false # a Service named candor-… would set CANDOR_… variables
+      enableServiceLinks: false # otherwise, a Service named candor-… would inject CANDOR_… variables
       {{- with .Values.imagePullSecrets }}
       imagePullSecrets:
         {{- toYaml . | nindent 8 }}

@@ -1,4 +1,4 @@
-{{- /* The files are copied from config/rbac. The template adds the prefix of the release to their names. */}}
+{{- /* The files are copied from config/rbac. This template adds the release prefix to each resource name. */}}
 {{- $prefix := include "candor.fullname" . }}
 {{- range $path, $content := .Files.Glob "files/rbac/*.yaml" }}
 {{- $object := toString $content | fromYaml }}

@@ -75,9 +75,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Finding is a problem reported by a scanner or another tool. The problem can affect a container, a workload or another resource. A
-          Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients
-          make to the spec.
+          Finding is a problem that a scanner or another tool has reported in a container, a workload or another resource. A Finding keeps its name
+          across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make to the spec.
         properties:
           apiVersion:
             description: |-
@@ -216,7 +215,7 @@ spec:
                     type: integer
                   suppressed:
                     description: suppressed is the number of entries matched by Suppressions.
-                      The total and digest fields include suppressed entries.
+                      These entries are still included in total and digest.
                     format: int32
                     minimum: 0
                     type: integer
@@ -231,8 +230,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   top:
                     description: top lists up to 25 of the most severe entries. If
-                      the entries are large, Candor lists fewer of them to limit the
-                      size of the Finding.
+                      the entries are large, Candor lists fewer to keep the Finding
+                      small.
                     items:
                       description: Entry is a vulnerability in a package, a secret
                         in a file, a failed check, or a signal from another tool.
@@ -437,8 +436,8 @@ spec:
                 x-kubernetes-list-type: map
               deadlineStartTime:
                 description: |-
-                  deadlineStartTime is the time from which the deadline is calculated. If unset, firstSeenTime is used. The start time is reset when
-                  the problem recurs and is moved later by the duration of any suppression.
+                  deadlineStartTime is the time from which the deadline is calculated. If unset, firstSeenTime is used. The start time resets when the
+                  problem recurs, and is postponed by however long the Finding was suppressed.
                 format: date-time
                 type: string
               dueTime:
@@ -475,7 +474,7 @@ spec:
                 type: object
               exploitedDate:
                 description: exploitedDate is the most recent dateAdded in spec.evidence.exploited.
-                  Candor sends a notification when this date advances.
+                  Candor sends a notification when it changes to a later date.
                 maxLength: 10
                 type: string
               fingerprint:
@@ -537,7 +536,7 @@ spec:
                   description: |-
                     NotifiedState is the part of a Finding's state that triggers notifications: its outcome, severity, recurrences, suppression,
                     known exploits and deadline. The format is internal to Candor.
-                  maxLength: 64
+                  maxLength: 96
                   type: string
                 description: |-
                   notifiedStates records the last state that each sink received in a notification or a summary. The keys have the form
@@ -552,9 +551,9 @@ spec:
                 type: string
               previousState:
                 description: |-
-                  previousState is the state of the Finding before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the
-                  sink was last notified about this state.
-                maxLength: 64
+                  previousState is the Finding's state before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the sink
+                  was last notified about this state.
+                maxLength: 96
                 type: string
               severity:
                 description: severity is the highest severity of the unsuppressed

@@ -78,8 +78,8 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-                  requiring approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no
-                  collectors. If this field is 100, approval is never required. Defaults to 20.
+                  approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no collectors. If
+                  this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -126,7 +126,7 @@ spec:
                 properties:
                   collectorIDs:
                     description: collectorIDs lists the IDs of collectors to select
-                      in addition to those selected by matchers.
+                      even if they do not satisfy the matchers.
                     items:
                       maxLength: 512
                       minLength: 1
@@ -159,7 +159,7 @@ spec:
                 type: string
             type: object
             x-kubernetes-validations:
-            - message: 'targetNamespace cannot be changed: create another discovery'
+            - message: 'targetNamespace cannot be changed: create a new discovery'
               rule: '(has(self.targetNamespace) ? self.targetNamespace : '''') ==
                 (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '''')'
           status:
@@ -241,7 +241,7 @@ spec:
                 x-kubernetes-list-type: map
               conflicts:
                 description: conflicts lists up to 100 collectors that Candor cannot
-                  import. The list is sorted alphabetically.
+                  import, in alphabetical order.
                 items:
                   description: CollectorConflict describes a collector that Candor
                     cannot import.
@@ -301,9 +301,8 @@ spec:
                 minimum: 0
                 type: integer
               staleCollectors:
-                description: |-
-                  staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale. The list is sorted
-                  alphabetically.
+                description: staleCollectors lists the IDs of up to 100 removed collectors
+                  whose Collector resource is marked as stale, in alphabetical order.
                 items:
                   maxLength: 512
                   type: string

@@ -70,8 +70,8 @@ spec:
             properties:
               allowEmptyResults:
                 description: |-
-                  allowEmptyResults controls what happens when the source returns no records. If true, an empty result removes all attributes set by
-                  this resource, and no approval is required.
+                  allowEmptyResults controls what happens when the source returns no records. If true, Candor removes all attributes set by this
+                  resource without waiting for approval.
                 type: boolean
               mapping:
                 description: |-
@@ -87,12 +87,12 @@ spec:
                     minProperties: 1
                     type: object
                     x-kubernetes-validations:
-                    - message: an attribute key must have 1 to 100 characters
+                    - message: an attribute key must be 1 to 100 characters long
                       rule: self.all(k, size(k) > 0 && size(k) <= 100)
                     - message: keys must not start with "collector.", which is reserved
                         for Fleet Management
                       rule: self.all(k, !k.startsWith('collector.'))
-                    - message: the name of a field must have 1 to 1024 characters
+                    - message: a field name must be 1 to 1024 characters long
                       rule: self.all(k, size(self[k]) > 0 && size(self[k]) <= 1024)
                   collectorIDField:
                     description: collectorIDField is the record field that contains
@@ -101,7 +101,7 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: the name of a field must not be blank
+                    - message: a field name must not be blank
                       rule: self.matches('\\S')
                   requiredKeys:
                     description: requiredKeys are fields that a record must contain.
@@ -111,7 +111,7 @@ spec:
                       minLength: 1
                       type: string
                       x-kubernetes-validations:
-                      - message: the name of a field must not be blank
+                      - message: a field name must not be blank
                         rule: self.matches('\\S')
                     maxItems: 100
                     type: array
@@ -123,10 +123,10 @@ spec:
               maxShrinkPercent:
                 default: 25
                 description: |-
-                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
-                  limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
-                  collectors require approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never
-                  required. Defaults to 25.
+                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. This limit also
+                  applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors require
+                  approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to
+                  25.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -177,8 +177,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   includeRemoteAttributes:
                     description: |-
-                      includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. Matchers always ignore attributes
-                      that Candor has set. By default, matchers are evaluated only against the attributes that a collector reports.
+                      includeRemoteAttributes controls whether matchers are also evaluated against remote attributes. By default, only the attributes that
+                      a collector reports are used. Attributes that Candor has set are always ignored.
                     type: boolean
                   matchers:
                     description: |-
@@ -287,8 +287,7 @@ spec:
                 - kind
                 type: object
                 x-kubernetes-validations:
-                - message: http must be set if kind is HTTP, and sql if kind is SQL,
-                    but not both
+                - message: set only http if kind is HTTP, or only sql if kind is SQL
                   rule: 'self.kind == ''HTTP'' ? has(self.http) && !has(self.sql)
                     : has(self.sql) && !has(self.http)'
                 - message: secretRef must be set if kind is SQL
@@ -308,8 +307,8 @@ spec:
             type: object
           status:
             description: |-
-              status is the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user who
-              can update the status can set attributes on collectors.
+              status is the result of the last fetch. After a restart, Candor restores the attributes from the status, so any user who can update
+              it can set attributes on collectors.
             properties:
               attributesApplied:
                 description: attributesApplied is the total number of attributes that

@@ -70,8 +70,9 @@ spec:
                   description: AllowedAttribute is an attribute that tenants can set.
                   properties:
                     key:
-                      description: key is the key of a remote attribute, such as team.
-                        Keys that start with "collector." are reserved for Fleet Management.
+                      description: key is the name of a remote attribute, such as
+                        team. Keys that start with "collector." are reserved for Fleet
+                        Management.
                       maxLength: 100
                       minLength: 1
                       type: string
@@ -151,9 +152,9 @@ spec:
                 x-kubernetes-map-type: atomic
               requiredMatchers:
                 description: |-
-                  requiredMatchers restricts the collectors that the tenant can target. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync
-                  and CollectorDiscovery that
-                  belongs to the tenant must include at least one of these matchers. If several policies apply, their lists are combined.
+                  requiredMatchers restricts the collectors that the tenant can target. Each of the tenant's Pipelines, RemoteAttributePolicies,
+                  ExternalAttributeSyncs and CollectorDiscoveries must include at least one of these matchers. If several policies apply, their lists
+                  are combined.
                 items:
                   maxLength: 200
                   minLength: 1
@@ -220,7 +221,7 @@ spec:
                 minimum: 0
                 type: integer
               conditions:
-                description: conditions contains Ready and Valid.
+                description: conditions contains the Ready and Valid conditions.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -287,8 +288,8 @@ spec:
                 minimum: 0
                 type: integer
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

@@ -63,8 +63,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-          requiring approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no
-          collectors. If this field is 100, approval is never required. Defaults to 20.
+          approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no collectors. If
+          this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -259,8 +259,8 @@ spec:
         version: v1
       specDescriptors:
       - description: |-
-          allowEmptyResults controls what happens when the source returns no records. If true, an empty result removes all attributes set by
-          this resource, and no approval is required.
+          allowEmptyResults controls what happens when the source returns no records. If true, Candor removes all attributes set by this
+          resource without waiting for approval.
         displayName: Allow empty results
         path: allowEmptyResults
         x-descriptors:
@@ -281,10 +281,10 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without requiring approval. This
-          limit also applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five
-          collectors require approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never
-          required. Defaults to 25.
+          maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. This limit also
+          applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors require
+          approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to
+          25.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -350,7 +350,7 @@ spec:
           secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
           "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
           Secret.
-        displayName: Secret with the credentials
+        displayName: Credentials Secret
         path: source.secretRef
       - description: 'driver is the database type: postgres or mysql. Use mysql for
           MariaDB.'
@@ -388,9 +388,8 @@ spec:
         path: recordsSeen
       version: v1alpha1
     - description: |-
-        Finding is a problem reported by a scanner or another tool. The problem can affect a container, a workload or another resource. A
-        Finding keeps its name across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients
-        make to the spec.
+        Finding is a problem that a scanner or another tool has reported in a container, a workload or another resource. A Finding keeps its name
+        across rescans and rollouts. Candor creates and updates Findings, and reverts any changes that other clients make to the spec.
       displayName: Finding
       kind: Finding
       name: findings.candor.dev
@@ -628,8 +627,8 @@ spec:
       - description: suppression configures how long Suppressions can remain in effect.
         displayName: Suppressions
         path: suppression
-      - description: maxDays is the maximum age of a Suppression in days. Suppressions
-          that exceed this age have no effect. If unset, there is no limit.
+      - description: maxDays is the maximum age of a Suppression in days. Older Suppressions
+          have no effect. If unset, there is no limit.
         displayName: Maximum age in days
         path: suppression.maxDays
         x-descriptors:
@@ -678,8 +677,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Adopt
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-          requiring approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no
-          pipelines. If this field is 100, approval is never required. Defaults to 20.
+          approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no pipelines. If
+          this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -689,7 +688,7 @@ spec:
         path: policy
       - description: |-
           onPipelineRemoved defines what happens to a Pipeline resource when its pipeline is deleted in Fleet Management. With Delete, Candor
-          deletes the resource. With Keep, Candor marks the resource as stale. However, if the kept resource manages the pipeline and uses the
+          deletes the resource. With Keep, Candor marks the resource as stale. However, if the resource manages the pipeline and uses the
           Correct drift policy, Candor recreates the pipeline instead. A pipeline that stops matching the selector does not count as removed.
           Defaults to Keep.
         displayName: On pipeline removed
@@ -790,9 +789,9 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          matchers are evaluated against collector attributes to determine which collectors receive the configuration. Each matcher consists of
-          a key, an operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is
-          sent to all collectors whose type matches configType.
+          matchers use collector attributes to select the collectors that receive the configuration. Each matcher consists of a key, an
+          operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
+          all collectors whose type matches configType.
         displayName: Matchers
         path: matchers
       - description: |-
@@ -809,8 +808,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       statusDescriptors:
-      - description: conditions contains Ready and Synced, and may also contain Applied,
-          Paused, Drifted and Validated.
+      - description: conditions contains the Ready and Synced conditions, and may
+          also contain Applied, Paused, Drifted and Validated.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -845,11 +844,12 @@ spec:
         path: priority
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: selector selects Collectors in the policy's namespace.
+      - description: selector specifies which Collectors in the policy's namespace
+          receive the attributes.
         displayName: Selector
         path: selector
       statusDescriptors:
-      - description: conditions contains Ready, Synced and Truncated.
+      - description: conditions contains the Ready, Synced and Truncated conditions.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -873,9 +873,8 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
-          SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
-          defaultNamespaceBudget.
+          budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
+          does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
         displayName: LLM budget
         path: budget
       - description: maxCalls is the maximum number of requests to the LLM.
@@ -906,13 +905,13 @@ spec:
           earliest deadline applies.
         displayName: Deadlines
         path: deadlines
-      - description: explanations configures LLM explanations. Explanations are generated
+      - description: explanations configures LLM explanations, which are generated
           only if a model is configured.
         displayName: Explanations
         path: explanations
       - description: |-
-          mode controls whether requests are sent to the LLM. In Active mode, Candor sends the requests. In Audit mode, Candor records requests
-          in Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
+          mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, it records them in Explanations
+          but does not send them. In Disabled mode, it does not create Explanations. Defaults to Active.
         displayName: Mode
         path: explanations.mode
         x-descriptors:
@@ -974,9 +973,8 @@ spec:
       - description: sinks lists the destinations for notifications.
         displayName: Notification sinks
         path: sinks
-      - description: |-
-          unknownSeverity is the severity to assume for entries with no reported severity. Defaults to Ignore, which excludes entries without a
-          severity.
+      - description: unknownSeverity is the severity to assume for entries with no
+          reported severity. Defaults to Ignore, which excludes these entries.
         displayName: Unknown severity
         path: unknownSeverity
         x-descriptors:
@@ -1014,7 +1012,7 @@ spec:
           and not suppressed.
         displayName: Open Findings
         path: openFindings
-      - description: overdueFindings is the number of open Findings whose dueTime
+      - description: overdueFindings is the number of open Findings whose status.dueTime
           has passed.
         displayName: Overdue Findings
         path: overdueFindings
@@ -1059,8 +1057,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry from the repository name. A
-          pattern such as quay.io/prometheus/* selects all repositories under that path.
+          imageRepositories selects entries by image repository, such as library/nginx. The registry is optional. A pattern such as
+          quay.io/prometheus/* selects all repositories under that path.
         displayName: Image repositories
         path: imageRepositories
       - description: packages selects entries by package name, such as openssl, or
@@ -1090,8 +1088,8 @@ spec:
         displayName: Example
         path: exampleFinding
       - description: |-
-          expirationTime is the time when the Suppression expires. A Suppression expires at spec.expiresAt or when it reaches the maximum age
-          set in the OperatingPolicy, whichever comes first.
+          expirationTime is the time when the Suppression expires: at spec.expiresAt or when it reaches the OperatingPolicy's maximum age,
+          whichever comes first.
         displayName: Expires
         path: expirationTime
       - description: findings is the number of Findings that are fully or partially
@@ -1126,9 +1124,9 @@ spec:
         displayName: Namespace selector
         path: namespaceSelector
       - description: |-
-          requiredMatchers restricts the collectors that the tenant can target. Each Pipeline, RemoteAttributePolicy, ExternalAttributeSync
-          and CollectorDiscovery that
-          belongs to the tenant must include at least one of these matchers. If several policies apply, their lists are combined.
+          requiredMatchers restricts the collectors that the tenant can target. Each of the tenant's Pipelines, RemoteAttributePolicies,
+          ExternalAttributeSyncs and CollectorDiscoveries must include at least one of these matchers. If several policies apply, their lists
+          are combined.
         displayName: Required matchers
         path: requiredMatchers
       - description: subjects are the users, groups and service accounts that the
@@ -1139,7 +1137,7 @@ spec:
       - description: boundSubjectCount is the number of subjects in the policy.
         displayName: Subjects
         path: boundSubjectCount
-      - description: conditions contains Ready and Valid.
+      - description: conditions contains the Ready and Valid conditions.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -1159,16 +1157,16 @@ spec:
 
     * **One Finding per container, not per scan.** Candor reads reports from Trivy Operator, Kyverno and other tools that write
       PolicyReports. Falco and CI jobs can post results over HTTPS.
-    * **Know what is fixed.** Each Finding shows whether the problem is still present, has been resolved or has recurred.
+    * **Remediation tracking.** Each Finding shows whether the problem is still present, has been resolved or has recurred.
     * **Suppressions.** Record accepted risks, each with a reason and an expiry date.
     * **Notifications.** Get notified through Slack, Alertmanager or a webhook.
-    * **LLM explanations.** Optional. Identical results are explained only once. You can limit requests, tokens and cost.
+    * **LLM explanations.** Optional. Identical Findings are explained only once. You can limit requests, tokens and cost.
     * **Grafana Fleet Management.** Optional. Manage the pipelines and remote attributes of Alloy and OpenTelemetry collectors
       from Git, with drift detection.
 
     ## Get started
 
-    Candor watches the namespaces that have a SignalPolicy. Create one in your application's namespace, not the
+    Candor creates Findings only in namespaces that have a SignalPolicy. Create one in your application's namespace, not the
     operator's:
 
     ```
@@ -1196,7 +1194,7 @@ spec:
     The [permissions reference](https://github.com/candor-dev/candor/blob/main/docs/reference/rbac.md) explains each permission.
 
     Grafana Fleet Management is off by default because OLM gives users with the `edit` role permission to create resources that
-    change a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#enable-fleet-management) in the
+    affect a whole stack. [Enable it](https://github.com/candor-dev/candor/blob/main/docs/operations/olm.md#enable-fleet-management) in the
     Subscription.
   displayName: Candor
   icon:

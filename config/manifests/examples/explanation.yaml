@@ -14,9 +14,9 @@ status:
   cost: "0.0021"
   model: claude-haiku-4-5
   hypotheses:
-  - cause: The base image is based on an outdated Debian release. Update nginx to 1.27.
+  - cause: The image is based on an outdated Debian release. Update nginx to 1.27.
     confidence: 90
-    rationale: Both vulnerabilities are in packages of the base image and have fixed versions.
+    rationale: Both vulnerabilities are in base image packages and have fixed versions.
     recommendedAction: ProposePullRequest
   conditions:
   - type: Ready

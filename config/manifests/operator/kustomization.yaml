@@ -1,5 +1,5 @@
-# The resources for OLM. OLM creates the namespace and the webhook certificate. operator-sdk converts the webhook configuration to
-# webhookdefinitions.
+# The resources for an OLM installation. OLM itself creates the namespace and the webhook certificate. operator-sdk converts the webhook
+# configuration to webhookdefinitions.
 namespace: candor-system
 namePrefix: candor-
 
@@ -13,8 +13,8 @@ resources:
 - ../../manager
 - ../../webhook
 
-# OLM does not support matchConditions, which allow all updates of an object that is being deleted. The failure policy Ignore therefore
-# allows updates while no replica serves the webhooks. The controllers validate the objects again.
+# OLM does not support the matchConditions that make the update webhooks skip resources that are being deleted. With failurePolicy: Ignore,
+# finalizers can still be removed while no replica is available. To catch invalid updates, the controllers also validate resources.
 patches:
 - target: {kind: ValidatingWebhookConfiguration}
   patch: |-
@@ -31,8 +31,8 @@ patches:
     - {name: vremoteattributepolicy-update.fleetmanagement.grafana.com, failurePolicy: Ignore}
     - {name: vtenantpolicy-update.fleetmanagement.grafana.com, failurePolicy: Ignore}
 
-# OLM gives users with the edit role permission to create Fleet Management resources, which can change the whole Fleet Management stack. The
-# controllers for Fleet Management are therefore disabled. An administrator can enable the controllers in the Subscription.
+# OLM gives users with the edit role permission to create Fleet Management resources, which can affect the whole stack. The Fleet Management
+# controllers are therefore disabled. An administrator can enable them in the Subscription.
 - target: {kind: Deployment}
   patch: |-
     apiVersion: apps/v1

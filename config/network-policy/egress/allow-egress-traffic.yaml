@@ -10,7 +10,7 @@ spec:
       app.kubernetes.io/name: candor
   policyTypes: [Egress]
   egress:
-  # The DNS ports of CoreDNS and OpenShift.
+  # DNS ports for CoreDNS and OpenShift DNS.
   - to:
     - namespaceSelector:
         matchExpressions:
@@ -22,8 +22,8 @@ spec:
     - {port: 53, protocol: TCP}
     - {port: 5353, protocol: UDP}
     - {port: 5353, protocol: TCP}
-  # Port 443 is for Fleet Management, LLM providers, external sources and the Service of the API server. The pods of the API server usually
-  # use port 6443. Selectors cannot match the API server, so all addresses are allowed, except for cloud metadata services.
+  # Port 443 is for Fleet Management, LLM providers, external sources and the API server's Service. The API server itself usually listens on
+  # port 6443. Selectors cannot match it, so all addresses are allowed except those of cloud metadata services.
   - to:
     - ipBlock:
         cidr: 0.0.0.0/0

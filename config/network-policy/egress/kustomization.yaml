@@ -1,5 +1,5 @@
-# Apply this folder in addition to config/network-policy. To allow other ports or restrict the destinations, patch the NetworkPolicy in your
-# own kustomization.
+# Apply this directory in addition to config/network-policy. To allow other ports or restrict the destinations, patch the NetworkPolicy in
+# your own kustomization.
 namespace: candor-system
 namePrefix: candor-
 

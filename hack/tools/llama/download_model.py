@@ -1,6 +1,6 @@
 """Downloads SmolLM2-135M-Instruct and writes it to the given path in llama.cpp's GGUF format, with 8 bits per weight.
 
-llama.cpp's own converter is not part of the conda package, and requires PyTorch.
+llama.cpp's own converter is not part of the conda package and requires PyTorch.
 """
 
 import json
@@ -12,13 +12,13 @@ import huggingface_hub
 import numpy
 import safetensors
 
-folder = pathlib.Path(huggingface_hub.snapshot_download(
+model_dir = pathlib.Path(huggingface_hub.snapshot_download(
     "HuggingFaceTB/SmolLM2-135M-Instruct",
     revision="12fd25f77366fa6b3b4b768ec3050bf629380bac",
     allow_patterns=["config.json", "tokenizer*.json", "model.safetensors"],
 ))
-config = json.loads((folder / "config.json").read_bytes())
-tokenizer = json.loads((folder / "tokenizer.json").read_bytes())
+config = json.loads((model_dir / "config.json").read_bytes())
+tokenizer = json.loads((model_dir / "tokenizer.json").read_bytes())
 
 writer = gguf.GGUFWriter(sys.argv[1], "llama")
 writer.add_block_count(config["num_hidden_layers"])
@@ -37,12 +37,12 @@ writer.add_tokenizer_model("gpt2")
 writer.add_tokenizer_pre("smollm")
 writer.add_token_list(tokens)
 writer.add_token_types([gguf.TokenType.CONTROL if token in special else gguf.TokenType.NORMAL for token in tokens])
-gguf.SpecialVocab(folder, load_merges=True).add_to_gguf(writer)
+gguf.SpecialVocab(model_dir, load_merges=True).add_to_gguf(writer)
 
 names = gguf.get_tensor_name_map(gguf.MODEL_ARCH.LLAMA, config["num_hidden_layers"])
 head_size = config["hidden_size"] // config["num_attention_heads"]
 formats = gguf.GGMLQuantizationType
-for name, tensor in sorted(safetensors.deserialize((folder / "model.safetensors").read_bytes())):
+for name, tensor in sorted(safetensors.deserialize((model_dir / "model.safetensors").read_bytes())):
     weights = gguf.dequantize(numpy.frombuffer(tensor["data"], numpy.uint8), formats.BF16).reshape(tensor["shape"])
     if name.endswith(("q_proj.weight", "k_proj.weight")):
         # llama.cpp expects the two halves of each attention head to be interleaved.

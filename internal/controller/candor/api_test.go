@@ -24,7 +24,7 @@ import (
 
 var strict = client.FieldValidation(metav1.FieldValidationStrict)
 
-func parse(manifest string) *unstructured.Unstructured {
+func parseManifest(manifest string) *unstructured.Unstructured {
 	GinkgoHelper()
 	u := &unstructured.Unstructured{}
 	Expect(yaml.Unmarshal([]byte(manifest), &u.Object)).To(Succeed())
@@ -40,7 +40,7 @@ var _ = Describe("The API", func() {
 		for _, file := range files {
 			content, err := os.ReadFile(file)
 			Expect(err).NotTo(HaveOccurred())
-			sample := parse(string(content))
+			sample := parseManifest(string(content))
 			if sample.GetKind() != "OperatingPolicy" {
 				sample.SetNamespace(t.name)
 				sample.SetName("sample")
@@ -49,7 +49,7 @@ var _ = Describe("The API", func() {
 		}
 	})
 
-	It("stores the examples of the ClusterServiceVersion unchanged", func(ctx SpecContext) {
+	It("stores the ClusterServiceVersion examples unchanged", func(ctx SpecContext) {
 		bundle, err := checks.Read("../../../bundle")
 		Expect(err).NotTo(HaveOccurred())
 		examples, err := bundle.Examples()
@@ -74,8 +74,8 @@ var _ = Describe("The API", func() {
 		}
 	})
 
-	DescribeTable("accepts manifests of Candor 0.1", func(ctx SpecContext, manifest string) {
-		u := parse(manifest)
+	DescribeTable("accepts manifests from Candor 0.1", func(ctx SpecContext, manifest string) {
+		u := parseManifest(manifest)
 		u.SetAPIVersion(candorv1alpha1.GroupVersion.String())
 		u.SetNamespace(newTeam(ctx).name)
 		u.SetName("old")
@@ -89,7 +89,7 @@ var _ = Describe("The API", func() {
 			gitOpsRepo: {owner: example, repo: gitops, path: apps/api/values.yaml, yamlPath: image.tag, secretRef: {name: gitops-token}},
 			pullRequestBudget: {maxPullRequests: 5}}}`),
 		Entry("SignalPolicy that lists a provider twice", `{kind: SignalPolicy, spec: {providers: [trivy, trivy]}}`),
-		Entry("SignalPolicy with a budget for 90 days", `{kind: SignalPolicy, spec: {providers: [trivy], budget: {maxCalls: 100, windowSeconds: 7776000}}}`),
+		Entry("SignalPolicy with a 90-day budget window", `{kind: SignalPolicy, spec: {providers: [trivy], budget: {maxCalls: 100, windowSeconds: 7776000}}}`),
 		Entry("OperatingPolicy", `{kind: OperatingPolicy, spec: {mode: Audit, pullRequestRateLimit: {maxPullRequests: 5, windowSeconds: 3600}}}`),
 		Entry("Finding", `{kind: Finding, spec: {severity: CRITICAL, summary: "3 critical vulnerabilities in ghcr.io/example/api:v1.2.3",
 			source: {provider: trivy, kind: Deployment, name: api, refKind: VulnerabilityReport, refName: api-abc123}}}`),
@@ -97,7 +97,7 @@ var _ = Describe("The API", func() {
 	)
 
 	DescribeTable("rejects an invalid SignalPolicy", func(ctx SpecContext, spec, message string) {
-		u := parse("{apiVersion: candor.dev/v1alpha1, kind: SignalPolicy, metadata: {name: invalid}, spec: " + spec + "}")
+		u := parseManifest("{apiVersion: candor.dev/v1alpha1, kind: SignalPolicy, metadata: {name: invalid}, spec: " + spec + "}")
 		u.SetNamespace(newTeam(ctx).name)
 		Expect(cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(MatchError(ContainSubstring(message)))
 	},
@@ -109,21 +109,21 @@ var _ = Describe("The API", func() {
 	)
 
 	DescribeTable("rejects an invalid OperatingPolicy", func(ctx SpecContext, name, spec, message string) {
-		u := parse("{apiVersion: candor.dev/v1alpha1, kind: OperatingPolicy, metadata: {name: " + name + "}, spec: " + spec + "}")
+		u := parseManifest("{apiVersion: candor.dev/v1alpha1, kind: OperatingPolicy, metadata: {name: " + name + "}, spec: " + spec + "}")
 		Expect(cluster.Client.Create(ctx, u, client.DryRunAll, strict)).To(MatchError(ContainSubstring(message)))
 	},
-		Entry("with another name", "other", "{}", "default"),
+		Entry("with a name other than default", "other", "{}", "default"),
 		Entry("without a provider", "default", "{model: {name: m}}", "spec.model.provider: Required value"),
 		Entry("with an unknown provider", "default", "{model: {name: m, provider: Ollama}}", `supported values: "Anthropic", "OpenAI"`),
 		Entry("with a password in the URL", "default", "{model: {provider: OpenAI, name: m, baseURL: 'https://u:p@models.example/v1'}}", "spec.model.baseURL"),
 		Entry("with a query in the URL", "default", "{model: {provider: OpenAI, name: m, baseURL: 'https://models.example/v1?key=k'}}", "spec.model.baseURL"),
-		Entry("with the URL of a file", "default", "{model: {provider: OpenAI, name: m, baseURL: 'file:///etc/passwd'}}", "spec.model.baseURL"),
+		Entry("with a file URL", "default", "{model: {provider: OpenAI, name: m, baseURL: 'file:///etc/passwd'}}", "spec.model.baseURL"),
 		Entry("with a cluster budget window over 31 days", "default", "{budget: {windowSeconds: 2678401}}", "budget.windowSeconds"),
 		Entry("with a namespace budget window over 31 days", "default", "{defaultNamespaceBudget: {windowSeconds: 2678401}}", "defaultNamespaceBudget.windowSeconds"),
 		Entry("with an unknown mode", "default", "{mode: Pause}", `supported values: "Active", "Audit"`),
 	)
 
-	It("prints tables that fit into 100 columns", func(ctx SpecContext) {
+	It("prints tables that fit in 100 columns", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "storefront", builder.Vulnerabilities(3, "HIGH"))
 		t.scan(ctx, "prometheus-kube-prometheus-stack-prometheus-shard-1", builder.Vulnerabilities(3, "CRITICAL"))
@@ -153,7 +153,7 @@ var _ = Describe("The API", func() {
 		}
 	})
 
-	It("lists all kinds except Explanation in the category candor", func() {
+	It("lists all kinds except Explanation in the candor category", func() {
 		clients, err := discovery.NewDiscoveryClientForConfig(cluster.Config)
 		Expect(err).NotTo(HaveOccurred())
 		list, err := clients.ServerResourcesForGroupVersion(candorv1alpha1.GroupVersion.String())

@@ -32,7 +32,7 @@ const (
 	indexReceiverPolicy = "receiverPolicy"
 	// indexExploited indexes Findings with known exploits under the key "true".
 	indexExploited = "exploited"
-	// indexAttempted indexes Explanations with at least one attempt under the key "true". Only attempts count towards a budget.
+	// indexAttempted indexes Explanations with at least one attempt under the key "true". Other Explanations do not count towards a budget.
 	indexAttempted = "attempted"
 	// indexController indexes ReplicaSets and Jobs by their controller. Query it with listByInformerIndex.
 	indexController = "controller"

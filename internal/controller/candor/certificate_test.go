@@ -36,13 +36,13 @@ import (
 const (
 	managerNamespace = "candor-system"
 	managerAccount   = "candor-controller-manager"
-	// The names have no prefix, because the tests apply the manifests without kustomize.
+	// These names have no prefix, because the tests apply the manifests without kustomize.
 	certificateSecret    = "webhook-own-cert"
 	webhookConfiguration = "validating-webhook-configuration"
 	webhookService       = "webhook-service"
 )
 
-var _ = Describe("The certificate of the webhooks", func() {
+var _ = Describe("The webhook certificate", func() {
 	It("is created by the manager, which reports missing permissions and resources", func(ctx SpecContext) {
 		t, port := newTeam(ctx), freePort()
 		installWebhookService(ctx, port)
@@ -98,9 +98,9 @@ var _ = Describe("The certificate of the webhooks", func() {
 		} {
 			Eventually(update(change)).Should(MatchError(ContainSubstring("clientConfig.caBundle")))
 		}
-		folder := GinkgoT().TempDir()
-		writeCertificate(folder, "renewed")
-		renewed, err := os.ReadFile(filepath.Join(folder, "tls.crt"))
+		directory := GinkgoT().TempDir()
+		writeCertificate(directory, "renewed")
+		renewed, err := os.ReadFile(filepath.Join(directory, "tls.crt"))
 		Expect(err).NotTo(HaveOccurred())
 		Expect(update(func(w *admissionregistrationv1.ValidatingWebhook) { w.ClientConfig.CABundle = renewed })()).To(Succeed())
 	})
@@ -172,7 +172,7 @@ func installOwnCertificate(ctx context.Context, files ...string) {
 		if object.GetNamespace() != "" {
 			object.SetNamespace(managerNamespace)
 		}
-		if _, binds := object.Object["subjects"]; binds {
+		if _, isBinding := object.Object["subjects"]; isBinding {
 			object.Object["subjects"] = []any{map[string]any{"kind": "ServiceAccount", "namespace": managerNamespace, "name": managerAccount}}
 		}
 		create(ctx, &object)
@@ -223,8 +223,8 @@ func commonName(port int) func() string {
 	}
 }
 
-// writeCertificate writes a self-signed certificate and its key to folder. name is the certificate's common name.
-func writeCertificate(folder, name string) {
+// writeCertificate writes a self-signed certificate and its key to directory. name is the certificate's common name.
+func writeCertificate(directory, name string) {
 	GinkgoHelper()
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	Expect(err).NotTo(HaveOccurred())
@@ -236,6 +236,6 @@ func writeCertificate(folder, name string) {
 		"tls.crt": {Type: "CERTIFICATE", Bytes: der},
 		"tls.key": {Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)},
 	} {
-		Expect(os.WriteFile(filepath.Join(folder, file), pem.EncodeToMemory(block), 0o600)).To(Succeed())
+		Expect(os.WriteFile(filepath.Join(directory, file), pem.EncodeToMemory(block), 0o600)).To(Succeed())
 	}
 }

@@ -36,11 +36,10 @@ import (
 const (
 	// maxCallSlots is the maximum value of spec.model.maxConcurrent in the OperatingPolicy.
 	maxCallSlots = 32
-	// collectDelay is how long the controller waits after an event. The delay lets requests accumulate so that the most urgent one can be
-	// sent first.
-	collectDelay = 2 * time.Second
-	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A longer delay means that the process was
-	// suspended and that another replica might have become the leader.
+	// batchDelay is how long the controller lets requests accumulate after an event, so that it can send the most urgent one first.
+	batchDelay = 2 * time.Second
+	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A request that was sent any later could still
+	// be running at the attempt's deadline, when it would be sent again.
 	maxAttemptAge = 10 * time.Second
 	// storeTimeout is how long the controller keeps trying to store a response. If the leader cannot renew its lease, it exits before this
 	// timeout expires.
@@ -65,6 +64,7 @@ type ExplanationReconciler struct {
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	Metrics   *llm.Metrics
+	Watchdog  *lifecycle.Watchdog
 
 	// mu ensures that only one slot at a time selects a request and records its attempt. It also guards the fields below.
 	mu          sync.Mutex
@@ -72,19 +72,27 @@ type ExplanationReconciler struct {
 	pausedModel modelID
 }
 
-// Reconcile sends at most one request to the LLM.
+// Reconcile sends at most one request to the LLM, and then updates the LLMPaused condition.
 func (r *ExplanationReconciler) Reconcile(ctx context.Context, slot CallSlot) (ctrl.Result, error) {
+	result, err := r.sendNextRequest(ctx, slot)
+	if err := errors.Join(err, r.updatePauseCondition(ctx)); err != nil {
+		return ctrl.Result{}, err
+	}
+	return result, nil
+}
+
+func (r *ExplanationReconciler) sendNextRequest(ctx context.Context, slot CallSlot) (ctrl.Result, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	model := r.Models.Get(operatingPolicy)
-	if model == nil || isAudit(operatingPolicy) || slot >= CallSlot(model.MaxConcurrent) {
+	if model == nil || isAuditMode(operatingPolicy) || slot >= CallSlot(model.MaxConcurrent) {
 		return ctrl.Result{}, nil
 	}
 	request, recheckAfter, err := r.reserveRequest(ctx, slot, operatingPolicy, model)
 	if apierrors.IsConflict(err) {
-		return ctrl.Result{RequeueAfter: collectDelay}, nil // the cache is outdated, or another leader is processing this request
+		return ctrl.Result{RequeueAfter: batchDelay}, nil // the cache is stale, or another leader is processing this request
 	}
 	if request == nil || err != nil {
 		return ctrl.Result{RequeueAfter: recheckAfter}, err
@@ -95,25 +103,25 @@ func (r *ExplanationReconciler) Reconcile(ctx context.Context, slot CallSlot) (c
 	if isSent, err := r.sendRequest(ctx, request); err != nil {
 		return ctrl.Result{}, err
 	} else if !isSent {
-		return ctrl.Result{RequeueAfter: collectDelay}, nil
+		return ctrl.Result{RequeueAfter: batchDelay}, nil
 	}
 	return ctrl.Result{RequeueAfter: time.Millisecond}, nil // the slot is free for the next request
 }
 
-// reserveRequest selects the next request and records an attempt, which reserves the request's maximum cost. If no request can be sent,
-// reserveRequest returns nil and the time until the next check.
-func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.Request, time.Duration, error) {
+// reserveRequest selects the next request and reserves its maximum cost by recording an attempt. If no request can be sent, it returns nil
+// and the time until the next check.
+func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.Reservation, time.Duration, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if reason, _ := r.Models.CheckModel(model); reason != "" {
 		return nil, keyCheckInterval, nil
 	}
 	now := r.Clock.Now()
-	if id := r.Models.identify(model); id != r.pausedModel {
+	if id := r.Models.computeID(model); id != r.pausedModel {
 		r.pause, r.pausedModel = llm.Pause{}, id
 	}
 	if r.pause.Err != nil && slot > 0 {
-		return nil, keyCheckInterval, nil // slot 0 sends a single test request after the pause
+		return nil, keyCheckInterval, nil // after the pause, slot 0 probes the LLM provider with a single request
 	} else if now.Before(r.pause.Until) {
 		return nil, earliest(keyCheckInterval, untilTime(r.pause.Until, now)), nil
 	}
@@ -128,10 +136,8 @@ func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlo
 	}
 	budgets := explanation.NewBudgets(operatingPolicy, policies.Items, explanations.Items, now)
 	request, recheck := explanation.Next(explanations.Items, findings.Items, budgets, model)
-	if request == nil && r.pause.Err != nil { // no request is available to probe the LLM provider
-		r.pause = llm.Pause{}
-		return nil, untilTime(recheck, now), r.updatePauseCondition(ctx, r.pause)
-	} else if request == nil {
+	if request == nil {
+		r.pause = llm.Pause{} // any pause has elapsed, and there is no request to probe the LLM provider with
 		return nil, untilTime(recheck, now), nil
 	}
 	request.Explanation = request.Explanation.DeepCopy()
@@ -143,7 +149,7 @@ func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlo
 }
 
 // sendRequest sends a reserved request and stores the result in the Explanation. It reports whether the request was sent.
-func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explanation.Request) (bool, error) {
+func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explanation.Reservation) (bool, error) {
 	log := logf.FromContext(ctx).WithValues("explanation", request.Explanation.Name)
 	attempts := request.Explanation.Status.Attempts
 	startTime := attempts[len(attempts)-1].StartTime
@@ -153,20 +159,20 @@ func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explan
 		log.Info("The LLM request was not sent", "reason", err.Error())
 		return false, r.updateStatus(ctx, request.Explanation, func(e *candorv1alpha1.Explanation) { explanation.CancelAttempt(e, startTime, r.Clock.Now()) })
 	}
-	id, sendTime := r.Models.identify(model), r.Clock.Now()
+	id, sendTime := r.Models.computeID(model), r.Clock.Now()
 	result := explanation.Send(ctx, r.Models.NewBackend(model.Provider, model.BaseURL), model, []byte(request.Explanation.Spec.Request))
 	r.Metrics.CountCall(model.Name, result.Outcome(), result.Usage, result.Price(model.Prices), r.Clock.Since(sendTime))
 	if result.Err != nil {
-		log.Info("The LLM request failed", "reason", result.Err.Class, "message", result.Err.Err.Error(), "billed", result.Err.Billed)
+		log.Info("The LLM request failed", "reason", result.Err.Reason, "message", result.Err.Err.Error(), "billed", result.Err.Billed)
 	}
-	err = r.updateStatus(ctx, request.Explanation, func(e *candorv1alpha1.Explanation) {
+	r.updatePause(id, result.Err)
+	return true, r.updateStatus(ctx, request.Explanation, func(e *candorv1alpha1.Explanation) {
 		explanation.FinishAttempt(e, startTime, result, model.Prices, r.Clock.Now())
 	})
-	return true, errors.Join(err, r.updatePause(ctx, id, result.Err))
 }
 
 // confirmRequest checks that request is still needed and allowed, and returns the current model. It bypasses the cache, which may be stale.
-func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *explanation.Request, startTime time.Time) (*candorv1alpha1.Model, error) {
+func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *explanation.Reservation, startTime time.Time) (*candorv1alpha1.Model, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.APIReader)
 	if err != nil {
 		return nil, err
@@ -181,14 +187,14 @@ func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *exp
 	}
 	model := r.Models.Get(operatingPolicy)
 	switch {
-	case model == nil || isAudit(operatingPolicy):
+	case model == nil || isAuditMode(operatingPolicy):
 		return nil, errors.New("the OperatingPolicy no longer allows LLM requests")
 	case !explanation.IsRequested(&f, policies.Items, model) || explanationName(&f) != request.Explanation.Name:
 		return nil, errors.New("the Finding no longer needs this explanation")
 	case r.Clock.Now().Round(0).Sub(startTime) > maxAttemptAge: // Round strips the monotonic clock, which can stop during suspension
-		return nil, errors.New("the process was suspended")
+		return nil, errors.New("the attempt was recorded too long ago")
 	}
-	return model, nil
+	return model, r.Watchdog.Check()
 }
 
 // updateStatus applies change to the latest version of e and stores the status. Losing an LLM response would mean paying for another
@@ -209,44 +215,44 @@ func (r *ExplanationReconciler) updateStatus(ctx context.Context, e *candorv1alp
 	return nil
 }
 
-// updatePause starts, extends or ends the pause on LLM requests, depending on requestErr. It then updates the OperatingPolicy's LLMPaused
-// condition.
-func (r *ExplanationReconciler) updatePause(ctx context.Context, id modelID, requestErr *llm.Error) error {
+// updatePause starts, extends or ends the pause on LLM requests, depending on requestErr.
+func (r *ExplanationReconciler) updatePause(id modelID, requestErr *llm.Error) {
 	r.mu.Lock()
+	defer r.mu.Unlock()
 	if id == r.pausedModel { // otherwise, the model or its API key has changed since the request was sent
 		r.pause.Update(requestErr, r.Clock.Now())
 	}
-	pause := r.pause
-	r.mu.Unlock()
-	return r.updatePauseCondition(ctx, pause)
 }
 
-func (r *ExplanationReconciler) updatePauseCondition(ctx context.Context, pause llm.Pause) error {
+// updatePauseCondition sets the OperatingPolicy's LLMPaused condition while requests are paused, and removes it otherwise.
+func (r *ExplanationReconciler) updatePauseCondition(ctx context.Context) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		operatingPolicy, err := getOperatingPolicy(ctx, r.APIReader)
+		operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 		if err != nil || operatingPolicy == nil {
 			return err
 		}
-		previous, hasStarted := operatingPolicy.DeepCopy(), false
-		if pause.Err == nil {
-			lifecycle.RemoveCondition(operatingPolicy, candorv1alpha1.ConditionLLMPaused)
+		updated, hasStarted := operatingPolicy.DeepCopy(), false
+		if model := r.Models.Get(updated); r.pause.Err == nil || model == nil || isAuditMode(updated) {
+			lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionLLMPaused)
 		} else {
-			hasStarted = lifecycle.SetCondition(operatingPolicy, r.Clock.Now(), metav1.Condition{
-				Type: candorv1alpha1.ConditionLLMPaused, Status: metav1.ConditionTrue, Reason: string(pause.Err.Class),
-				Message: fmt.Sprintf("LLM requests are paused until %s. The latest request failed: %v.", pause.Until.UTC().Format(time.RFC3339), pause.Err.Err),
+			hasStarted = lifecycle.SetCondition(updated, r.Clock.Now(), metav1.Condition{
+				Type: candorv1alpha1.ConditionLLMPaused, Status: metav1.ConditionTrue, Reason: string(r.pause.Err.Reason),
+				Message: fmt.Sprintf("LLM requests are paused until %s. The latest request failed: %v.", r.pause.Until.UTC().Format(time.RFC3339), r.pause.Err.Err),
 			})
 		}
-		if equality.Semantic.DeepEqual(previous.Status, operatingPolicy.Status) {
+		if equality.Semantic.DeepEqual(operatingPolicy.Status, updated.Status) {
 			return nil
 		}
-		err = r.Client.Status().Update(ctx, operatingPolicy)
+		err = r.Client.Status().Update(ctx, updated)
 		if err == nil && hasStarted {
-			recordConditionEvent(r.Recorder, operatingPolicy, candorv1alpha1.ConditionLLMPaused)
+			recordConditionEvent(r.Recorder, updated, candorv1alpha1.ConditionLLMPaused)
 		}
 		return err
 	})
 	if err != nil {
-		return fmt.Errorf("updating the LLMPaused condition of the OperatingPolicy: %w", err)
+		return fmt.Errorf("updating the OperatingPolicy's LLMPaused condition: %w", err)
 	}
 	return nil
 }
@@ -254,14 +260,11 @@ func (r *ExplanationReconciler) updatePauseCondition(ctx context.Context, pause 
 // SetupWithManager registers the explanation controller.
 func (r *ExplanationReconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[CallSlot]) error {
 	options.MaxConcurrentReconciles = maxCallSlots
-	enqueueSlots := enqueueAfter(collectDelay, func(ctx context.Context, _ client.Object) []CallSlot {
-		operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
-		if err != nil {
-			return []CallSlot{0} // so that Reconcile runs and returns the error
-		}
-		var slots []CallSlot
+	enqueueSlots := enqueueAfter(batchDelay, func(ctx context.Context, _ client.Object) []CallSlot {
+		slots := []CallSlot{0}                                  // even without a model, so that the LLMPaused condition is removed
+		operatingPolicy, _ := getOperatingPolicy(ctx, r.Client) // Reconcile reports any error
 		if model := r.Models.Get(operatingPolicy); model != nil {
-			for slot := range CallSlot(model.MaxConcurrent) {
+			for slot := CallSlot(1); slot < CallSlot(model.MaxConcurrent); slot++ {
 				slots = append(slots, slot)
 			}
 		}

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/signals"
 	"github.com/candor-dev/candor/internal/signals/llm"
 	"github.com/candor-dev/candor/internal/signals/llm/anthropic"
@@ -126,23 +127,23 @@ func (e *explanationTest) addFinding(namespace, name string, severity candorv1al
 	}
 	e.Expect(e.Client.Create(e.Context(), f)).To(Succeed())
 	f.Status.VerificationOutcome, f.Status.Severity = candorv1alpha1.OutcomeStillPresent, severity
-	e.explain(f)
+	e.syncExplanation(f)
 	return f
 }
 
-// explain updates a Finding's explanation in the same way as the finding controller.
-func (e *explanationTest) explain(f *candorv1alpha1.Finding) {
+// syncExplanation updates a Finding's explanation in the same way as the finding controller.
+func (e *explanationTest) syncExplanation(f *candorv1alpha1.Finding) {
 	e.Helper()
 	f.Status.Fingerprint = signals.Fingerprint(signals.Of(f))
 	e.Expect(e.findingReconciler.updateExplanation(e.Context(), f)).To(Succeed())
 	e.Expect(e.Client.Status().Update(e.Context(), f)).To(Succeed())
 }
 
-// explained refreshes f's explanation and returns the reason of its Explained condition.
-func (e *explanationTest) explained(f *candorv1alpha1.Finding) string {
+// refreshExplainedReason refreshes f's explanation and returns the reason of its Explained condition.
+func (e *explanationTest) refreshExplainedReason(f *candorv1alpha1.Finding) string {
 	e.Helper()
 	e.Expect(e.Client.Get(e.Context(), client.ObjectKeyFromObject(f), f)).To(Succeed())
-	e.explain(f)
+	e.syncExplanation(f)
 	if c := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionExplained); c != nil {
 		return c.Reason
 	}
@@ -161,8 +162,8 @@ func (e *explanationTest) reconcile(slot CallSlot, times int) time.Duration {
 	return delay
 }
 
-// requested returns the first vulnerability ID in each request that the LLM received.
-func (e *explanationTest) requested() []string {
+// requestedIDs returns the first vulnerability ID in each request that the LLM received.
+func (e *explanationTest) requestedIDs() []string {
 	requests := []string{}
 	for _, call := range e.server.Journal() {
 		_, after, _ := strings.Cut(call.User, `"id":"`)
@@ -179,7 +180,7 @@ func (e *explanationTest) explanations() []candorv1alpha1.Explanation {
 	return list.Items
 }
 
-func (e *explanationTest) paused() string {
+func (e *explanationTest) pauseReason() string {
 	e.Helper()
 	p, err := getOperatingPolicy(e.Context(), e.Client)
 	e.Expect(err).NotTo(HaveOccurred())
@@ -189,16 +190,16 @@ func (e *explanationTest) paused() string {
 	return ""
 }
 
-func TestEqualContentInFiftyNamespacesIsRequestedOnce(t *testing.T) {
+func TestIdenticalContentInFiftyNamespacesIsExplainedOnce(t *testing.T) {
 	e := newExplanationTest(t)
 	var findings []*candorv1alpha1.Finding
 	for i := range 50 {
 		findings = append(findings, e.addFinding(fmt.Sprintf("team-%d", i), fmt.Sprintf("web-%d", i), candorv1alpha1.SeverityHigh, "CVE-2026-0001"))
 	}
 	e.reconcile(0, 100)
-	e.Expect(e.requested()).To(HaveLen(1))
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
 	for _, f := range findings {
-		e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonExplained))
+		e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonExplained))
 		e.Expect(f.Status.Hypotheses).NotTo(BeEmpty())
 		e.Expect(signals.NeedsEnrichment(f)).To(BeFalse())
 	}
@@ -210,7 +211,7 @@ func TestMostSevereFindingIsExplainedFirst(t *testing.T) {
 	e.addFinding("a", "critical", candorv1alpha1.SeverityCritical, "CVE-CRITICAL")
 	e.addFinding("b", "high", candorv1alpha1.SeverityHigh, "CVE-HIGH")
 	e.reconcile(0, 3)
-	e.Expect(e.requested()).To(Equal([]string{"CVE-CRITICAL", "CVE-HIGH", "CVE-LOW"}))
+	e.Expect(e.requestedIDs()).To(Equal([]string{"CVE-CRITICAL", "CVE-HIGH", "CVE-LOW"}))
 }
 
 func TestRollbackCostsNothing(t *testing.T) {
@@ -220,20 +221,20 @@ func TestRollbackCostsNothing(t *testing.T) {
 		f.Spec.Summary = []string{"CVE-2", "CVE-1"}[i%2]
 		f.Spec.Evidence.Top[0].ID = f.Spec.Summary
 		e.Expect(e.Client.Update(e.Context(), f)).To(Succeed())
-		e.explained(f)
+		e.refreshExplainedReason(f)
 		e.reconcile(0, 2)
-		e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonExplained))
+		e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonExplained))
 	}
-	e.Expect(e.requested()).To(ConsistOf("CVE-1", "CVE-2"))
+	e.Expect(e.requestedIDs()).To(ConsistOf("CVE-1", "CVE-2"))
 }
 
-func TestModeAuditShowsTheRequestsAndSendsNothing(t *testing.T) {
+func TestAuditModeShowsRequestsWithoutSendingThem(t *testing.T) {
 	e := newExplanationTest(t)
 	e.setOperatingPolicy(func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit })
 	f := e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	e.reconcile(0, 10)
-	e.Expect(e.requested()).To(BeEmpty())
-	e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonPending))
+	e.Expect(e.requestedIDs()).To(BeEmpty())
+	e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonPending))
 	shown := e.explanations()[0].Spec.Request
 
 	e.setOperatingPolicy(func(*candorv1alpha1.OperatingPolicySpec) {})
@@ -242,7 +243,7 @@ func TestModeAuditShowsTheRequestsAndSendsNothing(t *testing.T) {
 	e.Expect(string(e.server.Journal()[0].Body)).To(Equal(shown))
 }
 
-func TestModeAuditStopsTheNextOfAThousandRequests(t *testing.T) {
+func TestSwitchingToAuditModeStopsQueuedRequests(t *testing.T) {
 	e := newExplanationTest(t)
 	for i := range 1000 {
 		e.addFinding("a", fmt.Sprintf("web-%d", i), candorv1alpha1.SeverityHigh, fmt.Sprintf("CVE-%d", i))
@@ -254,10 +255,10 @@ func TestModeAuditStopsTheNextOfAThousandRequests(t *testing.T) {
 		e.setOperatingPolicy(func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit })
 	}
 	e.reconcile(0, 5)
-	e.Expect(e.requested()).To(HaveLen(1))
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
 }
 
-func TestRequestIsNotSentIfTheFindingChangedMeanwhile(t *testing.T) {
+func TestReservedRequestIsNotSentIfNoLongerNeeded(t *testing.T) {
 	for name, change := range map[string]func(*explanationTest, *candorv1alpha1.Finding){
 		"the Finding was resolved": func(e *explanationTest, f *candorv1alpha1.Finding) {
 			f.Spec.Observed = candorv1alpha1.OutcomeResolved
@@ -270,7 +271,7 @@ func TestRequestIsNotSentIfTheFindingChangedMeanwhile(t *testing.T) {
 		"the SignalPolicy was deleted": func(e *explanationTest, f *candorv1alpha1.Finding) {
 			e.Expect(e.Client.DeleteAllOf(e.Context(), &candorv1alpha1.SignalPolicy{}, client.InNamespace(f.Namespace))).To(Succeed())
 		},
-		"the SignalPolicy changed to mode Audit": func(e *explanationTest, f *candorv1alpha1.Finding) {
+		"the SignalPolicy changed to Audit mode": func(e *explanationTest, f *candorv1alpha1.Finding) {
 			var p candorv1alpha1.SignalPolicy
 			e.Expect(e.Client.Get(e.Context(), client.ObjectKey{Namespace: f.Namespace, Name: "default"}, &p)).To(Succeed())
 			p.Spec.Explanations = &candorv1alpha1.ExplanationPolicy{Mode: candorv1alpha1.ExplanationModeAudit}
@@ -288,7 +289,7 @@ func TestRequestIsNotSentIfTheFindingChangedMeanwhile(t *testing.T) {
 				change(e, f)
 			}
 			e.reconcile(0, 5)
-			e.Expect(e.requested()).To(BeEmpty())
+			e.Expect(e.requestedIDs()).To(BeEmpty())
 			e.Expect(e.explanations()[0].Status.Attempts).To(BeEmpty(), "a request that was not sent costs nothing")
 		})
 	}
@@ -302,11 +303,22 @@ func TestSuspendedProcessSendsNothing(t *testing.T) {
 		e.clock.Step(time.Minute)
 	}
 	e.reconcile(0, 1)
-	e.Expect(e.requested()).To(BeEmpty())
+	e.Expect(e.requestedIDs()).To(BeEmpty())
 	e.Expect(e.explanations()[0].Status.Attempts).To(BeEmpty())
 }
 
-func TestSuspendedLeaderKeepsTheResponseOfTheNextOne(t *testing.T) {
+func TestLeaderThatWasSuspendedWhileIdleSendsNothing(t *testing.T) {
+	e := newExplanationTest(t)
+	e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
+	e.Watchdog = &lifecycle.Watchdog{Clock: e.clock, Limit: 30 * time.Second}
+	e.Expect(e.Watchdog.Check()).To(Succeed())
+	e.clock.Step(time.Hour)
+	e.reconcile(0, 1)
+	e.Expect(e.requestedIDs()).To(BeEmpty())
+	e.Expect(e.explanations()[0].Status.Attempts).To(BeEmpty())
+}
+
+func TestSuspendedLeaderDoesNotOverwriteTheNewLeadersResponse(t *testing.T) {
 	e := newExplanationTest(t)
 	f := e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	suspended := e.ExplanationReconciler
@@ -319,11 +331,11 @@ func TestSuspendedLeaderKeepsTheResponseOfTheNextOne(t *testing.T) {
 	_, err := suspended.Reconcile(t.Context(), 0)
 	e.Expect(err).NotTo(HaveOccurred())
 	e.reconcile(0, 5)
-	e.Expect(e.requested()).To(HaveLen(1))
-	e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonExplained))
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
+	e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonExplained))
 }
 
-func TestInterruptedRequestIsRepeatedAfterItsDeadline(t *testing.T) {
+func TestInterruptedRequestIsRetriedAfterItsDeadline(t *testing.T) {
 	e := newExplanationTest(t)
 	e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	operatingPolicy, err := getOperatingPolicy(t.Context(), e.Client)
@@ -333,14 +345,14 @@ func TestInterruptedRequestIsRepeatedAfterItsDeadline(t *testing.T) {
 	e.Expect(request).NotTo(BeNil())
 
 	delay := e.reconcile(0, 5)
-	e.Expect(e.requested()).To(BeEmpty(), "the first request can still be in progress")
+	e.Expect(e.requestedIDs()).To(BeEmpty(), "the first request might still be in progress")
 	e.Expect(delay).To(Equal(190 * time.Second))
 	e.clock.Step(delay)
 	e.reconcile(0, 5)
-	e.Expect(e.requested()).To(HaveLen(1))
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
 }
 
-func TestRejectedRequestAfterACrashIsNotRepeated(t *testing.T) {
+func TestRequestRejectedAfterACrashIsNotRetried(t *testing.T) {
 	e := newExplanationTest(t)
 	f := e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	operatingPolicy, err := getOperatingPolicy(t.Context(), e.Client)
@@ -353,19 +365,19 @@ func TestRejectedRequestAfterACrashIsNotRepeated(t *testing.T) {
 	})
 	e.reconcile(0, 5)
 	e.Expect(e.server.Journal()).To(HaveLen(1))
-	e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonFailed))
+	e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonFailed))
 }
 
-func TestRandomCrashesCostAtMostTwoRequestsForEachContent(t *testing.T) {
+func TestRandomCrashesCostAtMostTwoRequestsPerExplanation(t *testing.T) {
 	for seed := range uint64(50) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			e, dice, crashes := newExplanationTest(t), rand.New(rand.NewPCG(seed, 0)), 0
-			usage := &ExplanationUsageReconciler{Client: e.Client, Clock: e.clock}
+			e, random, crashes := newExplanationTest(t), rand.New(rand.NewPCG(seed, 0)), 0
+			usage := &ExplanationRetentionReconciler{Client: e.Client, Clock: e.clock}
 			for i := range 8 {
 				e.addFinding("a", fmt.Sprint("web-", i), candorv1alpha1.SeverityHigh, fmt.Sprint("CVE-", i/2))
 			}
 			killRandomly := func() {
-				if dice.IntN(5) == 0 {
+				if random.IntN(5) == 0 {
 					runtime.Goexit()
 				}
 			}
@@ -384,7 +396,7 @@ func TestRandomCrashesCostAtMostTwoRequestsForEachContent(t *testing.T) {
 					e.restart()
 				}
 				e.onUpdate, e.afterUpdate = nil, nil
-				e.clock.Step(time.Duration(dice.IntN(120)) * time.Second)
+				e.clock.Step(time.Duration(random.IntN(120)) * time.Second)
 			}
 			e.clock.Step(time.Hour)
 			e.reconcile(0, 10)
@@ -412,16 +424,16 @@ func requestKey(e *candorv1alpha1.Explanation) string {
 	return hex.EncodeToString(sum[:])
 }
 
-func TestAnotherLeaderPreventsADuplicateRequest(t *testing.T) {
+func TestConflictWithAnotherLeaderPreventsADuplicateRequest(t *testing.T) {
 	e := newExplanationTest(t)
 	e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
-	e.onUpdate = func(explanation *candorv1alpha1.Explanation) error { // the cache is outdated
+	e.onUpdate = func(explanation *candorv1alpha1.Explanation) error { // the cache is stale
 		e.onUpdate = nil
 		explanation.ResourceVersion = "12345"
 		return nil
 	}
 	e.reconcile(0, 1)
-	e.Expect(e.requested()).To(BeEmpty())
+	e.Expect(e.requestedIDs()).To(BeEmpty())
 }
 
 func TestResponseIsStoredDespiteErrorsAndShutdown(t *testing.T) {
@@ -441,11 +453,11 @@ func TestResponseIsStoredDespiteErrorsAndShutdown(t *testing.T) {
 	})
 	_, err := e.Reconcile(ctx, 0)
 	e.Expect(err).NotTo(HaveOccurred())
-	e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonExplained))
-	e.Expect(e.requested()).To(HaveLen(1))
+	e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonExplained))
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
 }
 
-func TestFailuresThatCanBeBilledCountAsAttempts(t *testing.T) {
+func TestBillableFailuresCountAsAttempts(t *testing.T) {
 	for name, test := range map[string]struct {
 		behavior llmserver.Behavior
 		requests int
@@ -463,24 +475,24 @@ func TestFailuresThatCanBeBilledCountAsAttempts(t *testing.T) {
 				e.reconcile(0, 1)
 				e.clock.Step(time.Hour)
 			}
-			e.Expect(e.requested()).To(HaveLen(test.requests))
+			e.Expect(e.requestedIDs()).To(HaveLen(test.requests))
 			e.Expect(e.explanations()[0].Status.Attempts).To(HaveLen(test.requests))
-			e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonFailed))
+			e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonFailed))
 		})
 	}
 }
 
-// timeouts is a Backend whose requests time out while isOutage is true.
-type timeouts struct {
+// timeoutBackend is a Backend whose requests time out while isOutage is true.
+type timeoutBackend struct {
 	llm.Backend
 	isOutage bool
 	calls    int
 }
 
-func (b *timeouts) Call(ctx context.Context, body []byte) (llm.Response, error) {
+func (b *timeoutBackend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 	b.calls++
 	if b.isOutage {
-		return llm.Response{}, &llm.Error{Class: llm.Timeout, Billed: true, Err: errors.New("the response did not arrive in time")}
+		return llm.Response{}, &llm.Error{Reason: llm.Timeout, Billed: true, Err: errors.New("the response did not arrive in time")}
 	}
 	return b.Backend.Call(ctx, body)
 }
@@ -493,7 +505,7 @@ func TestFindingsAreExplainedAfterAnOutage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := newExplanationTest(t)
-			backend := &timeouts{Backend: e.Models.NewBackend(candorv1alpha1.ModelProviderAnthropic, e.server.AnthropicURL()), isOutage: true}
+			backend := &timeoutBackend{Backend: e.Models.NewBackend(candorv1alpha1.ModelProviderAnthropic, e.server.AnthropicURL()), isOutage: true}
 			e.Models.NewBackend = func(candorv1alpha1.ModelProvider, string) llm.Backend { return backend }
 			var findings []*candorv1alpha1.Finding
 			for i := range test.findings {
@@ -507,14 +519,14 @@ func TestFindingsAreExplainedAfterAnOutage(t *testing.T) {
 				}
 			}
 			e.reconcile(0, 1)
-			e.Expect(e.paused()).To(Equal(candorv1alpha1.ReasonTimeout))
+			e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonTimeout))
 			wait(3 * 60)
 			e.Expect(backend.calls).To(BeNumerically("<=", test.maxCalls))
 			backend.isOutage = false
 			wait(3 * 60)
-			e.Expect(e.paused()).To(BeEmpty())
+			e.Expect(e.pauseReason()).To(BeEmpty())
 			for _, f := range findings {
-				e.Expect(e.explained(f)).To(Equal(candorv1alpha1.ReasonExplained))
+				e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonExplained))
 			}
 		})
 	}
@@ -527,18 +539,18 @@ func TestRateLimitPausesAllRequests(t *testing.T) {
 	}
 	e.server.Queue(llmserver.RateLimited("20"))
 	e.reconcile(0, 1)
-	e.Expect(e.paused()).To(Equal(candorv1alpha1.ReasonRateLimited))
+	e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonRateLimited))
 	e.Expect(e.explanations()).To(HaveEach(HaveField("Status.Attempts", BeEmpty())), "the request was not billed")
 
 	e.Expect(e.reconcile(0, 5)).To(Equal(20 * time.Second))
 	e.clock.Step(20 * time.Second)
 	e.reconcile(1, 5)
-	e.Expect(e.requested()).To(HaveLen(1), "only one slot tests whether the pause is over")
+	e.Expect(e.requestedIDs()).To(HaveLen(1), "only one slot probes the LLM provider")
 	e.reconcile(0, 1)
-	e.Expect(e.requested()).To(HaveLen(2))
-	e.Expect(e.paused()).To(BeEmpty())
+	e.Expect(e.requestedIDs()).To(HaveLen(2))
+	e.Expect(e.pauseReason()).To(BeEmpty())
 	e.reconcile(1, 10)
-	e.Expect(e.requested()).To(HaveLen(6))
+	e.Expect(e.requestedIDs()).To(HaveLen(6))
 }
 
 func TestPauseEndsIfNoRequestIsWaiting(t *testing.T) {
@@ -546,11 +558,33 @@ func TestPauseEndsIfNoRequestIsWaiting(t *testing.T) {
 	e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	e.server.Queue(llmserver.Overloaded())
 	e.reconcile(0, 5)
-	e.Expect(e.paused()).To(Equal(candorv1alpha1.ReasonUnavailable))
+	e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonUnavailable))
 	e.clock.Step(time.Minute)
 	e.reconcile(0, 1)
-	e.Expect(e.paused()).To(BeEmpty(), "the next attempt is minutes away")
-	e.Expect(e.requested()).To(HaveLen(1))
+	e.Expect(e.pauseReason()).To(BeEmpty(), "the next attempt is minutes away")
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
+}
+
+func TestPausedConditionIsRemovedWhenRequestsAreTurnedOff(t *testing.T) {
+	for name, change := range map[string]func(*candorv1alpha1.OperatingPolicySpec){
+		"Audit mode": func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit },
+		"no model":   func(s *candorv1alpha1.OperatingPolicySpec) { s.Model = nil },
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := newExplanationTest(t)
+			e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
+			e.server.Queue(llmserver.RateLimited("20"))
+			e.reconcile(0, 1)
+			e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonRateLimited))
+
+			p, err := getOperatingPolicy(t.Context(), e.Client)
+			e.Expect(err).NotTo(HaveOccurred())
+			change(&p.Spec)
+			e.Expect(e.Client.Update(t.Context(), p)).To(Succeed())
+			e.reconcile(0, 1)
+			e.Expect(e.pauseReason()).To(BeEmpty())
+		})
+	}
 }
 
 func TestNewAPIKeyEndsThePause(t *testing.T) {
@@ -561,12 +595,12 @@ func TestNewAPIKeyEndsThePause(t *testing.T) {
 	e.apiKey = "wrong"
 	e.server.Queue(llmserver.Failure(http.StatusUnauthorized, "authentication_error", "", "invalid x-api-key"))
 	e.reconcile(0, 5)
-	e.Expect(e.requested()).To(HaveLen(1))
-	e.Expect(e.paused()).To(Equal(candorv1alpha1.ReasonAuthFailed))
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
+	e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonAuthFailed))
 	e.apiKey = "right"
 	e.reconcile(0, 5)
-	e.Expect(e.requested()).To(HaveLen(2))
-	e.Expect(e.paused()).To(BeEmpty())
+	e.Expect(e.requestedIDs()).To(HaveLen(2))
+	e.Expect(e.pauseReason()).To(BeEmpty())
 }
 
 func TestBudgetDelaysRequests(t *testing.T) {
@@ -577,10 +611,10 @@ func TestBudgetDelaysRequests(t *testing.T) {
 	e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	e.addFinding("a", "db", candorv1alpha1.SeverityHigh, "CVE-2")
 	e.Expect(e.reconcile(0, 10)).To(Equal(time.Hour))
-	e.Expect(e.requested()).To(HaveLen(1))
+	e.Expect(e.requestedIDs()).To(HaveLen(1))
 	e.clock.Step(time.Hour)
 	e.reconcile(0, 10)
-	e.Expect(e.requested()).To(HaveLen(2))
+	e.Expect(e.requestedIDs()).To(HaveLen(2))
 }
 
 func TestConcurrentSlotsStayWithinTheBudget(t *testing.T) {
@@ -603,28 +637,28 @@ func TestConcurrentSlotsStayWithinTheBudget(t *testing.T) {
 		})
 	}
 	slots.Wait()
-	e.Expect(e.requested()).To(HaveLen(7))
+	e.Expect(e.requestedIDs()).To(HaveLen(7))
 	e.Expect(e.server.Stats().ByKey).To(HaveLen(7))
 }
 
 func TestRetryAnnotationOnAFindingRequestsAnotherResponse(t *testing.T) {
 	e := newExplanationTest(t)
-	mine := e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
+	retried := e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	other := e.addFinding("b", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 	e.reconcile(0, 5)
-	e.explained(mine)
-	e.explained(other)
+	e.refreshExplainedReason(retried)
+	e.refreshExplainedReason(other)
 	shared := explanationName(other)
 
-	mine.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"}
-	e.Expect(e.Client.Update(e.Context(), mine)).To(Succeed())
-	e.Expect(e.explained(mine)).To(Equal(candorv1alpha1.ReasonExplained), "the previous response stays until the next one arrives")
+	retried.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"}
+	e.Expect(e.Client.Update(e.Context(), retried)).To(Succeed())
+	e.Expect(e.refreshExplainedReason(retried)).To(Equal(candorv1alpha1.ReasonExplained), "the previous response is kept until the next one arrives")
 	e.reconcile(0, 5)
-	e.explained(mine)
-	e.explained(other)
-	e.Expect(e.requested()).To(HaveLen(2))
+	e.refreshExplainedReason(retried)
+	e.refreshExplainedReason(other)
+	e.Expect(e.requestedIDs()).To(HaveLen(2))
 	e.Expect(explanationName(other)).To(Equal(shared))
-	e.Expect(explanationName(mine)).NotTo(Equal(shared))
+	e.Expect(explanationName(retried)).NotTo(Equal(shared))
 }
 
 func TestExplainedCondition(t *testing.T) {
@@ -652,16 +686,16 @@ func TestExplainedCondition(t *testing.T) {
 			f := e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
 			test.change(e, f)
 			e.Expect(e.Client.Status().Update(e.Context(), f)).To(Succeed())
-			e.Expect(e.explained(f)).To(Equal(test.want))
+			e.Expect(e.refreshExplainedReason(f)).To(Equal(test.want))
 			e.reconcile(0, 5)
-			e.Expect(e.requested()).To(BeEmpty())
+			e.Expect(e.requestedIDs()).To(BeEmpty())
 		})
 	}
 }
 
 func TestUnusedExplanationIsDeleted(t *testing.T) {
 	e := newExplanationTest(t)
-	usage := &ExplanationUsageReconciler{Client: e.Client, Clock: e.clock}
+	usage := &ExplanationRetentionReconciler{Client: e.Client, Clock: e.clock}
 	reconcileUsage := func() time.Duration {
 		t.Helper()
 		explanation := e.explanations()[0]

@@ -48,12 +48,12 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		DeferCleanup(server.Kill)
 		return server
 	}
-	// startCounter starts a proxy that counts requests and forwards them to llama.cpp.
-	startCounter := func(ctx context.Context, server *llama.Server, change func(*candorv1alpha1.OperatingPolicySpec)) *llmserver.Server {
+	// startCountingProxy starts a proxy that counts requests and forwards them to llama.cpp.
+	startCountingProxy := func(ctx context.Context, server *llama.Server, change func(*candorv1alpha1.OperatingPolicySpec)) *llmserver.Server {
 		GinkgoHelper()
-		counter := startLLM(ctx, change)
-		counter.Script(func(*llmserver.Call) llmserver.Behavior { return llmserver.Forward(server.URL) })
-		return counter
+		proxy := startLLM(ctx, change)
+		proxy.Script(func(*llmserver.Call) llmserver.Behavior { return llmserver.Forward(server.URL) })
+		return proxy
 	}
 	outcomes := func(ctx context.Context) (all []string) {
 		for _, e := range listExplanations(ctx) {
@@ -64,10 +64,10 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		return all
 	}
 
-	It("requests identical content once, sends two requests at a time, and stays within the budget", func(ctx SpecContext) {
+	It("explains identical content once, sends two requests at a time, and stays within the budget", func(ctx SpecContext) {
 		server := start(512, hypothesesTemplate)
 		Expect(server.Suspend()).To(Succeed())
-		counter := startCounter(ctx, server, func(s *candorv1alpha1.OperatingPolicySpec) {
+		proxy := startCountingProxy(ctx, server, func(s *candorv1alpha1.OperatingPolicySpec) {
 			s.Budget = &candorv1alpha1.Budget{MaxCalls: ptr.To[int32](2)}
 			s.Model.TimeoutSeconds = 240
 		})
@@ -76,64 +76,64 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 			t.scan(ctx, "db", builder.Vulnerabilities(2, "CRITICAL"))
 			t.scan(ctx, "web", builder.Vulnerabilities(3, "CRITICAL"))
 		}
-		Eventually(func() int { return counter.Stats().MaxConcurrent }).Should(Equal(2))
+		Eventually(func() int { return proxy.Stats().MaxConcurrent }).Should(Equal(2))
 		teams[0].scan(ctx, "cache", builder.Vulnerabilities(1, "CRITICAL"))
 		Expect(server.Resume()).To(Succeed())
 		for _, t := range teams {
-			Eventually(explained(ctx, t, "db")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
-			Eventually(explained(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
+			Eventually(pollExplainedCondition(ctx, t, "db")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
+			Eventually(pollExplainedCondition(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
 		}
 		settleExplanations(ctx)
-		Expect(explained(ctx, teams[0], "cache")()).To(Equal("False/Pending"), "the budget is exhausted")
-		Expect(counter.Stats().ByKey).To(HaveLen(2))
-		Expect(counter.Stats().Calls).To(Equal(2))
+		Expect(pollExplainedCondition(ctx, teams[0], "cache")()).To(Equal("False/Pending"), "the budget is exhausted")
+		Expect(proxy.Stats().ByKey).To(HaveLen(2))
+		Expect(proxy.Stats().Calls).To(Equal(2))
 
-		p := operatingPolicy()
+		p := newOperatingPolicy()
 		Eventually(condition(ctx, p, candorv1alpha1.ConditionBudgetExhausted)).Should(Equal("True/" + candorv1alpha1.ReasonLimitReached))
 		var tokens int64
 		for _, e := range listExplanations(ctx) {
 			tokens += e.Status.Tokens
 		}
-		Expect(p.Status.Budget.Tokens).To(And(Equal(tokens), BeNumerically(">", 0), BeNumerically("<", 2*512)), "the reported usage replaces the reserved one")
+		Expect(p.Status.Budget.Tokens).To(And(Equal(tokens), BeNumerically(">", 0), BeNumerically("<", 2*512)), "the reported usage replaces the reservation")
 	})
 
 	DescribeTable("reports a failure after", func(ctx SpecContext, contextSize int, chatTemplate string, format candorv1alpha1.StructuredOutput, calls int, message string) {
-		counter := startCounter(ctx, start(contextSize, chatTemplate), func(s *candorv1alpha1.OperatingPolicySpec) {
+		proxy := startCountingProxy(ctx, start(contextSize, chatTemplate), func(s *candorv1alpha1.OperatingPolicySpec) {
 			s.Model.StructuredOutput, s.Model.MaxOutputTokens, s.Model.TimeoutSeconds = format, 128, 240
 		})
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
-		Eventually(explained(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("False/Failed"))
+		Eventually(pollExplainedCondition(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("False/Failed"))
 		Expect(t.finding(ctx, "web")().Status.Conditions).To(ContainElement(HaveField("Message", ContainSubstring(message))))
-		Expect(counter.Stats().Calls).To(Equal(calls))
+		Expect(proxy.Stats().Calls).To(Equal(calls))
 	},
-		Entry("a response in another format", 512, greetingTemplate, candorv1alpha1.StructuredOutputNone, 2, "InvalidOutput: "),
+		Entry("a response in the wrong format", 512, greetingTemplate, candorv1alpha1.StructuredOutputNone, 2, "InvalidOutput: "),
 		Entry("a response that reaches the token limit", 512, storyTemplate, candorv1alpha1.StructuredOutputNone, 2, "truncated after 128 tokens"),
 		Entry("a request that exceeds the context size", 256, "", candorv1alpha1.StructuredOutputJSONSchema, 1, "exceeds the available context size"),
 	)
 
-	It("continues after a timeout and a crash of the server", func(ctx SpecContext) {
+	It("recovers from a timeout and a server crash", func(ctx SpecContext) {
 		server := start(512, hypothesesTemplate)
-		counter := startCounter(ctx, server, func(s *candorv1alpha1.OperatingPolicySpec) { s.Model.TimeoutSeconds = 5 })
+		proxy := startCountingProxy(ctx, server, func(s *candorv1alpha1.OperatingPolicySpec) { s.Model.TimeoutSeconds = 5 })
 		Expect(server.Suspend()).To(Succeed())
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
-		Eventually(condition(ctx, operatingPolicy(), candorv1alpha1.ConditionLLMPaused)).Should(Equal("True/Timeout"))
+		Eventually(condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionLLMPaused)).Should(Equal("True/Timeout"))
 
-		counter.Queue(func(w http.ResponseWriter, r *http.Request, call *llmserver.Call) {
+		proxy.Queue(func(w http.ResponseWriter, r *http.Request, call *llmserver.Call) {
 			time.AfterFunc(100*time.Millisecond, server.Kill)
 			llmserver.Forward(server.URL)(w, r, call)
 		})
 		clock.Step(5 * time.Minute)
-		Eventually(condition(ctx, operatingPolicy(), candorv1alpha1.ConditionLLMPaused)).Should(Equal("True/Unavailable"))
+		Eventually(condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionLLMPaused)).Should(Equal("True/Unavailable"))
 
 		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"model":{"timeoutSeconds":240}}}`))
-		Expect(cluster.Client.Patch(ctx, operatingPolicy(), patch)).To(Succeed())
+		Expect(cluster.Client.Patch(ctx, newOperatingPolicy(), patch)).To(Succeed())
 		server = start(512, hypothesesTemplate)
-		counter.Script(func(*llmserver.Call) llmserver.Behavior { return llmserver.Forward(server.URL) })
+		proxy.Script(func(*llmserver.Call) llmserver.Behavior { return llmserver.Forward(server.URL) })
 		clock.Step(time.Hour)
-		Eventually(explained(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
+		Eventually(pollExplainedCondition(ctx, t, "web")).WithTimeout(responseTimeout).Should(Equal("True/Explained"))
 		Expect(outcomes(ctx)).To(Equal([]string{"Timeout", "Unavailable", "Succeeded"}))
-		Expect(condition(ctx, operatingPolicy(), candorv1alpha1.ConditionLLMPaused)()).To(BeEmpty())
+		Expect(condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionLLMPaused)()).To(BeEmpty())
 	})
 })

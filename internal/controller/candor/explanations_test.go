@@ -17,12 +17,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/internal/signals"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
-func operatingPolicy() *candorv1alpha1.OperatingPolicy {
+func newOperatingPolicy() *candorv1alpha1.OperatingPolicy {
 	return &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}
 }
 
@@ -30,7 +31,7 @@ func operatingPolicy() *candorv1alpha1.OperatingPolicy {
 func startLLM(ctx context.Context, change ...func(*candorv1alpha1.OperatingPolicySpec)) *llmserver.Server {
 	GinkgoHelper()
 	server := llmserver.Start(llmserver.Options{})
-	p := operatingPolicy()
+	p := newOperatingPolicy()
 	p.Spec.Model = &candorv1alpha1.Model{Provider: candorv1alpha1.ModelProviderOpenAI, Name: "llama4", BaseURL: server.OpenAIURL()}
 	for _, c := range change {
 		c(&p.Spec)
@@ -52,10 +53,10 @@ func settleExplanations(ctx context.Context) {
 	settle(ctx)
 }
 
-func explained(ctx context.Context, t *team, workload string) func() string {
+func pollExplainedCondition(ctx context.Context, t *team, workload string) func() string {
 	return func() string {
 		if f := t.finding(ctx, workload)(); f != nil {
-			return conditionOf(f, candorv1alpha1.ConditionExplained)
+			return formatCondition(f, candorv1alpha1.ConditionExplained)
 		}
 		return ""
 	}
@@ -69,14 +70,14 @@ func listExplanations(ctx context.Context) []candorv1alpha1.Explanation {
 }
 
 var _ = Describe("Explanation controller", func() {
-	It("requests identical content once, across namespaces, restarts, rescans and rollbacks", func(ctx SpecContext) {
+	It("explains identical content once, across namespaces, restarts, rescans and rollbacks", func(ctx SpecContext) {
 		server := startLLM(ctx)
 		teams := []*team{newTeam(ctx), newTeam(ctx), newTeam(ctx)}
 		for i, t := range teams {
 			t.scan(ctx, fmt.Sprint("web-", i), builder.Vulnerabilities(3, "HIGH"))
 		}
 		for i, t := range teams {
-			Eventually(explained(ctx, t, fmt.Sprint("web-", i))).Should(Equal("True/Explained"))
+			Eventually(pollExplainedCondition(ctx, t, fmt.Sprint("web-", i))).Should(Equal("True/Explained"))
 		}
 		Expect(server.Stats().Calls).To(Equal(1))
 		settleExplanations(ctx)
@@ -90,7 +91,7 @@ var _ = Describe("Explanation controller", func() {
 		for i := range 6 {
 			teams[0].scan(ctx, "web-0", builder.Vulnerabilities(3+i%2, "HIGH")) // alternate between rollout and rollback
 			settleExplanations(ctx)
-			Eventually(explained(ctx, teams[0], "web-0")).Should(Equal("True/Explained"))
+			Eventually(pollExplainedCondition(ctx, teams[0], "web-0")).Should(Equal("True/Explained"))
 		}
 		Expect(server.Stats().ByKey).To(HaveLen(2))
 		Expect(server.Stats().Calls).To(Equal(2))
@@ -112,7 +113,7 @@ var _ = Describe("Explanation controller", func() {
 		}
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
-		Eventually(explained(ctx, t, "web")).Should(Equal("True/Explained"))
+		Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("True/Explained"))
 		t.scan(ctx, "web", builder.Vulnerabilities(4, "HIGH"))
 		Eventually(usage).Should(Equal(map[string]int32{"library/nginx: 4 high": 1}))
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
@@ -124,25 +125,25 @@ var _ = Describe("Explanation controller", func() {
 		Eventually(usage).Should(BeEmpty())
 	})
 
-	It("shows in mode Audit exactly what mode Active sends", func(ctx SpecContext) {
+	It("shows the same request in Audit mode that it sends in Active mode", func(ctx SpecContext) {
 		server := startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit })
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
-		Eventually(explained(ctx, t, "web")).Should(Equal("False/Pending"))
+		Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("False/Pending"))
 		settleExplanations(ctx)
 		Expect(server.Stats().Calls).To(BeZero())
 		audited := listExplanations(ctx)[0]
-		Expect(conditionOf(&audited, candorv1alpha1.ConditionReady)).To(Equal("Unknown/Pending"), "the CRD sets this condition by default")
+		Expect(formatCondition(&audited, candorv1alpha1.ConditionReady)).To(Equal("Unknown/Pending"), "the CRD sets this condition by default")
 
-		p := operatingPolicy()
+		p := newOperatingPolicy()
 		Eventually(condition(ctx, p, candorv1alpha1.ConditionReady)).Should(Equal("True/Audit"))
 		Expect(cluster.Client.Patch(ctx, p, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"mode":"Active"}}`)))).To(Succeed())
-		Eventually(explained(ctx, t, "web")).Should(Equal("True/Explained"))
+		Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("True/Explained"))
 		Expect(server.Journal()).To(HaveLen(1))
 		Expect(string(server.Journal()[0].Body)).To(Equal(audited.Spec.Request))
 	})
 
-	It("completes a request during a shutdown", func(ctx SpecContext) {
+	It("completes a request during shutdown", func(ctx SpecContext) {
 		server, gate := startLLM(ctx), llmserver.NewGate()
 		server.Queue(gate.Then(llmserver.Good()))
 		t := newTeam(ctx)
@@ -151,7 +152,7 @@ var _ = Describe("Explanation controller", func() {
 		manager.Cancel()
 		gate.Open()
 		restartManager(ctx)
-		Eventually(explained(ctx, t, "web")).Should(Equal("True/Explained"))
+		Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("True/Explained"))
 		Expect(server.Stats().Calls).To(Equal(1))
 	})
 
@@ -164,19 +165,90 @@ var _ = Describe("Explanation controller", func() {
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		t.scan(ctx, "db", builder.Vulnerabilities(4, "CRITICAL"))
 		settle(ctx)
-		Expect(cluster.Client.Patch(ctx, operatingPolicy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":{"mode":"Active"}}`)))).To(Succeed())
-		Eventually(explained(ctx, t, "db")).Should(Equal("True/Explained"), "the most severe Finding is explained first")
+		Expect(cluster.Client.Patch(ctx, newOperatingPolicy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":{"mode":"Active"}}`)))).To(Succeed())
+		Eventually(pollExplainedCondition(ctx, t, "db")).Should(Equal("True/Explained"), "the most severe Finding is explained first")
 		settleExplanations(ctx)
 		exhausted := "True/" + candorv1alpha1.ReasonLimitReached
-		Eventually(condition(ctx, operatingPolicy(), candorv1alpha1.ConditionBudgetExhausted)).Should(Equal(exhausted))
+		Eventually(condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionBudgetExhausted)).Should(Equal(exhausted))
 		Eventually(condition(ctx, builder.Policy(t.name, "default", nil), candorv1alpha1.ConditionBudgetExhausted)).Should(Equal(exhausted))
-		Expect(explained(ctx, t, "web")()).To(Equal("False/Pending"))
+		Expect(pollExplainedCondition(ctx, t, "web")()).To(Equal("False/Pending"))
 		Expect(server.Stats().Calls).To(Equal(1))
 
 		clock.Step(24 * time.Hour)
-		Eventually(explained(ctx, t, "web")).Should(Equal("True/Explained"))
+		Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("True/Explained"))
 		settleExplanations(ctx)
-		Eventually(condition(ctx, operatingPolicy(), candorv1alpha1.ConditionBudgetExhausted)).Should(Equal("False/" + candorv1alpha1.ReasonWithinBudget))
+		Eventually(condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionBudgetExhausted)).Should(Equal("False/" + candorv1alpha1.ReasonWithinBudget))
+	})
+
+	It("does not report an exhausted budget for Findings in Audit mode", func(ctx SpecContext) {
+		startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) {
+			s.Budget = &candorv1alpha1.Budget{MaxCalls: new(int32(0))}
+		})
+		t := newTeam(ctx)
+		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		policy := builder.Policy(t.name, "default", nil)
+		expectBudgets := func(want string) {
+			GinkgoHelper()
+			Eventually(func() []string {
+				settleExplanations(ctx)
+				return []string{
+					condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionBudgetExhausted)(), condition(ctx, policy, candorv1alpha1.ConditionBudgetExhausted)(),
+				}
+			}).Should(HaveEach(want))
+		}
+		expectBudgets("True/" + candorv1alpha1.ReasonLimitReached)
+
+		Expect(cluster.Client.Patch(ctx, policy, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"explanations":{"mode":"Audit"}}}`)))).To(Succeed())
+		expectBudgets("False/" + candorv1alpha1.ReasonWithinBudget)
+	})
+
+	It("shows a SignalPolicy's budget on the other policies in the namespace", func(ctx SpecContext) {
+		startLLM(ctx)
+		t := newTeam(ctx)
+		callsLeft := func(g Gomega) int64 {
+			policy := builder.Policy(t.name, "default", nil)
+			g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(policy), policy)).To(Succeed())
+			g.Expect(policy.Status.Budget).NotTo(BeNil())
+			return policy.Status.Budget.CallsLeft
+		}
+		settleExplanations(ctx)
+		Eventually(callsLeft).Should(BeEquivalentTo(50))
+
+		t.apply(ctx, builder.Policy(t.name, "strict", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
+			p.Spec.Budget = &candorv1alpha1.Budget{MaxCalls: new(int32(3))}
+		}))
+		Eventually(callsLeft).Should(BeEquivalentTo(3))
+	})
+
+	It("requests identical content in 50 namespaces once, even if the leader changes during the request", Label("long"), func(ctx SpecContext) {
+		manager.Stop()
+		replica := options
+		replica.LeaderElect, replica.LeaderElectionNamespace, replica.RetryPeriod = true, "candor-system", 100*time.Millisecond
+		leader := cluster.StartManager(ctx, replica, app.Dependencies{Clock: clock})
+		server, gate := startLLM(ctx), llmserver.NewGate()
+		server.Queue(gate.Then(llmserver.Good()))
+		var teams []*team
+		scanInNewNamespaces := func() {
+			for range 25 {
+				t := newTeam(ctx)
+				t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+				teams = append(teams, t)
+			}
+		}
+		scanInNewNamespaces()
+		Eventually(gate.Arrived()).Should(Receive())
+
+		standby := cluster.StartManager(ctx, replica, app.Dependencies{Clock: clock})
+		leader.Cancel()
+		manager = standby
+		scanInNewNamespaces()
+		gate.Open()
+		for _, t := range teams {
+			Eventually(pollExplainedCondition(ctx, t, "web")).Should(Equal("True/Explained"))
+		}
+		Expect(server.Stats().Calls).To(Equal(1))
+		leader.Stop()
+		restartManager(ctx)
 	})
 
 	It("makes at most 164 requests for 164 Findings that are rescanned 72 times", Label("long"), func(ctx SpecContext) {
@@ -203,7 +275,7 @@ var _ = Describe("Explanation controller", func() {
 		}
 		for i := range 164 {
 			id := signals.Identity{Provider: "trivy/config", Kind: "StatefulSet", Name: workload(i)}
-			Eventually(func() string { return conditionOf(t.findingOf(ctx, id)(), candorv1alpha1.ConditionExplained) }).
+			Eventually(func() string { return formatCondition(t.findingFor(ctx, id)(), candorv1alpha1.ConditionExplained) }).
 				WithTimeout(2 * time.Minute).Should(Equal("True/Explained"))
 		}
 		Expect(server.Stats().Calls).To(BeNumerically("<=", 164))

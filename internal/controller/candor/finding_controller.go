@@ -57,7 +57,7 @@ type FindingReconciler struct {
 }
 
 // Sync implements lifecycle.Syncer.
-func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.Outcome, error) {
+func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.SyncResult, error) {
 	previous, now := f.Status.DeepCopy(), r.Clock.Now()
 	isManaged := signals.IdentityOf(f).FindingName() == f.Name
 
@@ -77,7 +77,7 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 
 	suppressedUntil, suppressionChanged, err := r.updateSuppressed(ctx, f)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	if f.Status.FirstSeenTime.IsZero() {
 		f.Status.FirstSeenTime = metav1.NewTime(now)
@@ -85,7 +85,7 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 	f.Status.ExploitedDate = exploits.LatestDate(f)
 	deadlineCheck, deadlineChanged, err := r.updateDeadline(ctx, f, previous)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 
 	previousState := notify.StateOf(previous)
@@ -96,11 +96,11 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 	var expiration time.Time
 	if r.Retention > 0 && !verify.IsOpen(next.Outcome) {
 		if expiration = f.Status.LastChangeTime.Add(r.Retention); !expiration.After(now) {
-			return r.delete(ctx, f)
+			return r.deleteFinding(ctx, f)
 		}
 	}
 	if err := r.updateExplanation(ctx, f); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 
 	outcome := verifiedCondition(f, previous.VerificationOutcome, isManaged)
@@ -185,23 +185,23 @@ func (r *FindingReconciler) updateSuppressed(ctx context.Context, f *candorv1alp
 	return expiration, changed && (last != nil || condition.Status == metav1.ConditionTrue), nil
 }
 
-// delete deletes f unless f has changed since it was read.
-func (r *FindingReconciler) delete(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.Outcome, error) {
+// deleteFinding deletes f unless it has changed since it was read.
+func (r *FindingReconciler) deleteFinding(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.SyncResult, error) {
 	err := r.Client.Delete(ctx, f, client.Preconditions{UID: &f.UID, ResourceVersion: &f.ResourceVersion})
 	if apierrors.IsConflict(err) {
-		return lifecycle.Outcome{Gone: true, PollAfter: time.Second}, nil
+		return lifecycle.SyncResult{Gone: true, PollAfter: time.Second}, nil
 	}
 	if client.IgnoreNotFound(err) != nil {
-		return lifecycle.Outcome{}, fmt.Errorf("deleting Finding %s/%s: %w", f.Namespace, f.Name, err)
+		return lifecycle.SyncResult{}, fmt.Errorf("deleting Finding %s/%s: %w", f.Namespace, f.Name, err)
 	}
-	return lifecycle.Outcome{Gone: true}, nil
+	return lifecycle.SyncResult{Gone: true}, nil
 }
 
 // verifiedCondition returns the outcome that determines the Verified condition. No event is recorded if the Finding is new, is unmanaged,
 // or is entering or leaving OutOfPolicy.
-func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcome, isManaged bool) lifecycle.Outcome {
+func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcome, isManaged bool) lifecycle.SyncResult {
 	current := f.Status.VerificationOutcome
-	o := lifecycle.Outcome{
+	o := lifecycle.SyncResult{
 		Reason: string(current), Message: describeOutcome(f),
 		Silent: previous == "" || current == candorv1alpha1.OutcomeOutOfPolicy || previous == candorv1alpha1.OutcomeOutOfPolicy,
 	}

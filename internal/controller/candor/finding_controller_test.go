@@ -32,7 +32,7 @@ var _ = Describe("Finding controller", func() {
 		}).Should(ConsistOf("Resolved", "Recurred"))
 	})
 
-	It("deletes a resolved Finding after the retention time", func(ctx SpecContext) {
+	It("deletes a resolved Finding after the retention period", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		t.scan(ctx, "open", builder.Vulnerabilities(3, "HIGH"))
@@ -48,7 +48,7 @@ var _ = Describe("Finding controller", func() {
 		Expect(t.finding(ctx, "open")()).NotTo(BeNil())
 	})
 
-	It("reports a Finding that another client created as not managed", func(ctx SpecContext) {
+	It("reports NotManaged for a Finding that another client created", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "manual"}, Spec: candorv1alpha1.FindingSpec{
 			Source:   candorv1alpha1.Source{Provider: "trivy", Kind: "StatefulSet", Name: "web", RefKind: "VulnerabilityReport", RefName: "web"},
@@ -58,7 +58,7 @@ var _ = Describe("Finding controller", func() {
 		Eventually(condition(ctx, f, candorv1alpha1.ConditionVerified)).Should(Equal("False/NotManaged"))
 	})
 
-	It("continues after a crash between the writes of spec and status", func(ctx SpecContext) {
+	It("recovers from a crash between writing the spec and the status", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)

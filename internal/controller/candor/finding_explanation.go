@@ -124,11 +124,11 @@ func getExplanation(ctx context.Context, cache client.Reader, name string) (*can
 	return &e, nil
 }
 
-// buildExplanation builds the Explanation for a Finding's current content. It does not create the Explanation in the cluster.
+// buildExplanation returns the Explanation for a Finding's current content without creating it in the cluster.
 func (r *FindingReconciler) buildExplanation(ctx context.Context, cached *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
 	var f candorv1alpha1.Finding
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), &f); err != nil {
-		return nil, fmt.Errorf("reading the evidence of Finding %s/%s: %w", cached.Namespace, cached.Name, err)
+		return nil, fmt.Errorf("reading the evidence for Finding %s/%s: %w", cached.Namespace, cached.Name, err)
 	}
 	request, err := r.Models.NewBackend(model.Provider, model.BaseURL).Render(llm.Compose(f.Spec, f.Namespace, sharing), model)
 	if err != nil {
@@ -154,7 +154,7 @@ func (r *FindingReconciler) createExplanation(ctx context.Context, f *candorv1al
 
 // watchExplanations adds watches for the resources that a Finding's explanation depends on.
 func (r *FindingReconciler) watchExplanations(b *builder.Builder) *builder.Builder {
-	responded := predicate.Funcs{
+	responseChanged := predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
 		UpdateFunc: func(e event.UpdateEvent) bool {
 			before, after := e.ObjectOld.(*candorv1alpha1.Explanation), e.ObjectNew.(*candorv1alpha1.Explanation)
@@ -167,7 +167,7 @@ func (r *FindingReconciler) watchExplanations(b *builder.Builder) *builder.Build
 		Watches(&candorv1alpha1.Finding{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(explanationReferenceChanged)).
 		Watches(&candorv1alpha1.Explanation{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{}, client.MatchingFields{indexExplanation: o.GetName()})
-		}), builder.WithPredicates(responded))
+		}), builder.WithPredicates(responseChanged))
 }
 
 // explanationReferenceChanged matches events in which a Finding starts or stops referring to an Explanation.

@@ -63,7 +63,7 @@ func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string
 // modelID is a hash of a model, its URL and its API key. An error such as a rejected key affects all requests with the same modelID.
 type modelID [sha256.Size]byte
 
-func (m *Models) identify(model *candorv1alpha1.Model) modelID {
+func (m *Models) computeID(model *candorv1alpha1.Model) modelID {
 	return sha256.Sum256([]byte(strings.Join([]string{string(model.Provider), model.BaseURL, model.Name, m.APIKey(model.Provider)}, "\x00")))
 }
 
@@ -79,6 +79,6 @@ func getOperatingPolicy(ctx context.Context, reader client.Reader) (*candorv1alp
 	return &operatingPolicy, nil
 }
 
-func isAudit(operatingPolicy *candorv1alpha1.OperatingPolicy) bool {
+func isAuditMode(operatingPolicy *candorv1alpha1.OperatingPolicy) bool {
 	return operatingPolicy != nil && operatingPolicy.Spec.Mode == candorv1alpha1.ModeAudit
 }

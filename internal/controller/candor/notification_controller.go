@@ -47,9 +47,6 @@ const (
 	// recordTimeout is the maximum time for sending a message and recording its delivery. Shutting down the manager does not interrupt
 	// these steps.
 	recordTimeout = time.Minute
-	// maxMessageAge is the maximum time between creating and sending a message. It is shorter than the default lease duration of 137
-	// seconds, so that a suspended process cannot resume and send messages after another replica has become the leader.
-	maxMessageAge = 2 * time.Minute
 	// maxShortRetryDelay caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
 	maxShortRetryDelay = 5 * time.Minute
 	// maxConsecutiveRejections is the number of consecutive rejections after which a sink is assumed to reject every message.
@@ -70,6 +67,7 @@ type NotificationReconciler struct {
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	Metrics   *Metrics
+	Watchdog  *lifecycle.Watchdog
 	// Cluster is the cluster name shown in messages.
 	Cluster string
 	// GroupingDelay is how long to wait for more changes to group into one message.
@@ -110,7 +108,8 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 		Cluster: r.Cluster, Policy: &policy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 	}
 
-	// Store the last delivered states before sending. The only copy might be status.previousState, which the next change overwrites.
+	// Store the last delivered states before sending, because their only copy might be in status.previousState, which the next change
+	// overwrites.
 	var errs []error
 	for _, state := range target.StatesBeforeDelivery(findings.Items) {
 		if err := r.storeNotifiedStates(ctx, key, state); err != nil {
@@ -190,19 +189,19 @@ func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to De
 		if len(message.Events) <= 1 {
 			rejection = err
 		}
-		// Shuffle the messages. Otherwise, every retry would fail on the same events and never reach the rest.
+		// Without shuffling, every retry would fail on the same events and never reach the rest.
 		messages = slices.Concat(messages, message.Split())
 		rand.Shuffle(len(messages), func(i, j int) { messages[i], messages[j] = messages[j], messages[i] })
 	}
 	return rejection
 }
 
-// deliverMessage sends a message, and records the delivery in the sink's status and on the Findings.
+// deliverMessage sends a message and records the delivery in the status of the sink and the Findings.
 func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey, to Destination, message notify.Message, status *candorv1alpha1.SinkStatus) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
-	if r.Clock.Now().Round(0).Sub(message.Time) > maxMessageAge { // Round strips the monotonic clock, which can stop during suspension
-		return fmt.Errorf("the messages for sink %s are older than %s and must be recreated", key.Sink, maxMessageAge)
+	if err := r.Watchdog.Check(); err != nil {
+		return err
 	}
 	if !message.IsEmpty() {
 		err := r.Sinks.Send(ctx, to, message)
@@ -233,8 +232,8 @@ func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key Si
 		if client.IgnoreNotFound(err) != nil {
 			return fmt.Errorf("reading Finding %s/%s: %w", key.Namespace, update.Name, err)
 		}
-		known, isRecorded := f.Status.NotifiedStates[stateKey]
-		if err != nil || f.UID != update.UID || isRecorded && known == update.State {
+		notified, isRecorded := f.Status.NotifiedStates[stateKey]
+		if err != nil || f.UID != update.UID || isRecorded && notified == update.State {
 			continue
 		}
 		states := map[string]any{stateKey: update.State}

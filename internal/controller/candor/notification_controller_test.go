@@ -25,6 +25,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/signals/notify"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -42,6 +43,8 @@ type notificationTest struct {
 	writes int
 	// failAfter is the number of writes to allow. Later writes fail, as if the manager had been killed. A negative value means no limit.
 	failAfter int
+	// isPolicyReadOnly makes updates to the SignalPolicy's status fail.
+	isPolicyReadOnly bool
 }
 
 // newNotificationTest creates a SignalPolicy whose sink is named "hook". It also creates the given number of HIGH severity Findings, named
@@ -65,6 +68,12 @@ func newNotificationTest(t *testing.T, findings int) *notificationTest {
 				n.failAfter--
 				n.writes++
 				return c.SubResource(name).Patch(ctx, o, patch, options...)
+			},
+			SubResourceUpdate: func(ctx context.Context, c client.Client, name string, o client.Object, options ...client.SubResourceUpdateOption) error {
+				if _, isPolicy := o.(*candorv1alpha1.SignalPolicy); isPolicy && n.isPolicyReadOnly {
+					return errors.New("the manager was killed")
+				}
+				return c.SubResource(name).Update(ctx, o, options...)
 			},
 		}).Build()
 	guard, err := netguard.New(netguard.Tenant, netguard.Options{Allow: []string{"127.0.0.0/8"}})
@@ -99,13 +108,13 @@ func (n *notificationTest) createFinding(name string) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: name, UID: types.UID(name)},
 		Spec:       candorv1alpha1.FindingSpec{Source: candorv1alpha1.Source{Provider: "trivy", Kind: "Deployment", Name: name}, Summary: "1 HIGH vulnerability"},
 	})).To(Succeed())
-	n.change(name, func(s *candorv1alpha1.FindingStatus) {
+	n.updateFinding(name, func(s *candorv1alpha1.FindingStatus) {
 		s.VerificationOutcome, s.Severity = candorv1alpha1.OutcomeStillPresent, candorv1alpha1.SeverityHigh
 	})
 }
 
-// change updates the named Finding's status as the finding controller would.
-func (n *notificationTest) change(name string, change func(*candorv1alpha1.FindingStatus)) {
+// updateFinding updates the named Finding's status as the finding controller would.
+func (n *notificationTest) updateFinding(name string, change func(*candorv1alpha1.FindingStatus)) {
 	n.Helper()
 	var f candorv1alpha1.Finding
 	n.Expect(n.Client.Get(n.Context(), client.ObjectKey{Namespace: "team-a", Name: name}, &f)).To(Succeed())
@@ -117,7 +126,7 @@ func (n *notificationTest) change(name string, change func(*candorv1alpha1.Findi
 	n.Expect(n.Client.Status().Update(n.Context(), &f)).To(Succeed())
 }
 
-func becomes(outcome candorv1alpha1.Outcome) func(*candorv1alpha1.FindingStatus) {
+func setOutcome(outcome candorv1alpha1.Outcome) func(*candorv1alpha1.FindingStatus) {
 	return func(s *candorv1alpha1.FindingStatus) { s.VerificationOutcome = outcome }
 }
 
@@ -128,9 +137,9 @@ func (n *notificationTest) reconcileAfter(d time.Duration) time.Duration {
 	return result.RequeueAfter
 }
 
-// received returns one string for each message that the sink received. The string lists the message's events, for example "f0
-// FindingCreated". If the message has no events, the string is the message kind.
-func (n *notificationTest) received() []string {
+// receivedMessages returns one string for each message that the sink received: the message's events, such as "f0 FindingCreated", or its
+// kind if it has no events.
+func (n *notificationTest) receivedMessages() []string {
 	var messages []string
 	for _, r := range n.server.Requests() {
 		var parts []string
@@ -153,7 +162,7 @@ func (n *notificationTest) policy() *candorv1alpha1.SignalPolicy {
 	return &p
 }
 
-func (n *notificationTest) notifying() string {
+func (n *notificationTest) notifyingCondition() string {
 	c := meta.FindStatusCondition(n.policy().Status.Conditions, candorv1alpha1.ConditionNotifying)
 	if c == nil {
 		return ""
@@ -164,51 +173,51 @@ func (n *notificationTest) notifying() string {
 func TestFirstScanSendsOneSummaryWithoutUpdatingFindings(t *testing.T) {
 	n := newNotificationTest(t, 500)
 	n.Expect(n.reconcileAfter(0)).To(Equal(30 * time.Second))
-	n.Expect(n.notifying()).To(HavePrefix("SummaryPending: Sink hook:"))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("SummaryPending: Sink hook:"))
 	n.reconcileAfter(time.Minute)
 	n.reconcileAfter(time.Hour)
-	n.Expect(n.received()).To(Equal([]string{"Summary"}))
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary"}))
 	n.Expect(n.writes).To(BeZero())
-	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering:"))
 }
 
-func TestFindingsThatAlwaysChangeDoNotPreventTheSummary(t *testing.T) {
+func TestConstantlyChangingFindingsDoNotBlockTheSummary(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	for range 40 {
-		n.change("f0", func(*candorv1alpha1.FindingStatus) {})
+		n.updateFinding("f0", func(*candorv1alpha1.FindingStatus) {})
 		n.reconcileAfter(20 * time.Second)
 	}
-	n.Expect(n.received()).To(ContainElement("Summary"))
+	n.Expect(n.receivedMessages()).To(ContainElement("Summary"))
 }
 
-func TestASinkThatWasUnavailableForADayReceivesOneMessageWithTheLatestStates(t *testing.T) {
+func TestSinkReceivesTheLatestStatesInOneMessageAfterAnOutage(t *testing.T) {
 	n := newNotificationTest(t, 4)
 	n.reconcileAfter(time.Minute)
 	n.server.Respond(sinkserver.Status(503))
-	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
-	n.change("f1", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityCritical })
-	n.change("f2", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityCritical })
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
+	n.updateFinding("f1", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityCritical })
+	n.updateFinding("f2", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityCritical })
 	n.createFinding("new")
 	for range 23 {
 		n.reconcileAfter(time.Hour)
 	}
-	n.Expect(n.notifying()).To(match.Substrings("DeliveryFailed: Sink hook:", "503"))
-	n.change("f2", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityHigh })
+	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed: Sink hook:", "503"))
+	n.updateFinding("f2", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityHigh })
 	n.reconcileAfter(time.Hour)
 
 	n.server.Respond(nil)
 	failed := len(n.server.Requests())
 	n.reconcileAfter(time.Hour)
 	n.reconcileAfter(time.Hour)
-	n.Expect(n.received()[failed:]).To(Equal([]string{"f1 FindingEscalated, f0 FindingResolved, new FindingCreated"}))
-	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
+	n.Expect(n.receivedMessages()[failed:]).To(Equal([]string{"f1 FindingEscalated, f0 FindingResolved, new FindingCreated"}))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering:"))
 }
 
-func TestAMessageThatIsRepeatedAfterACrashHasTheSameKeys(t *testing.T) {
+func TestMessageResentAfterACrashHasTheSameKeys(t *testing.T) {
 	n := newNotificationTest(t, 2)
 	n.reconcileAfter(time.Minute)
-	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
-	n.change("f1", becomes(candorv1alpha1.OutcomeResolved))
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
+	n.updateFinding("f1", setOutcome(candorv1alpha1.OutcomeResolved))
 	n.failAfter = 2 // the previous states are stored, but the delivery is not
 	n.reconcileAfter(time.Minute)
 	n.failAfter = -1
@@ -220,7 +229,7 @@ func TestAMessageThatIsRepeatedAfterACrashHasTheSameKeys(t *testing.T) {
 	n.Expect(requests[0].Events).To(Equal(requests[1].Events))
 }
 
-func TestRetriesBecomeLessFrequent(t *testing.T) {
+func TestRetriesBackOffExponentially(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.server.Respond(sinkserver.Status(500))
 	wait := n.reconcileAfter(time.Minute)
@@ -233,13 +242,13 @@ func TestRetriesBecomeLessFrequent(t *testing.T) {
 	n.Expect(waits).To(Equal([]time.Duration{30 * s, 30 * s, m, 2 * m, 4 * m, 8 * m, 16 * m, 32 * m, time.Hour, time.Hour}))
 }
 
-func TestARetryWaitsAsLongAsTheReceiverRequests(t *testing.T) {
+func TestRetryAfterHeaderIsHonored(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.server.Respond(sinkserver.Status(429, "Retry-After", "120"))
 	n.Expect(n.reconcileAfter(time.Minute)).To(Equal(2 * time.Minute))
 }
 
-func TestARejectedFindingDoesNotPreventNotificationsOfOthers(t *testing.T) {
+func TestRejectedFindingDoesNotBlockOtherNotifications(t *testing.T) {
 	n := newNotificationTest(t, 20)
 	n.reconcileAfter(time.Minute)
 	n.server.RespondTo(func(r *sinkserver.Request) sinkserver.Response {
@@ -249,37 +258,37 @@ func TestARejectedFindingDoesNotPreventNotificationsOfOthers(t *testing.T) {
 		return nil
 	})
 	for i := range 20 {
-		n.change(fmt.Sprint("f", i), becomes(candorv1alpha1.OutcomeResolved))
+		n.updateFinding(fmt.Sprint("f", i), setOutcome(candorv1alpha1.OutcomeResolved))
 	}
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.writes).To(Equal(39), "20 previous states and 19 deliveries")
-	n.Expect(n.notifying()).To(match.Substrings("DeliveryFailed: Sink hook:", "400"))
+	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed: Sink hook:", "400"))
 	n.server.Respond(nil)
 	before := len(n.server.Requests())
 	n.reconcileAfter(time.Minute)
-	n.Expect(n.received()[before:]).To(Equal([]string{"f7 FindingResolved"}))
+	n.Expect(n.receivedMessages()[before:]).To(Equal([]string{"f7 FindingResolved"}))
 }
 
-func TestAMisconfiguredSinkReportsWhatIsMissing(t *testing.T) {
+func TestMisconfiguredSinkReportsTheMissingSecret(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	p := n.policy()
 	p.Spec.Sinks[0].URL, p.Spec.Sinks[0].URLSecretRef = "", &candorv1alpha1.SecretKeyReference{Name: "hook"}
 	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
 	n.Expect(n.reconcileAfter(time.Minute)).To(Equal(time.Minute))
-	n.Expect(n.notifying()).To(match.Substrings("SinkMisconfigured: Sink hook: urlSecretRef:", "Secret hook does not exist"))
+	n.Expect(n.notifyingCondition()).To(match.Substrings("SinkMisconfigured: Sink hook: urlSecretRef:", "Secret hook does not exist"))
 	n.Expect(n.Recorder.(*events.FakeRecorder).Events).To(Receive(HavePrefix("Warning SinkMisconfigured")))
 	n.Expect(n.Client.Create(n.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "hook"}, Data: map[string][]byte{"url": []byte(n.server.URL(sinkserver.Webhook) + "\n")},
 	})).To(Succeed())
 	n.reconcileAfter(time.Minute)
-	n.Expect(n.received()).To(Equal([]string{"Summary"}))
-	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary"}))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering:"))
 }
 
-func TestTheStateOfARemovedSinkIsDeleted(t *testing.T) {
+func TestStateOfARemovedSinkIsDeleted(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.reconcileAfter(time.Minute)
-	n.change("f0", func(s *candorv1alpha1.FindingStatus) {
+	n.updateFinding("f0", func(s *candorv1alpha1.FindingStatus) {
 		s.VerificationOutcome, s.NotifiedStates = candorv1alpha1.OutcomeResolved, map[string]candorv1alpha1.NotifiedState{"default/removed": "HIGH/0"}
 	})
 	n.reconcileAfter(time.Minute)
@@ -292,7 +301,7 @@ func TestTheStateOfARemovedSinkIsDeleted(t *testing.T) {
 	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
 	n.reconcileAfter(0)
 	n.Expect(n.policy().Status.Sinks).To(BeEmpty())
-	n.Expect(n.notifying()).To(BeEmpty())
+	n.Expect(n.notifyingCondition()).To(BeEmpty())
 }
 
 func TestAlertmanagerReceivesAlertsEveryFiveMinutes(t *testing.T) {
@@ -300,7 +309,7 @@ func TestAlertmanagerReceivesAlertsEveryFiveMinutes(t *testing.T) {
 	p := n.policy()
 	p.Spec.Sinks[0].Type, p.Spec.Sinks[0].URL = candorv1alpha1.SinkAlertmanager, n.server.URL(sinkserver.Alertmanager)
 	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
-	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
 	n.Expect(n.reconcileAfter(time.Second)).To(Equal(5 * time.Minute))
 	n.reconcileAfter(5 * time.Minute)
 	n.reconcileAfter(time.Hour)
@@ -312,10 +321,10 @@ func TestAlertmanagerReceivesAlertsEveryFiveMinutes(t *testing.T) {
 	}
 	n.Expect(alerts).To(Equal([]string{"f0 firing=false", "f1 firing=true", "f0 firing=false", "f1 firing=true", "f1 firing=true"}))
 	n.Expect(n.writes).To(BeZero())
-	n.Expect(n.notifying()).To(HavePrefix("Delivering:"))
+	n.Expect(n.notifyingCondition()).To(HavePrefix("Delivering:"))
 }
 
-func hasSeverity(severity candorv1alpha1.Severity) func(*candorv1alpha1.FindingStatus) {
+func setSeverity(severity candorv1alpha1.Severity) func(*candorv1alpha1.FindingStatus) {
 	return func(s *candorv1alpha1.FindingStatus) { s.Severity = severity }
 }
 
@@ -323,34 +332,58 @@ func TestEachEscalationIsSentWithItsOwnKey(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.reconcileAfter(time.Minute)
 	for _, severity := range []candorv1alpha1.Severity{"CRITICAL", "HIGH", "CRITICAL", "LOW"} {
-		n.change("f0", hasSeverity(severity))
+		n.updateFinding("f0", setSeverity(severity))
 		n.reconcileAfter(time.Minute)
 		n.reconcileAfter(time.Minute)
 	}
-	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
 	n.reconcileAfter(time.Minute)
-	n.Expect(n.received()).To(Equal([]string{"Summary", "f0 FindingEscalated", "f0 FindingEscalated", "f0 FindingResolved"}))
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary", "f0 FindingEscalated", "f0 FindingEscalated", "f0 FindingResolved"}))
 	n.Expect(n.server.Requests()[1].Key()).NotTo(Equal(n.server.Requests()[2].Key()))
 	n.Expect(n.writes).To(Equal(6), "the state from the summary, and one write per change")
 }
 
+func TestResentEscalationKeepsItsKeyIfTheFindingWasBrieflyStale(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	n.reconcileAfter(time.Minute)
+	n.server.Respond(sinkserver.Status(504))
+	n.updateFinding("f0", setSeverity(candorv1alpha1.SeverityCritical))
+	n.reconcileAfter(time.Minute)
+	n.server.Respond(nil)
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeStale))
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeStillPresent))
+	n.reconcileAfter(time.Hour)
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary", "f0 FindingEscalated", "f0 FindingEscalated"}))
+	n.Expect(n.server.Requests()[1].Key()).To(Equal(n.server.Requests()[2].Key()))
+}
+
+func TestSuspendedLeaderSendsNoNotifications(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	n.reconcileAfter(time.Minute)
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
+	n.Watchdog = &lifecycle.Watchdog{Clock: n.clock, Limit: 30 * time.Second}
+	n.Expect(n.Watchdog.Check()).To(Succeed())
+	n.reconcileAfter(time.Hour)
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary"}))
+}
+
 func TestChangesBetweenRetriesAreSentWithTheNextRetry(t *testing.T) {
 	n := newNotificationTest(t, 2)
-	n.change("f1", hasSeverity("MEDIUM"))
+	n.updateFinding("f1", setSeverity("MEDIUM"))
 	n.reconcileAfter(time.Minute)
 	n.server.Respond(sinkserver.Status(429, "Retry-After", "3600"))
-	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
 	n.reconcileAfter(time.Minute)
 	n.server.Respond(nil)
 
-	n.change("f1", hasSeverity("CRITICAL"))
+	n.updateFinding("f1", setSeverity("CRITICAL"))
 	n.Expect(n.reconcileAfter(time.Minute)).To(Equal(59 * time.Minute))
-	n.change("f1", hasSeverity("HIGH"))
+	n.updateFinding("f1", setSeverity("HIGH"))
 	n.reconcileAfter(time.Hour)
-	n.Expect(n.received()[2:]).To(Equal([]string{"f0 FindingResolved, f1 FindingEscalated"}))
+	n.Expect(n.receivedMessages()[2:]).To(Equal([]string{"f0 FindingResolved, f1 FindingEscalated"}))
 }
 
-func TestASinkThatRejectsEverythingIsNotFlooded(t *testing.T) {
+func TestSinkThatRejectsEverythingIsNotFlooded(t *testing.T) {
 	n := newNotificationTest(t, 0)
 	n.reconcileAfter(time.Minute)
 	n.server.Respond(sinkserver.Status(400))
@@ -359,7 +392,7 @@ func TestASinkThatRejectsEverythingIsNotFlooded(t *testing.T) {
 	}
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.server.Requests()).To(HaveLen(maxConsecutiveRejections))
-	n.Expect(n.notifying()).To(HavePrefix(candorv1alpha1.ReasonDeliveryFailed))
+	n.Expect(n.notifyingCondition()).To(HavePrefix(candorv1alpha1.ReasonDeliveryFailed))
 }
 
 func TestManyRejectedFindingsDoNotBlockLessSevereOnes(t *testing.T) {
@@ -373,16 +406,16 @@ func TestManyRejectedFindingsDoNotBlockLessSevereOnes(t *testing.T) {
 	})
 	for i := range 20 {
 		n.createFinding(fmt.Sprint("f", i))
-		n.change(fmt.Sprint("f", i), hasSeverity("CRITICAL"))
+		n.updateFinding(fmt.Sprint("f", i), setSeverity("CRITICAL"))
 	}
 	n.createFinding("high")
 	for range 30 {
 		n.reconcileAfter(5 * time.Minute)
 	}
-	n.Expect(n.received()).To(ContainElement("high FindingCreated"))
+	n.Expect(n.receivedMessages()).To(ContainElement("high FindingCreated"))
 }
 
-func TestAFindingThatCannotBeUpdatedDoesNotBlockOthers(t *testing.T) {
+func TestFindingThatCannotBeUpdatedDoesNotBlockOthers(t *testing.T) {
 	n := newNotificationTest(t, 0)
 	n.reconcileAfter(time.Minute)
 	n.createFinding("bad")
@@ -398,37 +431,37 @@ func TestAFindingThatCannotBeUpdatedDoesNotBlockOthers(t *testing.T) {
 	for range 5 {
 		n.reconcileAfter(time.Hour)
 	}
-	n.Expect(n.received()).To(ContainElement(ContainSubstring("good FindingCreated")), n.notifying())
+	n.Expect(n.receivedMessages()).To(ContainElement(ContainSubstring("good FindingCreated")), n.notifyingCondition())
 }
 
 func TestRecurrencesBelowTheMinimumSeverityAreNotSent(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.reconcileAfter(time.Minute)
-	n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
 	n.reconcileAfter(time.Minute)
 	for range 3 {
-		n.change("f0", func(s *candorv1alpha1.FindingStatus) {
+		n.updateFinding("f0", func(s *candorv1alpha1.FindingStatus) {
 			s.VerificationOutcome, s.Severity, s.TimesRecurred = candorv1alpha1.OutcomeRecurred, "LOW", s.TimesRecurred+1
 		})
 		n.reconcileAfter(time.Minute)
-		n.change("f0", becomes(candorv1alpha1.OutcomeResolved))
+		n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
 		n.reconcileAfter(time.Minute)
 	}
-	n.Expect(n.received()).To(Equal([]string{"Summary", "f0 FindingResolved"}))
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary", "f0 FindingResolved"}))
 }
 
 func TestTwoChangesWithinTheGroupingDelayAreSentAsOne(t *testing.T) {
 	n := newNotificationTest(t, 1)
-	n.change("f0", hasSeverity("LOW"))
+	n.updateFinding("f0", setSeverity("LOW"))
 	n.reconcileAfter(time.Minute)
-	n.change("f0", hasSeverity("CRITICAL"))
+	n.updateFinding("f0", setSeverity("CRITICAL"))
 	n.reconcileAfter(10 * time.Second)
-	n.change("f0", hasSeverity("HIGH"))
+	n.updateFinding("f0", setSeverity("HIGH"))
 	n.reconcileAfter(time.Hour)
-	n.Expect(n.received()).To(ContainElement("f0 FindingEscalated"))
+	n.Expect(n.receivedMessages()).To(ContainElement("f0 FindingEscalated"))
 }
 
-func TestAFailedWriteDoesNotResetTheBackoff(t *testing.T) {
+func TestFailedWriteDoesNotResetTheBackoff(t *testing.T) {
 	n := newNotificationTest(t, 0)
 	n.reconcileAfter(time.Minute)
 	n.server.Respond(sinkserver.Status(503))

@@ -30,7 +30,7 @@ type eventReceiver struct {
 func (r *eventReceiver) accept(n *notificationTest, request *sinkserver.Request) {
 	for _, e := range request.Events {
 		if accepted, isRepeated := r.events[e.Key]; isRepeated {
-			n.Expect(e).To(Equal(accepted), "an event is repeated without changes")
+			n.Expect(e).To(Equal(accepted), "a repeated event must not change")
 			continue
 		}
 		r.events[e.Key], r.open[e.Finding] = e, ""
@@ -41,53 +41,53 @@ func (r *eventReceiver) accept(n *notificationTest, request *sinkserver.Request)
 }
 
 // changeRandomly changes a random Finding or creates a new one. It returns the resulting number of Findings.
-func (n *notificationTest) changeRandomly(dice *rand.Rand, findings int) int {
-	name := fmt.Sprint("f", dice.IntN(findings+1))
+func (n *notificationTest) changeRandomly(random *rand.Rand, findings int) int {
+	name := fmt.Sprint("f", random.IntN(findings+1))
 	if name == fmt.Sprint("f", findings) {
 		n.createFinding(name)
 		return findings + 1
 	}
-	n.change(name, func(s *candorv1alpha1.FindingStatus) {
-		suppressed := func(status metav1.ConditionStatus, reason string) {
+	n.updateFinding(name, func(s *candorv1alpha1.FindingStatus) {
+		setSuppressed := func(status metav1.ConditionStatus, reason string) {
 			s.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionSuppressed, Status: status, Reason: reason, LastTransitionTime: metav1.NewTime(n.clock.Now())}}
 		}
 		isOpen := s.VerificationOutcome != candorv1alpha1.OutcomeResolved
-		switch change := dice.IntN(6); {
+		switch change := random.IntN(6); {
 		case !isOpen:
 			s.VerificationOutcome, s.TimesRecurred = candorv1alpha1.OutcomeRecurred, s.TimesRecurred+1
 		case change < 2:
 			s.VerificationOutcome = candorv1alpha1.OutcomeResolved
 		case change == 2:
-			s.Severity = signals.Rank(1 + dice.IntN(4)).Severity()
+			s.Severity = signals.Rank(1 + random.IntN(4)).Severity()
 		case change == 3:
 			s.VerificationOutcome = candorv1alpha1.OutcomeStale
 		case change == 4:
-			suppressed(metav1.ConditionTrue, candorv1alpha1.ReasonSuppressed)
+			setSuppressed(metav1.ConditionTrue, candorv1alpha1.ReasonSuppressed)
 		default:
-			suppressed(metav1.ConditionFalse, candorv1alpha1.ReasonSuppressionEnded)
+			setSuppressed(metav1.ConditionFalse, candorv1alpha1.ReasonSuppressionEnded)
 		}
 	})
 	return findings
 }
 
-func TestTheLatestStatesArriveDespiteCrashesAndFailures(t *testing.T) {
+func TestLatestStatesAreDeliveredDespiteCrashesAndFailures(t *testing.T) {
 	seeds := uint64(200)
 	if testing.Short() {
 		seeds = 10
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			dice := rand.New(rand.NewPCG(seed, 0))
+			random := rand.New(rand.NewPCG(seed, 0))
 			n := newNotificationTest(t, 0)
 			n.reconcileAfter(time.Minute)
 			sink := eventReceiver{events: map[string]sinkserver.Event{}, open: map[string]string{}}
 			isReliable := false
 			n.server.RespondTo(func(request *sinkserver.Request) sinkserver.Response {
 				switch {
-				case isReliable || dice.IntN(3) > 0:
+				case isReliable || random.IntN(3) > 0:
 					sink.accept(n, request)
 					return nil
-				case dice.IntN(2) == 0:
+				case random.IntN(2) == 0:
 					sink.accept(n, request)
 					return sinkserver.Drop() // the message was accepted, but Candor gets no response
 				default:
@@ -96,12 +96,16 @@ func TestTheLatestStatesArriveDespiteCrashesAndFailures(t *testing.T) {
 			})
 			findings := 0
 			for range 60 {
-				for range dice.IntN(3) {
-					findings = n.changeRandomly(dice, findings)
+				for range random.IntN(3) {
+					findings = n.changeRandomly(random, findings)
 				}
-				n.failAfter = dice.IntN(4) // the manager is killed after some writes
-				n.reconcileAfter(time.Duration(dice.IntN(120)) * time.Second)
-				n.failAfter = -1
+				n.failAfter = random.IntN(4) // the manager is killed after some writes
+				n.isPolicyReadOnly = random.IntN(4) == 0
+				n.reconcileAfter(time.Duration(random.IntN(120)) * time.Second)
+				if n.failAfter == 0 || n.isPolicyReadOnly {
+					n.retries.Clear() // the restarted manager has lost its in-memory state
+				}
+				n.failAfter, n.isPolicyReadOnly = -1, false
 			}
 			isReliable = true
 			n.reconcileAfter(time.Hour)

@@ -40,7 +40,7 @@ func startSinks(o *app.NotifyOptions) {
 	GinkgoHelper()
 	sinks = sinkserver.Start(sinkserver.Options{Token: sinkToken, SigningKey: sinkSigningKey})
 	DeferCleanup(sinks.Close)
-	o.ClusterName, o.Window, o.AllowCIDRs, o.CABundle = "prod-eu", time.Second, "127.0.0.0/8", filepath.Join(GinkgoT().TempDir(), "ca.pem")
+	o.ClusterName, o.GroupingDelay, o.AllowCIDRs, o.CABundle = "prod-eu", time.Second, "127.0.0.0/8", filepath.Join(GinkgoT().TempDir(), "ca.pem")
 	Expect(os.WriteFile(o.CABundle, sinks.CA(), 0o600)).To(Succeed())
 }
 
@@ -75,8 +75,9 @@ func (t *team) notifications(format sinkserver.Format) func() []*sinkserver.Requ
 	}
 }
 
-// kinds is like notifications, but lists the kind of each event. For a message without events, it lists the kind of the message.
-func (t *team) kinds(format sinkserver.Format) func() []string {
+// notificationKinds is like notifications, but lists the kind of each event. For a message without events, it lists the kind of the
+// message.
+func (t *team) notificationKinds(format sinkserver.Format) func() []string {
 	return func() []string {
 		var kinds []string
 		for _, r := range t.notifications(format)() {
@@ -103,7 +104,7 @@ func (t *team) waitForSinks(ctx context.Context, want string) *candorv1alpha1.Si
 }
 
 var _ = Describe("Notifications", func() {
-	It("start with a summary, and contain each change once in every format", func(ctx SpecContext) {
+	It("start with a summary and report each change once in every format", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.addSinks(ctx, candorv1alpha1.SinkWebhook, candorv1alpha1.SinkSlack, candorv1alpha1.SinkCloudEvents, candorv1alpha1.SinkAlertmanager)
 		policy := builder.Policy(t.name, "default", nil)
@@ -115,15 +116,15 @@ var _ = Describe("Notifications", func() {
 		Eventually(outcome(t.finding(ctx, "db"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		t.waitForSinks(ctx, "True/Delivering")
-		Expect(t.kinds(sinkserver.Webhook)()).To(Equal([]string{"Summary"}))
+		Expect(t.notificationKinds(sinkserver.Webhook)()).To(Equal([]string{"Summary"}))
 		Expect(t.writes()).NotTo(ContainElement("patch findings/status"), "the first scan does not update each Finding")
 
 		t.scan(ctx, "web", []any{})
 		settle(ctx)
-		clock.Step(options.Notify.Window)
-		Eventually(t.kinds(sinkserver.Webhook)).Should(Equal([]string{"Summary", "FindingResolved"}))
-		Eventually(t.kinds(sinkserver.CloudEvents)).Should(Equal([]string{"dev.candor.policy.summary.v1", "FindingResolved"}))
-		Eventually(t.kinds(sinkserver.Slack)).Should(Equal([]string{"prod-eu: Findings in " + t.name, "prod-eu: 1 resolved in " + t.name}))
+		clock.Step(options.Notify.GroupingDelay)
+		Eventually(t.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"Summary", "FindingResolved"}))
+		Eventually(t.notificationKinds(sinkserver.CloudEvents)).Should(Equal([]string{"dev.candor.policy.summary.v1", "FindingResolved"}))
+		Eventually(t.notificationKinds(sinkserver.Slack)).Should(Equal([]string{"prod-eu: Findings in " + t.name, "prod-eu: 1 resolved in " + t.name}))
 		Eventually(func() []sinkserver.Event {
 			all := t.notifications(sinkserver.Alertmanager)()
 			return all[len(all)-1].Events
@@ -137,7 +138,7 @@ var _ = Describe("Notifications", func() {
 		settle(ctx)
 		clock.Step(time.Minute)
 		settle(ctx)
-		Expect(t.kinds(sinkserver.Webhook)()).To(HaveLen(2), "neither a scan nor a restart repeats a notification")
+		Expect(t.notificationKinds(sinkserver.Webhook)()).To(HaveLen(2), "neither a scan nor a restart repeats a notification")
 	})
 
 	It("continue after a sink has rejected the summary", func(ctx SpecContext) {
@@ -157,11 +158,11 @@ var _ = Describe("Notifications", func() {
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		Eventually(func() []string {
 			clock.Step(30 * time.Second)
-			return t.kinds(sinkserver.Webhook)()
+			return t.notificationKinds(sinkserver.Webhook)()
 		}).WithPolling(500 * time.Millisecond).Should(Equal([]string{"Summary", "FindingCreated"}))
 	})
 
-	It("do not expose the URL, the token or the signing key of a sink", func(ctx SpecContext) {
+	It("do not expose a sink's URL, token or signing key", func(ctx SpecContext) {
 		log := gbytes.NewBuffer()
 		GinkgoWriter.TeeTo(log)
 		DeferCleanup(GinkgoWriter.ClearTeeWriters)
@@ -190,7 +191,7 @@ var _ = Describe("Notifications", func() {
 		}
 	})
 
-	It("contain the latest state even if the manager is killed 100 times", Label("long"), func(ctx SpecContext) {
+	It("deliver the latest state even if the manager is killed 100 times", Label("long"), func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.addSinks(ctx, candorv1alpha1.SinkWebhook)
 		t.allowSecrets(ctx, "webhook-sink")
@@ -209,7 +210,7 @@ var _ = Describe("Notifications", func() {
 			manager.Stop()
 			isKilled.Store(false)
 			isOpen.Store(run%2 == 0)
-			manager = cluster.StartManager(ctx, options, app.Parts{Clock: clock}, requests.Wrap, func(next http.RoundTripper) http.RoundTripper {
+			manager = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock}, requests.Wrap, func(next http.RoundTripper) http.RoundTripper {
 				return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
 					if isKilled.Load() {
 						return nil, errors.New("the manager was killed")

@@ -36,21 +36,21 @@ func (t *team) publishedResults(ctx context.Context) func() []string {
 	}
 }
 
-// publications calls change and returns the manager's resulting writes to Reports.
-func (t *team) publications(ctx context.Context, change func()) []string {
+// reportWritesDuring calls change and returns the manager's resulting writes to Reports.
+func (t *team) reportWritesDuring(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	before := len(t.writes())
 	change()
 	settle(ctx)
 	clock.Step(time.Minute)
 	settle(ctx)
-	var publications []string
+	var reportWrites []string
 	for _, request := range t.writes()[before:] {
 		if request == "create reports" || request == "update reports" || request == "delete reports" {
-			publications = append(publications, request)
+			reportWrites = append(reportWrites, request)
 		}
 	}
-	return publications
+	return reportWrites
 }
 
 var _ = Describe("Publishing Findings as Reports", func() {
@@ -65,14 +65,14 @@ var _ = Describe("Publishing Findings as Reports", func() {
 
 	It("writes one Report for each namespace, and only if its content changes", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy", "openreports")
-		Expect(t.publications(ctx, func() {
+		Expect(t.reportWritesDuring(ctx, func() {
 			t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 			t.scan(ctx, "db", builder.Vulnerabilities(2, "CRITICAL"))
 		})).To(Equal([]string{"create reports"}))
 		Expect(t.publishedResults(ctx)()).To(Equal([]string{"db/fail", "web/fail"}))
 
-		Expect(t.publications(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })).To(BeEmpty(), "a scan with the same result")
-		comparisons := func() int {
+		Expect(t.reportWritesDuring(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })).To(BeEmpty(), "a scan with the same result")
+		countReportReads := func() int {
 			count := 0
 			for _, r := range requests.Requests() {
 				if r.Key() == "get reports" && r.Namespace == t.name {
@@ -81,16 +81,16 @@ var _ = Describe("Publishing Findings as Reports", func() {
 			}
 			return count
 		}
-		before := comparisons()
-		Expect(t.publications(ctx, func() { restartManager(ctx) })).To(BeEmpty(), "a restart")
-		Expect(comparisons()).To(Equal(before + 1))
+		before := countReportReads()
+		Expect(t.reportWritesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty(), "a restart")
+		Expect(countReportReads()).To(Equal(before + 1))
 
-		Expect(t.publications(ctx, func() {
+		Expect(t.reportWritesDuring(ctx, func() {
 			t.apply(ctx, builder.Suppression(t.name, "web", t.finding(ctx, "web")().Status.Fingerprint))
 		})).To(Equal([]string{"update reports"}))
 		Expect(t.publishedResults(ctx)()).To(Equal([]string{"db/fail", "web/skip"}))
 
-		Expect(t.publications(ctx, func() {
+		Expect(t.reportWritesDuring(ctx, func() {
 			t.scan(ctx, "web", []any{})
 			t.scan(ctx, "db", []any{})
 		})).To(Equal([]string{"delete reports"}))
@@ -99,26 +99,26 @@ var _ = Describe("Publishing Findings as Reports", func() {
 	It("does not overwrite another tool's Report with the same name", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.apply(ctx, builder.OpenReport(t.name, "candor", []any{}))
-		Expect(t.publications(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })).To(BeEmpty())
+		Expect(t.reportWritesDuring(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })).To(BeEmpty())
 	})
 
-	It("creates no Finding from the Report", func(ctx SpecContext) {
+	It("does not create a Finding from its own Report", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy", "openreports")
 		dropped := metric("candor_reports_dropped_total", "provider", "openreports", "reason", signals.DropOwnReport)
 		before := dropped()
-		t.publications(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })
+		t.reportWritesDuring(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })
 		Expect(t.publishedResults(ctx)()).To(Equal([]string{"web/fail"}))
 		Eventually(dropped).Should(BeNumerically(">", before))
 		settle(ctx)
 		Expect(t.findings(ctx)).To(ConsistOf(HaveField("Spec.Source.Provider", "trivy")))
 	})
 
-	It("omits Findings that are based on Reports of other tools", func(ctx SpecContext) {
+	It("omits Findings that are based on other tools' Reports", func(ctx SpecContext) {
 		t := newTeam(ctx, "openreports")
 		t.apply(ctx, builder.StatefulSet(t.name, "web"))
-		Expect(t.publications(ctx, func() {
+		Expect(t.reportWritesDuring(ctx, func() {
 			t.apply(ctx, builder.OpenReport(t.name, "r-1", []any{builder.Result("kyverno", "require-limits", "memory", "fail", "high")}, builder.Scope("StatefulSet", "web")))
-			Eventually(outcome(t.findingOf(ctx, signals.Identity{Provider: "openreports", Kind: "StatefulSet", Name: "web"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+			Eventually(outcome(t.findingFor(ctx, signals.Identity{Provider: "openreports", Kind: "StatefulSet", Name: "web"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		})).To(BeEmpty())
 	})
 })

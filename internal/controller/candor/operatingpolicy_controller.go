@@ -40,44 +40,52 @@ type OperatingPolicyReconciler struct {
 }
 
 // Sync implements lifecycle.Syncer.
-func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.OperatingPolicy) (lifecycle.Outcome, error) {
+func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.OperatingPolicy) (lifecycle.SyncResult, error) {
 	now := r.Clock.Now()
 	p.Status.ObservedMode = string(cmp.Or(p.Spec.Mode, candorv1alpha1.ModeActive))
 	updateFieldsWithoutEffect(p, validation.OperatingFieldsWithoutEffect(p), now)
 
 	var explanations candorv1alpha1.ExplanationList
-	if err := r.Client.List(ctx, &explanations, client.UnsafeDisableDeepCopy); err != nil {
-		return lifecycle.Outcome{}, fmt.Errorf("listing Explanations: %w", err)
+	var policies candorv1alpha1.SignalPolicyList
+	for _, list := range []client.ObjectList{&explanations, &policies} {
+		if err := r.Client.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
+			return lifecycle.SyncResult{}, fmt.Errorf("listing %T: %w", list, err)
+		}
 	}
-	budget := explanation.NewBudgets(p, nil, explanations.Items, now).Cluster()
+	budgets := explanation.NewBudgets(p, policies.Items, explanations.Items, now)
+	budget := budgets.Cluster()
 	p.Status.Budget = budget.Status()
-	outcome := lifecycle.Outcome{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings will not be explained."}
-	becameExhausted, isWaiting := false, false
-	if model := r.Models.Get(p); model != nil {
+	outcome := lifecycle.SyncResult{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings will not be explained."}
+	becameExhausted := false
+	if model := r.Models.Get(p); model == nil {
+		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionBudgetExhausted)
+	} else {
 		outcome.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", model.Name, model.Provider)
+		var findings candorv1alpha1.FindingList
+		if !isAuditMode(p) { // in Audit mode, no Finding is waiting for the budget
+			if err := r.Client.List(ctx, &findings, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
+				return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
+			}
+		}
 		var exhausted *explanation.Budget
-		var cost explanation.Cost
-		cost, isWaiting = explanation.PendingCost(explanations.Items, model)
+		cost, isWaiting := explanation.PendingCost(explanations.Items, findings.Items, budgets, model)
 		if !budget.Allows(cost) {
 			exhausted = &budget
 		}
-		becameExhausted = updateBudgetExhausted(p, isWaiting && !isAudit(p), exhausted, now)
+		becameExhausted = updateBudgetExhausted(p, isWaiting, exhausted, now)
 		if reason, message := r.Models.CheckModel(model); reason != "" {
-			outcome = lifecycle.Outcome{Status: metav1.ConditionFalse, Reason: reason, Message: message}
+			outcome = lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
 		}
 	}
-	if !isWaiting { // without a pending request, nothing else would clear the condition
-		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionLLMPaused)
-	}
-	if isAudit(p) {
-		outcome = lifecycle.Outcome{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
+	if isAuditMode(p) {
+		outcome = lifecycle.SyncResult{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
 	}
 	var findings candorv1alpha1.FindingList
 	if err := r.Client.List(ctx, &findings, client.MatchingFields{indexExploited: "true"}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		return lifecycle.Outcome{}, fmt.Errorf("listing Findings: %w", err)
+		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
 	exploited := exploits.CountWorkloads(findings.Items)
-	nowExploited := exploits.DescribeNew(p.Status.ExploitedVulnerabilities, exploited)
+	newExploitsMessage := exploits.DescribeNew(p.Status.ExploitedVulnerabilities, exploited)
 	p.Status.ExploitedVulnerabilities = exploited
 
 	outcome.PollAfter = earliest(keyCheckInterval, untilTime(budget.ResetTime, now))
@@ -85,8 +93,8 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		if becameExhausted {
 			recordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
 		}
-		if nowExploited != "" {
-			lifecycle.RecordEvent(r.Recorder, p, corev1.EventTypeWarning, string(candorv1alpha1.EventExploited), nowExploited)
+		if newExploitsMessage != "" {
+			lifecycle.RecordEvent(r.Recorder, p, corev1.EventTypeWarning, string(candorv1alpha1.EventExploited), newExploitsMessage)
 		}
 	}
 	return outcome, nil
@@ -94,12 +102,12 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 
 // SetupWithManager registers the operatingpolicy controller.
 func (r *OperatingPolicyReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
-	operatingPolicy := func(context.Context, client.Object) []reconcile.Request {
+	requestsForPolicy := func(context.Context, client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: candorv1alpha1.OperatingPolicyName}}}
 	}
 	b := lifecycle.BuilderFor(mgr, options, "operatingpolicy", &candorv1alpha1.OperatingPolicy{}).
-		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(countDelay, operatingPolicy)).
-		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, operatingPolicy), builder.WithPredicates(exploitedChanged))
+		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(countDelay, requestsForPolicy)).
+		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, requestsForPolicy), builder.WithPredicates(exploitedChanged))
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
@@ -117,8 +125,8 @@ var exploitedChanged = predicate.Funcs{
 	DeleteFunc: func(e event.DeleteEvent) bool { return exploits.LatestDate(e.Object.(*candorv1alpha1.Finding)) != "" },
 }
 
-// updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. Once True, the condition stays True as long
-// as requests are waiting. This prevents flapping each time the budget allows another request.
+// updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. The condition then stays True as long as
+// requests are waiting, so that it does not flap each time the budget allows another request.
 func updateBudgetExhausted(o lifecycle.Object, isWaiting bool, exhausted *explanation.Budget, now time.Time) bool {
 	condition := metav1.Condition{
 		Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonWithinBudget,

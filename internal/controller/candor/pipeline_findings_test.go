@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-var _ = Describe("Errors of collectors", func() {
+var _ = Describe("Collector errors", func() {
 	It("create a Finding, which is resolved when the errors disappear", func(ctx SpecContext) {
 		t := newTeam(ctx, "fleet")
 		pipeline := &unstructured.Unstructured{Object: map[string]any{
@@ -25,26 +25,26 @@ var _ = Describe("Errors of collectors", func() {
 			"spec":     map[string]any{"contents": "logging {}"},
 		}}
 		t.apply(ctx, pipeline.DeepCopy())
-		report := func(errors ...any) {
+		setErrors := func(errors ...any) {
 			GinkgoHelper()
 			status, err := json.Marshal(map[string]any{"status": map[string]any{"collectors": map[string]any{"matched": 3, "errors": errors}}})
 			Expect(err).NotTo(HaveOccurred())
 			Expect(cluster.Client.Status().Patch(ctx, pipeline.DeepCopy(), client.RawPatch(types.MergePatchType, status))).To(Succeed())
 		}
-		failure := func(collectors int) map[string]any {
+		newError := func(collectors int) map[string]any {
 			return map[string]any{"message": "web.default: no such component", "collectors": collectors, "exampleCollectorID": "edge-1"}
 		}
-		finding := t.findingOf(ctx, signals.Identity{Provider: "fleet", Kind: "Pipeline", Name: "web"})
+		finding := t.findingFor(ctx, signals.Identity{Provider: "fleet", Kind: "Pipeline", Name: "web"})
 
-		report(failure(1))
+		setErrors(newError(1))
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		Expect(finding().Spec.Severity).To(Equal(candorv1alpha1.SeverityHigh))
 		Expect(finding().Spec.Summary).To(HaveSuffix("web.default: no such component"))
-		Expect(t.writesDuring(ctx, func() { report(failure(2)) })).To(BeEmpty(), "the same error on more collectors")
+		Expect(t.writesDuring(ctx, func() { setErrors(newError(2)) })).To(BeEmpty(), "the same error on more collectors")
 
-		report()
+		setErrors()
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeResolved))
-		report(failure(1))
+		setErrors(newError(1))
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeRecurred))
 		t.delete(ctx, pipeline)
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeWorkloadGone))

@@ -67,12 +67,12 @@ type ReportReconciler struct {
 	missingSince map[signals.Identity]time.Time
 }
 
-// Reconcile evaluates the reports for id against the namespace's SignalPolicies. It then creates or patches the Finding as needed.
+// Reconcile evaluates the reports for id against the namespace's SignalPolicies, and creates or patches the Finding as needed.
 func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
 	if id.Provider == signals.ProviderWebhook {
 		return r.reconcileSignal(ctx, id)
 	}
-	class, isKnown := r.Providers.Classes.ByProvider(id.Provider)
+	reportType, isKnown := r.Providers.ReportTypes.ByProvider(id.Provider)
 	if !isKnown {
 		return ctrl.Result{}, nil
 	}
@@ -91,7 +91,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	}
 	snapshot := verify.Snapshot{Grace: r.Grace, HasFinding: finding != nil}
 	snapshot.Filter, snapshot.Selected = policy.FilterFor(policies.Items, id.Provider)
-	snapshot.Filter.IgnoreUnfixed = snapshot.Filter.IgnoreUnfixed && !class.NoFix
+	snapshot.Filter.IgnoreUnfixed = snapshot.Filter.IgnoreUnfixed && !reportType.NoFix
 	if finding != nil {
 		snapshot.Observed = finding.Spec.Observed
 	}
@@ -107,7 +107,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 			return ctrl.Result{}, nil // the reports are still being listed; watchProviders enqueues the identity again
 		}
 		if isServing {
-			if snapshot.Report, err = r.selectReport(ctx, reports, class, id); err != nil {
+			if snapshot.Report, err = r.selectReport(ctx, reports, reportType, id); err != nil {
 				return ctrl.Result{}, err
 			}
 			if snapshot.Report != nil {
@@ -127,7 +127,7 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 			requeueAfter = max(r.Grace, staleRecheck)
 		}
 		if snapshot.Report == nil {
-			state, err := r.Workloads.state(ctx, id.Namespace, objectRef{id.Kind, id.Name}, class.Kind)
+			state, err := r.Workloads.readState(ctx, id.Namespace, objectRef{id.Kind, id.Name}, reportType.Kind)
 			if err != nil {
 				return ctrl.Result{}, err
 			}
@@ -150,14 +150,14 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	desired := copyOrNewFinding(finding, id)
 	setObserved(desired, observed)
 	if observed == candorv1alpha1.OutcomeStillPresent {
-		desired.Spec = signals.Spec(class, id, *snapshot.Report, evidence)
+		desired.Spec = signals.Spec(reportType, id, *snapshot.Report, evidence)
 		nextExpiration, err := suppressEntries(ctx, r.Client, desired, evidence, snapshot.Filter, r.Clock.Now())
 		if err != nil {
 			return ctrl.Result{}, err
 		}
 		requeueAfter = earliest(requeueAfter, untilTime(nextExpiration, r.Clock.Now()))
 	}
-	result, err := r.write(ctx, finding, desired)
+	result, err := r.writeFinding(ctx, finding, desired)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
@@ -180,9 +180,9 @@ func (r *ReportReconciler) enqueueWorkloadOfPod(ctx context.Context, id signals.
 	return nil
 }
 
-// write patches current to match desired, or creates desired if current is nil. It returns the result label for
+// writeFinding patches current to match desired, or creates desired if current is nil. It returns the result label for
 // candor_reports_ingested_total.
-func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1alpha1.Finding) (string, error) {
+func (r *ReportReconciler) writeFinding(ctx context.Context, current, desired *candorv1alpha1.Finding) (string, error) {
 	var err error
 	result := resultCreated
 	if current == nil {
@@ -216,19 +216,19 @@ func (r *ReportReconciler) write(ctx context.Context, current, desired *candorv1
 
 // selectReport returns the report for id, or nil if there is none. If several revisions of the workload have a report, as happens during a
 // rollout, the newest revision is used. If several tools report on the workload, their entries are combined.
-func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.Cache, class signals.Class, id signals.Identity) (*signals.Report, error) {
+func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.Cache, reportType signals.ReportType, id signals.Identity) (*signals.Report, error) {
 	type candidate struct {
 		signals.Report
 		revision int
 	}
-	revisions, err := r.revisions(ctx, reportCache, class, id)
+	revisions, err := r.listRevisions(ctx, reportCache, reportType, id)
 	if err != nil {
 		return nil, err
 	}
 	var candidates []candidate
 	newest := 0
 	for _, revision := range revisions {
-		reports, err := listReports(ctx, reportCache, class, id.Namespace, revision.objectRef)
+		reports, err := listReports(ctx, reportCache, reportType, id.Namespace, revision.objectRef)
 		if err != nil {
 			return nil, err
 		}
@@ -242,7 +242,7 @@ func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.C
 	if len(candidates) == 0 {
 		return nil, nil
 	}
-	if !class.IsCombined {
+	if !reportType.IsCombined {
 		isSuperseded := func(c candidate) int {
 			if c.Superseded {
 				return 1
@@ -260,35 +260,35 @@ func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.C
 			reports = append(reports, c.Report)
 		}
 	}
-	sum := signals.CombineReports(id, reports)
-	return &sum, nil
+	combined := signals.CombineReports(id, reports)
+	return &combined, nil
 }
 
-// revisions returns the possible report subjects for id: the workload itself and its ReplicaSets, Jobs and pods.
-func (r *ReportReconciler) revisions(ctx context.Context, reportCache cache.Cache, class signals.Class, id signals.Identity) ([]revision, error) {
+// listRevisions returns the possible report subjects for id: the workload itself and its ReplicaSets, Jobs and pods.
+func (r *ReportReconciler) listRevisions(ctx context.Context, reportCache cache.Cache, reportType signals.ReportType, id signals.Identity) ([]revision, error) {
 	workload := objectRef{id.Kind, id.Name}
 	top, exists, err := r.Workloads.resolve(ctx, id.Namespace, workload)
 	if err != nil || !exists || top != workload {
 		return nil, err // reports about this object belong to the workload that controls it
 	}
-	revisions, err := r.Workloads.revisions(ctx, id.Namespace, workload)
-	if err != nil || !class.IsCombined {
+	revisions, err := r.Workloads.listRevisions(ctx, id.Namespace, workload)
+	if err != nil || !reportType.IsCombined {
 		return revisions, err
 	}
 	numbers := map[objectRef]int{}
 	for _, revision := range revisions {
 		numbers[revision.objectRef] = revision.number
 	}
-	pods, err := listReportedPods(ctx, reportCache, class, id.Namespace)
+	pods, err := listReportedPods(ctx, reportCache, reportType, id.Namespace)
 	if err != nil {
 		return nil, err
 	}
 	for _, pod := range pods {
-		owner, exists, err := r.Workloads.podOwner(ctx, id.Namespace, pod)
+		owner, exists, err := r.Workloads.getPodOwner(ctx, id.Namespace, pod)
 		if err != nil {
 			return nil, err
 		}
-		if number, isOurs := numbers[owner]; exists && isOurs && owner.kind != podKind {
+		if number, belongsToWorkload := numbers[owner]; exists && belongsToWorkload && owner.kind != podKind {
 			revisions = append(revisions, revision{objectRef{podKind, pod}, number})
 		}
 	}
@@ -377,7 +377,7 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 	return result.NextExpiration, nil
 }
 
-// listSuppressions returns the Suppressions in namespace. It also returns the maximum Suppression age that the OperatingPolicy allows.
+// listSuppressions returns the Suppressions in namespace and the maximum age that the OperatingPolicy allows for them.
 func listSuppressions(ctx context.Context, reader client.Reader, namespace string) ([]candorv1alpha1.Suppression, time.Duration, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, reader)
 	if err != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-func vulnerabilities(severity string, ids ...string) []any {
+func newVulnerabilities(severity string, ids ...string) []any {
 	entries := make([]any, len(ids))
 	for i, id := range ids {
 		entries[i] = builder.Vulnerability(id, "openssl", severity)
@@ -80,7 +80,7 @@ var _ = Describe("Report controller", func() {
 			Expect(after.Status.Fingerprint).NotTo(Equal(before.Status.Fingerprint))
 		},
 		Entry("another vulnerability", builder.Vulnerabilities(6, "HIGH")),
-		Entry("the same number of other vulnerabilities", vulnerabilities("HIGH", "CVE-2026-1", "CVE-2026-2", "CVE-2026-3", "CVE-2026-4", "CVE-2026-5")),
+		Entry("the same number of different vulnerabilities", newVulnerabilities("HIGH", "CVE-2026-1", "CVE-2026-2", "CVE-2026-3", "CVE-2026-4", "CVE-2026-5")),
 		Entry("a higher severity", builder.Vulnerabilities(5, "CRITICAL")),
 	)
 
@@ -91,17 +91,17 @@ var _ = Describe("Report controller", func() {
 			Expect(t.finding(ctx, "web")()).To(BeNil())
 		},
 		Entry("no entries", []any{}),
-		Entry("entries below minSeverity", vulnerabilities("MEDIUM", "CVE-2026-1")),
-		Entry("entries without a severity", vulnerabilities("UNKNOWN", "CVE-2026-1")),
+		Entry("entries below minSeverity", newVulnerabilities("MEDIUM", "CVE-2026-1")),
+		Entry("entries without a severity", newVulnerabilities("UNKNOWN", "CVE-2026-1")),
 	)
 
-	It("keeps workloads with the same name in different namespaces apart", func(ctx SpecContext) {
+	It("distinguishes between workloads with the same name in different namespaces", func(ctx SpecContext) {
 		bySeverity := map[string]*team{"HIGH": newTeam(ctx), "CRITICAL": newTeam(ctx)}
 		for severity, t := range bySeverity {
 			web := builder.Deployment(t.name, "web")
 			t.apply(ctx, web)
 			t.apply(ctx, builder.ReplicaSet(web, t.name, "web-1", 1),
-				builder.VulnerabilityReport(t.name, "ReplicaSet", "web-1", "web", vulnerabilities(severity, "CVE-2026-1")))
+				builder.VulnerabilityReport(t.name, "ReplicaSet", "web-1", "web", newVulnerabilities(severity, "CVE-2026-1")))
 		}
 		restartManager(ctx)
 		settle(ctx)
@@ -110,26 +110,26 @@ var _ = Describe("Report controller", func() {
 		}
 	})
 
-	It("attributes the report of a Job to its CronJob", func(ctx SpecContext) {
+	It("attributes a Job's report to its CronJob", func(ctx SpecContext) {
 		t := newTeam(ctx)
-		job := parse(`{apiVersion: batch/v1, kind: Job,
+		job := parseManifest(`{apiVersion: batch/v1, kind: Job,
   metadata: {name: backup-1, ownerReferences: [{apiVersion: batch/v1, kind: CronJob, name: backup, uid: backup, controller: true}]},
   spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}`)
 		job.SetNamespace(t.name)
-		t.apply(ctx, job, builder.VulnerabilityReport(t.name, "Job", "backup-1", "app", vulnerabilities("HIGH", "CVE-2026-1")))
-		finding := t.findingOf(ctx, signals.Identity{Provider: "trivy", Kind: "CronJob", Name: "backup", Container: "app"})
+		t.apply(ctx, job, builder.VulnerabilityReport(t.name, "Job", "backup-1", "app", newVulnerabilities("HIGH", "CVE-2026-1")))
+		finding := t.findingFor(ctx, signals.Identity{Provider: "trivy", Kind: "CronJob", Name: "backup", Container: "app"})
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 
-	It("uses the report of the newest revision during a rollout", func(ctx SpecContext) {
+	It("uses the report for the newest revision during a rollout", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		web := builder.Deployment(t.name, "web")
 		t.apply(ctx, web)
 		report := func(revision string, entries []any) *unstructured.Unstructured {
 			return builder.VulnerabilityReport(t.name, "ReplicaSet", revision, "web", entries)
 		}
-		t.apply(ctx, builder.ReplicaSet(web, t.name, "web-1", 1), report("web-1", vulnerabilities("HIGH", "CVE-2026-1")))
-		finding := t.findingOf(ctx, signals.Identity{Provider: "trivy", Kind: "Deployment", Name: "web", Container: "web"})
+		t.apply(ctx, builder.ReplicaSet(web, t.name, "web-1", 1), report("web-1", newVulnerabilities("HIGH", "CVE-2026-1")))
+		finding := t.findingFor(ctx, signals.Identity{Provider: "trivy", Kind: "Deployment", Name: "web", Container: "web"})
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		uid := finding().UID
 
@@ -156,7 +156,7 @@ var _ = Describe("Report controller", func() {
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 
-	It("ends a Finding when its workload is deleted, and reopens it when the workload returns", func(ctx SpecContext) {
+	It("closes a Finding when its workload is deleted, and reopens it when the workload returns", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)
@@ -167,12 +167,12 @@ var _ = Describe("Report controller", func() {
 		Expect(t.finding(ctx, "web")().Status.TimesRecurred).To(BeEquivalentTo(1))
 	})
 
-	It("follows changes to the SignalPolicy", func(ctx SpecContext) {
+	It("updates Findings when the SignalPolicy changes", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy/config")
 		policy := func(change func(*candorv1alpha1.SignalPolicySpec)) {
 			t.apply(ctx, builder.Policy(t.name, "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) { change(&p.Spec) }))
 		}
-		t.scan(ctx, "web", append(vulnerabilities("HIGH", "CVE-2026-1"), vulnerabilities("LOW", "CVE-2026-2")...))
+		t.scan(ctx, "web", append(newVulnerabilities("HIGH", "CVE-2026-1"), newVulnerabilities("LOW", "CVE-2026-2")...))
 		settle(ctx)
 		Expect(t.finding(ctx, "web")()).To(BeNil(), "trivy is not selected")
 		policy(func(*candorv1alpha1.SignalPolicySpec) {})
@@ -208,14 +208,14 @@ var _ = Describe("Report controller", func() {
 		Entry("deletion", func(ctx context.Context, f *candorv1alpha1.Finding) error { return cluster.Client.Delete(ctx, f) }),
 	)
 
-	It("rejects changes to the identity of a Finding", func(ctx SpecContext) {
+	It("rejects changes to a Finding's identity", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)
 		Expect(patchFinding(`{"spec":{"source":{"name":"other"}}}`)(ctx, t.finding(ctx, "web")())).To(MatchError(ContainSubstring("immutable")))
 	})
 
-	It("combines the results of several tools about a workload and its pods", func(ctx SpecContext) {
+	It("combines results from several tools for a workload and its pods", func(ctx SpecContext) {
 		t := newTeam(ctx, "policyreport")
 		web := builder.Deployment(t.name, "web")
 		t.apply(ctx, web)
@@ -224,7 +224,7 @@ var _ = Describe("Report controller", func() {
 		t.apply(ctx, builder.Pod(t.name, "web-1-a", replicaSet, "ReplicaSet"),
 			builder.PolicyReport(t.name, "of-deployment", []any{builder.Result("kyverno", "security", "run-as-non-root", "fail", "high")}, builder.Scope("Deployment", "web")),
 			builder.PolicyReport(t.name, "of-pod", []any{builder.Result("falco", "runtime", "shell", "fail", "critical")}, builder.Scope("Pod", "web-1-a")))
-		finding := t.findingOf(ctx, signals.Identity{Provider: "policyreport", Kind: "Deployment", Name: "web"})
+		finding := t.findingFor(ctx, signals.Identity{Provider: "policyreport", Kind: "Deployment", Name: "web"})
 		Eventually(func() int32 {
 			if f := finding(); f != nil {
 				return f.Spec.Evidence.Total

@@ -19,8 +19,8 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-var _ = Describe("Report controller, unusual reports", func() {
-	It("counts reports that it cannot read, and continues with others", func(ctx SpecContext) {
+var _ = Describe("Report controller with unusual reports", func() {
+	It("counts reports that it cannot read, and continues with the rest", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		dropped := metric("candor_reports_dropped_total", "reason", signals.DropMalformed)
 		before := dropped()
@@ -68,9 +68,9 @@ var _ = Describe("Report controller, unusual reports", func() {
 		f := t.finding(ctx, "web")()
 		Expect(f.Spec.Evidence.Total).To(BeEquivalentTo(300))
 		f.ManagedFields = nil
-		size, err := json.Marshal(f)
+		encoded, err := json.Marshal(f)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(len(size)).To(BeNumerically("<", 16<<10))
+		Expect(len(encoded)).To(BeNumerically("<", 16<<10))
 	})
 
 	It("reads deleted pods only once", func(ctx SpecContext) {
@@ -81,14 +81,14 @@ var _ = Describe("Report controller, unusual reports", func() {
 			pod := builder.Object(t.name, "Pod", fmt.Sprintf("web-7d4b9c6f5-%c%c2xz", "bcdfg"[i/10], "bcdfghjklm"[i%10]))
 			results = append(results, builder.Result("kyverno", "security", "run-as-non-root", "fail", "high", pod))
 		}
-		report := func(rules int) (podReads int) {
+		applyReport := func(rules int) (podReads int) {
 			GinkgoHelper()
 			for rule := range rules {
 				results = append(results, builder.Result("kyverno", "security", fmt.Sprint("rule-", rule), "fail", "high", builder.Object(t.name, "StatefulSet", "web")))
 			}
 			t.apply(ctx, builder.PolicyReport(t.name, "all", results))
 			Eventually(func() int32 {
-				if f := t.findingOf(ctx, signals.Identity{Provider: "policyreport", Kind: "StatefulSet", Name: "web"})(); f != nil {
+				if f := t.findingFor(ctx, signals.Identity{Provider: "policyreport", Kind: "StatefulSet", Name: "web"})(); f != nil {
 					return f.Spec.Evidence.Total
 				}
 				return 0
@@ -101,10 +101,10 @@ var _ = Describe("Report controller, unusual reports", func() {
 			}
 			return podReads
 		}
-		first := report(1)
+		first := applyReport(1)
 		Expect(first).To(BeNumerically(">=", 50))
-		Expect(report(2)).To(Equal(first))
-		Expect(report(3)).To(Equal(first))
+		Expect(applyReport(2)).To(Equal(first))
+		Expect(applyReport(3)).To(Equal(first))
 	})
 
 	It("reads configuration and RBAC reports", func(ctx SpecContext) {
@@ -113,7 +113,7 @@ var _ = Describe("Report controller, unusual reports", func() {
 		role := "system:controller:token-cleaner"
 		t.apply(ctx, builder.StatefulSet(t.name, "db"), builder.CheckReport("ConfigAuditReport", t.name, "StatefulSet", "db", failed),
 			builder.CheckReport("RbacAssessmentReport", t.name, "Role", role, failed, builder.HashNamed))
-		Eventually(outcome(t.findingOf(ctx, signals.Identity{Provider: "trivy/config", Kind: "StatefulSet", Name: "db"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
-		Eventually(outcome(t.findingOf(ctx, signals.Identity{Provider: "trivy/rbac", Kind: "Role", Name: role}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+		Eventually(outcome(t.findingFor(ctx, signals.Identity{Provider: "trivy/config", Kind: "StatefulSet", Name: "db"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+		Eventually(outcome(t.findingFor(ctx, signals.Identity{Provider: "trivy/rbac", Kind: "Role", Name: role}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 })

@@ -73,7 +73,7 @@ func (r *ReportReconciler) observeSignal(ctx context.Context, id signals.Identit
 	if remaining := lastSignal.Add(staleAfter).Sub(now); remaining > 0 {
 		return candorv1alpha1.OutcomeStillPresent, remaining, nil
 	}
-	state, err := r.Workloads.state(ctx, id.Namespace, objectRef{id.Kind, id.Name}, schema.GroupVersionKind{})
+	state, err := r.Workloads.readState(ctx, id.Namespace, objectRef{id.Kind, id.Name}, schema.GroupVersionKind{})
 	switch {
 	case err != nil:
 		return "", 0, err

@@ -40,7 +40,7 @@ type identityQueue = workqueue.TypedRateLimitingInterface[signals.Identity]
 
 // Providers holds the report types that Candor can read, and the gates that watch their CRDs.
 type Providers struct {
-	Classes signals.Classes
+	ReportTypes signals.ReportTypes
 	// Gates holds the gate for each provider. It is empty if the report controller is disabled.
 	Gates map[string]*crdgate.Gate
 }
@@ -118,27 +118,27 @@ func generationChanged[T client.Object](before, after T) bool {
 	return before.GetGeneration() != after.GetGeneration()
 }
 
-// WatchReports starts a watch on the reports of the given class. The watch runs until ctx is canceled. c must be a dedicated cache for
+// WatchReports starts a watch on the reports of the given type. The watch runs until ctx is canceled. c must be a dedicated cache for
 // these reports.
-func (r *ReportReconciler) WatchReports(ctx context.Context, class signals.Class, c cache.Cache) error {
-	report := emptyReportObject(class)
-	keys := func(report *unstructured.Unstructured) []string { return subjectKeys(class, report) }
+func (r *ReportReconciler) WatchReports(ctx context.Context, reportType signals.ReportType, c cache.Cache) error {
+	report := emptyReportObject(reportType)
+	keys := func(report *unstructured.Unstructured) []string { return subjectKeys(reportType, report) }
 	if err := addInformerIndex(ctx, c, report, indexSubject, keys); err != nil {
-		return fmt.Errorf("indexing %s: %w", class.Kind.Kind, err)
+		return fmt.Errorf("indexing %s: %w", reportType.Kind.Kind, err)
 	}
 	enqueue := func(ctx context.Context, report *unstructured.Unstructured, queue identityQueue) {
-		subjects, _ := class.Subjects(report)
-		for _, id := range r.resolveSubjects(ctx, class, subjects) {
+		subjects, _ := reportType.Subjects(report)
+		for _, id := range r.resolveSubjects(ctx, reportType, subjects) {
 			queue.Add(id)
 		}
 	}
 	err := source.TypedKind(c, report, handler.TypedFuncs[*unstructured.Unstructured, signals.Identity]{
 		CreateFunc: func(ctx context.Context, e event.TypedCreateEvent[*unstructured.Unstructured], queue identityQueue) {
-			r.recordDroppedReport(ctx, class, e.Object)
+			r.recordDroppedReport(ctx, reportType, e.Object)
 			enqueue(ctx, e.Object, queue)
 		},
 		UpdateFunc: func(ctx context.Context, e event.TypedUpdateEvent[*unstructured.Unstructured], queue identityQueue) {
-			r.recordDroppedReport(ctx, class, e.ObjectNew)
+			r.recordDroppedReport(ctx, reportType, e.ObjectNew)
 			enqueue(ctx, e.ObjectOld, queue)
 			enqueue(ctx, e.ObjectNew, queue)
 		},
@@ -147,27 +147,27 @@ func (r *ReportReconciler) WatchReports(ctx context.Context, class signals.Class
 		},
 	}).Start(ctx, r.queue)
 	if err != nil {
-		return fmt.Errorf("watching %s: %w", class.Kind.Kind, err)
+		return fmt.Errorf("watching %s: %w", reportType.Kind.Kind, err)
 	}
 	return nil
 }
 
-// recordDroppedReport checks whether Candor ignores all or part of report. If so, it logs the reason and counts the report as dropped.
-func (r *ReportReconciler) recordDroppedReport(ctx context.Context, class signals.Class, report *unstructured.Unstructured) {
-	_, err := class.Subjects(report)
+// recordDroppedReport logs the reason and counts report as dropped if Candor ignores all or part of it.
+func (r *ReportReconciler) recordDroppedReport(ctx context.Context, reportType signals.ReportType, report *unstructured.Unstructured) {
+	_, err := reportType.Subjects(report)
 	var drop *signals.Drop
 	if !errors.As(err, &drop) {
 		return
 	}
-	r.Metrics.countDroppedReport(class.Provider, drop.Reason)
-	log := logf.FromContext(ctx).WithValues("kind", class.Kind.Kind, "report", client.ObjectKeyFromObject(report).String())
+	r.Metrics.countDroppedReport(reportType.Provider, drop.Reason)
+	log := logf.FromContext(ctx).WithValues("kind", reportType.Kind.Kind, "report", client.ObjectKeyFromObject(report).String())
 	if drop.Reason == signals.DropScanJob || drop.Reason == signals.DropOwnReport {
 		log = log.V(1) // ignoring these reports is routine
 	}
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
 }
 
-// watchProviders enqueues a provider's identities when its reports have been listed or its CRD has been removed. In other phases, Candor
+// watchProviders enqueues a provider's identities when its reports have been listed or its CRD has been removed. At any other time, Candor
 // cannot determine which reports are missing.
 func (r *ReportReconciler) watchProviders(ctx context.Context, _ identityQueue) error {
 	for provider, gate := range r.Providers.Gates {
@@ -203,8 +203,8 @@ func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string)
 			}
 		}
 	}
-	// Shuffle to interleave the namespaces. If a namespace had to wait for all the others, its first scan would appear to be complete, and
-	// its sinks would receive a notification for each Finding instead of a summary.
+	// Shuffle to interleave the namespaces. If a namespace had to wait for all the others, its first scan would appear to finish too early,
+	// and its sinks would receive a notification for each Finding instead of a summary.
 	shuffled := ids.UnsortedList()
 	rand.Shuffle(len(shuffled), func(i, j int) { shuffled[i], shuffled[j] = shuffled[j], shuffled[i] })
 	for _, id := range shuffled {
@@ -215,7 +215,7 @@ func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string)
 // identitiesForFinding returns f's identity, or nil if Candor does not manage f.
 func (r *ReportReconciler) identitiesForFinding(_ context.Context, f *candorv1alpha1.Finding) []signals.Identity {
 	id := signals.IdentityOf(f)
-	if _, isKnown := r.Providers.Classes.ByProvider(id.Provider); !isKnown && id.Provider != signals.ProviderWebhook || id.FindingName() != f.Name {
+	if _, isKnown := r.Providers.ReportTypes.ByProvider(id.Provider); !isKnown && id.Provider != signals.ProviderWebhook || id.FindingName() != f.Name {
 		return nil
 	}
 	return []signals.Identity{id}
@@ -275,18 +275,18 @@ func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.C
 // identitiesForReports returns the identities for all reports indexed under key. The result can contain duplicates.
 func (r *ReportReconciler) identitiesForReports(ctx context.Context, index, key string) []signals.Identity {
 	var ids []signals.Identity
-	for _, class := range r.Providers.Classes {
-		reportCache, isServing := r.Providers.Cache(class.Provider)
+	for _, reportType := range r.Providers.ReportTypes {
+		reportCache, isServing := r.Providers.Cache(reportType.Provider)
 		if !isServing {
 			continue
 		}
-		objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(class), index, key)
+		objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(reportType), index, key)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to list reports", "kind", class.Kind.Kind)
+			logf.FromContext(ctx).Error(err, "Failed to list reports", "kind", reportType.Kind.Kind)
 		}
 		for _, o := range objects {
-			subjects, _ := class.Subjects(o)
-			ids = append(ids, r.resolveSubjects(ctx, class, subjects)...)
+			subjects, _ := reportType.Subjects(o)
+			ids = append(ids, r.resolveSubjects(ctx, reportType, subjects)...)
 		}
 	}
 	return ids
@@ -294,7 +294,7 @@ func (r *ReportReconciler) identitiesForReports(ctx context.Context, index, key 
 
 // resolveSubjects maps subjects to the identities of their workloads. It skips ReplicaSets and Jobs that are not in the cache. If one of
 // them arrives later, its own event enqueues the identity.
-func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Class, subjects []signals.Subject) []signals.Identity {
+func (r *ReportReconciler) resolveSubjects(ctx context.Context, reportType signals.ReportType, subjects []signals.Subject) []signals.Identity {
 	var ids []signals.Identity
 	for _, subject := range subjects {
 		workload, exists, err := objectRef{subject.Kind, subject.Name}, true, error(nil)
@@ -306,7 +306,7 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Cl
 		}
 		if exists {
 			ids = append(ids, signals.Identity{
-				Provider: class.Provider, Namespace: subject.Namespace, Kind: workload.kind, Name: workload.name, Container: subject.Container,
+				Provider: reportType.Provider, Namespace: subject.Namespace, Kind: workload.kind, Name: workload.name, Container: subject.Container,
 			})
 		}
 	}
@@ -316,11 +316,11 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, class signals.Cl
 // indexSubject indexes reports by their subjects. Query it with listByInformerIndex.
 const indexSubject = "subject"
 
-// anyPod is a placeholder subject. Every report about a pod is also indexed under anyPod.
+// anyPod is a placeholder subject under which every report about a pod is also indexed.
 var anyPod = objectRef{kind: podKind}
 
-func subjectKeys(class signals.Class, report *unstructured.Unstructured) []string {
-	subjects, _ := class.Subjects(report)
+func subjectKeys(reportType signals.ReportType, report *unstructured.Unstructured) []string {
+	subjects, _ := reportType.Subjects(report)
 	keys, isAboutPod := make([]string, 0, len(subjects)), false
 	for _, subject := range subjects {
 		keys = append(keys, objectRef{subject.Kind, subject.Name}.indexKey(report.GetNamespace()))
@@ -333,19 +333,19 @@ func subjectKeys(class signals.Class, report *unstructured.Unstructured) []strin
 }
 
 // listReports returns the valid reports about an object.
-func listReports(ctx context.Context, reportCache cache.Cache, class signals.Class, namespace string, object objectRef) ([]signals.Report, error) {
-	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(class), indexSubject, object.indexKey(namespace))
+func listReports(ctx context.Context, reportCache cache.Cache, reportType signals.ReportType, namespace string, object objectRef) ([]signals.Report, error) {
+	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(reportType), indexSubject, object.indexKey(namespace))
 	if err != nil {
 		return nil, fmt.Errorf("listing the reports about %s %s/%s: %w", object.kind, namespace, object.name, err)
 	}
 	var reports []signals.Report
 	for _, o := range objects {
-		subjects, _ := class.Subjects(o)
+		subjects, _ := reportType.Subjects(o)
 		for _, subject := range subjects {
 			if subject.Kind != object.kind || subject.Name != object.name {
 				continue
 			}
-			if report, err := class.Translate(o, subject); err == nil {
+			if report, err := reportType.Translate(o, subject); err == nil {
 				reports = append(reports, report)
 			}
 		}
@@ -354,14 +354,14 @@ func listReports(ctx context.Context, reportCache cache.Cache, class signals.Cla
 }
 
 // listReportedPods returns the pod names referenced by the reports in namespace.
-func listReportedPods(ctx context.Context, reportCache cache.Cache, class signals.Class, namespace string) ([]string, error) {
-	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(class), indexSubject, anyPod.indexKey(namespace))
+func listReportedPods(ctx context.Context, reportCache cache.Cache, reportType signals.ReportType, namespace string) ([]string, error) {
+	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(reportType), indexSubject, anyPod.indexKey(namespace))
 	if err != nil {
-		return nil, fmt.Errorf("listing the pod reports in %s: %w", namespace, err)
+		return nil, fmt.Errorf("listing the pod reports in namespace %s: %w", namespace, err)
 	}
 	names := map[string]struct{}{}
 	for _, o := range objects {
-		subjects, _ := class.Subjects(o)
+		subjects, _ := reportType.Subjects(o)
 		for _, subject := range subjects {
 			if subject.Kind == podKind {
 				names[subject.Name] = struct{}{}
@@ -371,8 +371,8 @@ func listReportedPods(ctx context.Context, reportCache cache.Cache, class signal
 	return slices.Sorted(maps.Keys(names)), nil
 }
 
-func emptyReportObject(class signals.Class) *unstructured.Unstructured {
+func emptyReportObject(reportType signals.ReportType) *unstructured.Unstructured {
 	report := &unstructured.Unstructured{}
-	report.SetGroupVersionKind(class.Kind)
+	report.SetGroupVersionKind(reportType.Kind)
 	return report
 }

@@ -76,8 +76,8 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 		return nil, cached
 	}
 	var secret corev1.Secret
-	withoutLog := logr.NewContext(ctx, logr.Discard()) // at high verbosity, the client logs responses
-	if err := s.reader.Get(withoutLog, name, &secret); err != nil {
+	quietCtx := logr.NewContext(ctx, logr.Discard()) // at high verbosity, the client logs responses
+	if err := s.reader.Get(quietCtx, name, &secret); err != nil {
 		secretErr := &SecretError{fmt.Sprintf("Secret %s does not exist. Create it with the key %s.", name.Name, keys[0])}
 		if apierrors.IsForbidden(err) {
 			secretErr.Message = describeForbidden(name, err)
@@ -102,7 +102,7 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 
 var serviceAccountPattern = regexp.MustCompile(`"system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)"`)
 
-// describeForbidden returns the message for a Forbidden error. The message includes the kubectl commands that grant access to the Secret.
+// describeForbidden returns the message for a Forbidden error, including the kubectl commands that grant access to the Secret.
 func describeForbidden(name types.NamespacedName, err error) string {
 	account := "NAMESPACE:NAME"
 	if match := serviceAccountPattern.FindStringSubmatch(err.Error()); match != nil {

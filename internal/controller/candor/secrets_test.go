@@ -37,7 +37,7 @@ func (f *fakeSecrets) Get(ctx context.Context, _ client.ObjectKey, o client.Obje
 
 var slackSecret = types.NamespacedName{Namespace: "team-a", Name: "slack"}
 
-func TestASecretIsCachedForTwentySeconds(t *testing.T) {
+func TestSecretIsCachedForTwentySeconds(t *testing.T) {
 	g := NewWithT(t)
 	api, clock := &fakeSecrets{data: map[string][]byte{"url": []byte("a")}}, clocktesting.NewFakeClock(time.Unix(0, 0))
 	secrets := NewSecrets(api, clock)
@@ -59,7 +59,7 @@ func TestASecretIsCachedForTwentySeconds(t *testing.T) {
 	g.Expect(api.reads).To(Equal(3), "the size of other values does not matter")
 }
 
-func TestAMissingSecretIsNotReadForEachRequest(t *testing.T) {
+func TestMissingSecretIsNotReadOnEveryRequest(t *testing.T) {
 	g := NewWithT(t)
 	api, clock := &fakeSecrets{err: apierrors.NewNotFound(corev1.Resource("secrets"), "slack")}, clocktesting.NewFakeClock(time.Unix(0, 0))
 	secrets := NewSecrets(api, clock)
@@ -81,8 +81,8 @@ func TestErrorsDescribeHowToFixASecret(t *testing.T) {
 		isFixable bool
 	}{
 		"missing":     {fakeSecrets{err: apierrors.NewNotFound(secrets, "slack")}, "Secret slack does not exist", true},
-		"another key": {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "missing a value for the key url", true},
-		"empty key":   {fakeSecrets{data: map[string][]byte{"url": {}}}, "missing a value for the key url", true},
+		"wrong key":   {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "missing a value for the key url", true},
+		"empty value": {fakeSecrets{data: map[string][]byte{"url": {}}}, "missing a value for the key url", true},
 		"forbidden": {
 			fakeSecrets{err: apierrors.NewForbidden(secrets, "slack", errors.New(`User "system:serviceaccount:candor-system:candor-controller-manager" cannot get resource "secrets"`))},
 			"kubectl -n team-a create role candor-slack --verb=get --resource=secrets --resource-name=slack " +

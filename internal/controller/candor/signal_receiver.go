@@ -27,7 +27,7 @@ import (
 )
 
 const (
-	// signingKeyName and tokenKeyName are the keys in a SignalPolicy's Secret.
+	// signingKeyName and tokenKeyName are the keys in the Secret that spec.webhookReceiver refers to.
 	signingKeyName, tokenKeyName = "secret", "token"
 	// minCredentialBytes is the minimum length of a signing key or token.
 	minCredentialBytes = 16
@@ -80,19 +80,19 @@ func (r *SignalReceiver) readCredentials(ctx context.Context, p *candorv1alpha1.
 	if err != nil {
 		return receiver.Credentials{}, "", err
 	}
-	var short []string
-	valueOf := func(key string) []byte {
+	var shortKeys []string
+	readValue := func(key string) []byte {
 		value := bytes.TrimRight(data[key], " \t\r\n")
 		if len(value) > 0 && len(value) < minCredentialBytes {
-			short = append(short, key)
+			shortKeys = append(shortKeys, key)
 			return nil
 		}
 		return value
 	}
-	credentials := receiver.Credentials{SigningKey: valueOf(signingKeyName), Token: valueOf(tokenKeyName)}
+	credentials := receiver.Credentials{SigningKey: readValue(signingKeyName), Token: readValue(tokenKeyName)}
 	warning := ""
-	if len(short) > 0 {
-		warning = fmt.Sprintf("Secret %s: %s must be at least %d bytes long. Generate a longer value with: openssl rand -hex 32.", name.Name, strings.Join(short, " and "), minCredentialBytes)
+	if len(shortKeys) > 0 {
+		warning = fmt.Sprintf("Secret %s: %s must be at least %d bytes long. Generate a longer value with: openssl rand -hex 32.", name.Name, strings.Join(shortKeys, " and "), minCredentialBytes)
 	}
 	if len(credentials.SigningKey) == 0 && len(credentials.Token) == 0 {
 		if warning == "" {
@@ -181,18 +181,18 @@ func isConcurrentWrite(err error) bool {
 
 // applySignal returns the Finding to write for signal and the result to report to the sender. The Finding is nil if no write is needed.
 func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy, now time.Time) (*candorv1alpha1.Finding, receiver.Result) {
-	lastSignal, signalledAt := signalTime(current, now), signal.Time
-	if signalledAt.IsZero() { // signals without a timestamp are applied in the order they arrive
-		signalledAt = now.Truncate(time.Second)
-		if lastSignal.After(signalledAt) {
-			signalledAt = lastSignal
+	lastSignal, signaledAt := signalTime(current, now), signal.Time
+	if signaledAt.IsZero() { // signals without a timestamp are applied in the order they arrive
+		signaledAt = now.Truncate(time.Second)
+		if lastSignal.After(signaledAt) {
+			signaledAt = lastSignal
 		}
 	}
-	if signalledAt.Before(lastSignal) {
+	if signaledAt.Before(lastSignal) {
 		return nil, receiver.Late
 	}
 	desired := copyOrNewFinding(current, id)
-	metav1.SetMetaDataAnnotation(&desired.ObjectMeta, candorv1alpha1.AnnotationSignalTime, signalledAt.UTC().Format(time.RFC3339))
+	metav1.SetMetaDataAnnotation(&desired.ObjectMeta, candorv1alpha1.AnnotationSignalTime, signaledAt.UTC().Format(time.RFC3339))
 
 	rank := signals.RankOf(string(signal.Severity))
 	isSelected := rank >= policy.MinRank(p)
@@ -211,7 +211,7 @@ func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal re
 	}
 	spec := signals.WebhookSpec(id, rank, signal.Summary)
 	if current != nil && current.Spec.Observed == candorv1alpha1.OutcomeStillPresent && current.Spec.Severity == spec.Severity && current.Spec.Summary == spec.Summary {
-		if signalledAt.Sub(lastSignal) > policy.StaleAfter(p)/signalTimeUpdates {
+		if signaledAt.Sub(lastSignal) > policy.StaleAfter(p)/signalTimeUpdates {
 			return desired, receiver.Unchanged
 		}
 		return nil, receiver.Unchanged

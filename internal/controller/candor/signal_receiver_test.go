@@ -74,7 +74,7 @@ func (t *team) allowSecrets(ctx context.Context, names ...string) {
 
 type signal map[string]any
 
-var senders = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
+var signalClient = &http.Client{Timeout: time.Minute, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 
 // send posts a signal about a database disk. It returns the status code and the result.
 func (t *team) send(changes signal, authenticate func(*http.Request, []byte)) string {
@@ -89,12 +89,12 @@ func (t *team) send(changes signal, authenticate func(*http.Request, []byte)) st
 	Expect(err).NotTo(HaveOccurred())
 	request.Header.Set("Content-Type", "application/json")
 	authenticate(request, body)
-	response, err := senders.Do(request)
+	response, err := signalClient.Do(request)
 	Expect(err).NotTo(HaveOccurred())
 	defer response.Body.Close()
-	var answer struct{ Result string }
-	_ = json.NewDecoder(response.Body).Decode(&answer)
-	return strings.TrimSpace(fmt.Sprintf("%d %s", response.StatusCode, answer.Result))
+	var decoded struct{ Result string }
+	_ = json.NewDecoder(response.Body).Decode(&decoded)
+	return strings.TrimSpace(fmt.Sprintf("%d %s", response.StatusCode, decoded.Result))
 }
 
 func signedAt(t time.Time) func(*http.Request, []byte) {
@@ -115,7 +115,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 	var t *team
 	finding := func(ctx context.Context, id string) func() *candorv1alpha1.Finding {
 		identity := signals.WebhookIdentity(t.name, "default", id, "Database", "orders", "")
-		return t.findingOf(ctx, identity)
+		return t.findingFor(ctx, identity)
 	}
 	sendNow := func(changes signal) string {
 		GinkgoHelper()
@@ -158,7 +158,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		Expect(t.send(signal{"status": "resolved"}, signedAt(clock.Now().Add(-10*time.Second)))).To(Equal("202 late"))
 	})
 
-	It("resolves the Finding of a workload after the Pod was deleted", func(ctx SpecContext) {
+	It("resolves a workload's Finding after the pod is deleted", func(ctx SpecContext) {
 		deployment := builder.Deployment(t.name, "web")
 		t.apply(ctx, deployment)
 		replicaSet := builder.ReplicaSet(deployment, t.name, "web-7d4b9c", 1)
@@ -166,12 +166,12 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		pod := builder.Pod(t.name, "web-7d4b9c-x2x8z", replicaSet, "ReplicaSet")
 		t.apply(ctx, pod)
 		Eventually(func() string { return sendNow(signal{"kind": "Pod", "name": pod.Name}) }).Should(Equal("202 created"))
-		ofDeployment := t.findingOf(ctx, signals.WebhookIdentity(t.name, "default", "disk", "Deployment", "web", ""))
-		Eventually(outcome(ofDeployment)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+		deploymentFinding := t.findingFor(ctx, signals.WebhookIdentity(t.name, "default", "disk", "Deployment", "web", ""))
+		Eventually(outcome(deploymentFinding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		t.delete(ctx, pod)
-		clock.Step(time.Hour) // Candor caches the owners of Pods for a few minutes
+		clock.Step(time.Hour) // Candor caches pod owners for a few minutes
 		Expect(sendNow(signal{"kind": "Pod", "name": pod.Name, "status": "resolved"})).To(Equal("202 resolved"))
-		Eventually(outcome(ofDeployment)).Should(Equal(candorv1alpha1.OutcomeResolved))
+		Eventually(outcome(deploymentFinding)).Should(Equal(candorv1alpha1.OutcomeResolved))
 	})
 
 	It("writes a repeated signal once", func(ctx SpecContext) {

@@ -60,23 +60,23 @@ type SignalPolicyReconciler struct {
 }
 
 // Sync implements lifecycle.Syncer.
-func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.SignalPolicy) (lifecycle.Outcome, error) {
+func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.SignalPolicy) (lifecycle.SyncResult, error) {
 	var findings candorv1alpha1.FindingList
 	err := r.Client.List(ctx, &findings, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
-		return lifecycle.Outcome{}, fmt.Errorf("listing the Findings in namespace %s: %w", p.Namespace, err)
+		return lifecycle.SyncResult{}, fmt.Errorf("listing the Findings in namespace %s: %w", p.Namespace, err)
 	}
 	pending := updateFindingCounts(p, findings.Items)
-	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, pending)
+	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, findings.Items, pending)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	updateFieldsWithoutEffect(p, append(validation.FieldsWithoutEffect(p), validation.FieldsWithoutExploitData(p, operatingPolicy)...), r.Clock.Now())
-	receiver := r.receiverState(ctx, p)
+	receiver := r.checkReceiver(ctx, p)
 	receiverFull := r.updateReceiver(ctx, p, receiver, findings.Items)
 
 	outcome := r.updateProviders(p, receiver)
@@ -123,7 +123,7 @@ func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alph
 
 // updateBudget sets p's status.budget and BudgetExhausted condition. It returns the time when the budget resets and reports whether the
 // condition became True.
-func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy, pendingNames sets.Set[string]) (resetTime time.Time, becameExhausted bool, err error) {
+func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding, pendingNames sets.Set[string]) (resetTime time.Time, becameExhausted bool, err error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return time.Time{}, false, err
@@ -154,8 +154,8 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 			pending = append(pending, *e)
 		}
 	}
-	cost, _ := explanation.PendingCost(pending, model)
-	isWaiting := p.Status.PendingExplanations > 0 && !isAudit(operatingPolicy)
+	cost, isWaiting := explanation.PendingCost(pending, findings, budgets, model)
+	isWaiting = isWaiting && !isAuditMode(operatingPolicy)
 	return budget.ResetTime, updateBudgetExhausted(p, isWaiting, budgets.FindExhausted(p.Namespace, cost), now), nil
 }
 
@@ -174,18 +174,18 @@ type providerState struct {
 }
 
 // updateProviders sets the ProviderAvailable condition and returns the outcome for the Ready condition.
-func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy, receiver receiverState) lifecycle.Outcome {
+func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy, receiver receiverState) lifecycle.SyncResult {
 	worst := providerState{status: metav1.ConditionTrue, reason: candorv1alpha1.ReasonAvailable}
 	var messages, unknown []string
 	for _, provider := range p.Spec.Providers {
 		state := receiver.providerState()
 		if provider != signals.ProviderWebhook {
-			class, isKnown := r.Providers.Classes.ByProvider(provider)
+			reportType, isKnown := r.Providers.ReportTypes.ByProvider(provider)
 			if !isKnown {
 				unknown = append(unknown, provider)
 				continue
 			}
-			state = r.checkProvider(class)
+			state = r.checkProvider(reportType)
 		}
 		messages = append(messages, state.message)
 		if state.priority > worst.priority {
@@ -193,21 +193,22 @@ func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy,
 		}
 	}
 	if len(unknown) > 0 {
-		messages = append(messages, fmt.Sprintf("Unknown providers: %s. Known providers: %s.", strings.Join(unknown, ", "), strings.Join(r.Providers.Classes.Known(), ", ")))
+		messages = append(messages, fmt.Sprintf("Unknown providers: %s. Known providers: %s.", strings.Join(unknown, ", "), strings.Join(r.Providers.ReportTypes.AllProviders(), ", ")))
 	}
 	message := strings.Join(messages, " ")
 
 	last := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionReady)
 	if worst.reason == candorv1alpha1.ReasonProviderStarting && last != nil && last.ObservedGeneration == p.Generation {
-		// After a restart, the reports are listed within seconds. Keep the last condition until then to avoid a status update.
-		return lifecycle.Outcome{Reason: last.Reason, Message: last.Message, Status: last.Status}
+		// After a restart, the reports are listed within seconds. Keep the previous condition until then to avoid an unnecessary status
+		// update.
+		return lifecycle.SyncResult{Reason: last.Reason, Message: last.Message, Status: last.Status}
 	}
 	available := metav1.Condition{Type: candorv1alpha1.ConditionProviderAvailable, Status: worst.status, Reason: worst.reason, Message: message}
 	if len(unknown) == len(p.Spec.Providers) {
 		available.Status, available.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonUnknownProvider
 	}
 	lifecycle.SetCondition(p, r.Clock.Now(), available)
-	outcome := lifecycle.Outcome{Reason: worst.reason, Status: worst.status, Message: message}
+	outcome := lifecycle.SyncResult{Reason: worst.reason, Status: worst.status, Message: message}
 	if worst.priority == priorityAvailable {
 		outcome.Reason = candorv1alpha1.ReasonActive
 	}
@@ -217,16 +218,16 @@ func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy,
 	return outcome
 }
 
-func (r *SignalPolicyReconciler) checkProvider(class signals.Class) providerState {
-	state, isWatched := r.Providers.State(class.Provider)
-	kind := class.Kind.Kind
+func (r *SignalPolicyReconciler) checkProvider(reportType signals.ReportType) providerState {
+	state, isWatched := r.Providers.State(reportType.Provider)
+	kind := reportType.Kind.Kind
 	switch {
 	case !isWatched:
 		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("%ss are not being read because the report controller is disabled. Set the manager's --enable-report-controller flag to true.", kind)}
 	case state.Phase == crdgate.Serving && state.Err == nil:
 		return providerState{priorityAvailable, metav1.ConditionTrue, candorv1alpha1.ReasonAvailable, fmt.Sprintf("Watching %ss.", kind)}
 	case state.Phase == crdgate.Absent:
-		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("The %s CRD is not installed. To use the %s provider, %s.", kind, class.Provider, class.Install)}
+		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("The %s CRD is not installed. To use the %s provider, %s.", kind, reportType.Provider, reportType.Install)}
 	case state.Phase >= crdgate.Starting && state.Err != nil:
 		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("Failed to watch %ss: %v.", kind, state.Err)}
 	case state.Err != nil:
@@ -256,24 +257,25 @@ func recordConditionEvent(recorder events.EventRecorder, o lifecycle.Object, con
 
 // SetupWithManager registers the signalpolicy controller.
 func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
-	all := func(ctx context.Context, _ client.Object) []reconcile.Request {
+	allPolicies := func(ctx context.Context, _ client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SignalPolicyList{})
 	}
-	ofNamespace := func(ctx context.Context, o client.Object) []reconcile.Request {
+	policiesInNamespace := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SignalPolicyList{}, client.InNamespace(o.GetNamespace()))
 	}
-	uncountedOfNamespace := func(ctx context.Context, o client.Object) []reconcile.Request {
-		return slices.DeleteFunc(ofNamespace(ctx, o), func(request reconcile.Request) bool {
+	policiesWithoutFindings := func(ctx context.Context, o client.Object) []reconcile.Request {
+		return slices.DeleteFunc(policiesInNamespace(ctx, o), func(request reconcile.Request) bool {
 			var p candorv1alpha1.SignalPolicy
 			err := r.Client.Get(ctx, request.NamespacedName, &p, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 			return err != nil || p.Status.Findings > 0
 		})
 	}
-	countChanged := builder.WithPredicates(findingCountChanged)
+	countChanged, specChanged := builder.WithPredicates(findingCountChanged), builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "signalpolicy", &candorv1alpha1.SignalPolicy{}).
-		Watches(&candorv1alpha1.Finding{}, enqueueAfter(countDelay, uncountedOfNamespace), countChanged).
-		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, ofNamespace), countChanged).
-		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueAfter(countDelay, all), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&candorv1alpha1.Finding{}, enqueueAfter(countDelay, policiesWithoutFindings), countChanged).
+		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, policiesInNamespace), countChanged).
+		Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(policiesInNamespace), specChanged). // budgets apply to the namespace
+		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueAfter(countDelay, allPolicies), specChanged).
 		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(recountDelay, r.policiesForExplanation)).
 		WatchesRawSource(source.Func(r.watchProviders))
 	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)

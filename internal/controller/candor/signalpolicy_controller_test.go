@@ -15,7 +15,7 @@ import (
 )
 
 var _ = Describe("SignalPolicy controller", func() {
-	It("counts the first Findings after 5 seconds, and further ones every 30 seconds", func(ctx SpecContext) {
+	It("counts the first Findings after 5 seconds, and later ones every 30 seconds", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		policy := builder.Policy(t.name, "default", nil)
 		Eventually(condition(ctx, policy, candorv1alpha1.ConditionReady)).Should(Equal("True/Active"))
@@ -47,12 +47,12 @@ var _ = Describe("SignalPolicy controller", func() {
 		t := newTeam(ctx, "trivy", "trivi")
 		policy := builder.Policy(t.name, "default", nil)
 		Eventually(condition(ctx, policy, candorv1alpha1.ConditionReady)).Should(Equal("False/UnknownProvider"))
-		Expect(conditionOf(policy, candorv1alpha1.ConditionProviderAvailable)).To(Equal("True/Available"))
+		Expect(formatCondition(policy, candorv1alpha1.ConditionProviderAvailable)).To(Equal("True/Available"))
 		t.scan(ctx, "web", builder.Vulnerabilities(2, "HIGH"))
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 
-	It("detects when the CRD of a provider is removed and installed again", func(ctx SpecContext) {
+	It("detects when a provider's CRD is removed and reinstalled", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy/secrets")
 		policy := builder.Policy(t.name, "default", nil)
 		Eventually(condition(ctx, policy, candorv1alpha1.ConditionReady)).Should(Equal("True/Active"))

@@ -23,11 +23,11 @@ import (
 )
 
 const (
-	// secretRecheck is how often receivers and misconfigured sinks are rechecked. Polling is necessary because Candor does not watch
-	// Secrets.
+	// secretRecheck is how often signal receiver credentials and misconfigured sinks are rechecked. Polling is necessary because Candor
+	// does not watch Secrets.
 	secretRecheck = time.Minute
-	// maxTotalFactor is multiplied by maxFindings to cap a SignalPolicy's total number of Findings, both open and closed. Without the cap,
-	// signals with new IDs could fill etcd within the retention period.
+	// maxTotalFactor caps a SignalPolicy's total number of Findings, both open and closed, at this multiple of maxFindings. Without the
+	// cap, signals with new IDs could fill etcd within the retention period.
 	maxTotalFactor = 10
 )
 
@@ -39,7 +39,7 @@ type receiverState struct {
 	recheckAfter time.Duration
 }
 
-func (r *SignalPolicyReconciler) receiverState(ctx context.Context, p *candorv1alpha1.SignalPolicy) receiverState {
+func (r *SignalPolicyReconciler) checkReceiver(ctx context.Context, p *candorv1alpha1.SignalPolicy) receiverState {
 	selectsProvider, hasReceiver := slices.Contains(p.Spec.Providers, signals.ProviderWebhook), p.Spec.WebhookReceiver != nil
 	notReady := func(reason, message string) receiverState {
 		return receiverState{condition: metav1.Condition{Status: metav1.ConditionFalse, Reason: reason, Message: message}}
@@ -115,7 +115,7 @@ type signalFindings struct{ open, total int }
 func (r *SignalReceiver) countFindings(ctx context.Context, p *candorv1alpha1.SignalPolicy) (signalFindings, error) {
 	var list candorv1alpha1.FindingList
 	if err := r.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.MatchingFields{indexReceiverPolicy: p.Name}, client.UnsafeDisableDeepCopy); err != nil {
-		return signalFindings{}, fmt.Errorf("counting the Findings of SignalPolicy %s/%s: %w", p.Namespace, p.Name, err)
+		return signalFindings{}, fmt.Errorf("counting the Findings for SignalPolicy %s/%s: %w", p.Namespace, p.Name, err)
 	}
 	return countSignalFindings(list.Items, p), nil
 }

@@ -82,11 +82,11 @@ func isRejection(err error) bool {
 	return errors.As(err, &e) && e.IsRejection
 }
 
-func misconfigured(format string, values ...any) error {
+func newMisconfiguredError(format string, values ...any) error {
 	return &SinkError{Reason: candorv1alpha1.ReasonSinkMisconfigured, Message: fmt.Sprintf(format, values...)}
 }
 
-func notDelivered(format string, values ...any) *SinkError {
+func newDeliveryError(format string, values ...any) *SinkError {
 	return &SinkError{Reason: candorv1alpha1.ReasonDeliveryFailed, Message: fmt.Sprintf(format, values...)}
 }
 
@@ -102,10 +102,10 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 	}
 	address, err := url.Parse(strings.TrimSpace(text))
 	if err != nil || address.Host == "" || address.Scheme != "https" && address.Scheme != "http" {
-		return Destination{}, misconfigured("%s: The value is not a valid URL. It must start with https:// or http:// and contain a host name.", field)
+		return Destination{}, newMisconfiguredError("%s: The value is not a valid URL. It must start with https:// or http:// and contain a host name.", field)
 	}
 	if c.Guard.CheckURL(address) != nil {
-		return Destination{}, c.blocked()
+		return Destination{}, c.newBlockedError()
 	}
 	to := Destination{url: address}
 	if sink.SigningKeySecretRef != nil {
@@ -114,7 +114,7 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 			return Destination{}, err
 		}
 		if to.signingKey = bytes.TrimRight(value, "\r\n"); len(to.signingKey) == 0 {
-			return Destination{}, misconfigured("signingKeySecretRef: The signing key is empty. Store a signing key in the Secret.")
+			return Destination{}, newMisconfiguredError("signingKeySecretRef: The signing key is empty. Store a signing key in the Secret.")
 		}
 	}
 	return to, nil
@@ -124,7 +124,7 @@ func (c *SinkClient) readSecret(ctx context.Context, namespace, field string, re
 	value, err := c.Secrets.Get(ctx, types.NamespacedName{Namespace: namespace, Name: ref.Name}, cmp.Or(ref.Key, defaultKey))
 	var unusable *SecretError
 	if errors.As(err, &unusable) {
-		return nil, misconfigured("%s: %s", field, unusable.Message)
+		return nil, newMisconfiguredError("%s: %s", field, unusable.Message)
 	}
 	return value, err
 }
@@ -139,13 +139,13 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, content.URL(to.url).String(), bytes.NewReader(content.Body))
 	if err != nil {
-		return misconfigured("The URL is not valid.")
+		return newMisconfiguredError("The URL is not valid.")
 	}
 	request.Header = content.Header(to.signingKey, c.Clock.Now())
 	request.Header.Set("User-Agent", "candor")
 	response, err := c.HTTP.Do(request)
 	if err != nil {
-		return c.connectionError(err)
+		return c.convertConnectionError(err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	_, _ = io.Copy(io.Discard, response.Body) // drain the body so that the connection can be reused
@@ -153,14 +153,14 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	if status >= 200 && status <= 299 {
 		return nil
 	}
-	failure := notDelivered("The sink responded with %s. Candor will retry.", strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status))))
+	failure := newDeliveryError("The sink responded with %s. Candor will retry.", strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status))))
 	failure.RetryAfter = fault.RetryAfter(response.Header.Get("Retry-After"), c.Clock.Now())
 	failure.IsRejection = status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge || status == http.StatusUnprocessableEntity
 	return failure
 }
 
-// connectionError converts an error from the HTTP client to a SinkError. It does not wrap err, because err contains the sink's URL.
-func (c *SinkClient) connectionError(err error) error {
+// convertConnectionError converts an error from the HTTP client to a SinkError. It does not wrap err, which contains the sink's URL.
+func (c *SinkClient) convertConnectionError(err error) error {
 	var (
 		certificate *tls.CertificateVerificationError
 		name        *net.DNSError
@@ -168,22 +168,22 @@ func (c *SinkClient) connectionError(err error) error {
 	)
 	switch {
 	case errors.Is(err, netguard.ErrDisallowed):
-		return c.blocked()
+		return c.newBlockedError()
 	case errors.Is(err, egress.ErrRedirect):
-		return notDelivered("The sink responded with a redirect. Set the URL to the redirect target.")
+		return newDeliveryError("The sink responded with a redirect. Set the URL to the redirect target.")
 	case errors.As(err, &certificate):
-		return notDelivered("The sink's certificate is not trusted. An administrator can add the issuing CA with --notification-ca-bundle.")
+		return newDeliveryError("The sink's certificate is not trusted. An administrator can add the issuing CA with --notification-ca-bundle.")
 	case errors.As(err, &name) && name.IsNotFound:
-		return notDelivered("The sink's host name does not exist. Check the URL.")
+		return newDeliveryError("The sink's host name does not exist. Check the URL.")
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
-		return notDelivered("The sink did not respond within %s. Candor will retry.", c.Timeout)
+		return newDeliveryError("The sink did not respond within %s. Candor will retry.", c.Timeout)
 	case errors.Is(err, syscall.ECONNREFUSED):
-		return notDelivered("The sink refused the connection. Check the port in the URL.")
+		return newDeliveryError("The sink refused the connection. Check the port in the URL.")
 	default:
-		return notDelivered("The connection to the sink failed. Candor will retry.")
+		return newDeliveryError("The connection to the sink failed. Candor will retry.")
 	}
 }
 
-func (c *SinkClient) blocked() error {
-	return misconfigured("Notifications to the sink's network are blocked. An administrator can allow the network with %s.", c.AllowSetting)
+func (c *SinkClient) newBlockedError() error {
+	return newMisconfiguredError("Notifications to the sink's network are blocked. An administrator can allow the network with %s.", c.AllowSetting)
 }

@@ -40,7 +40,7 @@ func newSinkClient(t *testing.T, options netguard.Options, secrets *fakeSecrets)
 	return &SinkClient{HTTP: client, Guard: guard, AllowSetting: "ALLOW", Secrets: NewSecrets(secrets, clock), Clock: clock, Timeout: 300 * time.Millisecond}
 }
 
-func TestOnlyAStatusBelow300IsSuccess(t *testing.T) {
+func TestOnly2xxResponsesCountAsDelivered(t *testing.T) {
 	const secret = "text-of-the-receiver"
 	status := func(code int) http.HandlerFunc {
 		return func(w http.ResponseWriter, _ *http.Request) {
@@ -113,7 +113,7 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			err := c.connectionError(&url.Error{Op: "Post", URL: "https://secret.example/token", Err: test.err})
+			err := c.convertConnectionError(&url.Error{Op: "Post", URL: "https://secret.example/token", Err: test.err})
 			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 			g.Expect(err.Error()).NotTo(Or(ContainSubstring("secret.example"), ContainSubstring("/token")))
 			var failure *SinkError

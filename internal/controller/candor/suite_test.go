@@ -41,7 +41,7 @@ var (
 	options  app.Options
 )
 
-func TestControllers(t *testing.T) { suite.Run(t, "Controllers of candor.dev") }
+func TestControllers(t *testing.T) { suite.Run(t, "candor.dev controllers") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster = suite.Start(ctx)
@@ -51,7 +51,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	DeferCleanup(stop)
 	clock, requests, options = suite.NewRunningClock(running), kube.NewCounter(), suite.NewOptions()
 	startSinks(&options.Notify)
-	options.ExploitData.Folder = GinkgoT().TempDir()
+	options.ExploitData.Dir = GinkgoT().TempDir()
 	startManager(ctx)
 	DeferCleanup(func() { manager.Stop() })
 })
@@ -59,8 +59,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 func startManager(ctx context.Context) {
 	GinkgoHelper()
 	abandonedWork = countWork()
-	manager = cluster.StartManager(ctx, options, app.Parts{Clock: clock}, requests.Wrap)
-	Eventually(metric("candor_provider_up")).Should(BeEquivalentTo(len(app.Classes())), "all reports are watched")
+	manager = cluster.StartManager(ctx, options, app.Dependencies{Clock: clock}, requests.Wrap)
+	Eventually(metric("candor_provider_up")).Should(BeEquivalentTo(len(app.ReportTypes())), "all reports are watched")
 }
 
 // restartManager replaces the shared manager with a new one, discarding all in-memory state.
@@ -97,8 +97,8 @@ func newTeam(ctx context.Context, providers ...string) *team {
 		group := candorv1alpha1.GroupVersion
 		cluster.DeleteAll(ctx, t.name, group.WithKind("SignalPolicy"), group.WithKind("Suppression"), appsv1.SchemeGroupVersion.WithKind("StatefulSet"),
 			appsv1.SchemeGroupVersion.WithKind("Deployment"), appsv1.SchemeGroupVersion.WithKind("ReplicaSet"))
-		for _, class := range app.Classes() {
-			cluster.DeleteAll(ctx, t.name, class.Kind)
+		for _, reportType := range app.ReportTypes() {
+			cluster.DeleteAll(ctx, t.name, reportType.Kind)
 		}
 		settle(ctx)
 		cluster.DeleteAll(ctx, t.name, group.WithKind("Finding"))
@@ -145,10 +145,10 @@ func (t *team) scan(ctx context.Context, workload string, entries []any) {
 // finding returns a function that reads the Finding for a StatefulSet's app container. If there is no such Finding, the function returns
 // nil.
 func (t *team) finding(ctx context.Context, workload string) func() *candorv1alpha1.Finding {
-	return t.findingOf(ctx, signals.Identity{Provider: "trivy", Kind: "StatefulSet", Name: workload, Container: "app"})
+	return t.findingFor(ctx, signals.Identity{Provider: "trivy", Kind: "StatefulSet", Name: workload, Container: "app"})
 }
 
-func (t *team) findingOf(ctx context.Context, id signals.Identity) func() *candorv1alpha1.Finding {
+func (t *team) findingFor(ctx context.Context, id signals.Identity) func() *candorv1alpha1.Finding {
 	id.Namespace = t.name
 	return func() *candorv1alpha1.Finding {
 		var f candorv1alpha1.Finding
@@ -182,16 +182,16 @@ func condition(ctx context.Context, object client.Object, conditionType string) 
 		if err := cluster.Client.Get(ctx, client.ObjectKeyFromObject(object), object); err != nil {
 			return ""
 		}
-		return conditionOf(object, conditionType)
+		return formatCondition(object, conditionType)
 	}
 }
 
-func conditionOf(object client.Object, conditionType string) string {
-	with, ok := object.(interface{ StatusConditions() *[]metav1.Condition })
+func formatCondition(object client.Object, conditionType string) string {
+	withConditions, ok := object.(interface{ StatusConditions() *[]metav1.Condition })
 	if !ok {
 		return ""
 	}
-	c := meta.FindStatusCondition(*with.StatusConditions(), conditionType)
+	c := meta.FindStatusCondition(*withConditions.StatusConditions(), conditionType)
 	if c == nil {
 		return ""
 	}
@@ -223,7 +223,7 @@ func (t *team) writesDuring(ctx context.Context, change func()) []string {
 
 var sentinel *team
 
-// settle waits until the manager has processed all earlier changes. It writes a report about a separate workload, and waits for the Finding
+// settle waits until the manager has processed all earlier changes. It writes a report for a separate workload, and waits for the Finding
 // to appear and the queues to drain. This is sufficient because events of the same kind arrive in order.
 func settle(ctx context.Context) {
 	GinkgoHelper()

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -34,10 +35,10 @@ type SuppressionReconciler struct {
 }
 
 // Sync implements lifecycle.Syncer.
-func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Suppression) (lifecycle.Outcome, error) {
+func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Suppression) (lifecycle.SyncResult, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	now, maxAge := r.Clock.Now(), suppression.MaxAge(operatingPolicy)
 	expiration := suppression.ExpirationTime(s, maxAge)
@@ -49,7 +50,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 	isExpired := !expiration.IsZero() && !expiration.After(now)
 	r.updateExpired(s, isExpired, maxAge)
 	if isExpired {
-		return lifecycle.Outcome{Reason: candorv1alpha1.ReasonExpired, Message: fmt.Sprintf("Expired at %s.", expiration.UTC().Format(time.RFC3339))}, nil
+		return lifecycle.SyncResult{Reason: candorv1alpha1.ReasonExpired, Message: fmt.Sprintf("Expired at %s.", expiration.UTC().Format(time.RFC3339))}, nil
 	}
 
 	options := []client.ListOption{client.InNamespace(s.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency}
@@ -58,7 +59,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 	}
 	var findings candorv1alpha1.FindingList
 	if err := r.Client.List(ctx, &findings, options...); err != nil {
-		return lifecycle.Outcome{}, fmt.Errorf("listing the Findings in namespace %s: %w", s.Namespace, err)
+		return lifecycle.SyncResult{}, fmt.Errorf("listing the Findings in namespace %s: %w", s.Namespace, err)
 	}
 	for i := range findings.Items {
 		f := &findings.Items[i]
@@ -70,7 +71,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 			s.Status.ExampleFinding = f.Name
 		}
 	}
-	outcome := lifecycle.Outcome{PollAfter: untilTime(expiration, now), Reason: candorv1alpha1.ReasonActive}
+	outcome := lifecycle.SyncResult{PollAfter: untilTime(expiration, now), Reason: candorv1alpha1.ReasonActive}
 	noun := "Findings"
 	if s.Status.Findings == 1 {
 		noun = "Finding"
@@ -119,7 +120,7 @@ func (r *SuppressionReconciler) requestsForFinding(ctx context.Context, o client
 	}
 	var list candorv1alpha1.SuppressionList
 	if err := r.Client.List(ctx, &list, client.InNamespace(f.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		return requests
+		logf.FromContext(ctx).Error(err, "Failed to list Suppressions")
 	}
 	for i := range list.Items {
 		if s := &list.Items[i]; suppression.SelectsWholeFindings(s) && (suppression.Selects(s, f) || s.Status.ExampleFinding == f.Name) {

@@ -32,7 +32,7 @@ var _ = Describe("Suppressions", func() {
 		Eventually(condition(ctx, s, candorv1alpha1.ConditionReady)).Should(Equal("True/NoMatch"), "GitOps tools wait for Ready")
 	})
 
-	It("suppress single entries without changing the fingerprint", func(ctx SpecContext) {
+	It("suppress individual entries without changing the fingerprint", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", []any{builder.Vulnerability("CVE-2026-1", "openssl", "CRITICAL"), builder.Vulnerability("CVE-2026-2", "curl", "HIGH")})
 		settle(ctx)
@@ -50,7 +50,7 @@ var _ = Describe("Suppressions", func() {
 		Eventually(condition(ctx, byID, candorv1alpha1.ConditionReady)).Should(Equal("True/Active"))
 
 		t.apply(ctx, builder.Suppression(t.name, "by-package", "", func(s *candorv1alpha1.Suppression) { s.Spec.Packages = []string{"curl"} }))
-		Eventually(condition(ctx, finding, candorv1alpha1.ConditionSuppressed)).Should(Equal("True/Suppressed"), "no entry is left")
+		Eventually(condition(ctx, finding, candorv1alpha1.ConditionSuppressed)).Should(Equal("True/Suppressed"), "all entries are suppressed")
 		t.delete(ctx, byID)
 		Eventually(condition(ctx, finding, candorv1alpha1.ConditionSuppressed)).Should(Equal("False/SuppressionEnded"))
 		Eventually(severity).Should(Equal(candorv1alpha1.SeverityCritical))
@@ -70,7 +70,7 @@ var _ = Describe("Suppressions", func() {
 		clock.Step(time.Hour)
 		Eventually(condition(ctx, finding, candorv1alpha1.ConditionSuppressed)).Should(Equal("False/SuppressionEnded"))
 		Eventually(condition(ctx, s, candorv1alpha1.ConditionExpired)).Should(Equal("True/Expired"))
-		Expect(conditionOf(s, candorv1alpha1.ConditionReady)).To(Equal("True/Expired"))
+		Expect(formatCondition(s, candorv1alpha1.ConditionReady)).To(Equal("True/Expired"))
 	})
 
 	It("expire at the maximum age in the OperatingPolicy", func(ctx SpecContext) {

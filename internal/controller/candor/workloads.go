@@ -72,7 +72,7 @@ func NewWorkloadResolver(cached cache.Cache, live client.Reader, clk clock.Passi
 // object is a pod, ReplicaSet or Job that does not exist. Objects of other kinds are assumed to exist.
 func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object objectRef) (objectRef, bool, error) {
 	if object.kind == podKind {
-		owner, found, err := r.podOwner(ctx, namespace, object.name)
+		owner, found, err := r.getPodOwner(ctx, namespace, object.name)
 		if !found || err != nil {
 			return objectRef{}, false, err
 		}
@@ -91,8 +91,8 @@ func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object
 	return controllerOf(metadata, object), true, nil
 }
 
-// podOwner returns a pod's controller, or the pod itself if it has none. It returns false if the pod does not exist.
-func (r *WorkloadResolver) podOwner(ctx context.Context, namespace, name string) (objectRef, bool, error) {
+// getPodOwner returns a pod's controller, or the pod itself if it has none. It returns false if the pod does not exist.
+func (r *WorkloadResolver) getPodOwner(ctx context.Context, namespace, name string) (objectRef, bool, error) {
 	key := types.NamespacedName{Namespace: namespace, Name: name}
 	if owner, known := r.podOwners.Get(key); known {
 		return owner.(objectRef), owner != (objectRef{}), nil
@@ -122,7 +122,7 @@ func (r *WorkloadResolver) resolveDeletedPod(ctx context.Context, namespace, pod
 	for _, kind := range []string{"ReplicaSet", "Job", "DaemonSet", "StatefulSet"} {
 		controller := objectRef{kind, name}
 		if _, isIntermediate := intermediateKinds[kind]; !isIntermediate {
-			if state, err := r.state(ctx, namespace, controller, schema.GroupVersionKind{}); err != nil {
+			if state, err := r.readState(ctx, namespace, controller, schema.GroupVersionKind{}); err != nil {
 				return objectRef{}, false, err
 			} else if state != workloadExists && state != workloadTerminating {
 				continue
@@ -151,13 +151,13 @@ type revision struct {
 	number int
 }
 
-// revisions returns the workload itself, its ReplicaSets and its Jobs.
-func (r *WorkloadResolver) revisions(ctx context.Context, namespace string, workload objectRef) ([]revision, error) {
+// listRevisions returns the workload itself, its ReplicaSets and its Jobs.
+func (r *WorkloadResolver) listRevisions(ctx context.Context, namespace string, workload objectRef) ([]revision, error) {
 	all := []revision{{objectRef: workload}}
 	for kind := range intermediateKinds {
 		owned, err := listByInformerIndex(ctx, r.cached, intermediateMetadata(kind), indexController, workload.indexKey(namespace))
 		if err != nil {
-			return nil, fmt.Errorf("listing the %ss of %s %s/%s: %w", kind, workload.kind, namespace, workload.name, err)
+			return nil, fmt.Errorf("listing the %ss owned by %s %s/%s: %w", kind, workload.kind, namespace, workload.name, err)
 		}
 		for _, o := range owned {
 			all = append(all, revision{objectRef{kind, o.Name}, signals.RevisionNumber(o)})
@@ -176,12 +176,12 @@ const (
 	workloadUnknown
 )
 
-// state reads workload from the API server and returns its state. report is the kind of the provider's reports. This argument is only
-// needed for Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
-func (r *WorkloadResolver) state(ctx context.Context, namespace string, workload objectRef, report schema.GroupVersionKind) (workloadState, error) {
+// readState reads workload from the API server and returns its state. reportKind is the kind of the provider's reports. It is only needed
+// for Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
+func (r *WorkloadResolver) readState(ctx context.Context, namespace string, workload objectRef, reportKind schema.GroupVersionKind) (workloadState, error) {
 	gvk, isKnown := signals.WorkloadKinds[workload.kind]
-	if workload.kind == report.Kind {
-		gvk, isKnown = report, true
+	if workload.kind == reportKind.Kind {
+		gvk, isKnown = reportKind, true
 	}
 	if !isKnown || !signals.ValidObject(workload.kind, workload.name) {
 		return workloadUnknown, nil

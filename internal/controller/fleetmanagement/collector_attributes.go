@@ -16,15 +16,15 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// planAttributes plans the changes to live's remote attributes. The desired attributes come from c and from the policies and syncs in c's
-// namespace. If TenantPolicies forbid setting attributes on this collector, forbidden holds the reason.
+// planAttributes plans the changes to live's remote attributes. The desired attributes come from c and from the RemoteAttributePolicies and
+// ExternalAttributeSyncs in its namespace. If TenantPolicies forbid setting attributes on the collector, forbidden holds the reason.
 func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, rules tenant.Rules,
 ) (plan attributes.Plan, desired attributes.Merged, forbidden string, err error) {
 	owned, f := c.Status.AttributeOwners, factsFromFleet(live, c.Status.AttributeOwners)
 	var layers []attributes.Layer
 	var unknown []string
 	if forbidden = rules.CheckCollector(f.id, f.attribute); forbidden == "" {
-		if layers, unknown, err = s.layers(ctx, c, f, rules); err != nil {
+		if layers, unknown, err = s.buildLayers(ctx, c, f, rules); err != nil {
 			return plan, desired, "", err
 		}
 	}
@@ -40,9 +40,9 @@ func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagement
 	return plan, desired, forbidden, nil
 }
 
-// layers returns one layer for each resource that defines attributes for c. unknown lists the ExternalAttributeSyncs whose attributes must
-// not change yet. The layers for those syncs are built from c's status.
-func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
+// buildLayers returns one layer for each resource that defines attributes for c. unknown lists the ExternalAttributeSyncs whose attributes
+// must not change yet, so their layers are built from c's status.
+func (s *CollectorSyncer) buildLayers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
 ) (layers []attributes.Layer, unknown []string, err error) {
 	layers = []attributes.Layer{{
 		Kind: fleetmanagementv1alpha1.OwnerCollector, Name: client.ObjectKeyFromObject(c).String(), Attributes: c.Spec.RemoteAttributes,
@@ -61,7 +61,7 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 		switch selector, err := s.Selectors.get(p); {
 		case !p.DeletionTimestamp.IsZero():
 		case err != nil: // an invalid selector must not remove attributes
-			layer.Attributes = ownedBy(layer, c)
+			layer.Attributes = ownedAttributes(layer, c)
 			layers = append(layers, layer)
 		case selector.matches(f) && rules.CheckSelector(p.Spec.Selector.Matchers, p.Spec.Selector.CollectorIDs) == nil:
 			layers = append(layers, layer)
@@ -73,10 +73,10 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	for i := range syncs.Items {
 		o := &syncs.Items[i]
-		layer := layerOf(o)
+		layer := newSyncLayer(o)
 		keep := func() map[string]string {
 			unknown = append(unknown, layer.Name)
-			return ownedBy(layer, c)
+			return ownedAttributes(layer, c)
 		}
 		selector, err := s.Selectors.get(o)
 		switch {
@@ -90,7 +90,7 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 			layer.Attributes = fetched
 		case err == nil && s.ExternalAttributes.CanRemove(o.UID, f.id):
 			continue
-		default: // the selector is invalid, or the removal is undecided or needs approval
+		default: // the selector is invalid, or the sync has not allowed the removal yet
 			layer.Attributes = keep()
 		}
 		layers = append(layers, layer)
@@ -98,8 +98,8 @@ func (s *CollectorSyncer) layers(ctx context.Context, c *fleetmanagementv1alpha1
 	return layers, unknown, nil
 }
 
-// ownedBy returns the attributes owned by layer, according to c's status.
-func ownedBy(layer attributes.Layer, c *fleetmanagementv1alpha1.Collector) map[string]string {
+// ownedAttributes returns the attributes owned by layer, according to c's status.
+func ownedAttributes(layer attributes.Layer, c *fleetmanagementv1alpha1.Collector) map[string]string {
 	owned := map[string]string{}
 	for _, owner := range c.Status.AttributeOwners {
 		if owner.OwnerKind == layer.Kind && owner.OwnerName == layer.Name {

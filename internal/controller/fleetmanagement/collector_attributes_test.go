@@ -20,9 +20,9 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// The manager can stop after a fetch but before it updates a Collector's status. The next manager must then rely on the collector's remote
+// The manager can stop between a fetch and the update of a Collector's status. After the restart, it must rely on the collector's remote
 // attributes and the stored statuses.
-func TestARestartWhileAttributesAreSetChangesNothing(t *testing.T) {
+func TestRestartDuringAttributeUpdateChangesNothing(t *testing.T) {
 	owned := func(value string, previous *string) []fleetmanagementv1alpha1.AttributeOwner {
 		return []fleetmanagementv1alpha1.AttributeOwner{{
 			Key: "team", OwnerKind: fleetmanagementv1alpha1.OwnerExternalAttributeSync, OwnerName: "team/cmdb", Value: value, PreviousValue: previous,
@@ -37,13 +37,13 @@ func TestARestartWhileAttributesAreSetChangesNothing(t *testing.T) {
 		expectedLive   map[string]string
 		expectedOwner  []fleetmanagementv1alpha1.AttributeOwner
 	}{
-		"y is only in the status of the sync":                  {y, owned("x", nil), x, y, owned("y", nil)},
-		"y is not stored, because the status is truncated":     {nil, owned("x", nil), x, x, owned("x", nil)},
-		"the collector and the status of the sync have y":      {y, owned("x", nil), y, y, owned("y", nil)},
-		"only the collector has y":                             {nil, owned("x", nil), y, y, owned("x", nil)},
-		"only the collector has y, and had z before":           {nil, owned("x", previous), y, y, owned("x", previous)},
-		"only the collector has lost x":                        {nil, owned("x", nil), map[string]string{"rack": "7"}, map[string]string{"rack": "7"}, owned("x", nil)},
-		"the collector and the status of the Collector have y": {nil, owned("y", nil), y, y, owned("y", nil)},
+		"y is only in the sync's status":                   {y, owned("x", nil), x, y, owned("y", nil)},
+		"y is not stored, because the status is truncated": {nil, owned("x", nil), x, x, owned("x", nil)},
+		"the collector and the sync's status have y":       {y, owned("x", nil), y, y, owned("y", nil)},
+		"only the collector has y":                         {nil, owned("x", nil), y, y, owned("x", nil)},
+		"only the collector has y, and had z before":       {nil, owned("x", previous), y, y, owned("x", previous)},
+		"only the collector has lost x":                    {nil, owned("x", nil), map[string]string{"rack": "7"}, map[string]string{"rack": "7"}, owned("x", nil)},
+		"the collector and the Collector's status have y":  {nil, owned("y", nil), y, y, owned("y", nil)},
 	} {
 		for _, policy := range []fleetmanagementv1alpha1.ConflictPolicy{"", fleetmanagementv1alpha1.ConflictSkip, fleetmanagementv1alpha1.ConflictFail} {
 			t.Run(fmt.Sprintf("%s, conflictPolicy %q", name, policy), func(t *testing.T) {
@@ -71,7 +71,7 @@ func TestARestartWhileAttributesAreSetChangesNothing(t *testing.T) {
 				c.Status.AttributeOwners = plan.Owners
 				plan, _, _, err = s.planAttributes(t.Context(), c, live, tenant.Rules{})
 				g.Expect(err).NotTo(HaveOccurred())
-				g.Expect(plan.Ops).To(BeEmpty(), "the next fetch returns the attributes of the collector")
+				g.Expect(plan.Ops).To(BeEmpty(), "the next fetch returns the collector's current attributes")
 				for _, owner := range plan.Owners {
 					if owner.Key == "team" {
 						g.Expect(owner.PreviousValue).To(Equal(test.attributeOwner[0].PreviousValue))

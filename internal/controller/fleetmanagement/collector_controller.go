@@ -48,8 +48,8 @@ const (
 	lastPingAccuracy = 24 * time.Hour
 	// minListInterval is the minimum time between list requests triggered by new Collectors.
 	minListInterval = 10 * time.Second
-	// duplicateRecheck is the delay before a Collector with a duplicate ID is reconciled again.
-	duplicateRecheck = 5 * time.Minute
+	// duplicateRecheckDelay is the delay before a Collector with a duplicate ID is reconciled again.
+	duplicateRecheckDelay = 5 * time.Minute
 )
 
 // CollectorAPI is the subset of the Fleet Management client that the collector controller calls directly. List requests go through the
@@ -60,7 +60,7 @@ type CollectorAPI interface {
 	Available() error
 }
 
-// CollectorConfig holds the dependencies and options of a CollectorSyncer.
+// CollectorConfig holds the dependencies and options for a CollectorSyncer.
 type CollectorConfig struct {
 	Client client.Client
 	API    CollectorAPI
@@ -80,12 +80,12 @@ type CollectorConfig struct {
 }
 
 // CollectorSyncer sets the remote attributes defined by Collectors, RemoteAttributePolicies and ExternalAttributeSyncs. It submits changes
-// to a Writer, which batches the collectors that need the same change. After each request, the Writer enqueues the affected Collectors.
+// to a Writer, which batches the collectors that need the same change and enqueues their Collectors after each request.
 type CollectorSyncer struct {
 	CollectorConfig
 	Writer *collectors.Writer
 
-	queue      ownQueue
+	queue      queueRef
 	recovered  chan struct{}
 	listLogger listLogger
 }
@@ -100,46 +100,46 @@ func NewCollectorSyncer(config CollectorConfig) *CollectorSyncer {
 }
 
 // Sync implements lifecycle.Syncer.
-func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (lifecycle.Outcome, error) {
+func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (lifecycle.SyncResult, error) {
 	if err := s.checkDuplicate(ctx, c); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	if s.Cache.Listed().IsZero() {
-		return lifecycle.Outcome{}, cmp.Or(s.API.Available(), lifecycle.ErrPending) // all Collectors are enqueued after the first list
+		return lifecycle.SyncResult{}, cmp.Or(s.API.Available(), lifecycle.ErrPending) // all Collectors are enqueued after the first list
 	}
 	live, registered := s.Cache.Get(c.Spec.ID)
 	isNew := len(c.Status.Conditions) == 0
 	if isNew && !registered { // the collector may have registered since the last list
 		if err := s.Cache.Refresh(ctx, minListInterval); err != nil {
-			return lifecycle.Outcome{}, err
+			return lifecycle.SyncResult{}, err
 		}
 		live, registered = s.Cache.Get(c.Spec.ID)
 	}
 	if !registered {
 		c.Status.Registered = false
 		lifecycle.RemoveCondition(c, fleetmanagementv1alpha1.ConditionAttributesInvalid)
-		return lifecycle.Outcome{
+		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonNotRegistered, Status: metav1.ConditionFalse,
 			Message: "No collector with the ID in spec.id is registered in Fleet Management. Start the collector, or recreate this Collector with the correct ID.",
 		}, nil
 	}
 	if s.Writer.Pending(c.Spec.ID) {
-		return lifecycle.Outcome{}, lifecycle.ErrPending
+		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
 	if err := s.Writer.TakeFailure(c.Spec.ID); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	rules, err := s.Tenancy.Rules(ctx, c.Namespace)
 	if err == nil {
-		err = forbidden(rules.InvalidPolicies()) // an invalid TenantPolicy must not remove attributes
+		err = wrapForbidden(rules.InvalidPolicies()) // an invalid TenantPolicy must not remove attributes
 	}
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	s.updateOwnedValues(c)
 	plan, desired, notAllowed, err := s.planAttributes(ctx, c, live, rules)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	s.Writer.AllowRetry(c.Spec.ID, c.Annotations[fleetmanagementv1alpha1.AnnotationRetry])
 	rejected := s.Writer.Rejections(c.Spec.ID)
@@ -147,58 +147,58 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	plan = plan.Without(slices.Collect(maps.Keys(rejected))...)
 
 	if len(plan.Ops) > 0 {
-		return lifecycle.Outcome{}, s.submit(ctx, c, plan, desired)
+		return lifecycle.SyncResult{}, s.submit(ctx, c, plan, desired)
 	}
 	conflict := len(plan.Conflicts) > 0 && c.Spec.ConflictPolicy == fleetmanagementv1alpha1.ConflictFail
 	settings := collectors.Settings{Name: c.Spec.Name, Enabled: c.Spec.Enabled}
 	settingsReason, settingsRejected := s.Writer.RejectedSettings(c.Spec.ID, settings)
 	if !settings.MatchedBy(live) && !settingsRejected && !conflict && notAllowed == "" {
 		s.Writer.SubmitSettings(c.Spec.ID, settings)
-		return lifecycle.Outcome{}, lifecycle.ErrPending
+		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
 
 	if len(plan.Owners) == 0 {
 		if err := lifecycle.RemoveFinalizer(ctx, s.Client, c, fleetmanagementv1alpha1.CollectorFinalizer); err != nil {
-			return lifecycle.Outcome{}, err
+			return lifecycle.SyncResult{}, err
 		}
 	}
 	changed := len(changedKeys(c.Status.EffectiveRemoteAttributes, desired.Desired()))
 	s.updateStatus(c, live, plan, desired, rejected)
 	invalid := invalidAttributes(desired, rejected)
 	newlyInvalid := s.setAttributesInvalid(c, invalid)
-	outcome := lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
+	outcome := lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
 	// Skip the Synced event for new Collectors, because a discovery can create thousands of them. Also skip it when attributes have
 	// changed, because the AttributesUpdated event already reports the change.
 	outcome.Silent = isNew || changed > 0
 	outcome.AfterStatusUpdate = func() {
-		s.Writer.Recorded(c.Spec.ID)
+		s.Writer.ClearWritten(c.Spec.ID)
 		if changed > 0 {
-			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", count(changed, "remote attribute")))
+			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", formatCount(changed, "remote attribute")))
 		}
 		if newlyInvalid {
-			lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonAttributesRefused, list(invalid))
+			lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonAttributesRefused, joinItems(invalid))
 		}
 	}
 	if len(rejected) > 0 || settingsRejected {
 		outcome.PollAfter = collectors.RejectionPeriod
 	}
-	outcome.Message = count(len(plan.Owners), "remote attribute") + " in sync."
+	outcome.Message = formatCount(len(plan.Owners), "remote attribute") + " in sync."
 	failed := func(reason, message string) {
 		outcome.Reason, outcome.Status, outcome.Message, outcome.Silent = reason, metav1.ConditionFalse, message, false
 	}
 	switch {
 	case conflict:
 		failed(fleetmanagementv1alpha1.ReasonAttributeConflict, fmt.Sprintf(
-			"Another client has already set %s, so no attributes were changed. Remove the conflicting attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", list(plan.Conflicts)))
+			"Another client has already set %s, so no attributes were changed. Remove the conflicting attributes in Fleet Management, or set spec.conflictPolicy to Overwrite or Skip.", joinItems(plan.Conflicts)))
 	case notAllowed != "":
 		failed(fleetmanagementv1alpha1.ReasonTenantForbidden, "No attributes were set. "+notAllowed)
 	case settingsRejected:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Fleet Management rejected spec.name or spec.enabled: %s", outcome.Message, settingsReason))
 	case len(invalid) > 0:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Candor could not set %s. See the AttributesInvalid condition for details.",
-			outcome.Message, count(len(invalid), "other attribute")))
+			outcome.Message, formatCount(len(invalid), "other attribute")))
 	case len(plan.Conflicts) > 0:
-		outcome.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", list(plan.Conflicts))
+		outcome.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", joinItems(plan.Conflicts))
 	}
 	return outcome, nil
 }
@@ -212,21 +212,21 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	if err := lifecycle.EnsureFinalizer(ctx, s.Client, c, fleetmanagementv1alpha1.CollectorFinalizer); err != nil {
 		return err
 	}
-	ties := newTies(c, desired)
+	ties := describeNewTies(c, desired)
 	if owners, differ := plan.OwnersAhead(); differ {
 		c.Status.AttributeOwners = owners
-		if err := s.Client.Status().Update(ctx, c); err != nil { //nolint:forbidigo // the owners are stored before the attributes are set
+		if err := s.Client.Status().Update(ctx, c); err != nil { //nolint:forbidigo // store the owners before setting the attributes
 			return fmt.Errorf("recording the attribute owners: %w", err)
 		}
 	}
 	s.Writer.Submit(c.Spec.ID, plan.Ops)
 	if len(plan.Conflicts) > 0 && c.Spec.ConflictPolicy != fleetmanagementv1alpha1.ConflictSkip {
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventAttributeTakenOver, fmt.Sprintf(
-			"Overwriting attributes that another client has set: %s.", list(plan.Conflicts)))
+			"Overwriting attributes that another client has set: %s.", joinItems(plan.Conflicts)))
 	}
 	if len(ties) > 0 {
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventPriorityTie, fmt.Sprintf(
-			"Resources with equal priority set different values for the same attribute: %s. To control which value is used, set spec.priority on the RemoteAttributePolicies. If ExternalAttributeSyncs conflict, the one whose name comes first alphabetically takes precedence.", list(ties)))
+			"Resources with equal priority set different values for the same attribute: %s. To control which value is used, set spec.priority on the RemoteAttributePolicies. If ExternalAttributeSyncs conflict, the one whose name comes first alphabetically takes precedence.", joinItems(ties)))
 	}
 	return lifecycle.ErrPending
 }
@@ -271,7 +271,7 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 		return err
 	}
 	live, registered := s.Cache.Get(c.Spec.ID)
-	if !registered { // the list may be incomplete
+	if !registered { // the list may be incomplete, so look the collector up directly
 		var err error
 		if live, err = s.API.GetCollector(ctx, c.Spec.ID); err != nil {
 			return fault.IgnoreNotFound(err)
@@ -287,16 +287,16 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 	}
 	if len(rejected) > 0 { // only warn, because an error would block the deletion forever
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.ReasonDeleteFailed, fmt.Sprintf(
-			"Fleet Management did not allow Candor to remove %s. Remove these attributes manually.", list(quoted(rejected))))
+			"Fleet Management did not allow Candor to remove %s. Remove these attributes manually.", joinItems(quoteAll(rejected))))
 	}
-	lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Released %s.", count(len(c.Status.AttributeOwners), "remote attribute")))
+	lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Released %s.", formatCount(len(c.Status.AttributeOwners), "remote attribute")))
 	return nil
 }
 
 // checkDuplicate returns a fault if another Collector has the same ID and takes precedence over c. A Collector that owns attributes wins
-// over one that does not. Ties go to the older Collector. A Collector forbidden by TenantPolicies never takes precedence over c.
+// over one that does not, and ties go to the older one. A Collector that TenantPolicies forbid never wins.
 func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) error {
-	same, err := s.withID(ctx, c.Spec.ID)
+	same, err := s.listByID(ctx, c.Spec.ID)
 	if err != nil {
 		return err
 	}
@@ -305,9 +305,9 @@ func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagement
 		synced := meta.FindStatusCondition(other.Status.Conditions, fleetmanagementv1alpha1.ConditionSynced)
 		notAllowed := synced != nil && synced.Reason == fleetmanagementv1alpha1.ReasonTenantForbidden
 		owns, otherOwns := len(c.Status.AttributeOwners) > 0, len(other.Status.AttributeOwners) > 0
-		if other.UID != c.UID && !notAllowed && (otherOwns && !owns || owns == otherOwns && older(other, c)) {
+		if other.UID != c.UID && !notAllowed && (otherOwns && !owns || owns == otherOwns && isOlder(other, c)) {
 			return &fault.Fault{
-				Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonDuplicateCollectorID, After: duplicateRecheck,
+				Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonDuplicateCollectorID, After: duplicateRecheckDelay,
 				Err: fmt.Errorf("the Collector %s/%s has the same spec.id: delete one of the two Collectors", other.Namespace, other.Name),
 			}
 		}
@@ -315,8 +315,8 @@ func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagement
 	return nil
 }
 
-// withID searches all namespaces for Collectors with the given ID. The results belong to the cache and must not be modified.
-func (s *CollectorSyncer) withID(ctx context.Context, id string) ([]fleetmanagementv1alpha1.Collector, error) {
+// listByID searches all namespaces for Collectors with the given ID. The results belong to the cache and must not be modified.
+func (s *CollectorSyncer) listByID(ctx context.Context, id string) ([]fleetmanagementv1alpha1.Collector, error) {
 	var list fleetmanagementv1alpha1.CollectorList
 	err := s.Client.List(ctx, &list, client.MatchingFields{indexCollectorID: id}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
@@ -325,10 +325,10 @@ func (s *CollectorSyncer) withID(ctx context.Context, id string) ([]fleetmanagem
 	return list.Items, nil
 }
 
-// Taken returns the namespace and name of another Collector that has the same ID as c, or an empty string if there is none. The admission
-// webhook calls Taken before c is stored.
-func (s *CollectorSyncer) Taken(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (string, error) {
-	same, err := s.withID(ctx, c.Spec.ID)
+// FindDuplicate returns the namespace and name of another Collector that has the same ID as c, or an empty string if there is none. The
+// admission webhook calls FindDuplicate before c is stored.
+func (s *CollectorSyncer) FindDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (string, error) {
+	same, err := s.listByID(ctx, c.Spec.ID)
 	for i := range same {
 		if other := &same[i]; other.DeletionTimestamp.IsZero() && client.ObjectKeyFromObject(other) != client.ObjectKeyFromObject(c) {
 			return client.ObjectKeyFromObject(other).String(), nil
@@ -350,10 +350,10 @@ func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, liv
 	rejected map[string]collectors.Rejection,
 ) {
 	before, status := c.Status.DeepCopy(), &c.Status
-	status.Registered, status.Name, status.Enabled = true, cut(live.Name, maxNameLength), live.Enabled
-	status.CollectorType, status.LocalAttributes = cut(live.Type, maxTypeLength), firstAttributes(live.LocalAttributes)
-	status.CreatedAt, status.MarkedInactiveAt = stored(live.CreatedAt), stored(live.MarkedInactiveAt)
-	status.Health, status.ConfigError = cut(live.State.Health, maxTypeLength), live.State.ConfigError
+	status.Registered, status.Name, status.Enabled = true, truncate(live.Name, maxNameLength), live.Enabled
+	status.CollectorType, status.LocalAttributes = truncate(live.Type, maxTypeLength), truncateAttributes(live.LocalAttributes)
+	status.CreatedAt, status.MarkedInactiveAt = toStatusTime(live.CreatedAt), toStatusTime(live.MarkedInactiveAt)
+	status.Health, status.ConfigError = truncate(live.State.Health, maxTypeLength), live.State.ConfigError
 	status.AttributeOwners = plan.Owners
 	others, effective := maps.Clone(live.RemoteAttributes), desired.Desired()
 	for _, owner := range plan.Owners {
@@ -362,18 +362,18 @@ func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, liv
 	for key := range rejected {
 		delete(effective, key)
 	}
-	status.OtherRemoteAttributes, status.EffectiveRemoteAttributes = firstAttributes(others), firstAttributes(effective)
+	status.OtherRemoteAttributes, status.EffectiveRemoteAttributes = truncateAttributes(others), truncateAttributes(effective)
 	lastPing := live.State.LastSeen
 	if lastPing.IsZero() {
 		lastPing = live.UpdatedAt
 	}
 	if !equality.Semantic.DeepEqual(before, status) || before.LastPing == nil || lastPing.Sub(before.LastPing.Time) >= lastPingAccuracy {
-		status.LastPing, status.UpdatedAt = stored(lastPing), stored(live.UpdatedAt)
+		status.LastPing, status.UpdatedAt = toStatusTime(lastPing), toStatusTime(live.UpdatedAt)
 	}
 }
 
-// firstAttributes caps the map at maxAttributes entries, keeping the keys that sort first. It returns nil for an empty map.
-func firstAttributes(all map[string]string) map[string]string {
+// truncateAttributes caps the map at maxAttributes entries, keeping the keys that sort first. It returns nil for an empty map.
+func truncateAttributes(all map[string]string) map[string]string {
 	if len(all) == 0 {
 		return nil
 	}
@@ -407,10 +407,10 @@ func changedKeys(before, after map[string]string) []string {
 func invalidAttributes(desired attributes.Merged, rejected map[string]collectors.Rejection) []string {
 	var invalid []string
 	for _, r := range desired.Invalid {
-		invalid = append(invalid, fmt.Sprintf("%q from %s %s: %s", cut(r.Key, 100), r.Kind, r.Name, r.Reason))
+		invalid = append(invalid, fmt.Sprintf("%q from %s %s: %s", truncate(r.Key, 100), r.Kind, r.Name, r.Reason))
 	}
 	for _, key := range slices.Sorted(maps.Keys(rejected)) {
-		invalid = append(invalid, fmt.Sprintf("%q: %s", cut(key, 100), rejected[key].Reason))
+		invalid = append(invalid, fmt.Sprintf("%q: %s", truncate(key, 100), rejected[key].Reason))
 	}
 	return invalid
 }
@@ -423,20 +423,20 @@ func (s *CollectorSyncer) setAttributesInvalid(c *fleetmanagementv1alpha1.Collec
 	}
 	return lifecycle.SetCondition(c, s.Clock.Now(), metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionAttributesInvalid, Status: metav1.ConditionTrue,
-		Reason: fleetmanagementv1alpha1.ReasonAttributesRefused, Message: "The following attributes could not be set: " + list(invalid) + ".",
+		Reason: fleetmanagementv1alpha1.ReasonAttributesRefused, Message: "The following attributes could not be set: " + joinItems(invalid) + ".",
 	})
 }
 
-// newTies returns a message for each tie whose winner is not yet recorded in c's status. A tie occurs when resources of equal priority
-// define different values for an attribute.
-func newTies(c *fleetmanagementv1alpha1.Collector, desired attributes.Merged) []string {
+// describeNewTies returns a message for each tie whose winner is not yet recorded in c's status. A tie occurs when resources of equal
+// priority define different values for an attribute.
+func describeNewTies(c *fleetmanagementv1alpha1.Collector, desired attributes.Merged) []string {
 	var ties []string
 	for _, tie := range desired.Ties {
 		recorded := slices.ContainsFunc(c.Status.AttributeOwners, func(o fleetmanagementv1alpha1.AttributeOwner) bool {
 			return o.Key == tie.Key && o.OwnerKind == tie.Kind && o.OwnerName == tie.Winner
 		})
 		if !recorded {
-			ties = append(ties, fmt.Sprintf("%q: %s %s wins over %s", cut(tie.Key, 100), tie.Kind, tie.Winner, strings.Join(tie.Others, ", ")))
+			ties = append(ties, fmt.Sprintf("%q: %s %s wins over %s", truncate(tie.Key, 100), tie.Kind, tie.Winner, strings.Join(tie.Others, ", ")))
 		}
 	}
 	return ties
@@ -459,14 +459,14 @@ func SetupCollectors(mgr manager.Manager, options controller.Options, s *Collect
 		}
 	}
 	b := builderFor(mgr, options, "collector", &fleetmanagementv1alpha1.Collector{}).
-		Watches(&fleetmanagementv1alpha1.Collector{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requests) {
+		Watches(&fleetmanagementv1alpha1.Collector{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requestQueue) {
 			c := e.Object.(*fleetmanagementv1alpha1.Collector)
 			s.Writer.Forget(c.Spec.ID)
 			s.Metrics.clearDeletionFailure(c.UID)
 			s.enqueueID(c.Spec.ID) // another Collector may be waiting for the ID
 		}}).
-		Watches(&fleetmanagementv1alpha1.RemoteAttributePolicy{}, handler.EnqueueRequestsFromMapFunc(s.selectedBy), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		Watches(&fleetmanagementv1alpha1.ExternalAttributeSync{}, handler.EnqueueRequestsFromMapFunc(s.selectedBy), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&fleetmanagementv1alpha1.RemoteAttributePolicy{}, handler.EnqueueRequestsFromMapFunc(s.requestsForSelected), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		Watches(&fleetmanagementv1alpha1.ExternalAttributeSync{}, handler.EnqueueRequestsFromMapFunc(s.requestsForSelected), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(s.queue.source())
 	b = s.Tenancy.watch(b, func(ctx context.Context, namespace string) []reconcile.Request {
 		return lifecycle.Requests(ctx, s.Client, &fleetmanagementv1alpha1.CollectorList{}, client.InNamespace(namespace))
@@ -477,7 +477,7 @@ func SetupCollectors(mgr manager.Manager, options controller.Options, s *Collect
 
 // enqueueID enqueues every Collector that has the given ID, regardless of namespace.
 func (s *CollectorSyncer) enqueueID(id string) {
-	same, err := s.withID(context.Background(), id)
+	same, err := s.listByID(context.Background(), id)
 	if err != nil {
 		logf.Log.Error(err, "Failed to enqueue a Collector")
 	}
@@ -517,9 +517,9 @@ func (s *CollectorSyncer) enqueueMatching(ctx context.Context, namespace string,
 	}
 }
 
-// selectedBy returns a request for each Collector selected by o, which is a policy or a sync. An invalid selector is treated as selecting
-// every registered Collector in o's namespace.
-func (s *CollectorSyncer) selectedBy(ctx context.Context, o client.Object) []reconcile.Request {
+// requestsForSelected returns a request for each Collector selected by o, a RemoteAttributePolicy or ExternalAttributeSync. An invalid
+// selector is treated as selecting every registered Collector in o's namespace.
+func (s *CollectorSyncer) requestsForSelected(ctx context.Context, o client.Object) []reconcile.Request {
 	selector, err := compileSelector(o)
 	var list fleetmanagementv1alpha1.CollectorList
 	if err := s.Client.List(ctx, &list, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {

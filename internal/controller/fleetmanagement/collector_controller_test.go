@@ -41,7 +41,7 @@ func (a *rejectingAPI) UpdateCollector(context.Context, fleetclient.Collector) e
 	return &fault.Fault{Kind: fault.Terminal, Err: errors.New("invalid name")}
 }
 
-func TestTheRetryAnnotationRepeatsARejectedChange(t *testing.T) {
+func TestRetryAnnotationResendsARejectedChange(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		scheme := runtime.NewScheme()

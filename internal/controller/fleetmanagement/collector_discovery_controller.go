@@ -63,36 +63,36 @@ func SetupCollectorDiscoveries(mgr manager.Manager, options controller.Options, 
 }
 
 // Sync implements lifecycle.Syncer.
-func (s *CollectorDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1alpha1.CollectorDiscovery) (lifecycle.Outcome, error) {
+func (s *CollectorDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1alpha1.CollectorDiscovery) (lifecycle.SyncResult, error) {
 	run, err := s.start(ctx, d, d.Spec.PollInterval, d.Spec.TargetNamespace)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	if err := s.collectors.API.Available(); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	plan, err := s.plan(ctx, d, run)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 
 	failure := run.apply(ctx, plan, s.exists, func(id string) client.Object {
 		return &fleetmanagementv1alpha1.Collector{Spec: fleetmanagementv1alpha1.CollectorSpec{ID: id}}
 	})
 	if errors.Is(failure, lifecycle.ErrPending) {
-		return lifecycle.Outcome{}, failure
+		return lifecycle.SyncResult{}, failure
 	}
 	if len(plan.Changes) > 0 { // plan again so that the status reflects the changes
 		if plan, err = s.plan(ctx, d, run); err != nil {
-			return lifecycle.Outcome{}, err
+			return lifecycle.SyncResult{}, err
 		}
 	}
 
 	before, status := d.Status.DeepCopy(), &d.Status
 	status.CollectorsObserved, status.CollectorsManaged, status.OutOfScope = plan.Observed, plan.Managed, plan.OutOfScope
-	status.StaleCollectors, status.StaleTotal = firstInStatus(plan.Stale), int32(len(plan.Stale))
+	status.StaleCollectors, status.StaleTotal = truncateForStatus(plan.Stale), int32(len(plan.Stale))
 	status.Conflicts, status.ConflictsTotal = nil, int32(len(plan.Conflicts))
-	for _, c := range firstInStatus(plan.Conflicts) {
+	for _, c := range truncateForStatus(plan.Conflicts) {
 		status.Conflicts = append(status.Conflicts, fleetmanagementv1alpha1.CollectorConflict{CollectorID: c.ID, CRName: c.Name, Reason: c.Reason})
 	}
 	changed := !equality.Semantic.DeepEqual(before, status)
@@ -109,7 +109,7 @@ func (s *CollectorDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv
 		return discovery.Plan{}, &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonInvalidConfig, Err: fmt.Errorf("spec.selector is invalid: %w", err)}
 	}
 	if err := s.collectors.Cache.Refresh(ctx, run.interval); err != nil {
-		return discovery.Plan{}, requestFailed(err, fleetmanagementv1alpha1.ReasonListCollectorsFailed, "listing the collectors in Fleet Management")
+		return discovery.Plan{}, wrapRequestError(err, fleetmanagementv1alpha1.ReasonListCollectorsFailed, "listing the collectors in Fleet Management")
 	}
 	remotes := make([]discovery.Remote, 0, s.collectors.Cache.Len())
 	s.collectors.Cache.All(func(c fleetclient.Collector) bool {
@@ -127,7 +127,7 @@ func (s *CollectorDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv
 	resources := make([]discovery.Resource, 0, len(list.Items))
 	for i := range list.Items {
 		c := &list.Items[i]
-		r := run.describe(c)
+		r := run.addResource(c)
 		r.ID, r.Edited = cmp.Or(r.ID, c.Spec.ID), isEdited(c.Spec)
 		resources = append(resources, r)
 	}

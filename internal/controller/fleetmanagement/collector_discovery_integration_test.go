@@ -111,7 +111,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(3)))
 	})
 
-	It("deletes the Collectors of deleted collectors, unless their spec was changed", func(ctx SpecContext) {
+	It("deletes a Collector when its collector is deleted, unless its spec was edited", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(5)...)
 		env.createDiscovery(ctx, withCollectorRemoval)
@@ -227,7 +227,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(env.metric("fleet_discovery_objects", "kind", "CollectorDiscovery", "state", "conflict")()).To(Equal(150.0))
 	})
 
-	It("ignores the Collectors of another discovery", func(ctx SpecContext) {
+	It("ignores Collectors created by another discovery", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(3)...)
 		env.createDiscovery(ctx)
@@ -244,10 +244,10 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.fleet.DeleteCollector("c02")
 		env.discoverAgain()
 		env.reconcile(second)
-		eventually(env, env.resourceNames(ctx)).Should(Equal([]string{"c00", "c01", "c02 (stale)"}), "the policy of the first discovery applies")
+		eventually(env, env.resourceNames(ctx)).Should(Equal([]string{"c00", "c01", "c02 (stale)"}), "the first discovery's policy applies")
 	})
 
-	It("adopts Collectors of fleet-management-operator without writes or duplicates", func(ctx SpecContext) {
+	It("adopts Collectors created by fleet-management-operator without writes or duplicates", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors("Edge.1", "edge-2")
 		for name, id := range map[string]string{"edge-1-1a2b3": "Edge.1", "edge-2": "edge-2"} {

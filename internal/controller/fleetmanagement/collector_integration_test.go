@@ -140,7 +140,7 @@ func (env *environment) getCollector(ctx context.Context, name string) *fleetman
 func (env *environment) collectorCondition(ctx context.Context, name, condition string) func() string {
 	return func() string {
 		if c := env.getCollector(ctx, name); c != nil {
-			return conditionOf(c.Status.Conditions, condition)
+			return conditionState(c.Status.Conditions, condition)
 		}
 		return ""
 	}
@@ -148,7 +148,7 @@ func (env *environment) collectorCondition(ctx context.Context, name, condition 
 
 func (env *environment) collectorMessage(ctx context.Context, name, condition string) string {
 	GinkgoHelper()
-	return messageOf(env.getCollector(ctx, name).Status.Conditions, condition)
+	return conditionMessage(env.getCollector(ctx, name).Status.Conditions, condition)
 }
 
 // isCollectorDeleted returns a function that reports whether a Collector is gone.
@@ -168,8 +168,8 @@ func (env *environment) policyStatus(ctx context.Context, name string) func() st
 		if err := cluster.Client.Get(ctx, client.ObjectKey{Namespace: env.namespace, Name: name}, &p); err != nil {
 			return err.Error()
 		}
-		return fmt.Sprintf("%s %s %d", conditionOf(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady),
-			conditionOf(p.Status.Conditions, fleetmanagementv1alpha1.ConditionSynced), p.Status.MatchedCount)
+		return fmt.Sprintf("%s %s %d", conditionState(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady),
+			conditionState(p.Status.Conditions, fleetmanagementv1alpha1.ConditionSynced), p.Status.MatchedCount)
 	}
 }
 
@@ -204,7 +204,7 @@ var _ = Describe("A Collector", func() {
 	var env *environment
 	BeforeEach(func(ctx SpecContext) { env = newCollectorEnvironment(ctx) })
 
-	It("sets the attributes of the Collector and its policies, and then writes nothing", func(ctx SpecContext) {
+	It("sets the attributes from its spec and its policies, and then causes no further writes", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, map[string]string{"rack": "7"})
 		env.create(ctx,
 			env.newPolicy("team", []string{`env="prod"`}, map[string]string{"team": "a", "tier": "gold"}),
@@ -234,7 +234,7 @@ var _ = Describe("A Collector", func() {
 		Expect(env.fleet.Count(listCollectors)).To(Equal(1))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(1))
 		Expect(env.writes()).To(HaveKeyWithValue("patch collectors", 1))
-		Expect(env.writes()).To(HaveKeyWithValue("update collectors/status", 2), "the owners before the attributes are set, and the result")
+		Expect(env.writes()).To(HaveKeyWithValue("update collectors/status", 2), "one update records the owners, and one records the result")
 		env.expectNoRequests(func() {
 			env.reconcileCollectors("edge")
 			env.reconcilePolicy("team")
@@ -314,7 +314,7 @@ var _ = Describe("A Collector", func() {
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 	})
 
-	It("waits for its collector to register, with one additional list request", func(ctx SpecContext) {
+	It("sends one extra list request, and then waits for its collector to register", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.create(ctx, env.newCollector("edge", "edge-1"))
 		env.startManager(ctx)
@@ -335,7 +335,7 @@ var _ = Describe("A Collector", func() {
 		eventually(env, env.collectorReady(ctx, "late")).Should(Equal("False/NotRegistered"))
 	})
 
-	It("sets the name, disables the collector, and keeps the attributes of other clients", func(ctx SpecContext) {
+	It("sets the name, disables the collector, and keeps attributes set by other clients", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"rack": "7"})
 		env.create(ctx, env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}), func(c *fleetmanagementv1alpha1.Collector) {
 			c.Spec.Name, c.Spec.Enabled = "The edge", new(bool)
@@ -376,7 +376,7 @@ var _ = Describe("A Collector", func() {
 		Expect(env.writes().Since(writes)).To(Equal(kube.Counts{"update collectors/status": 1}))
 	})
 
-	It("shows the health of its collector and the configuration error", func(ctx SpecContext) {
+	It("reports its collector's health and configuration error", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.create(ctx, env.newCollector("edge", "edge-1"))
 		env.startManager(ctx)
@@ -430,7 +430,7 @@ var _ = Describe("A Collector during failures", func() {
 		env.fleet.Fail(fleetserver.Rule{Procedure: bulkUpdate, Respond: fleetserver.PlainText(http.StatusBadGateway, "bad gateway", nil)})
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/SyncFailed"))
-		eventually(env, env.policyStatus(ctx, "team")).Should(Equal(noMatch), "no status contains a list of attributes yet")
+		eventually(env, env.policyStatus(ctx, "team")).Should(Equal(noMatch), "the Collector's status has no attributes yet")
 		failed := env.fleet.Count(bulkUpdate)
 		writes := env.writes()
 		eventually(env, func() int { return env.fleet.Count(bulkUpdate) }).Should(BeNumerically(">=", failed+2))

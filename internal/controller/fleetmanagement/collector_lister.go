@@ -18,8 +18,7 @@ import (
 // listRetryDelay is the default delay before a failed list request is retried. A fault can specify a different delay.
 const listRetryDelay = time.Minute
 
-// collectorLister refreshes the collector cache every PollInterval. When a collector changes, the corresponding Collector resource is
-// enqueued.
+// collectorLister refreshes the collector cache every PollInterval. When a collector changes, its Collector resource is enqueued.
 type collectorLister struct{ *CollectorSyncer }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
@@ -63,8 +62,8 @@ func (l *collectorLister) Start(ctx context.Context) error {
 // Recovered triggers a list request. It does not block. Call it when the credentials change or start working again.
 func (s *CollectorSyncer) Recovered() { signal(s.recovered) }
 
-// Known returns an error if the collectors have not been listed yet.
-func (s *CollectorSyncer) Known() error {
+// CheckListed returns an error if the collectors have not been listed yet.
+func (s *CollectorSyncer) CheckListed() error {
 	if !s.Cache.Listed().IsZero() {
 		return nil
 	}

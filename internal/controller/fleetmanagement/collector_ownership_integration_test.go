@@ -79,7 +79,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-a"}))
 	})
 
-	It("have an owner in the status, and one event if policies have the same priority", func(ctx SpecContext) {
+	It("have their owners recorded in the status, and cause one event if policies have equal priority", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, nil)
 		env.create(ctx, env.newPolicy("a", []string{"env=prod"}, map[string]string{"one": "a", "both": "a"}),
 			env.newPolicy("b", []string{"env=prod"}, map[string]string{"two": "b", "both": "b"}), env.newCollector("edge", "edge-1"))
@@ -112,7 +112,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"collector.os": "linux"}))
 	})
 
-	It("come from the older of two Collectors with the same ID, until the older Collector is deleted", func(ctx SpecContext) {
+	It("come from the older of two Collectors with the same ID, until that one is deleted", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.startManager(ctx)
 		first := env.newCollector("first", "edge-1", withRemoteAttributes(map[string]string{"team": "a", "tier": "gold"}))
@@ -130,7 +130,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "b"}))
 	})
 
-	It("do not replace attributes of other clients if conflictPolicy is Skip", func(ctx SpecContext) {
+	It("do not replace attributes set by other clients if conflictPolicy is Skip", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"team": "team-b"})
 		env.create(ctx, env.newCollector("edge", "edge-1", withConflictPolicy(fleetmanagementv1alpha1.ConflictSkip),
 			withRemoteAttributes(map[string]string{"team": "team-a", "tier": "gold"})))
@@ -154,7 +154,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-a", "tier": "gold"}))
 	})
 
-	It("can depend on attributes of other clients if includeRemoteAttributes is set", func(ctx SpecContext) {
+	It("can depend on attributes set by other clients if includeRemoteAttributes is set", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"ring": "canary"})
 		env.addRemoteCollector("edge-2", nil, nil)
 		env.create(ctx, env.newPolicy("canaries", []string{"ring=canary"}, map[string]string{"ring": "first", "log": "debug"}, func(p *fleetmanagementv1alpha1.RemoteAttributePolicy) {
@@ -202,7 +202,7 @@ var _ = Describe("The attributes of a Collector", func() {
 	})
 })
 
-var _ = Describe("The deletion of a Collector", func() {
+var _ = Describe("Deleting a Collector", func() {
 	var env *environment
 	BeforeEach(func(ctx SpecContext) { env = newCollectorEnvironment(ctx) })
 
@@ -240,7 +240,7 @@ var _ = Describe("The deletion of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(BeEmpty())
 	})
 
-	It("skips attributes that Fleet Management does not remove", func(ctx SpecContext) {
+	It("skips attributes that Fleet Management refuses to remove", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a", "tier": "gold"}))
 		env.create(ctx, edge)
@@ -268,7 +268,7 @@ var _ = Describe("The deletion of a Collector", func() {
 		eventually(env, env.isCollectorDeleted(ctx, "edge")).Should(BeTrue())
 	})
 
-	It("ends immediately if the skip-remote-delete annotation is set", func(ctx SpecContext) {
+	It("completes immediately if the skip-remote-delete annotation is set", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))
 		env.create(ctx, edge)
@@ -359,7 +359,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		c := env.getCollector(ctx, "edge")
 		Expect(c.Status.Registered).To(BeTrue())
 		Expect(c.Status.EffectiveRemoteAttributes).To(Equal(map[string]string{"team": "a"}))
-		Expect(messageOf(c.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)).To(And(ContainSubstring("spec.name"), ContainSubstring("invalid name")))
+		Expect(conditionMessage(c.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)).To(And(ContainSubstring("spec.name"), ContainSubstring("invalid name")))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 		env.fleet.ClearFaults()
 		patch(ctx, env.newCollector("edge", ""), `{"spec": {"name": "good"}}`)
@@ -416,7 +416,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		Expect(env.remoteAttributes("edge/1 ~é")()).To(Equal(others))
 	})
 
-	It("counts the attributes of other clients towards the limit of 100", func(ctx SpecContext) {
+	It("counts attributes set by other clients toward the limit of 100", func(ctx SpecContext) {
 		others := map[string]string{"restored": "before"}
 		for i := range 98 {
 			others[fmt.Sprintf("other-%d", i)] = strings.Repeat("é", 150)
@@ -460,7 +460,7 @@ var _ = Describe("The path of a remote attribute in a bulk update", func() {
 		Entry("a JSON pointer for keys with dots and slashes, if other paths are ignored", fleetserver.PointerPathsForSpecialKeys, true),
 	)
 
-	It("is not retried if no path is applied", func(ctx SpecContext) {
+	It("is not retried if Fleet Management ignores every path format", func(ctx SpecContext) {
 		env := newCollectorEnvironment(ctx, func(o *fleetserver.Options) {
 			o.AttributePaths, o.IgnoreOtherPaths = fleetserver.NoPaths, true
 		})

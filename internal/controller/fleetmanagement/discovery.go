@@ -42,11 +42,11 @@ const (
 	maxConfirmations, maxChanges = 50, 500
 	// concurrentChanges is the maximum number of concurrent requests to the API server.
 	concurrentChanges = 8
-	// outdatedRetry is the requeue delay after a write fails because the cache is outdated.
-	outdatedRetry = time.Second
-	// missingNamespaceRetry is the requeue delay used when the target namespace does not exist.
-	missingNamespaceRetry = time.Minute
-	// maxStatusItems is the maximum number of items in each status list. maxIDLength is the maximum length of an ID in the status, in bytes.
+	// staleCacheRetryDelay is the requeue delay after a write fails because the cache is outdated.
+	staleCacheRetryDelay = time.Second
+	// missingNamespaceRetryDelay is the requeue delay used when the target namespace does not exist.
+	missingNamespaceRetryDelay = time.Minute
+	// maxStatusItems is the maximum number of items in each status list. maxIDLength is the maximum ID length in the status, in bytes.
 	maxStatusItems, maxIDLength = 100, 512
 	// maxConflictEvents is the maximum number of conflict events per reconciliation.
 	maxConflictEvents = 10
@@ -54,14 +54,14 @@ const (
 	lastSyncAccuracy = 30 * time.Minute
 )
 
-// A discovery caches these results between reconciliations, each with its own TTL. The cache is lost on restart, so a partly completed
+// A discovery caches these results between reconciliations, each with its own TTL. The cache is lost on restart, so a partially completed
 // removal may need to be approved again.
 const (
 	// resultGone means that a direct lookup confirmed that the pipeline or collector no longer exists.
 	resultGone, goneTTL = "gone", time.Minute
-	// resultRejected means that the API server rejected a resource. It is used as a prefix for the retry annotation's value.
+	// resultRejected means that the API server rejected a resource. The retry annotation's value is appended to form the cache key.
 	resultRejected, rejectedTTL = "rejected ", 30 * time.Minute
-	// resultApproved means that a user approved a removal. It is used as a prefix for the approval token.
+	// resultApproved means that a user approved a removal. The approval token is appended to form the cache key.
 	resultApproved, approvedTTL = "approved ", 24 * time.Hour
 )
 
@@ -75,7 +75,7 @@ type DiscoveryConfig struct {
 	Tenancy *Tenancy
 }
 
-// discoveredKind holds the names that differ between the two discovery controllers.
+// discoveredKind holds the names and constructors that differ between the two discovery controllers.
 type discoveredKind struct {
 	// discovery is the discovery's kind, and resource is the kind that it creates. remote is "pipeline" or "collector".
 	discovery, resource, remote string
@@ -90,8 +90,8 @@ type discoveredKind struct {
 type discoverer struct {
 	DiscoveryConfig
 	kind    discoveredKind
-	queue   ownQueue
-	results *cache.Expiring // by resultKey
+	queue   queueRef
+	results *cache.Expiring // keyed by resultKey
 }
 
 type resultKey struct {
@@ -132,7 +132,7 @@ type discoveryRun struct {
 
 // start prepares a run for d. It parses pollInterval, resolves the target namespace and loads the tenant rules.
 func (s *discoverer) start(ctx context.Context, d lifecycle.Object, pollInterval, targetNamespace string) (*discoveryRun, error) {
-	interval, err := readInterval(pollInterval)
+	interval, err := parsePollInterval(pollInterval)
 	if err != nil {
 		return nil, err
 	}
@@ -143,7 +143,7 @@ func (s *discoverer) start(ctx context.Context, d lifecycle.Object, pollInterval
 	for _, namespace := range slices.Compact([]string{d.GetNamespace(), r.namespace}) {
 		rules, err := s.Tenancy.Rules(ctx, namespace)
 		if apierrors.IsNotFound(err) {
-			return nil, r.missingNamespace()
+			return nil, r.missingNamespaceError()
 		}
 		if err != nil {
 			return nil, err
@@ -170,7 +170,7 @@ func (r *discoveryRun) isAllowed(check func(tenant.Rules) bool) bool {
 	return !slices.ContainsFunc(r.rules, func(rules tenant.Rules) bool { return !check(rules) })
 }
 
-func readInterval(text string) (time.Duration, error) {
+func parsePollInterval(text string) (time.Duration, error) {
 	if text == "" {
 		return defaultDiscoveryInterval, nil
 	}
@@ -182,16 +182,16 @@ func readInterval(text string) (time.Duration, error) {
 	return interval, nil
 }
 
-func (r *discoveryRun) missingNamespace() error {
+func (r *discoveryRun) missingNamespaceError() error {
 	return &fault.Fault{
-		Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: missingNamespaceRetry,
+		Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: missingNamespaceRetryDelay,
 		Err: fmt.Errorf("namespace %q does not exist: create the namespace, or recreate this resource with a different spec.targetNamespace", r.namespace),
 	}
 }
 
-// requestFailed wraps err in a fault whose message starts with action. The given reason is used if err has no reason or only the generic
-// SyncFailed.
-func requestFailed(err error, reason, action string) error {
+// wrapRequestError wraps err in a fault whose message starts with action. The fault uses the given reason unless err has one that is more
+// specific than SyncFailed.
+func wrapRequestError(err error, reason, action string) error {
 	f := *fault.Of(err, reason)
 	if f.Reason == fleetmanagementv1alpha1.ReasonSyncFailed {
 		f.Reason = reason
@@ -210,8 +210,8 @@ func (r *discoveryRun) listResources(ctx context.Context, list client.ObjectList
 	return nil
 }
 
-// describe builds a discovery.Resource from o's metadata. It also adds o to r.resources.
-func (r *discoveryRun) describe(o client.Object) discovery.Resource {
+// addResource adds o to r.resources and returns a discovery.Resource built from its metadata.
+func (r *discoveryRun) addResource(o client.Object) discovery.Resource {
 	r.resources[o.GetName()] = o
 	id := o.GetAnnotations()[r.kind.idAnnotation]
 	if len(id) > maxIDLength {
@@ -237,7 +237,7 @@ func (k discoveredKind) createdBy(o client.Object) types.NamespacedName {
 	return label
 }
 
-// decide compares all pipelines or collectors in Fleet Management with the resources in the target namespace.
+// decide returns a plan based on all pipelines or collectors in Fleet Management and the resources in the target namespace.
 func (r *discoveryRun) decide(remotes []discovery.Remote, resources []discovery.Resource, policy fleetmanagementv1alpha1.RemovalPolicy, maxShrinkPercent *int32) discovery.Plan {
 	for _, remote := range remotes { // if an ID reappears, removing it again needs a new approval
 		r.results.Delete(resultKey{r.object.GetUID(), resultApproved + r.token, remote.ID})
@@ -260,7 +260,7 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 	for _, id := range plan.Unconfirmed[:min(len(plan.Unconfirmed), maxConfirmations)] {
 		found, err := exists(ctx, id)
 		if err != nil {
-			failure = requestFailed(err, fleetmanagementv1alpha1.ReasonStaleProcessingFailed, fmt.Sprintf("checking whether %s %q still exists", r.kind.remote, id))
+			failure = wrapRequestError(err, fleetmanagementv1alpha1.ReasonStaleProcessingFailed, fmt.Sprintf("checking whether %s %q still exists", r.kind.remote, id))
 			break
 		}
 		if !found {
@@ -274,7 +274,7 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 	group.SetLimit(concurrentChanges)
 	for i, change := range changes {
 		group.Go(func() error {
-			errs[i] = r.change(ctx, change, build)
+			errs[i] = r.applyChange(ctx, change, build)
 			return nil
 		})
 	}
@@ -288,11 +288,11 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 			changed[change.Action] = append(changed[change.Action], change.Name)
 			r.Metrics.discoveryChanges.WithLabelValues(r.kind.discovery, string(change.Action)).Inc()
 		case isCreation && apierrors.IsNotFound(err):
-			failure = cmp.Or(failure, r.missingNamespace())
+			failure = cmp.Or(failure, r.missingNamespaceError())
 		case isCreation && isRejection(err):
 			r.setResult(resultRejected+r.retry, change.ID, err, rejectedTTL)
 		case apierrors.IsConflict(err), apierrors.IsAlreadyExists(err), apierrors.IsNotFound(err):
-			r.queue.addAfter(client.ObjectKeyFromObject(r.object), outdatedRetry)
+			r.queue.addAfter(client.ObjectKeyFromObject(r.object), staleCacheRetryDelay)
 		default:
 			f := &fault.Fault{Reason: fleetmanagementv1alpha1.ReasonStaleProcessingFailed, Err: fmt.Errorf("changing %s %s/%s: %w", r.kind.resource, r.namespace, change.Name, err)}
 			if isCreation {
@@ -304,7 +304,7 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 	r.reportChanges(r.kind.createdEvent, "Created", "", changed[discovery.Create])
 	r.reportChanges(r.kind.deletedEvent, "Deleted", " after removal from Fleet Management", changed[discovery.Delete])
 	r.reportChanges(fleetmanagementv1alpha1.EventPipelineRebound, "Updated", " after recreation in Fleet Management", changed[discovery.Rebind])
-	// Requeue immediately only after making progress. If the API server rejected every change, for example because of a quota, the
+	// Requeue immediately only if this run made progress. If the API server rejected every change, for example because of a quota, the
 	// remaining changes wait until the next poll.
 	if failure == nil && (len(plan.Unconfirmed) > 0 || len(plan.Changes) > len(changes) && len(changed) > 0) {
 		r.queue.add(client.ObjectKeyFromObject(r.object))
@@ -313,8 +313,8 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 	return failure
 }
 
-// change sends one change to the API server. To protect user edits, a deletion fails if the resource has changed since it was read.
-func (r *discoveryRun) change(ctx context.Context, change discovery.Change, build func(id string) client.Object) error {
+// applyChange sends one change to the API server. To protect user edits, a deletion fails if the resource has changed since it was read.
+func (r *discoveryRun) applyChange(ctx context.Context, change discovery.Change, build func(id string) client.Object) error {
 	if change.Action == discovery.Create {
 		o := build(change.ID)
 		o.SetNamespace(r.namespace)
@@ -353,30 +353,30 @@ func isRejection(err error) bool {
 
 func (r *discoveryRun) reportChanges(reason, verb, cause string, names []string) {
 	if len(names) > 0 {
-		lifecycle.RecordEvent(r.Recorder, r.object, normal, reason, fmt.Sprintf("%s %s in %s%s: %s.", verb, count(len(names), r.kind.resource), r.namespace, cause, list(names)))
+		lifecycle.RecordEvent(r.Recorder, r.object, normal, reason, fmt.Sprintf("%s %s in %s%s: %s.", verb, formatCount(len(names), r.kind.resource), r.namespace, cause, joinItems(names)))
 	}
 }
 
 // finish updates the status conditions and timestamps, and returns the outcome. changed indicates whether the caller has modified other
-// status fields. isKnown reports whether the previous status listed a conflict for an ID.
-func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, lastSync, lastSuccess **metav1.Time, isKnown func(id string) bool) (lifecycle.Outcome, error) {
+// status fields. isKnown reports whether the previous status already listed a conflict for the given ID.
+func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, lastSync, lastSuccess **metav1.Time, isKnown func(id string) bool) (lifecycle.SyncResult, error) {
 	now := r.Clock.Now()
 	if failure == nil && len(plan.Rejected) > 0 {
 		id := plan.Rejected[0]
 		cause, _ := r.results.Get(resultKey{r.object.GetUID(), resultRejected + r.retry, id})
 		failure = &fault.Fault{Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: r.interval, Err: fmt.Errorf(
-			"%s could not be created, including the one for %s %s: %v", count(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
+			"%s could not be created, including the one for %s %s: %v", formatCount(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
 	}
-	outcome := lifecycle.Outcome{
+	outcome := lifecycle.SyncResult{
 		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, AfterStatusUpdate: func() { r.reportConflicts(plan.Conflicts, isKnown) },
-		Message: fmt.Sprintf("This discovery manages %ss for %d of %s.", r.kind.resource, plan.Managed, count(int(plan.Observed), r.kind.remote)),
+		Message: fmt.Sprintf("This discovery manages %ss for %d of %s.", r.kind.resource, plan.Managed, formatCount(int(plan.Observed), r.kind.remote)),
 	}
 	truncated := metav1.Condition{
 		Type: fleetmanagementv1alpha1.ConditionTruncatedConflicts, Status: metav1.ConditionFalse,
 		Reason: fleetmanagementv1alpha1.ReasonNoConflictsTruncated, Message: "status.conflicts is complete.",
 	}
 	if n := len(plan.Conflicts); n > 0 {
-		outcome.Message += fmt.Sprintf(" See status.conflicts for %s.", count(n, "conflict"))
+		outcome.Message += fmt.Sprintf(" See status.conflicts for %s.", formatCount(n, "conflict"))
 		if n > maxStatusItems {
 			truncated.Status, truncated.Reason = metav1.ConditionTrue, r.kind.truncatedReason
 			truncated.Message = fmt.Sprintf("status.conflicts contains the first %d of %d conflicts.", maxStatusItems, n)
@@ -395,21 +395,21 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 	successful := failure == nil && plan.Suspended == nil
 	wasSuccessful := meta.IsStatusConditionTrue(*r.object.StatusConditions(), fleetmanagementv1alpha1.ConditionSynced)
 	if changed || successful != wasSuccessful || *lastSync == nil || now.Sub((*lastSync).Time) >= lastSyncAccuracy {
-		*lastSync = stored(now)
+		*lastSync = toStatusTime(now)
 		if successful {
 			*lastSuccess = *lastSync
 		}
 	}
 	if failure != nil {
 		outcome.AfterStatusUpdate()
-		return lifecycle.Outcome{}, failure
+		return lifecycle.SyncResult{}, failure
 	}
 	return outcome, nil
 }
 
 func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 	message := fmt.Sprintf("A mass removal needs approval: Fleet Management no longer contains %d of this discovery's %d %ss (%s). ",
-		len(s.IDs), s.Total, r.kind.remote, firstOf(s.IDs, 3))
+		len(s.IDs), s.Total, r.kind.remote, joinFirst(s.IDs, 3))
 	if r.token != "" {
 		message += "The current approval token was issued for a different removal. "
 	}
@@ -420,12 +420,12 @@ func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 // reportConflicts records an event for each new conflict, up to maxConflictEvents. Setting the existing resource as each event's related
 // object prevents the recorder from merging the events.
 func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
-	conflicts = slices.DeleteFunc(slices.Clone(firstInStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
+	conflicts = slices.DeleteFunc(slices.Clone(truncateForStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
 	for _, c := range conflicts[:min(len(conflicts), maxConflictEvents)] {
 		message := fmt.Sprintf("%s %s/%s already refers to %s %s or has a conflicting name. Candor will not change the existing resource.", r.kind.resource, r.namespace, c.Name, r.kind.remote, c.ID)
 		switch c.Reason {
 		case fleetmanagementv1alpha1.ConflictOwnedByOther:
-			message += " Another discovery created the existing resource."
+			message += " It was created by another discovery."
 		case fleetmanagementv1alpha1.ConflictName:
 			message = fmt.Sprintf("Candor cannot create a %s for %s %s because no valid name is available.", r.kind.resource, r.kind.remote, c.ID)
 		}
@@ -433,5 +433,5 @@ func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown f
 	}
 }
 
-// firstInStatus truncates items to maxStatusItems.
-func firstInStatus[T any](items []T) []T { return items[:min(len(items), maxStatusItems)] }
+// truncateForStatus truncates items to maxStatusItems.
+func truncateForStatus[T any](items []T) []T { return items[:min(len(items), maxStatusItems)] }

@@ -60,7 +60,7 @@ func (env *discoveryEnvironment) getStatus(ctx context.Context) discoveryStatus 
 }
 
 func (env *discoveryEnvironment) discoveryCondition(ctx context.Context, condition string) func() string {
-	return func() string { return conditionOf(env.getStatus(ctx).conditions, condition) }
+	return func() string { return conditionState(env.getStatus(ctx).conditions, condition) }
 }
 
 func (env *discoveryEnvironment) discoveryReady(ctx context.Context) func() string {
@@ -68,7 +68,7 @@ func (env *discoveryEnvironment) discoveryReady(ctx context.Context) func() stri
 }
 
 func (env *discoveryEnvironment) discoveryMessage(ctx context.Context) string {
-	return messageOf(env.getStatus(ctx).conditions, fleetmanagementv1alpha1.ConditionReady)
+	return conditionMessage(env.getStatus(ctx).conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
 func (env *discoveryEnvironment) reconcileDiscovery() {
@@ -94,7 +94,7 @@ func (env *discoveryEnvironment) patchDiscovery(ctx context.Context, body string
 // approveRemoval copies the approval token from the RemovalSuspended condition to the approve-removal annotation.
 func (env *discoveryEnvironment) approveRemoval(ctx context.Context) {
 	GinkgoHelper()
-	token := approvalToken(messageOf(env.getStatus(ctx).conditions, fleetmanagementv1alpha1.ConditionRemovalSuspended))
+	token := approvalToken(conditionMessage(env.getStatus(ctx).conditions, fleetmanagementv1alpha1.ConditionRemovalSuspended))
 	env.patchDiscovery(ctx, fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}}`, fleetmanagementv1alpha1.AnnotationApproveRemoval, token))
 }
 
@@ -141,7 +141,7 @@ func (env *discoveryEnvironment) countByReady(ctx context.Context) func() map[st
 	return func() map[string]int {
 		counts := map[string]int{}
 		for _, o := range env.listResources(ctx) {
-			counts[conditionOf(*o.StatusConditions(), fleetmanagementv1alpha1.ConditionReady)]++
+			counts[conditionState(*o.StatusConditions(), fleetmanagementv1alpha1.ConditionReady)]++
 		}
 		return counts
 	}

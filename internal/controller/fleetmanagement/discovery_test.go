@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-func TestIntervalOfADiscovery(t *testing.T) {
+func TestParsePollInterval(t *testing.T) {
 	for name, c := range map[string]struct {
 		text string
 		want time.Duration
@@ -34,7 +34,7 @@ func TestIntervalOfADiscovery(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			got, err := readInterval(c.text)
+			got, err := parsePollInterval(c.text)
 			g.Expect(got).To(Equal(c.want))
 			if c.err == "" {
 				g.Expect(err).NotTo(HaveOccurred())
@@ -62,23 +62,23 @@ func TestAnApprovalDoesNotApplyToALaterRemoval(t *testing.T) {
 	}
 	r.token = suspended(40).Token
 	g.Expect(suspended(40)).To(BeNil())
-	g.Expect(suspended(39)).To(BeNil(), "the others are still approved")
+	g.Expect(suspended(39)).To(BeNil(), "the remaining removals are still approved")
 	g.Expect(suspended(0)).To(BeNil())
 	g.Expect(suspended(30)).To(HaveField("IDs", HaveLen(30)))
 }
 
-func TestDiscoveryThatCreatedAResource(t *testing.T) {
+func TestCreatedBy(t *testing.T) {
 	long := strings.Repeat("a", 200)
 	for name, test := range map[string]struct {
 		label, namespaceLabel, annotation string
 		want                              types.NamespacedName
 	}{
-		"none without labels":                        {annotation: "team-a/all"},
-		"from both labels":                           {"all", "team-a", "", types.NamespacedName{Namespace: "team-a", Name: "all"}},
-		"from the annotation without the namespace":  {"all", "", "team-a/all", types.NamespacedName{Namespace: "team-a", Name: "all"}},
-		"from the annotation with a shortened label": {discovery.LabelValue(long), "team-a", "team-a/" + long, types.NamespacedName{Namespace: "team-a", Name: long}},
-		"from the labels if the annotation differs":  {"all", "team-a", "team-b/all", types.NamespacedName{Namespace: "team-a", Name: "all"}},
-		"unknown if only the annotation differs":     {"all", "", "team-a/other", types.NamespacedName{Name: "all"}},
+		"no discovery without labels":                   {annotation: "team-a/all"},
+		"from both labels":                              {"all", "team-a", "", types.NamespacedName{Namespace: "team-a", Name: "all"}},
+		"from the annotation without a namespace label": {"all", "", "team-a/all", types.NamespacedName{Namespace: "team-a", Name: "all"}},
+		"from the annotation with a truncated label":    {discovery.LabelValue(long), "team-a", "team-a/" + long, types.NamespacedName{Namespace: "team-a", Name: long}},
+		"from the labels if the annotation differs":     {"all", "team-a", "team-b/all", types.NamespacedName{Namespace: "team-a", Name: "all"}},
+		"no namespace if the annotation's name differs": {"all", "", "team-a/other", types.NamespacedName{Name: "all"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := &fleetmanagementv1alpha1.Collector{ObjectMeta: metav1.ObjectMeta{
@@ -96,7 +96,7 @@ func TestIsEdited(t *testing.T) {
 		edited bool
 	}{
 		"only an ID": {spec: fleetmanagementv1alpha1.CollectorSpec{ID: "edge"}},
-		"defaults of the API server": {spec: fleetmanagementv1alpha1.CollectorSpec{
+		"API server defaults": {spec: fleetmanagementv1alpha1.CollectorSpec{
 			ID: "edge", ConflictPolicy: fleetmanagementv1alpha1.ConflictOverwrite, ReleasePolicy: fleetmanagementv1alpha1.ReleaseRestore,
 		}},
 		"an empty map": {spec: fleetmanagementv1alpha1.CollectorSpec{ID: "edge", RemoteAttributes: map[string]string{}}},
@@ -117,19 +117,19 @@ func TestNewDiscoveredPipeline(t *testing.T) {
 		return &fleetclient.Source{Type: kind, Namespace: namespace}
 	}
 	for name, c := range map[string]struct {
-		source *fleetclient.Source
-		mode   fleetmanagementv1alpha1.ImportMode
-		shown  *fleetmanagementv1alpha1.PipelineSource
-		mirror bool
+		source     *fleetclient.Source
+		mode       fleetmanagementv1alpha1.ImportMode
+		wantSource *fleetmanagementv1alpha1.PipelineSource
+		mirror     bool
 	}{
 		"a mirror by default": {mirror: true},
 		"a mirror":            {mode: fleetmanagementv1alpha1.ImportReadOnly, mirror: true},
 		"managed":             {mode: fleetmanagementv1alpha1.ImportAdopt},
-		"a mirror if Grafana manages the pipeline":                  {from(fleetmanagementv1alpha1.SourceGrafana, "app"), fleetmanagementv1alpha1.ImportAdopt, &fleetmanagementv1alpha1.PipelineSource{Type: "Grafana", Namespace: "app"}, true},
-		"a mirror if Grafana manages the pipeline without a source": {from(fleetmanagementv1alpha1.SourceGrafana, ""), fleetmanagementv1alpha1.ImportAdopt, nil, true},
-		"managed, with a source":                                    {from(fleetmanagementv1alpha1.SourceGit, "repo"), fleetmanagementv1alpha1.ImportAdopt, &fleetmanagementv1alpha1.PipelineSource{Type: "Git", Namespace: "repo"}, false},
-		"managed, with an empty source":                             {from(fleetmanagementv1alpha1.SourceGit, " "), fleetmanagementv1alpha1.ImportAdopt, nil, false},
-		"managed, with an unknown source":                           {from(fleetmanagementv1alpha1.SourceUnspecified, "x"), fleetmanagementv1alpha1.ImportAdopt, nil, false},
+		"a mirror if Grafana manages the pipeline":        {from(fleetmanagementv1alpha1.SourceGrafana, "app"), fleetmanagementv1alpha1.ImportAdopt, &fleetmanagementv1alpha1.PipelineSource{Type: "Grafana", Namespace: "app"}, true},
+		"a mirror if the Grafana source has no namespace": {from(fleetmanagementv1alpha1.SourceGrafana, ""), fleetmanagementv1alpha1.ImportAdopt, nil, true},
+		"managed, with a source":                          {from(fleetmanagementv1alpha1.SourceGit, "repo"), fleetmanagementv1alpha1.ImportAdopt, &fleetmanagementv1alpha1.PipelineSource{Type: "Git", Namespace: "repo"}, false},
+		"managed, with an empty source":                   {from(fleetmanagementv1alpha1.SourceGit, " "), fleetmanagementv1alpha1.ImportAdopt, nil, false},
+		"managed, with an unknown source":                 {from(fleetmanagementv1alpha1.SourceUnspecified, "x"), fleetmanagementv1alpha1.ImportAdopt, nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -137,7 +137,7 @@ func TestNewDiscoveredPipeline(t *testing.T) {
 			found.Source = c.source
 			p := newDiscoveredPipeline(found, c.mode)
 			want := fleetmanagementv1alpha1.PipelineSpec{
-				Name: "x", Contents: "logging {}", Matchers: []string{"a=b"}, Enabled: new(true), ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy, Source: c.shown,
+				Name: "x", Contents: "logging {}", Matchers: []string{"a=b"}, Enabled: new(true), ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy, Source: c.wantSource,
 			}
 			if !c.mirror {
 				want.AdoptionPolicy, want.DeletionPolicy = fleetmanagementv1alpha1.AdoptIfUnmanaged, fleetmanagementv1alpha1.DeletionOrphan
@@ -148,8 +148,8 @@ func TestNewDiscoveredPipeline(t *testing.T) {
 	}
 }
 
-func TestFirstOf(t *testing.T) {
+func TestJoinFirst(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(firstOf([]string{"a", "b"}, 2)).To(Equal("a, b"))
-	g.Expect(firstOf([]string{"a", "b", "c"}, 2)).To(Equal("a, b and 1 more"))
+	g.Expect(joinFirst([]string{"a", "b"}, 2)).To(Equal("a, b"))
+	g.Expect(joinFirst([]string{"a", "b", "c"}, 2)).To(Equal("a, b and 1 more"))
 }

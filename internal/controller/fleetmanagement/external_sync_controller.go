@@ -47,24 +47,24 @@ import (
 const (
 	// ownedKeysInterval is the minimum time between updates to status.ownedKeys. Fetches and approved removals bypass this limit.
 	ownedKeysInterval = time.Minute
-	// listedRecheck is the requeue delay used while waiting for the first list of collectors.
-	listedRecheck = 5 * time.Second
+	// listRecheckDelay is the requeue delay used while waiting for the first list of collectors.
+	listRecheckDelay = 5 * time.Second
 )
 
 // Sources opens an ExternalAttributeSync's source, which is an HTTP server or a database.
 type Sources interface {
 	// Open opens the source described by spec. secret holds the referenced Secret's data. The returned target identifies the server or
-	// database and contains no credentials. All errors are of type *fault.Fault. The caller must close the source.
+	// database and contains no credentials. Every error is a *fault.Fault. The caller must close the source.
 	Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (s source.Source, target string, err error)
 }
 
-// ExternalSyncConfig holds the dependencies and options of an ExternalSyncSyncer.
+// ExternalSyncConfig holds the dependencies and options for an ExternalSyncSyncer.
 type ExternalSyncConfig struct {
 	Client client.Reader
 	// Secrets reads directly from the API server, bypassing the cache.
 	Secrets client.Reader
 	Sources Sources
-	// Collectors caches the collectors in Fleet Management. The collector controller updates the cache.
+	// Collectors caches the collectors in Fleet Management. The collector controller keeps it up to date.
 	Collectors *collectors.Cache
 	Selectors  *Selectors
 	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
@@ -83,8 +83,8 @@ type ExternalSyncConfig struct {
 	Metrics     *Metrics
 }
 
-// ExternalSyncSyncer fetches the records of ExternalAttributeSyncs and assigns attributes to collectors. The collector controller sets the
-// assigned attributes in Fleet Management.
+// ExternalSyncSyncer fetches the records for each ExternalAttributeSync and assigns attributes to collectors. The collector controller then
+// sets those attributes in Fleet Management.
 type ExternalSyncSyncer struct {
 	ExternalSyncConfig
 	rateLimiter extsync.RateLimiter
@@ -104,7 +104,7 @@ func SetupExternalSyncs(mgr manager.Manager, options controller.Options, s *Exte
 	enqueueSelecting := s.Selectors.enqueueSelecting(s.Client, &fleetmanagementv1alpha1.ExternalAttributeSyncList{})
 	b := builderFor(mgr, options, "external-sync", &fleetmanagementv1alpha1.ExternalAttributeSync{}).
 		Watches(&fleetmanagementv1alpha1.Collector{}, enqueueSelecting).
-		Watches(&fleetmanagementv1alpha1.ExternalAttributeSync{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requests) {
+		Watches(&fleetmanagementv1alpha1.ExternalAttributeSync{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requestQueue) {
 			uid := e.Object.GetUID()
 			s.states.Delete(uid)
 			s.Attributes.Delete(uid)
@@ -119,15 +119,15 @@ func SetupExternalSyncs(mgr manager.Manager, options controller.Options, s *Exte
 
 // Sync implements lifecycle.Syncer. It fetches the records when they are due and assigns their attributes to collectors. During a dry run,
 // or while a removal is awaiting approval, the new records are not applied.
-func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync) (lifecycle.Outcome, error) {
+func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync) (lifecycle.SyncResult, error) {
 	schedule, err := s.checkSpec(ctx, o)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	isListed := !s.Collectors.Listed().IsZero() // read this first, because the initial list may finish during listCollectors
 	existing, selected, err := s.listCollectors(ctx, o)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	now, state, hadDuplicates := s.Clock.Now(), s.loadState(o), o.Status.Duplicates > 0
 	state.CorrectTimes(now, schedule.Interval(now))
@@ -136,7 +136,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	if state.IsDue(o, now, state.NextFetch(o, schedule, maps.Keys(existing))) {
 		records, delay, err := s.fetch(ctx, o, state, existing)
 		if ctx.Err() != nil {
-			return lifecycle.Outcome{}, lifecycle.ErrPending
+			return lifecycle.SyncResult{}, lifecycle.ErrPending
 		}
 		if isFetched, recheck = delay == 0, delay; isFetched {
 			state.RecordFetch(o, schedule, now, records, err)
@@ -144,7 +144,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	}
 
 	var plan extsync.Plan // stays empty until the collectors are listed
-	isUpdated, ownedKeysDelay := false, listedRecheck
+	isUpdated, ownedKeysDelay := false, listRecheckDelay
 	if isListed {
 		plan = extsync.NewPlan(o, state, s.currentAttributes(o, existing, selected), selected, now)
 		isUpdated, ownedKeysDelay = updateOwnedKeys(o, state, plan, isFetched, now)
@@ -152,9 +152,9 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	updateStalled(o, state, plan, selected, now)
 	next := state.NextFetch(o, schedule, maps.Keys(existing))
 	updateFetchStatus(o, state, next)
-	recheck = earliest(recheck, ownedKeysDelay)
+	recheck = shorterDelay(recheck, ownedKeysDelay)
 	if !o.Spec.Paused {
-		recheck = max(earliest(recheck, next.Sub(now)), time.Second)
+		recheck = max(shorterDelay(recheck, next.Sub(now)), time.Second)
 	}
 
 	assign := func() {
@@ -167,21 +167,21 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 	switch {
 	case o.Spec.Paused:
 	case state.Failures > 0:
-		return lifecycle.Outcome{}, &fault.Fault{Kind: fault.Wait, Reason: state.Failure.Reason, After: recheck, Err: state.Failure.Err}
+		return lifecycle.SyncResult{}, &fault.Fault{Kind: fault.Wait, Reason: state.Failure.Reason, After: recheck, Err: state.Failure.Err}
 	case !state.HasFetched(o):
-		return lifecycle.Outcome{}, &fault.Fault{
+		return lifecycle.SyncResult{}, &fault.Fault{
 			Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonRateLimited, After: recheck, Unclear: true,
 			Err: errors.New("the first fetch is delayed because requests to the source are rate limited (see --controller-sync-target-rate)"),
 		}
 	}
 	outcome := describeResult(o, state, plan, selected, isUpdated)
 	outcome.PollAfter = recheck
-	outcome.Message = strings.TrimSuffix(outcome.Message, shortScheduleNote) // a reused message can describe the previous schedule
+	outcome.Message = strings.TrimSuffix(outcome.Message, shortScheduleNote) // a reused message may still end with the note
 	if schedule.IsTooShort && outcome.Reason == fleetmanagementv1alpha1.ReasonSynced {
 		outcome.Message += shortScheduleNote
 	}
 	outcome.AfterStatusUpdate = func() {
-		if plan.AppliesRecords { // the status is stored first so that the next leader cannot restore the old attributes
+		if plan.AppliesRecords { // apply them only after the status is stored, so that the next leader cannot restore the old attributes
 			s.Attributes.SetFetched(o.UID, state.Records.Attributes)
 			state.Applied = true
 			assign()
@@ -215,7 +215,7 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	if err != nil {
 		return schedule, err
 	}
-	return schedule, forbidden(rules.CheckSelector(o.Spec.Selector.Matchers, o.Spec.Selector.CollectorIDs))
+	return schedule, wrapForbidden(rules.CheckSelector(o.Spec.Selector.Matchers, o.Spec.Selector.CollectorIDs))
 }
 
 // listCollectors returns the Collectors in o's namespace, keyed by collector ID. They belong to the cache and must not be modified. For
@@ -333,8 +333,8 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 	return secret.Data, nil
 }
 
-// layerOf returns an empty attribute layer for o.
-func layerOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) attributes.Layer {
+// newSyncLayer returns an empty attribute layer for o.
+func newSyncLayer(o *fleetmanagementv1alpha1.ExternalAttributeSync) attributes.Layer {
 	return attributes.Layer{Kind: fleetmanagementv1alpha1.OwnerExternalAttributeSync, Name: client.ObjectKeyFromObject(o).String()}
 }
 
@@ -342,17 +342,17 @@ func layerOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) attributes.Layer 
 func (s *ExternalSyncSyncer) currentAttributes(o *fleetmanagementv1alpha1.ExternalAttributeSync,
 	existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool,
 ) extsync.Attributes {
-	current, assigned, layer := extsync.Attributes{}, s.Attributes.Assigned(o.UID), layerOf(o)
+	current, assigned, layer := extsync.Attributes{}, s.Attributes.Assigned(o.UID), newSyncLayer(o)
 	for id, isSelected := range selected {
-		ofCollector, isKnown := assigned[id], true
+		collectorAttributes, isKnown := assigned[id], true
 		if isSelected || assigned == nil {
-			ofCollector, isKnown = s.Attributes.Get(o, id)
+			collectorAttributes, isKnown = s.Attributes.Get(o, id)
 		}
 		if !isKnown {
-			ofCollector = ownedBy(layer, existing[id])
+			collectorAttributes = ownedAttributes(layer, existing[id])
 		}
-		if len(ofCollector) > 0 {
-			current[id] = ofCollector
+		if len(collectorAttributes) > 0 {
+			current[id] = collectorAttributes
 		}
 	}
 	return current
@@ -371,7 +371,7 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 	if isTruncated {
 		truncated.Status, truncated.Reason = metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonOwnedKeysTruncated
 		truncated.Message = fmt.Sprintf("status.ownedKeys is empty because the attributes of %s exceed the field's size limit. The collectors will still receive all attributes.",
-			count(collectors, "collector"))
+			formatCount(collectors, "collector"))
 	}
 	status, last := &o.Status, meta.FindStatusCondition(o.Status.Conditions, fleetmanagementv1alpha1.ConditionTruncated)
 	isUnchanged := last != nil && last.Reason == truncated.Reason && int(status.RecordsApplied) == collectors &&
@@ -391,8 +391,8 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 	return true, 0
 }
 
-// updateStalled sets or removes the Stalled condition. An existing condition is kept while the sync is paused. After a restart, it is also
-// kept until the records have been fetched again.
+// updateStalled sets or removes the Stalled condition. An existing condition is kept while the sync is paused, and after a restart until
+// the records have been fetched again.
 func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, now time.Time,
 ) {
 	isDecided := plan.Desired != nil && (plan.HasNewRecords || state.Applied)
@@ -406,7 +406,7 @@ func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *exts
 	if isEmpty := plan.HasNewRecords && state.Records.Count == 0; len(plan.Desired) == 0 && !isEmpty {
 		cause = state.Records.ExplainNoMatch(maps.Keys(selected))
 	}
-	message := sentences(
+	message := joinSentences(
 		fmt.Sprintf("Attribute removal needs approval: %s. Existing attributes were kept.", describeRemoval(plan.Removal)), cause,
 		state.Records.DescribeSkipped(), extsync.DescribeWrongToken(o),
 		fmt.Sprintf("To approve the removal, set the %s annotation to %q.", fleetmanagementv1alpha1.AnnotationApproveRemoval, plan.Removal.Token),
@@ -419,7 +419,7 @@ func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *exts
 // updateFetchStatus updates the status fields that describe the last and next fetch.
 func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, next time.Time) {
 	status, records, dryRun := &o.Status, state.Records, extsync.DryRunMode(o)
-	status.LastSyncTime, status.LastSuccessTime, status.NextSyncTime = stored(state.LastFetch), stored(state.LastSuccess), stored(next)
+	status.LastSyncTime, status.LastSuccessTime, status.NextSyncTime = toStatusTime(state.LastFetch), toStatusTime(state.LastSuccess), toStatusTime(next)
 	if o.Spec.Paused {
 		status.NextSyncTime = nil
 	}
@@ -440,7 +440,7 @@ const shortScheduleNote = " spec.schedule is less than 30s, so Candor will fetch
 
 // describeResult returns the outcome of reconciling o. Call it only if o is paused or its last fetch succeeded.
 func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, isUpdated bool,
-) lifecycle.Outcome {
+) lifecycle.SyncResult {
 	status, records, isDryRun := &o.Status, state.Records, extsync.DryRunMode(o) != ""
 	last, stalled := meta.FindStatusCondition(status.Conditions, fleetmanagementv1alpha1.ConditionSynced), extsync.StalledCondition(o)
 	reusable := []string{fleetmanagementv1alpha1.ReasonSynced, fleetmanagementv1alpha1.ReasonNoMatch}
@@ -449,38 +449,38 @@ func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ext
 	}
 	switch err := pipelines.CheckAnnotation(o, fleetmanagementv1alpha1.AnnotationDryRun, extsync.DryRuns...); {
 	case o.Spec.Paused:
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonPaused, Message: "Syncing is paused because spec.paused is true. Existing attributes will be kept."}
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonPaused, Message: "Syncing is paused because spec.paused is true. Existing attributes will be kept."}
 	case err != nil:
-		return lifecycle.Outcome{
+		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Status: metav1.ConditionFalse,
 			Message: err.Error() + ". " + describeDryRun(records, plan, selected),
 		}
 	case !isDryRun && stalled != nil:
-		return lifecycle.Outcome{Reason: stalled.Reason, Message: stalled.Message, Status: metav1.ConditionFalse}
-	case records == nil && !isUpdated && last != nil && slices.Contains(reusable, last.Reason): // the records are unknown after a restart
-		return lifecycle.Outcome{Reason: last.Reason, Message: last.Message, Status: last.Status}
+		return lifecycle.SyncResult{Reason: stalled.Reason, Message: stalled.Message, Status: metav1.ConditionFalse}
+	case records == nil && !isUpdated && last != nil && slices.Contains(reusable, last.Reason): // no records in memory after a restart
+		return lifecycle.SyncResult{Reason: last.Reason, Message: last.Message, Status: last.Status}
 	case isDryRun:
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonDryRun, Message: describeDryRun(records, plan, selected)}
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonDryRun, Message: describeDryRun(records, plan, selected)}
 	case records != nil && !state.Applied && !plan.AppliesRecords:
-		return lifecycle.Outcome{
+		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonSynced, Status: metav1.ConditionUnknown, Silent: true,
-			Message: fmt.Sprintf("Fetched %s. Candor will set the attributes once it has listed the collectors.", count(records.Count, "record")),
+			Message: fmt.Sprintf("Fetched %s. Candor will set the attributes once it has listed the collectors.", formatCount(records.Count, "record")),
 		}
 	case status.RecordsSeen == 0:
-		return lifecycle.Outcome{
-			Reason: fleetmanagementv1alpha1.ReasonSynced, Message: sentences("The source returned no records, so no attributes were set.", records.DescribeSkipped()),
+		return lifecycle.SyncResult{
+			Reason: fleetmanagementv1alpha1.ReasonSynced, Message: joinSentences("The source returned no records, so no attributes were set.", records.DescribeSkipped()),
 		}
 	case status.RecordsApplied == 0 && len(selected) == 0: // this is not an error, because the collectors may register later
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: sentences(fmt.Sprintf(
-			"Fetched %s. This namespace has no registered Collectors yet.", count(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: joinSentences(fmt.Sprintf(
+			"Fetched %s. This namespace has no registered Collectors yet.", formatCount(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
 	case status.RecordsApplied == 0:
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: sentences(
-			fmt.Sprintf("Fetched %s, but no attributes were set.", count(int(status.RecordsSeen), "record")),
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Status: metav1.ConditionFalse, Message: joinSentences(
+			fmt.Sprintf("Fetched %s, but no attributes were set.", formatCount(int(status.RecordsSeen), "record")),
 			records.ExplainNoMatch(maps.Keys(selected)), records.DescribeSkipped())}
 	default:
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: sentences(
-			fmt.Sprintf("Synced %s for %s from %s.", count(int(status.AttributesApplied), "attribute"), count(int(status.RecordsApplied), "collector"),
-				count(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: joinSentences(
+			fmt.Sprintf("Synced %s for %s from %s.", formatCount(int(status.AttributesApplied), "attribute"), formatCount(int(status.RecordsApplied), "collector"),
+				formatCount(int(status.RecordsSeen), "record")), records.DescribeSkipped())}
 	}
 }
 
@@ -489,7 +489,7 @@ func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[st
 	if plan.HasNewRecords {
 		collectors, attributes := plan.Desired.Count()
 		result = fmt.Sprintf("Based on %s, Candor would set %s on %s. See status.sample for examples.",
-			count(records.Count, "record"), count(attributes, "attribute"), count(collectors, "collector"))
+			formatCount(records.Count, "record"), formatCount(attributes, "attribute"), formatCount(collectors, "collector"))
 		if collectors == 0 && records.Count > 0 {
 			cause = records.ExplainNoMatch(maps.Keys(selected))
 		}
@@ -497,29 +497,29 @@ func describeDryRun(records *extsync.Records, plan extsync.Plan, selected map[st
 	if plan.NeedsApproval {
 		approval = fmt.Sprintf("The removal would require approval: %s.", describeRemoval(plan.Removal))
 	}
-	return sentences("Dry run: no attributes were changed.", result, cause, approval, records.DescribeSkipped())
+	return joinSentences("Dry run: no attributes were changed.", result, cause, approval, records.DescribeSkipped())
 }
 
 func describeRemoval(r extsync.Removal) string {
 	return fmt.Sprintf("%d of %s would lose all attributes, and %d of %s would be removed (affected collectors include %q), but spec.maxShrinkPercent is %d",
-		r.LosingAll, count(r.Collectors, "collector"), r.Lost, count(r.Attributes, "attribute"), r.IDs, r.MaxPercent)
+		r.LosingAll, formatCount(r.Collectors, "collector"), r.Lost, formatCount(r.Attributes, "attribute"), r.IDs, r.MaxPercent)
 }
 
 func describeDuplicates(records *extsync.Records) string {
 	subject := "1 record has"
 	if records.Duplicates > 1 {
-		subject = count(records.Duplicates, "record") + " have"
+		subject = formatCount(records.Duplicates, "record") + " have"
 	}
 	return fmt.Sprintf("%s the same collector ID as an earlier record, for example %q", subject, records.DuplicateIDs)
 }
 
-// sentences joins its non-empty arguments with spaces.
-func sentences(all ...string) string {
+// joinSentences joins its non-empty arguments with spaces.
+func joinSentences(all ...string) string {
 	return strings.Join(slices.DeleteFunc(all, func(sentence string) bool { return sentence == "" }), " ")
 }
 
-// earliest returns the shorter of two delays. A zero delay is treated as unset.
-func earliest(a, b time.Duration) time.Duration {
+// shorterDelay returns the shorter of two delays. A zero delay is treated as unset.
+func shorterDelay(a, b time.Duration) time.Duration {
 	if a <= 0 || b > 0 && b < a {
 		return b
 	}

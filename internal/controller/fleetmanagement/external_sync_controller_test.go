@@ -49,7 +49,7 @@ func (f *fakeSource) Open(fleetmanagementv1alpha1.ExternalSource, map[string][]b
 	return f, "https://cmdb.example:443", nil
 }
 
-func (f *fakeSource) Fetch(_ context.Context, known string, take func(source.Record)) (source.Result, error) {
+func (f *fakeSource) Fetch(_ context.Context, known string, visit func(source.Record)) (source.Result, error) {
 	if f.onFetch != nil {
 		f.onFetch()
 	}
@@ -62,7 +62,7 @@ func (f *fakeSource) Fetch(_ context.Context, known string, take func(source.Rec
 		return source.Result{Version: known, Unchanged: true}, nil
 	}
 	for _, record := range f.records {
-		take(record)
+		visit(record)
 	}
 	return source.Result{Version: f.version}, nil
 }
@@ -165,7 +165,7 @@ func (e *externalSyncTest) listCollectors() {
 	e.Expect(e.config.Collectors.Refresh(e.Context(), 0)).To(Succeed())
 }
 
-func (e *externalSyncTest) wait(d time.Duration) { e.clock.SetTime(e.clock.Now().Add(d)) }
+func (e *externalSyncTest) advanceClock(d time.Duration) { e.clock.SetTime(e.clock.Now().Add(d)) }
 
 func (e *externalSyncTest) get() *fleetmanagementv1alpha1.ExternalAttributeSync {
 	e.Helper()
@@ -200,7 +200,7 @@ func (e *externalSyncTest) annotate(key, value string) (*fleetmanagementv1alpha1
 	return e.reconcile()
 }
 
-func annotated(key, value string) func(*fleetmanagementv1alpha1.ExternalAttributeSync) {
+func withAnnotation(key, value string) func(*fleetmanagementv1alpha1.ExternalAttributeSync) {
 	return func(o *fleetmanagementv1alpha1.ExternalAttributeSync) {
 		metav1.SetMetaDataAnnotation(&o.ObjectMeta, key, value)
 	}
@@ -214,8 +214,8 @@ func mapSite(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 	s.Mapping.AttributeFields = map[string]string{"team": "site"}
 }
 
-// hosts returns records for the first n collectors.
-func hosts(n int, owner string) []source.Record {
+// hostRecords returns records for the first n collectors.
+func hostRecords(n int, owner string) []source.Record {
 	var all []source.Record
 	for i := range n {
 		all = append(all, source.Record{"host": fmt.Sprintf("edge-%04d", i), "owner": owner, "site": "berlin"})
@@ -225,21 +225,21 @@ func hosts(n int, owner string) []source.Record {
 
 const syncedTrue = "True/Synced"
 
-// stateOf formats the given condition as STATUS/REASON. It returns an empty string if o does not have the condition.
-func stateOf(o *fleetmanagementv1alpha1.ExternalAttributeSync, condition string) string {
+// conditionState formats the given condition as STATUS/REASON. It returns an empty string if o does not have the condition.
+func conditionState(o *fleetmanagementv1alpha1.ExternalAttributeSync, condition string) string {
 	if c := meta.FindStatusCondition(o.Status.Conditions, condition); c != nil {
 		return string(c.Status) + "/" + c.Reason
 	}
 	return ""
 }
 
-func messageOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
+func syncedMessage(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	return meta.FindStatusCondition(o.Status.Conditions, fleetmanagementv1alpha1.ConditionSynced).Message
 }
 
 func TestRecordsAreFetchedOnlyWhenTheyAreDue(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
-	e.records, e.version = hosts(10, "x"), "v1"
+	e.records, e.version = hostRecords(10, "x"), "v1"
 	e.reconcile()
 	spec := func(change func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec)) func() {
 		return func() { e.updateSpec(change) }
@@ -256,15 +256,15 @@ func TestRecordsAreFetchedOnlyWhenTheyAreDue(t *testing.T) {
 	}{
 		{"nothing happens", func() {}, 0, 0},
 		{"a restart", e.restart, 0, 0},
-		{"a restart shortly before the next fetch", func() { e.wait(8 * time.Minute); e.restart() }, 0, 0},
-		{"the time of the next fetch", func() { e.wait(3 * time.Minute) }, 1, 1},
+		{"a restart shortly before the next fetch", func() { e.advanceClock(8 * time.Minute); e.restart() }, 0, 0},
+		{"the next fetch is due", func() { e.advanceClock(3 * time.Minute) }, 1, 1},
 		{"nothing happens after the fetch", func() {}, 0, 0},
 		{"a collector is removed", removeCollector, 0, 1},
 		{"another one is removed within a minute", removeCollector, 0, 0},
-		{"a minute later", func() { e.wait(time.Minute) }, 0, 1},
-		{"another schedule", spec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Schedule = "1h" }), 0, 1},
-		{"another selector", spec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Selector.CollectorIDs = []string{"x"} }), 0, 1},
-		{"another mapping", spec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"host"} }), 1, 1},
+		{"a minute later", func() { e.advanceClock(time.Minute) }, 0, 1},
+		{"a schedule change", spec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Schedule = "1h" }), 0, 1},
+		{"a selector change", spec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Selector.CollectorIDs = []string{"x"} }), 0, 1},
+		{"a mapping change", spec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"host"} }), 1, 1},
 		{"a requested fetch", fetchNow("1"), 1, 1},
 		{"nothing happens after the requested fetch", func() {}, 0, 0},
 		{"a restart after the requested fetch", e.restart, 0, 0},
@@ -273,25 +273,25 @@ func TestRecordsAreFetchedOnlyWhenTheyAreDue(t *testing.T) {
 		{"nothing happens after the retry", func() {}, 0, 0},
 		{"a restart after the retry", e.restart, 0, 0},
 		{"the sync is paused", spec(pause), 0, 1},
-		{"a day later", func() { e.wait(24 * time.Hour) }, 0, 0},
+		{"a day later", func() { e.advanceClock(24 * time.Hour) }, 0, 0},
 		{"a requested fetch while it is paused", fetchNow("3"), 0, 0},
 		{"a restart while it is paused", e.restart, 0, 0},
 		{"the sync is no longer paused", spec(unpause), 1, 1},
 	} {
 		t.Run(step.name, func(t *testing.T) {
 			g := NewWithT(t)
-			e.wait(time.Second)
+			e.advanceClock(time.Second)
 			fetches, statusWrites := e.fetches, e.statusWrites
 			step.do()
 			o, result := e.reconcile()
 			g.Expect(e.fetches-fetches).To(Equal(step.fetches), "fetches")
-			g.Expect(e.statusWrites-statusWrites).To(Equal(step.statusWrites), "updates of the status")
+			g.Expect(e.statusWrites-statusWrites).To(Equal(step.statusWrites), "status updates")
 			if o.Spec.Paused {
-				g.Expect(stateOf(o, "Ready")).To(Equal("True/Paused"))
+				g.Expect(conditionState(o, "Ready")).To(Equal("True/Paused"))
 				g.Expect(o.Status.NextSyncTime).To(BeNil())
 				g.Expect(o.Status.OwnedKeys).To(HaveLen(8))
 			} else {
-				g.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+				g.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 				g.Expect(o.Status.NextSyncTime.Time).To(BeTemporally(">", e.clock.Now()))
 				g.Expect(result.RequeueAfter).To(BeNumerically(">", 0))
 			}
@@ -301,38 +301,38 @@ func TestRecordsAreFetchedOnlyWhenTheyAreDue(t *testing.T) {
 
 func TestShortSchedulesAreReported(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { o.Spec.Schedule = "5s" }))
-	e.records = hosts(1, "x")
+	e.records = hostRecords(1, "x")
 	const message = "Synced 1 attribute for 1 collector from 1 record."
 	o, result := e.reconcile()
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(match.Substrings(message, "spec.schedule", "every 30s"))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(syncedMessage(o)).To(match.Substrings(message, "spec.schedule", "every 30s"))
 	e.Expect(result.RequeueAfter).To(BeNumerically("~", 30*time.Second, 3*time.Second))
 	statusWrites := e.statusWrites
 	e.restart()
 	e.reconcile()
 	e.Expect(e.statusWrites).To(Equal(statusWrites))
 	o = e.updateSpec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Schedule = "10m" })
-	e.Expect(messageOf(o)).To(Equal(message))
+	e.Expect(syncedMessage(o)).To(Equal(message))
 }
 
 func TestUnchangedRecordsAreNotFetchedAgain(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
-	e.records, e.version = hosts(10, "x"), "v1"
+	e.records, e.version = hostRecords(10, "x"), "v1"
 	e.reconcile()
-	e.wait(11 * time.Minute)
+	e.advanceClock(11 * time.Minute)
 	o, _ := e.reconcile()
 	e.Expect(e.known).To(Equal("v1"))
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(o.Status.LastSuccessTime.Time).To(BeTemporally("==", e.clock.Now()))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{10, 10}))
 
-	// After a mapping change, all records must be fetched again. The known version must therefore be omitted until a fetch succeeds.
+	// After a mapping change, all records must be fetched again, so the known version is omitted until a fetch succeeds.
 	e.err = errors.New("unavailable")
 	o = e.updateSpec(mapSite)
 	e.Expect(e.known).To(BeEmpty())
-	e.Expect(stateOf(o, "Ready")).To(Equal("False/SourceFailed"))
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/SourceFailed"))
 	e.err = nil
-	e.wait(time.Minute)
+	e.advanceClock(time.Minute)
 	o, _ = e.reconcile()
 	e.Expect(e.known).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys[0].Attributes).To(Equal(map[string]string{"team": "berlin"}))
@@ -340,9 +340,9 @@ func TestUnchangedRecordsAreNotFetchedAgain(t *testing.T) {
 
 func TestRecordsAreFetchedForNewCollectors(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
-	e.records, e.version = hosts(2, "x"), "v1"
+	e.records, e.version = hostRecords(2, "x"), "v1"
 	e.reconcile()
-	e.wait(time.Second)
+	e.advanceClock(time.Second)
 	e.addCollector("not-in-the-records")
 	e.listCollectors()
 	e.reconcile()
@@ -352,27 +352,27 @@ func TestRecordsAreFetchedForNewCollectors(t *testing.T) {
 	_, result := e.reconcile()
 	e.Expect(e.fetches).To(Equal(1))
 	e.Expect(result.RequeueAfter).To(Equal(29*time.Second), "at most one fetch every 30 seconds")
-	e.wait(29 * time.Second)
+	e.advanceClock(29 * time.Second)
 	o, _ := e.reconcile()
 	e.Expect(e.fetches).To(Equal(2))
 	e.Expect(e.known).To(BeEmpty(), "unchanged records would not be returned")
 	e.Expect(o.Status.RecordsApplied).To(Equal(int32(2)))
-	e.wait(time.Minute)
+	e.advanceClock(time.Minute)
 	e.reconcile()
 	e.Expect(e.fetches).To(Equal(2))
 }
 
 func TestFailedFetchesAreRetriedWithBackoff(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
-	e.records = hosts(10, "x")
+	e.records = hostRecords(10, "x")
 	e.reconcile()
-	e.wait(11 * time.Minute)
+	e.advanceClock(11 * time.Minute)
 	e.err = errors.New("unavailable")
 	end := e.clock.Now().Add(5 * time.Minute)
 	var failed *fleetmanagementv1alpha1.ExternalAttributeSync
 	for e.clock.Now().Before(end) {
 		o, result := e.reconcile()
-		e.Expect(stateOf(o, "Ready")).To(Equal("False/SourceFailed"))
+		e.Expect(conditionState(o, "Ready")).To(Equal("False/SourceFailed"))
 		e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 		failed = o
 		fetches, statusWrites := e.fetches, e.statusWrites
@@ -381,14 +381,14 @@ func TestFailedFetchesAreRetriedWithBackoff(t *testing.T) {
 		e.Expect([]int{e.fetches, e.statusWrites}).To(Equal([]int{fetches, statusWrites}), "a restart changes nothing")
 		e.Expect(again.Status).To(Equal(o.Status))
 		e.Expect(sameResult).To(Equal(result))
-		e.wait(result.RequeueAfter)
+		e.advanceClock(result.RequeueAfter)
 	}
 	e.Expect(e.fetches).To(Equal(1 + 4))
 	e.Expect(failed.Status.Failures).To(Equal(int32(4)))
-	e.Expect(messageOf(failed)).To(Equal("unavailable"))
+	e.Expect(syncedMessage(failed)).To(Equal("unavailable"))
 	e.err = nil
 	o, _ := e.reconcile()
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(o.Status.Failures).To(BeZero())
 }
 
@@ -408,7 +408,7 @@ func TestErrorsDetermineTheReasonAndTheDelay(t *testing.T) {
 		delay  time.Duration
 	}{
 		"an error":                            {err: errors.New("x"), state: "False/SourceFailed", delay: 30 * time.Second},
-		"a terminal error of the source":      {err: &fault.Fault{Kind: fault.Terminal, Reason: "SourceFailed", Err: errors.New("x")}, state: "False/SourceFailed", delay: 30 * time.Second},
+		"a terminal error from the source":    {err: &fault.Fault{Kind: fault.Terminal, Reason: "SourceFailed", Err: errors.New("x")}, state: "False/SourceFailed", delay: 30 * time.Second},
 		"a requested delay":                   {err: requestedDelay(5 * time.Minute), state: "False/SourceFailed", delay: 5 * time.Minute},
 		"a requested delay that is too short": {err: requestedDelay(time.Second), state: "False/SourceFailed", delay: 30 * time.Second},
 		"a requested delay that is too long":  {err: requestedDelay(1000 * time.Hour), state: "False/SourceFailed", delay: time.Hour},
@@ -432,7 +432,7 @@ func TestErrorsDetermineTheReasonAndTheDelay(t *testing.T) {
 			e := newExternalSyncTest(t, 1, o)
 			e.err = test.err
 			o, result := e.reconcile()
-			e.Expect(stateOf(o, "Ready")).To(Equal(test.state))
+			e.Expect(conditionState(o, "Ready")).To(Equal(test.state))
 			e.Expect(result.RequeueAfter).To(Equal(test.delay))
 			statusWrites := e.statusWrites
 			again, _ := e.reconcile()
@@ -442,7 +442,7 @@ func TestErrorsDetermineTheReasonAndTheDelay(t *testing.T) {
 	}
 }
 
-func TestTheReasonOfAFailureSurvivesARestart(t *testing.T) {
+func TestFailureReasonSurvivesARestart(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
 	e.err = errors.New("unavailable")
 	o, _ := e.reconcile()
@@ -453,7 +453,7 @@ func TestTheReasonOfAFailureSurvivesARestart(t *testing.T) {
 	e.Expect(e.client.Status().Update(e.Context(), o)).To(Succeed())
 	e.restart()
 	o, _ = e.reconcile()
-	e.Expect(stateOf(o, "Ready")).To(Equal("False/SourceFailed"), "the TenantPolicy no longer applies")
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/SourceFailed"), "the TenantPolicy no longer applies")
 }
 
 func TestCollectorsKeepAttributesIfTheSecretIsDeleted(t *testing.T) {
@@ -461,45 +461,45 @@ func TestCollectorsKeepAttributesIfTheSecretIsDeleted(t *testing.T) {
 	e := newExternalSyncTest(t, 10, secret, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) {
 		o.Spec.Source.SecretRef = &fleetmanagementv1alpha1.SecretReference{Name: "cmdb"}
 	}))
-	e.records = hosts(10, "x")
+	e.records = hostRecords(10, "x")
 	e.reconcile()
 	e.Expect(e.client.Delete(e.Context(), secret)).To(Succeed())
 	e.enqueued = nil
-	e.wait(11 * time.Minute)
+	e.advanceClock(11 * time.Minute)
 	for range 3 {
 		o, _ := e.reconcile()
-		e.Expect(stateOf(o, "Ready")).To(Equal("False/SecretUnreadable"))
+		e.Expect(conditionState(o, "Ready")).To(Equal("False/SecretUnreadable"))
 		e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 		e.Expect(e.enqueued).To(BeEmpty())
 		e.restart()
 	}
 }
 
-func TestCollectorsKeepAttributesIfTheMemoryIsExhausted(t *testing.T) {
+func TestCollectorsKeepAttributesIfTheMemoryLimitIsReached(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
-	e.records = hosts(10, "x")
+	e.records = hostRecords(10, "x")
 	e.reconcile()
 	e.config.Attributes.MaxBytes = 1
-	e.wait(11 * time.Minute)
+	e.advanceClock(11 * time.Minute)
 	o, _ := e.reconcile()
-	e.Expect(stateOf(o, "Ready")).To(Equal("False/SourceFailed"))
-	e.Expect(messageOf(o)).To(ContainSubstring("GOMEMLIMIT"))
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/SourceFailed"))
+	e.Expect(syncedMessage(o)).To(ContainSubstring("GOMEMLIMIT"))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 }
 
-func TestAWrongClockDoesNotDelayFetches(t *testing.T) {
+func TestClockSkewDoesNotDelayFetches(t *testing.T) {
 	for name, err := range map[string]error{"after a success": nil, "after a failure": errors.New("unavailable")} {
 		for _, restarts := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s, restart: %t", name, restarts), func(t *testing.T) {
 				e := newExternalSyncTest(t, 10, newSync())
-				e.records = hosts(10, "x")
+				e.records = hostRecords(10, "x")
 				e.reconcile()
 				e.err = err
-				e.wait(365 * 24 * time.Hour)
+				e.advanceClock(365 * 24 * time.Hour)
 				e.reconcile()
 				e.Expect(e.fetches).To(Equal(2))
 				e.err = nil
-				e.wait(-365 * 24 * time.Hour)
+				e.advanceClock(-365 * 24 * time.Hour)
 				if restarts {
 					e.restart()
 				}
@@ -507,20 +507,20 @@ func TestAWrongClockDoesNotDelayFetches(t *testing.T) {
 				e.Expect(e.fetches).To(Equal(2), "the next fetch is not due")
 				e.Expect(result.RequeueAfter).To(BeNumerically("<=", 11*time.Minute))
 				e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
-				e.wait(11 * time.Minute)
+				e.advanceClock(11 * time.Minute)
 				o, _ = e.reconcile()
 				e.Expect(e.fetches).To(Equal(3))
-				e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+				e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 			})
 		}
 	}
 }
 
-func TestFetchesFromOneServerAreLimited(t *testing.T) {
+func TestFetchesFromOneServerAreRateLimited(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
 	e.config.TargetRate, e.config.TargetBurst = 0.1, 1
 	e.restart()
-	e.records = hosts(1, "x")
+	e.records = hostRecords(1, "x")
 	e.reconcile()
 	e.Expect(e.fetches).To(Equal(1))
 
@@ -528,25 +528,25 @@ func TestFetchesFromOneServerAreLimited(t *testing.T) {
 	o, result := e.annotate(fleetmanagementv1alpha1.AnnotationFetchNow, "1")
 	e.Expect([]int{e.fetches, e.statusWrites}).To(Equal([]int{1, statusWrites}))
 	e.Expect(result.RequeueAfter).To(Equal(10 * time.Second))
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.wait(10 * time.Second)
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
+	e.advanceClock(10 * time.Second)
 	e.reconcile()
 	e.Expect(e.fetches).To(Equal(2))
 
 	o = e.updateSpec(mapSite)
 	e.Expect(e.fetches).To(Equal(2))
-	e.Expect(stateOf(o, "Synced")).To(Equal("Unknown/RateLimited"), "collectors do not have the attributes in the spec yet")
-	e.Expect(stateOf(o, "Ready")).To(Equal("Unknown/RateLimited"))
+	e.Expect(conditionState(o, "Synced")).To(Equal("Unknown/RateLimited"), "collectors do not have the attributes in the spec yet")
+	e.Expect(conditionState(o, "Ready")).To(Equal("Unknown/RateLimited"))
 	e.restart()
-	e.wait(10 * time.Second)
+	e.advanceClock(10 * time.Second)
 	o, _ = e.reconcile()
 	e.Expect(o.Status.OwnedKeys[0].Attributes).To(Equal(map[string]string{"team": "berlin"}))
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 }
 
-func TestAnotherMappingAppliesAfterAPauseAndARestart(t *testing.T) {
+func TestChangedMappingAppliesAfterAPauseAndARestart(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
-	e.records = hosts(1, "x")
+	e.records = hostRecords(1, "x")
 	e.reconcile()
 	e.updateSpec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { pause(s); mapSite(s) })
 	e.restart()
@@ -562,12 +562,12 @@ func TestDryRunsChangeNothing(t *testing.T) {
 		"True":     {"(redacted)", "False/ValidationError", `metadata.annotations[fleetmanagement.grafana.com/dry-run] is "True"`},
 	} {
 		t.Run(mode, func(t *testing.T) {
-			e := newExternalSyncTest(t, 10, newSync(annotated(fleetmanagementv1alpha1.AnnotationDryRun, mode)))
-			e.records = hosts(8, "x")
+			e := newExternalSyncTest(t, 10, newSync(withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, mode)))
+			e.records = hostRecords(8, "x")
 			o, _ := e.reconcile()
-			e.Expect(stateOf(o, "Ready")).To(Equal(test.state))
-			e.Expect(messageOf(o)).To(HavePrefix(test.message))
-			e.Expect(messageOf(o)).To(match.Substrings("8 records", "8 attributes", "8 collectors"))
+			e.Expect(conditionState(o, "Ready")).To(Equal(test.state))
+			e.Expect(syncedMessage(o)).To(HavePrefix(test.message))
+			e.Expect(syncedMessage(o)).To(match.Substrings("8 records", "8 attributes", "8 collectors"))
 			e.Expect(o.Status.Sample).To(HaveLen(5))
 			e.Expect(o.Status.Sample[0]).To(Equal(fleetmanagementv1alpha1.OwnedKeys{CollectorID: "edge-0000", Attributes: map[string]string{"team": test.value}}))
 			e.Expect(o.Status.OwnedKeys).To(BeEmpty())
@@ -579,7 +579,7 @@ func TestDryRunsChangeNothing(t *testing.T) {
 				e.Expect([]int{e.statusWrites, e.fetches}).To(Equal([]int{statusWrites, 1}))
 			}
 			o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationDryRun, "false")
-			e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+			e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 			e.Expect(o.Status.Sample).To(BeEmpty())
 			e.Expect(o.Status.OwnedKeys).To(HaveLen(8))
 			e.Expect(e.enqueued).To(HaveLen(8))
@@ -587,7 +587,7 @@ func TestDryRunsChangeNothing(t *testing.T) {
 	}
 }
 
-func TestAttributesAreSetAfterTheyAreInTheStatus(t *testing.T) {
+func TestAttributesAreSetOnlyAfterTheStatusUpdate(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
 	e.onStatusWrite = func() error { // every other update succeeds
 		if e.statusWrites%2 == 1 {
@@ -596,7 +596,7 @@ func TestAttributesAreSetAfterTheyAreInTheStatus(t *testing.T) {
 		return nil
 	}
 	for round, owner := range []string{"x", "y", "z"} {
-		e.records, e.enqueued = hosts(10, owner), nil
+		e.records, e.enqueued = hostRecords(10, owner), nil
 		_, result := e.reconcile()
 		e.Expect(result.RequeueAfter).To(BeNumerically("<", time.Second))
 		e.Expect(e.enqueued).To(BeEmpty())
@@ -604,13 +604,13 @@ func TestAttributesAreSetAfterTheyAreInTheStatus(t *testing.T) {
 		e.Expect(e.fetches).To(Equal(round+1), "a conflict does not cause another fetch")
 		e.Expect(e.enqueued).To(HaveLen(10))
 		e.Expect(o.Status.OwnedKeys[0].Attributes).To(Equal(map[string]string{"team": owner}))
-		e.wait(11 * time.Minute)
+		e.advanceClock(11 * time.Minute)
 	}
 }
 
 func TestNothingIsWrittenAfterTheLeaseIsLost(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
-	e.records = hosts(10, "x")
+	e.records = hostRecords(10, "x")
 	ctx, cancel := context.WithCancel(t.Context())
 	e.onFetch = cancel
 	_, err := e.reconciler.Reconcile(ctx, e.get())
@@ -625,14 +625,14 @@ func TestNothingIsWrittenAfterTheLeaseIsLost(t *testing.T) {
 
 func TestASyncIsReadyBeforeCollectorsAreRegistered(t *testing.T) {
 	e := newExternalSyncTest(t, 0, newSync())
-	e.records = hosts(2, "x")
+	e.records = hostRecords(2, "x")
 	o, _ := e.reconcile()
-	e.Expect(stateOf(o, "Ready")).To(Equal("True/NoMatch"))
-	e.Expect(messageOf(o)).To(match.Substrings("2 records", "no registered Collectors"))
+	e.Expect(conditionState(o, "Ready")).To(Equal("True/NoMatch"))
+	e.Expect(syncedMessage(o)).To(match.Substrings("2 records", "no registered Collectors"))
 	e.addCollector("edge-0000")
 	e.listCollectors()
-	e.wait(30 * time.Second)
+	e.advanceClock(30 * time.Second)
 	o, _ = e.reconcile()
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(e.enqueued).To(Equal([]string{"edge-0000"}))
 }

@@ -180,7 +180,7 @@ func (env *syncEnvironment) countSyncedCollectors(ctx context.Context) func() in
 		var list fleetmanagementv1alpha1.CollectorList
 		Expect(cluster.Client.List(ctx, &list, client.InNamespace(env.namespace))).To(Succeed())
 		for i := range list.Items {
-			if conditionOf(list.Items[i].Status.Conditions, fleetmanagementv1alpha1.ConditionSynced) == "True/Synced" {
+			if conditionState(list.Items[i].Status.Conditions, fleetmanagementv1alpha1.ConditionSynced) == "True/Synced" {
 				n++
 			}
 		}
@@ -200,12 +200,12 @@ func (env *syncEnvironment) getSync(ctx context.Context, name string) *fleetmana
 func (env *syncEnvironment) syncStatus(ctx context.Context, name string) func() string {
 	return func() string {
 		o := env.getSync(ctx, name)
-		return fmt.Sprintf("%s %d", conditionOf(o.Status.Conditions, fleetmanagementv1alpha1.ConditionReady), o.Status.RecordsApplied)
+		return fmt.Sprintf("%s %d", conditionState(o.Status.Conditions, fleetmanagementv1alpha1.ConditionReady), o.Status.RecordsApplied)
 	}
 }
 
 func (env *syncEnvironment) syncMessage(ctx context.Context, name string) string {
-	return messageOf(env.getSync(ctx, name).Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
+	return conditionMessage(env.getSync(ctx, name).Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
 // approveRemoval copies the approval token from the Ready condition to the approve-removal annotation.
@@ -269,7 +269,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		eventually(env, env.eventNotes(ctx, "Synced")).Should(HaveLen(1))
 		Expect(cluster.Client.Delete(ctx, o)).To(Succeed())
 		eventually(env, env.remoteAttributes("edge-0")).Should(Equal(map[string]string{"rack": "7", "number": "0", "team": "of the Collector"}),
-			"the attributes of the Collector, and previous values")
+			"the Collector's attributes and the previous values remain")
 		Expect(cluster.Client.Delete(ctx, env.newCollector("edge", ""))).To(Succeed())
 		eventually(env, env.remoteAttributes("edge-0")).Should(Equal(map[string]string{"rack": "7", "team": "of another client"}))
 	})
@@ -296,7 +296,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 			env.advanceClock(untilNextFetch)
 			env.reconcileSync("cmdb")
 			env.reconcileSync("cmdb")
-			Expect(env.writes().Since(writes)).To(Equal(kube.Counts{"update externalattributesyncs/status": 1}), "the time of the fetch")
+			Expect(env.writes().Since(writes)).To(Equal(kube.Counts{"update externalattributesyncs/status": 1}), "only the fetch time is updated")
 		}
 		Expect(env.countFetches()).To(Equal(4))
 		Expect(env.countCollectorsWithTeam()).To(Equal(n))
@@ -344,7 +344,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("True/Synced 1500"))
 		eventually(env, env.countSyncedCollectors(ctx)).Should(Equal(n))
 		o := env.getSync(ctx, "cmdb")
-		Expect(conditionOf(o.Status.Conditions, "Truncated")).To(Equal("True/OwnedKeysTruncated"))
+		Expect(conditionState(o.Status.Conditions, "Truncated")).To(Equal("True/OwnedKeysTruncated"))
 		Expect(o.Status.OwnedKeys).To(BeEmpty())
 
 		updates := env.fleet.Count(bulkUpdate)
@@ -462,7 +462,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 	})
 })
 
-var _ = Describe("The source of an ExternalAttributeSync", func() {
+var _ = Describe("An ExternalAttributeSync's source", func() {
 	var env *syncEnvironment
 	BeforeEach(func(ctx SpecContext) { env = newSyncEnvironment(ctx) })
 
@@ -546,7 +546,7 @@ var _ = Describe("The source of an ExternalAttributeSync", func() {
 		Expect(env.requests.Reads()).NotTo(Or(HaveKey("list secrets"), HaveKey("watch secrets")))
 	})
 
-	It("must be allowed by the options of the manager", func(ctx SpecContext) {
+	It("must be allowed by the manager's options", func(ctx SpecContext) {
 		env.options.Fleet.Sources.AllowCIDRs, env.options.Fleet.Sources.SecretSelector = "", fleetmanagementv1alpha1.LabelExternalSource+"=true"
 		env.createSecret(ctx, "token", "glsa_first")
 		env.allowSecret(ctx, "token")
@@ -591,17 +591,17 @@ var _ = Describe("The source of an ExternalAttributeSync", func() {
 })
 
 // If the API server rejected the status, the attributes would never be set.
-var _ = DescribeTable("The API server accepts the longest status.ownedKeys with", func(ctx SpecContext, id, key, value string, keys int) {
+var _ = DescribeTable("The API server accepts the largest status.ownedKeys with", func(ctx SpecContext, id, key, value string, keys int) {
 	env := newSyncEnvironment(ctx)
 	o := env.newSync("cmdb")
 	env.create(ctx, o)
 	attributes := extsync.Attributes{}
 	for n := range 1000 {
-		ofCollector := map[string]string{}
+		collectorAttributes := map[string]string{}
 		for k := range keys {
-			ofCollector[fmt.Sprintf("%s%02d", key, k)] = value
+			collectorAttributes[fmt.Sprintf("%s%02d", key, k)] = value
 		}
-		attributes[fmt.Sprintf("%s%04d", id, n)] = ofCollector
+		attributes[fmt.Sprintf("%s%04d", id, n)] = collectorAttributes
 		owned, truncated := extsync.OwnedKeys(attributes)
 		if truncated {
 			break
@@ -617,7 +617,7 @@ var _ = DescribeTable("The API server accepts the longest status.ownedKeys with"
 	Entry("long IDs", strings.Repeat("x", 500), "team-", "x", 1),
 	Entry("long IDs that JSON escapes", strings.Repeat("<", 500), "team-", "x", 1),
 	Entry("IDs with quotes", strings.Repeat(`"`, 500), "team-", "x", 1),
-	Entry("long IDs in other scripts", strings.Repeat("界", 500), "team-", "x", 1),
+	Entry("long non-ASCII IDs", strings.Repeat("界", 500), "team-", "x", 1),
 	Entry("many keys", "e", "k", "", 100),
 	Entry("many long keys", "e", strings.Repeat("<", 98), "", 100),
 )

@@ -16,70 +16,70 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// tokenOf returns the approval token in a sync's message.
-func (e *externalSyncTest) tokenOf(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
+// approvalToken returns the approval token in a sync's message.
+func (e *externalSyncTest) approvalToken(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	e.Helper()
-	groups := regexp.MustCompile(`approve-removal annotation to "([0-9a-f]{8})"\.$`).FindStringSubmatch(messageOf(o))
-	e.Expect(groups).NotTo(BeNil(), "no token in %q", messageOf(o))
+	groups := regexp.MustCompile(`approve-removal annotation to "([0-9a-f]{8})"\.$`).FindStringSubmatch(syncedMessage(o))
+	e.Expect(groups).NotTo(BeNil(), "no token in %q", syncedMessage(o))
 	return groups[1]
 }
 
 // approve approves a sync's pending removal.
 func (e *externalSyncTest) approve(o *fleetmanagementv1alpha1.ExternalAttributeSync) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	e.Helper()
-	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, e.tokenOf(o))
+	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, e.approvalToken(o))
 	return o
 }
 
 // fetch makes the source return records for the first n collectors, triggers a fetch and returns the updated sync.
 func (e *externalSyncTest) fetch(n int) *fleetmanagementv1alpha1.ExternalAttributeSync {
 	e.Helper()
-	e.records, e.enqueued = hosts(n, "x"), nil
-	e.wait(11 * time.Minute)
+	e.records, e.enqueued = hostRecords(n, "x"), nil
+	e.advanceClock(11 * time.Minute)
 	o, _ := e.reconcile()
 	return o
 }
 
-func matchers(matchers ...string) func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
+func setMatchers(matchers ...string) func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
 	return func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Selector.Matchers = matchers }
 }
 
 func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e := newExternalSyncTest(t, 500, newSync())
 	o := e.fetch(500)
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(match.Substrings("500 attributes", "500 collectors", "500 records"))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(syncedMessage(o)).To(match.Substrings("500 attributes", "500 collectors", "500 records"))
 	e.Expect(e.enqueued).To(HaveLen(500))
-	e.Expect(stateOf(o, "Stalled")).To(BeEmpty())
+	e.Expect(conditionState(o, "Stalled")).To(BeEmpty())
 
 	o = e.fetch(1)
 	for condition, state := range map[string]string{
 		"Ready": "False/Stalled", "Synced": "False/Stalled", "Stalled": "True/Stalled", "Truncated": "False/NotTruncated",
 	} {
-		e.Expect(stateOf(o, condition)).To(Equal(state), condition)
+		e.Expect(conditionState(o, condition)).To(Equal(state), condition)
 	}
 	e.Expect(e.enqueued).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{1, 500}))
-	e.Expect(messageOf(o)).To(match.Substrings("499 of 500 collectors", "499 of 500 attributes", "spec.maxShrinkPercent is 25"))
-	e.Expect(messageOf(o)).To(ContainSubstring(`["edge-0001" "edge-0002" "edge-0003" "edge-0004" "edge-0005"]`))
-	token := e.tokenOf(o)
+	e.Expect(syncedMessage(o)).To(match.Substrings("499 of 500 collectors", "499 of 500 attributes", "spec.maxShrinkPercent is 25"))
+	e.Expect(syncedMessage(o)).To(ContainSubstring(`["edge-0001" "edge-0002" "edge-0003" "edge-0004" "edge-0005"]`))
+	token := e.approvalToken(o)
 
 	statusWrites := e.statusWrites
 	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, "deadbeef")
-	e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-	e.Expect(messageOf(o)).To(match.Substrings(`"deadbeef"`, "different removal"))
-	e.Expect(e.tokenOf(o)).To(Equal(token))
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
+	e.Expect(syncedMessage(o)).To(match.Substrings(`"deadbeef"`, "different removal"))
+	e.Expect(e.approvalToken(o)).To(Equal(token))
 	e.Expect(e.statusWrites).To(Equal(statusWrites + 1))
 	e.restart()
 	o, _ = e.reconcile()
-	e.Expect(stateOf(o, "Stalled")).To(Equal("True/Stalled"))
+	e.Expect(conditionState(o, "Stalled")).To(Equal("True/Stalled"))
 	e.Expect([]int{e.statusWrites, e.fetches}).To(Equal([]int{statusWrites + 1, 2}), "a restart changes nothing")
 
 	o = e.approve(o)
 	e.Expect(e.fetches).To(Equal(3), "the new process does not have the records")
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(stateOf(o, "Stalled")).To(BeEmpty())
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Stalled")).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(1))
 	e.Expect(e.enqueued).To(HaveLen(499))
 }
@@ -88,19 +88,19 @@ func TestATokenApprovesOneRemoval(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
 	e.fetch(10)
 	o := e.fetch(0)
-	e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-	token := e.tokenOf(o)
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
+	token := e.approvalToken(o)
 	o = e.fetch(0)
-	e.Expect(e.tokenOf(o)).To(Equal(token), "the removal is still the same")
+	e.Expect(e.approvalToken(o)).To(Equal(token), "the removal is still the same")
 	fetches := e.fetches
 	o = e.approve(o)
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(o.Status.OwnedKeys).To(BeEmpty())
-	e.Expect(e.fetches).To(Equal(fetches), "the records are still known")
+	e.Expect(e.fetches).To(Equal(fetches), "the records are still in memory")
 
 	e.Expect(e.fetch(10).Status.OwnedKeys).To(HaveLen(10))
 	o = e.fetch(0)
-	e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"), "the token was for the first removal")
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"), "the token was for the first removal")
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 }
 
@@ -110,7 +110,7 @@ func TestUnregisteredCollectorsDoNotNeedApproval(t *testing.T) {
 	e.registered = e.registered[:2]
 	e.listCollectors()
 	o := e.fetch(2)
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(o.Status.RecordsApplied).To(Equal(int32(2)))
 }
 
@@ -122,15 +122,15 @@ func TestNothingIsRemovedBeforeTheCollectorsAreListed(t *testing.T) {
 	o := e.fetch(1)
 	e.Expect(e.fetches).To(Equal(2))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
-	e.Expect(stateOf(o, "Stalled")).To(BeEmpty())
-	e.Expect(stateOf(o, "Synced")).To(Equal("Unknown/Synced"))
+	e.Expect(conditionState(o, "Stalled")).To(BeEmpty())
+	e.Expect(conditionState(o, "Synced")).To(Equal("Unknown/Synced"))
 	_, result := e.reconcile()
-	e.Expect(result.RequeueAfter).To(Equal(listedRecheck))
+	e.Expect(result.RequeueAfter).To(Equal(listRecheckDelay))
 	e.listCollectors()
 	o, _ = e.reconcile()
 	e.Expect(e.fetches).To(Equal(2))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
-	e.Expect(stateOf(o, "Stalled")).To(Equal("True/Stalled"))
+	e.Expect(conditionState(o, "Stalled")).To(Equal("True/Stalled"))
 }
 
 func TestNothingIsRemovedIfTheCollectorsAreListedDuringTheFetch(t *testing.T) {
@@ -142,17 +142,17 @@ func TestNothingIsRemovedIfTheCollectorsAreListedDuringTheFetch(t *testing.T) {
 	e.Expect(e.fetch(1).Status.OwnedKeys).To(HaveLen(500))
 	o, _ := e.reconcile()
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
-	e.Expect(stateOf(o, "Stalled")).To(Equal("True/Stalled"))
+	e.Expect(conditionState(o, "Stalled")).To(Equal("True/Stalled"))
 }
 
-func TestLargeRemovalsByAnEditNeedApproval(t *testing.T) {
+func TestLargeRemovalsCausedBySpecEditsNeedApproval(t *testing.T) {
 	for name, test := range map[string]struct {
 		edit        func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec)
 		sourceFails bool
 		want        []string
 	}{
-		"selector":                     {edit: matchers("os=linux"), want: []string{"spec.selector"}},
-		"selector of a failing source": {edit: matchers("os=linux"), sourceFails: true},
+		"selector":                        {edit: setMatchers("os=linux"), want: []string{"spec.selector"}},
+		"selector while the source fails": {edit: setMatchers("os=linux"), sourceFails: true},
 		"collectorIDField": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
 			want: []string{"spec.mapping.collectorIDField", `"hots"`, `["host" "owner" "site"]`, "collector ID: 10"},
@@ -179,23 +179,23 @@ func TestLargeRemovalsByAnEditNeedApproval(t *testing.T) {
 			}
 			e.enqueued = nil
 			o := e.updateSpec(test.edit)
-			e.Expect(stateOf(o, "Stalled")).To(Equal("True/Stalled"))
+			e.Expect(conditionState(o, "Stalled")).To(Equal("True/Stalled"))
 			e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 			e.Expect(e.enqueued).To(BeEmpty())
 			e.Expect(e.config.Attributes.CanRemove(o.UID, "edge-0000")).To(BeFalse())
 			if test.sourceFails {
-				e.Expect(stateOf(o, "Ready")).To(Equal("False/SourceFailed"))
+				e.Expect(conditionState(o, "Ready")).To(Equal("False/SourceFailed"))
 				return
 			}
-			e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-			e.Expect(messageOf(o)).To(match.Substrings(test.want...))
+			e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
+			e.Expect(syncedMessage(o)).To(match.Substrings(test.want...))
 
 			e.restart()
 			o, _ = e.reconcile()
-			e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
+			e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
 			e.Expect(e.enqueued).To(BeEmpty())
 			o = e.approve(o)
-			e.Expect(stateOf(o, "Stalled")).To(BeEmpty())
+			e.Expect(conditionState(o, "Stalled")).To(BeEmpty())
 			e.Expect(e.enqueued).To(HaveLen(10))
 		})
 	}
@@ -206,22 +206,22 @@ func TestNoApprovalIsNeededAfterTheSelectorIsCorrected(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			e := newExternalSyncTest(t, 10, newSync())
 			e.fetch(10)
-			e.updateSpec(matchers("os=linux"))
+			e.updateSpec(setMatchers("os=linux"))
 			if restarts {
 				e.restart()
 				e.reconcile()
 			}
 			e.enqueued = nil
-			o := e.updateSpec(matchers("env!=prod"))
-			e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-			e.Expect(stateOf(o, "Stalled")).To(BeEmpty())
+			o := e.updateSpec(setMatchers("env!=prod"))
+			e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
+			e.Expect(conditionState(o, "Stalled")).To(BeEmpty())
 			e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 			e.Expect(e.enqueued).To(BeEmpty())
 		})
 	}
 }
 
-func TestLargeRemovalsByChangesOfCollectorsNeedApproval(t *testing.T) {
+func TestLargeRemovalsCausedByCollectorChangesNeedApproval(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
 	e.fetch(10)
 	setEnv := func(n int, env string) *fleetmanagementv1alpha1.ExternalAttributeSync {
@@ -230,21 +230,21 @@ func TestLargeRemovalsByChangesOfCollectorsNeedApproval(t *testing.T) {
 			e.registered[i].LocalAttributes = map[string]string{"env": env}
 		}
 		e.listCollectors()
-		e.wait(time.Minute)
+		e.advanceClock(time.Minute)
 		o, _ := e.reconcile()
 		return o
 	}
 	o := setEnv(2, "prod")
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(8))
 	e.Expect(e.enqueued).To(Equal([]string{"edge-0000", "edge-0001"}))
 	e.Expect(e.config.Attributes.CanRemove(o.UID, "edge-0000")).To(BeTrue())
 	o = setEnv(10, "prod")
-	e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
+	e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(8))
 	e.Expect(e.enqueued).To(BeEmpty())
 	o = setEnv(10, "test")
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 	e.Expect(e.fetches).To(Equal(1))
 }
@@ -252,13 +252,13 @@ func TestLargeRemovalsByChangesOfCollectorsNeedApproval(t *testing.T) {
 func TestPausedSyncsRemoveNothing(t *testing.T) {
 	e := newExternalSyncTest(t, 10, newSync())
 	e.fetch(10)
-	o := e.updateSpec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { pause(s); matchers("os=linux")(s) })
-	e.Expect(stateOf(o, "Ready")).To(Equal("True/Paused"))
+	o := e.updateSpec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { pause(s); setMatchers("os=linux")(s) })
+	e.Expect(conditionState(o, "Ready")).To(Equal("True/Paused"))
 	e.restart()
 	o, _ = e.reconcile()
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 	e.Expect(e.config.Attributes.CanRemove(o.UID, "edge-0000")).To(BeFalse())
-	e.Expect(stateOf(e.updateSpec(unpause), "Ready")).To(Equal("False/Stalled"))
+	e.Expect(conditionState(e.updateSpec(unpause), "Ready")).To(Equal("False/Stalled"))
 }
 
 func TestApprovalIsStillNeededAfterOtherChanges(t *testing.T) {
@@ -282,13 +282,13 @@ func TestApprovalIsStillNeededAfterOtherChanges(t *testing.T) {
 			e := newExternalSyncTest(t, 10, newSync())
 			e.fetch(10)
 			o := e.fetch(1)
-			message := messageOf(o)
+			message := syncedMessage(o)
 			o = change(e)
-			e.Expect(stateOf(o, "Ready")).To(Equal("False/Stalled"))
-			e.Expect(messageOf(o)).To(Equal(message))
+			e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
+			e.Expect(syncedMessage(o)).To(Equal(message))
 			e.Expect(o.Status.OwnedKeys).To(HaveLen(10))
 			o = e.approve(o)
-			e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
+			e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
 			e.Expect(o.Status.OwnedKeys).To(HaveLen(1))
 		})
 	}
@@ -319,14 +319,14 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"site"} },
 			"No record contains all of the fields listed in spec.mapping.requiredKeys." + fields + " Skipped records that lack a field in mapping.requiredKeys: 1.",
 		},
-		"selector": {matchers("os=linux"), "spec.selector does not match any of the Collectors in the records."},
+		"selector": {setMatchers("os=linux"), "spec.selector does not match any of the Collectors in the records."},
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { test.change(&o.Spec) }))
 			e.records = []source.Record{record}
 			o, _ := e.reconcile()
-			e.Expect(stateOf(o, "Ready")).To(Equal("False/NoMatch"))
-			e.Expect(messageOf(o)).To(Equal("Fetched 1 record, but no attributes were set. " + test.message))
+			e.Expect(conditionState(o, "Ready")).To(Equal("False/NoMatch"))
+			e.Expect(syncedMessage(o)).To(Equal("Fetched 1 record, but no attributes were set. " + test.message))
 			statusWrites := e.statusWrites
 			e.restart()
 			e.reconcile()
@@ -335,9 +335,9 @@ func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 	}
 }
 
-func TestAnEmptySourceIsNoError(t *testing.T) {
+func TestAnEmptySourceIsNotAnError(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
 	o, _ := e.reconcile()
-	e.Expect(stateOf(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(messageOf(o)).To(ContainSubstring("no records"))
+	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
+	e.Expect(syncedMessage(o)).To(ContainSubstring("no records"))
 }

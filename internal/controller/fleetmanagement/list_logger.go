@@ -20,21 +20,21 @@ type listLogger struct {
 	reason string
 }
 
-// logResult logs the result of a list request. The what argument is either "pipelines" or "collectors".
-func (t *listLogger) logResult(ctx context.Context, what string, err error) {
+// logResult logs the result of a list request. resource is either "pipelines" or "collectors".
+func (l *listLogger) logResult(ctx context.Context, resource string, err error) {
 	reason := ""
 	if err != nil {
 		reason = fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed).Reason
 	}
-	t.mu.Lock()
-	last := t.reason
-	t.reason = reason
-	t.mu.Unlock()
-	log := logf.FromContext(ctx).WithName("fleet").WithValues("of", what)
+	l.mu.Lock()
+	last := l.reason
+	l.reason = reason
+	l.mu.Unlock()
+	log := logf.FromContext(ctx).WithName("fleet").WithValues("resource", resource)
 	switch {
 	case reason == last:
 	case err != nil:
-		log.Info("Cannot list pipelines or collectors in Fleet Management. Retrying", "reason", reason, "error", err.Error())
+		log.Info("Failed to list pipelines or collectors in Fleet Management. Retrying", "reason", reason, "error", err.Error())
 	default:
 		log.Info("Fleet Management is responding again")
 	}

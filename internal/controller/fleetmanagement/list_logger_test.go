@@ -20,11 +20,11 @@ func TestListErrorsAreLoggedOncePerReason(t *testing.T) {
 	ctx := logf.IntoContext(t.Context(), funcr.New(func(prefix, args string) { lines = append(lines, prefix+" "+args) }, funcr.Options{}))
 	refused := &fault.Fault{Kind: fault.Wait, Reason: "AuthFailed", Err: errors.New("refused")}
 	var logger listLogger
-	for _, err := range []error{nil, errors.New("away"), errors.New("away still"), refused, refused, nil, nil} {
+	for _, err := range []error{nil, errors.New("unavailable"), errors.New("still unavailable"), refused, refused, nil, nil} {
 		logger.logResult(ctx, "pipelines", err)
 	}
 	g.Expect(lines).To(HaveExactElements(
-		And(HavePrefix("fleet "), ContainSubstring(`"reason"="SyncFailed"`), ContainSubstring("away")),
+		And(HavePrefix("fleet "), ContainSubstring(`"reason"="SyncFailed"`), ContainSubstring("unavailable")),
 		ContainSubstring(`"reason"="AuthFailed"`),
 		ContainSubstring("responding again"),
 	))

@@ -258,7 +258,7 @@ func countInventory[T any](i *inventory.Inventory[T]) func() (int, bool) {
 // kindMetrics defines the metrics for a kind.
 type kindMetrics struct {
 	kind string
-	// list is an empty list object for this kind.
+	// list is an empty list of this kind.
 	list   client.ObjectList
 	reader client.Reader
 	// elected is closed when this replica becomes the leader. The caches are empty on non-leader replicas.
@@ -297,7 +297,7 @@ func newScrapeCollector() *scrapeCollector {
 			"Number of resources in the fleetmanagement.grafana.com API group, by kind and by the Ready condition's status and reason. Resources without this condition have the status Unknown and the reason Pending.",
 			[]string{"kind", "ready", "reason"}, nil),
 		blocked: prometheus.NewDesc("fleet_deletions_blocked",
-			"Number of resources whose deletion is blocked because Candor cannot delete their pipeline or attributes in Fleet Management, by reason.", []string{"kind", "reason"}, nil),
+			"Number of resources whose deletion is blocked because Candor cannot delete their pipeline or attributes in Fleet Management, by kind and reason.", []string{"kind", "reason"}, nil),
 		stack: prometheus.NewDesc("fleet_stack_objects",
 			"Number of collectors or pipelines in the Fleet Management stack, by kind.", []string{"kind"}, nil),
 		records: prometheus.NewDesc("fleet_external_sync_records",
@@ -356,7 +356,7 @@ func (c *scrapeCollector) Collect(ch chan<- prometheus.Metric) {
 	c.removeDeletionFailures(deleting)
 }
 
-// collectKind sends the metrics for k to ch. If an object is being deleted, its UID is added to the deleting set.
+// collectKind sends the metrics for k to ch, and adds the UID of each object that is being deleted to the deleting set.
 func (c *scrapeCollector) collectKind(ctx context.Context, ch chan<- prometheus.Metric, k kindMetrics, deleting map[types.UID]bool) error {
 	list := k.list.DeepCopyObject().(client.ObjectList)
 	if err := k.reader.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {
@@ -400,7 +400,7 @@ func readyCondition(o lifecycle.Object) (status, reason string) {
 	return string(ready.Status), ready.Reason
 }
 
-// deletionFailure returns the reason why an object cannot be deleted. After a restart, the reason is DeleteFailed until the next attempt.
+// deletionFailure returns the reason an object cannot be deleted. After a restart, the reason is DeleteFailed until the next attempt.
 func (c *scrapeCollector) deletionFailure(uid types.UID) string {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -59,8 +59,8 @@ func newReplica(t *testing.T, objects ...client.Object) *replica {
 	return &replica{cache: replicaCache{objects: fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()}, elected: make(chan struct{})}
 }
 
-// named sets o's namespace, name and UID. If reason is not empty, it also sets the Ready condition.
-func named(o interface {
+// initObject sets o's namespace, name and UID. If reason is not empty, it also sets the Ready condition.
+func initObject(o interface {
 	client.Object
 	StatusConditions() *[]metav1.Condition
 }, name string, status metav1.ConditionStatus, reason string,
@@ -74,15 +74,15 @@ func named(o interface {
 	return o
 }
 
-func deleting(o client.Object) client.Object {
+func markDeleting(o client.Object) client.Object {
 	now := metav1.Now()
 	o.SetDeletionTimestamp(&now)
 	o.SetFinalizers([]string{fleetmanagementv1alpha1.PipelineFinalizer})
 	return o
 }
 
-// exported returns the series that c exports. All of them must be gauges.
-func exported(t *testing.T, c prometheus.Collector) []string {
+// gatherSeries returns the series that c exports. All of them must be gauges.
+func gatherSeries(t *testing.T, c prometheus.Collector) []string {
 	t.Helper()
 	g, registry := NewWithT(t), prometheus.NewPedanticRegistry()
 	registry.MustRegister(c)
@@ -105,15 +105,15 @@ func TestScrapedMetrics(t *testing.T) {
 	g := NewWithT(t)
 	pipeline, collector := func() *fleetmanagementv1alpha1.Pipeline { return &fleetmanagementv1alpha1.Pipeline{} }, func() *fleetmanagementv1alpha1.Collector { return &fleetmanagementv1alpha1.Collector{} }
 	r := newReplica(t,
-		named(pipeline(), "a", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonSynced),
-		named(pipeline(), "b", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonSynced),
-		named(pipeline(), "c", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonNameInUse),
-		named(pipeline(), "new", "", ""),
-		deleting(named(pipeline(), "rejected", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonDeleteFailed)),
-		deleting(named(pipeline(), "not-tried", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonDeleteFailed)),
-		deleting(named(pipeline(), "deleting", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonSynced)),
-		named(collector(), "a", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonNotRegistered),
-		named(&fleetmanagementv1alpha1.RemoteAttributePolicy{}, "a", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonMatched),
+		initObject(pipeline(), "a", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonSynced),
+		initObject(pipeline(), "b", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonSynced),
+		initObject(pipeline(), "c", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonNameInUse),
+		initObject(pipeline(), "new", "", ""),
+		markDeleting(initObject(pipeline(), "rejected", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonDeleteFailed)),
+		markDeleting(initObject(pipeline(), "not-tried", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonDeleteFailed)),
+		markDeleting(initObject(pipeline(), "deleting", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonSynced)),
+		initObject(collector(), "a", metav1.ConditionFalse, fleetmanagementv1alpha1.ReasonNotRegistered),
+		initObject(&fleetmanagementv1alpha1.RemoteAttributePolicy{}, "a", metav1.ConditionTrue, fleetmanagementv1alpha1.ReasonMatched),
 	)
 	var stack []fleetclient.Pipeline
 	for i := range 7 {
@@ -131,9 +131,9 @@ func TestScrapedMetrics(t *testing.T) {
 	m.setDeletionFailure("uid-of-deleting", errors.New("not yet"))
 	m.setDeletionFailure("uid-of-deleted", errors.New("not yet"))
 
-	g.Expect(exported(t, m.scrape)).To(BeEmpty(), "only the leader exports the metrics")
+	g.Expect(gatherSeries(t, m.scrape)).To(BeEmpty(), "only the leader exports the metrics")
 	close(r.elected)
-	g.Expect(exported(t, m.scrape)).To(ConsistOf(
+	g.Expect(gatherSeries(t, m.scrape)).To(ConsistOf(
 		`fleet_deletions_blocked{kind="Pipeline", reason="AuthFailed"} 1`,
 		`fleet_deletions_blocked{kind="Pipeline", reason="DeleteFailed"} 1`,
 		`fleet_resources{kind="Collector", ready="False", reason="NotRegistered"} 1`,
@@ -144,7 +144,7 @@ func TestScrapedMetrics(t *testing.T) {
 		`fleet_resources{kind="RemoteAttributePolicy", ready="True", reason="Matched"} 1`,
 		`fleet_stack_objects{kind="pipelines"} 7`,
 	))
-	g.Expect(m.scrape.deletionFailures).To(HaveLen(2), "the reasons for deleted objects are removed")
+	g.Expect(m.scrape.deletionFailures).To(HaveLen(2), "failures recorded for deleted objects are removed")
 	m.clearDeletionFailure("uid-of-rejected")
 	g.Expect(m.scrape.deletionFailures).To(HaveLen(1), "the reason is removed without a scrape")
 

@@ -35,7 +35,7 @@ func (env *environment) createMigratedPipeline(ctx context.Context, name, id, re
 	Expect(cluster.Client.Status().Update(ctx, p)).To(Succeed())
 }
 
-var _ = Describe("A Pipeline of fleet-management-operator", func() {
+var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 	It("keeps its pipeline without an update", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("one")
@@ -50,13 +50,13 @@ var _ = Describe("A Pipeline of fleet-management-operator", func() {
 
 		env.patchPipeline(ctx, "one", `{"spec": {"enabled": false}}`)
 		eventually(env, func() bool { return env.remotePipeline(id).GetEnabled() }).Should(BeFalse())
-		Expect(metadataOf(env.fleet.Pipeline(id))).To(HaveKeyWithValue("k8s.name", "one"), "the ownership metadata is added with the next update")
+		Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(HaveKeyWithValue("k8s.name", "one"), "the ownership metadata is added with the next update")
 		env.deletePipelines(ctx, "one")
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		Expect(env.fleet.Pipelines()).To(BeEmpty(), "the pipeline belongs to the Pipeline")
 	})
 
-	It("does not delete its pipeline if a discovery had adopted it", func(ctx SpecContext) {
+	It("does not delete its pipeline if a discovery adopted it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("one")
 		env.createMigratedPipeline(ctx, "one", id, "Synced", withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id))
@@ -97,7 +97,7 @@ var _ = Describe("A Pipeline of fleet-management-operator", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("is synced, even if its last update had failed", func(ctx SpecContext) {
+	It("is synced, even if its last update failed", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.create(ctx, env.newPipeline("one"))
 		p := env.getPipeline(ctx, "one")
@@ -130,7 +130,7 @@ func createMigrated(ctx context.Context, o lifecycle.Object, finalizer string, s
 	Expect(cluster.Client.Status().Update(ctx, o)).To(Succeed())
 }
 
-var _ = Describe("The resources of fleet-management-operator", func() {
+var _ = Describe("Resources created by fleet-management-operator", func() {
 	It("are ready without changes in Fleet Management", func(ctx SpecContext) {
 		env := newSyncEnvironment(ctx)
 		env.enableControllers("pipeline", "collector", "policy", "pipeline-discovery", "collector-discovery", "external-sync", "tenant-policy")
@@ -193,11 +193,11 @@ var _ = Describe("The resources of fleet-management-operator", func() {
 		for _, o := range []lifecycle.Object{managed, adopted, pipelines, collector, collectors, policy, sync, tenants} {
 			eventually(env, func() string {
 				Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(o), o)).To(Succeed())
-				return conditionOf(*o.StatusConditions(), "Ready") + " " + messageOf(*o.StatusConditions(), "Ready")
+				return conditionState(*o.StatusConditions(), "Ready") + " " + conditionMessage(*o.StatusConditions(), "Ready")
 			}).Should(And(HavePrefix("True/"), Not(HaveSuffix(previousMessage))), "%T %s", o, o.GetName())
 		}
 		for _, call := range env.fleetRequests() {
-			Expect(call.Procedure).To(Or(HavePrefix("List"), HavePrefix("Get")), "a change in Fleet Management")
+			Expect(call.Procedure).To(Or(HavePrefix("List"), HavePrefix("Get")), "nothing changes in Fleet Management")
 		}
 		Expect(env.remoteAttributes(collectorID(0))()).To(Equal(attributes))
 		Expect(env.countFetches()).To(BeZero(), "the next fetch is not due")
@@ -205,6 +205,6 @@ var _ = Describe("The resources of fleet-management-operator", func() {
 		Expect(collector.Status.AttributeOwners).To(HaveLen(3))
 		var all fleetmanagementv1alpha1.PipelineList
 		Expect(cluster.Client.List(ctx, &all, client.InNamespace(env.namespace))).To(Succeed())
-		Expect(all.Items).To(HaveLen(2), "another Pipeline for the same pipeline")
+		Expect(all.Items).To(HaveLen(2), "no duplicate Pipeline is created")
 	})
 })

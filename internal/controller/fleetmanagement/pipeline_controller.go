@@ -41,11 +41,11 @@ import (
 // +kubebuilder:rbac:groups="",resources=namespaces,resourceNames=kube-system,verbs=get
 
 const (
-	// maxDecisions is the maximum number of calls to pipelines.Decide per reconciliation. The call is repeated when the inventory may be
-	// outdated.
+	// maxDecisions is the maximum number of calls to pipelines.Decide per reconciliation. More than one call is needed if the inventory may
+	// be outdated.
 	maxDecisions = 4
-	// rejectedRetry is how long to wait before resending a pipeline that Fleet Management has rejected.
-	rejectedRetry = 30 * time.Minute
+	// rejectedRetryDelay is how long to wait before resending a pipeline that Fleet Management has rejected.
+	rejectedRetryDelay = 30 * time.Minute
 	// maxSourceNamespace is the maximum length of status.source.namespace, in characters.
 	maxSourceNamespace = 512
 	enabledValue       = "true"
@@ -56,7 +56,7 @@ const (
 	indexPipelineID   = "pipeline.status.id"
 )
 
-// PipelineConfig holds the dependencies and options of a PipelineSyncer.
+// PipelineConfig holds the dependencies and options for a PipelineSyncer.
 type PipelineConfig struct {
 	Client client.Client
 	// Reader reads directly from the API server, bypassing the cache.
@@ -90,7 +90,7 @@ type PipelineConfig struct {
 // PipelineSyncer applies Pipelines to Fleet Management.
 type PipelineSyncer struct {
 	PipelineConfig
-	queue ownQueue
+	queue queueRef
 	// recovered signals the poller to enqueue all Pipelines.
 	recovered chan struct{}
 }
@@ -103,7 +103,7 @@ func NewPipelineSyncer(config PipelineConfig) *PipelineSyncer {
 // SetupPipelines adds the pipeline controller and its poller to the manager.
 func SetupPipelines(mgr manager.Manager, options controller.Options, s *PipelineSyncer) error {
 	for field, value := range map[string]func(*fleetmanagementv1alpha1.Pipeline) string{
-		indexPipelineName: s.name,
+		indexPipelineName: s.effectiveName,
 		indexPipelineID: func(p *fleetmanagementv1alpha1.Pipeline) string {
 			if pipelines.IsMirror(p) {
 				return ""
@@ -131,8 +131,8 @@ func SetupPipelines(mgr manager.Manager, options controller.Options, s *Pipeline
 		func(o *fleetmanagementv1alpha1.Pipeline) *metav1.Time { return o.Status.UpdatedAt }), "pipeline")
 }
 
-// enqueueWaiting returns a handler for Pipeline events. When a Pipeline releases its name in Fleet Management, the handler enqueues the
-// Pipelines that are waiting for that name.
+// enqueueWaiting returns an event handler. When a Pipeline releases its name in Fleet Management, the handler enqueues the Pipelines that
+// are waiting for that name.
 func (s *PipelineSyncer) enqueueWaiting() handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	enqueue := func(ctx context.Context, q queue, name string) {
@@ -155,7 +155,7 @@ func (s *PipelineSyncer) enqueueWaiting() handler.EventHandler {
 }
 
 // Sync implements lifecycle.Syncer. Until the spec is applied, status.collectors and the Applied condition describe the previous spec.
-func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.Outcome, error) {
+func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
 	outcome, err := s.syncPipeline(ctx, p)
 	if err == nil && outcome.Status != metav1.ConditionFalse {
 		s.updateApplied(p)
@@ -164,19 +164,19 @@ func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pi
 }
 
 // syncPipeline reconciles p against the inventory. In most cases, this takes no more than one request to Fleet Management.
-func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.Outcome, error) {
+func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
 	ctx = s.bindStack(ctx, p)
 	if pipelines.IsMirror(p) {
 		return s.syncMirror(ctx, p)
 	}
 	if err := checkFormerMirror(p); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
-	if err := pipelines.CheckHolds(p); err != nil {
-		return lifecycle.Outcome{}, &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: err}
+	if err := pipelines.CheckModeAnnotations(p); err != nil {
+		return lifecycle.SyncResult{}, &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: err}
 	}
 	if err := s.Tenancy.checkMatchers(ctx, p.Namespace, p.Spec.Matchers); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	s.updatePaused(p)
 	if p.Annotations[fleetmanagementv1alpha1.AnnotationDryRun] == enabledValue {
@@ -184,39 +184,39 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	}
 	lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionValidated)
 	if p.Spec.Paused {
-		return s.reportHeld(p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
+		return s.skippedOutcome(p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
 	}
 
 	if err := s.Inventory.Ensure(ctx); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	decision, err := s.apply(ctx, p)
 	if err != nil && fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonValidationError {
-		return lifecycle.Outcome{
-			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: rejectedRetry,
-			// Keep the response out of the event. The response may contain secrets from spec.contents, and events are more widely readable
-			// than Pipelines.
+		return lifecycle.SyncResult{
+			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: rejectedRetryDelay,
+			// Keep the response out of the event. It may contain secrets from spec.contents, and events are more widely readable than
+			// Pipelines.
 			EventMessage: "Fleet Management rejected the pipeline. See the Synced condition.",
 		}, nil
 	}
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	for _, duplicate := range decision.Duplicates {
 		if err := s.deletePipeline(ctx, duplicate); err != nil {
-			return lifecycle.Outcome{}, err
+			return lifecycle.SyncResult{}, err
 		}
 	}
 	s.updateDrifted(p, decision)
 	switch {
 	case decision.Action == pipelines.Wait:
-		return lifecycle.Outcome{Reason: decision.Reason, Message: decision.Message, Status: metav1.ConditionFalse, PollAfter: decision.RetryAfter}, nil
+		return lifecycle.SyncResult{Reason: decision.Reason, Message: decision.Message, Status: metav1.ConditionFalse, PollAfter: decision.RetryAfter}, nil
 	case decision.Live == nil:
-		return lifecycle.Outcome{Reason: decision.Reason, Message: decision.Message}, nil
+		return lifecycle.SyncResult{Reason: decision.Reason, Message: decision.Message}, nil
 	}
-	p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(s.desired(p)), decision.Adopted
+	p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(s.desiredPipeline(p)), decision.Adopted
 	recordPipeline(&p.Status, *decision.Live)
-	return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}, nil
+	return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: decision.Action != pipelines.None}, nil
 }
 
 // bindStack returns a context that is bound to the current stack. If p's status is left over from another stack, or from a pipeline that p
@@ -244,11 +244,11 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 	// Never remove an existing finalizer here. An earlier request may have created the pipeline even though no response arrived.
 	hadFinalizer := controllerutil.ContainsFinalizer(p, fleetmanagementv1alpha1.PipelineFinalizer)
 	for range maxDecisions {
-		input := s.input(ctx, p)
+		input := s.buildInput(ctx, p)
 		decision := pipelines.Decide(input)
 		if decision.Action == pipelines.None || decision.Action == pipelines.Wait {
-			if decision.Live == nil || !input.Owns(*decision.Live) && pipelines.Orphans(input, *decision.Live) {
-				return decision, nil // deleting p would not require cleanup
+			if decision.Live == nil || !input.Owns(*decision.Live) && pipelines.ShouldOrphan(input, *decision.Live) {
+				return decision, nil // no finalizer is needed, because deleting p requires no cleanup
 			}
 			return decision, lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer)
 		}
@@ -289,7 +289,7 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 			err = nil
 		case managesNone && fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonValidationError:
 			return decision, cmp.Or(lifecycle.RemoveFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer), err)
-		default: // the request may have been applied
+		default: // the write may have succeeded despite the error
 			return decision, cmp.Or(lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer), err)
 		}
 		if err != nil {
@@ -415,36 +415,36 @@ func (s *PipelineSyncer) updatePaused(p *fleetmanagementv1alpha1.Pipeline) {
 }
 
 // dryRun sends the pipeline to Fleet Management for validation, once per generation.
-func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.Outcome, error) {
+func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionValidated)
 	if last == nil || last.ObservedGeneration != p.Generation {
 		result := metav1.Condition{
 			Type: fleetmanagementv1alpha1.ConditionValidated, Status: metav1.ConditionTrue, Reason: fleetmanagementv1alpha1.ReasonValid,
 			Message: "Fleet Management accepted the pipeline.",
 		}
-		if err := s.API.ValidatePipeline(ctx, s.desired(p)); err != nil {
+		if err := s.API.ValidatePipeline(ctx, s.desiredPipeline(p)); err != nil {
 			f := fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed)
 			if f.Kind != fault.Terminal {
-				return lifecycle.Outcome{}, err
+				return lifecycle.SyncResult{}, err
 			}
 			result.Status, result.Reason, result.Message = metav1.ConditionFalse, f.Reason, err.Error()
 		}
 		lifecycle.SetCondition(p, s.Clock.Now(), result)
 	}
-	return s.reportHeld(p, fleetmanagementv1alpha1.ReasonDryRun,
+	return s.skippedOutcome(p, fleetmanagementv1alpha1.ReasonDryRun,
 		"The spec was not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation."), nil
 }
 
-// reportHeld returns the outcome for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
+// skippedOutcome returns the outcome for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
 // remains Synced.
-func (s *PipelineSyncer) reportHeld(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.Outcome {
+func (s *PipelineSyncer) skippedOutcome(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.SyncResult {
 	drifted := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionDrifted)
 	exists := p.Status.ID != "" && (drifted == nil || drifted.Reason == fleetmanagementv1alpha1.ReasonRemoteModified)
-	if exists && p.Status.SyncedHash == pipelines.Hash(s.desired(p)) {
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: true}
+	if exists && p.Status.SyncedHash == pipelines.Hash(s.desiredPipeline(p)) {
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: true}
 	}
-	// An event has already been recorded for the Paused condition.
-	return lifecycle.Outcome{Reason: reason, Message: message, Status: metav1.ConditionFalse, Silent: reason == fleetmanagementv1alpha1.ReasonPaused}
+	// Skip the event for a paused Pipeline, because updatePaused has already recorded one.
+	return lifecycle.SyncResult{Reason: reason, Message: message, Status: metav1.ConditionFalse, Silent: reason == fleetmanagementv1alpha1.ReasonPaused}
 }
 
 func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
@@ -482,7 +482,7 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 	if err := s.rereadPipeline(ctx, p); err != nil {
 		return err
 	}
-	input := s.input(ctx, p)
+	input := s.buildInput(ctx, p)
 	managed := pipelines.Managed(input)
 	if live, exists := s.Inventory.Get(p.Status.ID); exists && len(managed) == 0 {
 		s.reportDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("Kept pipeline %q because this resource does not manage it.", live.Name))
@@ -496,7 +496,7 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 				return err
 			}
 		}
-		if pipelines.Orphans(input, live) {
+		if pipelines.ShouldOrphan(input, live) {
 			if err := s.releasePipeline(ctx, input, live); err != nil {
 				return err
 			}
@@ -546,7 +546,7 @@ func (s *PipelineSyncer) rereadPipeline(ctx context.Context, p *fleetmanagementv
 	if p.Status.ID != "" {
 		return s.readPipeline(ctx, p.Status.ID)
 	}
-	return s.findPipeline(ctx, s.name(p))
+	return s.findPipeline(ctx, s.effectiveName(p))
 }
 
 // readPipeline fetches the pipeline with the given ID from Fleet Management and updates the inventory.
@@ -571,17 +571,17 @@ func (s *PipelineSyncer) findPipeline(ctx context.Context, name string) error {
 	return s.readPipeline(ctx, id)
 }
 
-func (s *PipelineSyncer) input(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) pipelines.Input {
+func (s *PipelineSyncer) buildInput(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) pipelines.Input {
 	return pipelines.Input{
-		Pipeline: p, Name: s.name(p), Cluster: s.Cluster, RetiredClusters: s.RetiredClusters,
-		DriftPolicy: s.DriftPolicy, DeletedBy: s.discoveryThatDeletes(ctx, p), CheckInterval: cmp.Or(s.DriftInterval, defaultDriftInterval), Now: s.Clock.Now(), Live: s.Inventory,
-		ManagerOf: func(live fleetclient.Pipeline) string { return s.managerOf(ctx, p, live) },
+		Pipeline: p, Name: s.effectiveName(p), Cluster: s.Cluster, RetiredClusters: s.RetiredClusters,
+		DriftPolicy: s.DriftPolicy, DeletedBy: s.findDeletingDiscovery(ctx, p), CheckInterval: cmp.Or(s.DriftInterval, defaultDriftInterval), Now: s.Clock.Now(), Live: s.Inventory,
+		ManagerOf: func(live fleetclient.Pipeline) string { return s.findManager(ctx, p, live) },
 	}
 }
 
-// managerOf returns the namespace and name of the Pipeline, other than p, that manages live. If this cluster has no such Pipeline, it
-// returns an empty string.
-func (s *PipelineSyncer) managerOf(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) string {
+// findManager returns the namespace and name of the Pipeline that manages live, or an empty string if this cluster has none. p's own
+// status.id is ignored.
+func (s *PipelineSyncer) findManager(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) string {
 	if owner, owned := pipelines.OwnerOf(live); owned && owner.Cluster == s.Cluster {
 		key := client.ObjectKey{Namespace: owner.Namespace, Name: owner.Name}
 		if err := s.Client.Get(ctx, key, &fleetmanagementv1alpha1.Pipeline{}); apierrors.IsNotFound(err) {
@@ -591,7 +591,7 @@ func (s *PipelineSyncer) managerOf(ctx context.Context, p *fleetmanagementv1alph
 	}
 	var others fleetmanagementv1alpha1.PipelineList
 	if err := s.Client.List(ctx, &others, client.MatchingFields{indexPipelineID: live.ID}, client.UnsafeDisableDeepCopy); err != nil {
-		return "" // the cache does not fail while the controller is running
+		return "" // reads from the cache cannot fail while the controller is running
 	}
 	for i := range others.Items {
 		if other := &others.Items[i]; other.UID != p.UID {
@@ -604,7 +604,7 @@ func (s *PipelineSyncer) managerOf(ctx context.Context, p *fleetmanagementv1alph
 // recordPipeline copies live's ID, name, timestamps and source into status.
 func recordPipeline(status *fleetmanagementv1alpha1.PipelineStatus, live fleetclient.Pipeline) {
 	status.ID, status.SyncedName = live.ID, live.Name
-	status.CreatedAt, status.UpdatedAt = stored(live.CreatedAt), stored(live.UpdatedAt)
+	status.CreatedAt, status.UpdatedAt = toStatusTime(live.CreatedAt), toStatusTime(live.UpdatedAt)
 	status.Source = nil
 	if live.Source != nil {
 		namespace := []rune(live.Source.Namespace)
@@ -612,31 +612,31 @@ func recordPipeline(status *fleetmanagementv1alpha1.PipelineStatus, live fleetcl
 	}
 }
 
-// stored truncates t to whole seconds to match the API server's precision. It returns nil if t is zero.
-func stored(t time.Time) *metav1.Time {
+// toStatusTime truncates t to whole seconds to match the API server's precision. It returns nil if t is zero.
+func toStatusTime(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
 	}
 	return &metav1.Time{Time: t.UTC().Truncate(time.Second)}
 }
 
-func (s *PipelineSyncer) desired(p *fleetmanagementv1alpha1.Pipeline) fleetclient.Pipeline {
-	return pipelines.Desired(p, s.name(p))
+func (s *PipelineSyncer) desiredPipeline(p *fleetmanagementv1alpha1.Pipeline) fleetclient.Pipeline {
+	return pipelines.Desired(p, s.effectiveName(p))
 }
 
-func (s *PipelineSyncer) name(p *fleetmanagementv1alpha1.Pipeline) string {
+func (s *PipelineSyncer) effectiveName(p *fleetmanagementv1alpha1.Pipeline) string {
 	return pipelines.EffectiveName(p, s.NameScope, s.Cluster)
 }
 
-// Taken returns the namespace and name of another Pipeline that has the same Fleet Management name as p, or an empty string if there is
-// none. Mirrors are ignored because several of them can refer to the same pipeline.
-func (s *PipelineSyncer) Taken(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (string, error) {
+// FindDuplicate returns the namespace and name of another Pipeline that has the same Fleet Management name as p, or an empty string if
+// there is none. Mirrors are ignored because several of them can refer to the same pipeline.
+func (s *PipelineSyncer) FindDuplicate(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (string, error) {
 	if pipelines.IsMirror(p) {
 		return "", nil
 	}
 	var list fleetmanagementv1alpha1.PipelineList
 	// The webhook must not wait for the controller's writes, because those writes wait for the webhook.
-	err := s.Client.List(ctx, &list, client.MatchingFields{indexPipelineName: s.name(p)}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+	err := s.Client.List(ctx, &list, client.MatchingFields{indexPipelineName: s.effectiveName(p)}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
 		return "", fmt.Errorf("listing the Pipelines with the same name: %w", err)
 	}
@@ -651,10 +651,10 @@ func (s *PipelineSyncer) Taken(ctx context.Context, p *fleetmanagementv1alpha1.P
 // Check sends p to Fleet Management for validation. It returns an error if p is rejected or the request fails. The admission webhook calls
 // Check on every replica, not just the leader.
 func (s *PipelineSyncer) Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
-	return s.API.ValidatePipeline(ctx, s.desired(p))
+	return s.API.ValidatePipeline(ctx, s.desiredPipeline(p))
 }
 
-// ClusterID returns the UID of the kube-system namespace, which identifies a cluster.
+// ClusterID returns the UID of the kube-system namespace, which identifies the cluster.
 func ClusterID(ctx context.Context, reader client.Reader) (string, error) {
 	var namespace corev1.Namespace
 	if err := reader.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &namespace); err != nil {

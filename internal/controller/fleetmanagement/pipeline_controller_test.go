@@ -17,16 +17,16 @@ import (
 )
 
 func TestFailedListIsRetriedAfterADelay(t *testing.T) {
-	away := &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("503")}
+	serverError := &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("503")}
 	for name, test := range map[string]struct {
 		err error
 		// after is the time between the two calls to the list function.
 		after time.Duration
 		lists int
 	}{
-		"repeats an error within 10 seconds":               {away, 9 * time.Second, 1},
-		"retries after 10 seconds":                         {away, 10 * time.Second, 2},
-		"retries during a pause of the client":             {&fault.Fault{Kind: fault.Wait, Reason: "AuthFailed", Err: errors.New("401")}, 0, 2},
+		"returns the cached error for 10 seconds":          {serverError, 9 * time.Second, 1},
+		"retries after 10 seconds":                         {serverError, 10 * time.Second, 2},
+		"retries while the client is paused":               {&fault.Fault{Kind: fault.Wait, Reason: "AuthFailed", Err: errors.New("401")}, 0, 2},
 		"retries if the credentials are for another stack": {&fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: fleetclient.ErrOtherStack}, 0, 2},
 		"lists again after a success":                      {nil, 0, 2},
 	} {

@@ -28,9 +28,9 @@ import (
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelinediscoveries/status,verbs=update
 // +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelines,verbs=get;list;watch;create;patch;delete
 
-// maxAdoptedAge is the maximum age of the pipeline list used to create Pipelines in Adopt mode. Pipelines created from an older list could
-// revert recent changes in Fleet Management.
-const maxAdoptedAge = 30 * time.Second
+// maxAdoptionListAge is the maximum age of the pipeline list used to create Pipelines in Adopt mode. Pipelines created from an older list
+// could revert recent changes in Fleet Management.
+const maxAdoptionListAge = 30 * time.Second
 
 var discoveredPipeline = discoveredKind{
 	discovery: "PipelineDiscovery", resource: "Pipeline", remote: "pipeline",
@@ -66,21 +66,21 @@ func SetupPipelineDiscoveries(mgr manager.Manager, options controller.Options, s
 }
 
 // Sync implements lifecycle.Syncer.
-func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1alpha1.PipelineDiscovery) (lifecycle.Outcome, error) {
+func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1alpha1.PipelineDiscovery) (lifecycle.SyncResult, error) {
 	run, err := s.start(ctx, d, d.Spec.PollInterval, d.Spec.TargetNamespace)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	if err := s.pipelines.API.Available(); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	ctx, _ = s.pipelines.API.Bind(ctx)
 	plan, err := s.plan(ctx, d, run, run.interval)
 	if err == nil && d.Spec.ImportMode == fleetmanagementv1alpha1.ImportAdopt && plan.Creates() {
-		plan, err = s.plan(ctx, d, run, maxAdoptedAge)
+		plan, err = s.plan(ctx, d, run, maxAdoptionListAge)
 	}
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 
 	failure := run.apply(ctx, plan, s.exists, func(id string) client.Object {
@@ -88,19 +88,19 @@ func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1
 		return newDiscoveredPipeline(live, d.Spec.ImportMode)
 	})
 	if errors.Is(failure, lifecycle.ErrPending) {
-		return lifecycle.Outcome{}, failure
+		return lifecycle.SyncResult{}, failure
 	}
 	if len(plan.Changes) > 0 { // plan again so that the status reflects the changes
 		if plan, err = s.plan(ctx, d, run, run.interval); err != nil {
-			return lifecycle.Outcome{}, err
+			return lifecycle.SyncResult{}, err
 		}
 	}
 
 	before, status := d.Status.DeepCopy(), &d.Status
 	status.PipelinesObserved, status.PipelinesManaged, status.OutOfScope = plan.Observed, plan.Managed, plan.OutOfScope
-	status.StalePipelines, status.StaleTotal = firstInStatus(plan.Stale), int32(len(plan.Stale))
+	status.StalePipelines, status.StaleTotal = truncateForStatus(plan.Stale), int32(len(plan.Stale))
 	status.Conflicts, status.ConflictsTotal = nil, int32(len(plan.Conflicts))
-	for _, c := range firstInStatus(plan.Conflicts) {
+	for _, c := range truncateForStatus(plan.Conflicts) {
 		status.Conflicts = append(status.Conflicts, fleetmanagementv1alpha1.PipelineConflict{PipelineID: c.ID, CRName: c.Name, Reason: c.Reason})
 	}
 	changed := !equality.Semantic.DeepEqual(before, status)
@@ -113,7 +113,7 @@ func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1
 // refreshes it first.
 func (s *PipelineDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv1alpha1.PipelineDiscovery, run *discoveryRun, maxAge time.Duration) (discovery.Plan, error) {
 	if err := s.pipelines.ensureListed(ctx, maxAge); err != nil {
-		return discovery.Plan{}, requestFailed(err, fleetmanagementv1alpha1.ReasonListPipelinesFailed, "listing the pipelines in Fleet Management")
+		return discovery.Plan{}, wrapRequestError(err, fleetmanagementv1alpha1.ReasonListPipelinesFailed, "listing the pipelines in Fleet Management")
 	}
 	var remotes []discovery.Remote
 	selector := d.Spec.Selector
@@ -130,8 +130,8 @@ func (s *PipelineDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv1
 	resources := make([]discovery.Resource, 0, len(list.Items))
 	for i := range list.Items {
 		p := &list.Items[i]
-		r := run.describe(p)
-		r.ID, r.RemoteName = cmp.Or(r.ID, p.Status.ID), s.pipelines.name(p)
+		r := run.addResource(p)
+		r.ID, r.RemoteName = cmp.Or(r.ID, p.Status.ID), s.pipelines.effectiveName(p)
 		resources = append(resources, r)
 	}
 	return run.decide(remotes, resources, d.Spec.Policy.OnPipelineRemoved, d.Spec.MaxShrinkPercent), nil
@@ -161,9 +161,9 @@ func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alph
 	return p
 }
 
-// discoveryThatDeletes looks up the PipelineDiscovery that created p. If that discovery's onPipelineRemoved policy is Delete, the result is
-// the discovery's namespace and name. Otherwise, the result is empty.
-func (s *PipelineSyncer) discoveryThatDeletes(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) string {
+// findDeletingDiscovery returns the namespace and name of the PipelineDiscovery that created p, provided that its onPipelineRemoved policy
+// is Delete. Otherwise, it returns an empty string.
+func (s *PipelineSyncer) findDeletingDiscovery(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) string {
 	key := discoveredPipeline.createdBy(p)
 	if key.Name == "" {
 		return ""

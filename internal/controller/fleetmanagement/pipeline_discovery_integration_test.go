@@ -53,7 +53,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 
 		env.fleet.EditPipeline(id, setContents("logging {}"))
 		env.discoverAgain()
-		eventually(env, func() string { return env.getPipeline(ctx, "two-words-mi6jadqj4x").Spec.Contents }).Should(Equal("logging {}"), "the Pipeline uses the list of the discovery")
+		eventually(env, func() string { return env.getPipeline(ctx, "two-words-mi6jadqj4x").Spec.Contents }).Should(Equal("logging {}"), "the Pipeline uses the discovery's list")
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 		Expect(env.fleetRequests()).To(HaveLen(2), "another list")
 		Expect(env.metric("fleet_discovery_objects", "kind", "PipelineDiscovery", "state", "managed")()).To(Equal(2.0))
@@ -114,7 +114,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 	})
 
-	It("deletes an adopted Pipeline before it recreates its deleted pipeline", func(ctx SpecContext) {
+	It("deletes an adopted Pipeline instead of letting it recreate its deleted pipeline", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		env.addRemotePipeline("other")
 		id := env.addRemotePipeline("one")
@@ -151,7 +151,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("connects a Pipeline to a recreated pipeline with the same name", func(ctx SpecContext) {
+	It("rebinds a Pipeline to a recreated pipeline with the same name", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		env.addRemotePipeline("other")
 		old := env.addRemotePipeline("one")
@@ -174,7 +174,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("adopts Pipelines of fleet-management-operator without writes or duplicates", func(ctx SpecContext) {
+	It("adopts Pipelines created by fleet-management-operator without writes or duplicates", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		one, two := env.addRemotePipeline("Edge One"), env.addRemotePipeline("two")
 		discovered := func(id string, labels map[string]string) pipelineOption {
@@ -208,7 +208,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("keeps Pipelines that already have the name, and reports the conflicts", func(ctx SpecContext) {
+	It("keeps existing Pipelines with the same name, and reports the conflicts", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		for _, name := range env.addRemotePipelines(3) {
 			env.create(ctx, env.newPipeline(name, func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true }))
@@ -239,9 +239,9 @@ var _ = Describe("A PipelineDiscovery", func() {
 	})
 })
 
-var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipelines", func() {
-	// discovered returns an environment with n adopted pipelines. It also returns the pipeline names.
-	discovered := func(ctx SpecContext, n int) (*pipelineDiscoveryEnvironment, []string) {
+var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", func() {
+	// adoptPipelines returns an environment with n adopted pipelines, along with their names.
+	adoptPipelines := func(ctx SpecContext, n int) (*pipelineDiscoveryEnvironment, []string) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(n)
 		env.createDiscovery(ctx, withImportModeAdopt, withPipelineRemoval)
@@ -260,7 +260,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 	}
 
 	It("keeps Pipelines that no longer match the selector", func(ctx SpecContext) {
-		env, names := discovered(ctx, 4)
+		env, names := adoptPipelines(ctx, 4)
 		env.patchDiscovery(ctx, `{"spec": {"selector": {"configType": "OpenTelemetryCollector"}}}`)
 		eventually(env, func() int32 { return env.getStatus(ctx).outOfScope }).Should(BeEquivalentTo(4))
 		Expect(env.discoveryReady(ctx)()).To(Equal("True/Synced"))
@@ -268,7 +268,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 	})
 
 	It("keeps Pipelines whose pipeline was disabled", func(ctx SpecContext) {
-		env, names := discovered(ctx, 4)
+		env, names := adoptPipelines(ctx, 4)
 		env.patchDiscovery(ctx, `{"spec": {"selector": {"enabled": true}}}`)
 		eventually(env, func() int32 { return env.getStatus(ctx).observed }).Should(BeEquivalentTo(4))
 		for _, name := range names {
@@ -282,7 +282,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 	})
 
 	It("suspends the removal if the list is empty", func(ctx SpecContext) {
-		env, names := discovered(ctx, 3)
+		env, names := adoptPipelines(ctx, 3)
 		all := env.fleet.Pipelines()
 		for _, p := range all {
 			env.fleet.DeletePipeline(p.GetId())
@@ -335,7 +335,7 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 		Expect(env.discoveryReady(ctx)()).To(Equal("True/Synced"))
 	})
 
-	It("continues without approval if the missing pipelines return", func(ctx SpecContext) {
+	It("continues without approval if the missing pipelines reappear", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(20)
 		env.createDiscovery(ctx, withPipelineRemoval)
@@ -399,8 +399,8 @@ var _ = Describe("A PipelineDiscovery that deletes the Pipelines of removed pipe
 	})
 })
 
-var _ = Describe("The Pipeline of a removed pipeline", func() {
-	It("is marked as stale until the pipeline returns", func(ctx SpecContext) {
+var _ = Describe("A Pipeline whose pipeline was removed", func() {
+	It("is marked as stale until the pipeline reappears", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		env.addRemotePipelines(3)
 		env.createDiscovery(ctx)

@@ -155,7 +155,7 @@ var _ = Describe("A pipeline that another client changes", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
 	})
 
-	It("is not overwritten if another client recreated it with other contents", func(ctx SpecContext) {
+	It("is not overwritten if another client recreated it with different contents", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -218,7 +218,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		Expect(env.remotePipelineNames()).To(Equal([]string{"existing"}))
 	})
 
-	It("is the only kind of Pipeline for pipelines managed in Grafana", func(ctx SpecContext) {
+	It("stays read-only in adopt mode if Grafana manages its pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.addRemotePipeline("existing", func(p *pipelinev1.Pipeline) { p.Source = &pipelinev1.PipelineSource{Type: 3, Namespace: "ui"} })
 		env.startManager(ctx)
@@ -231,7 +231,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	DescribeTable("reports a pipeline that exceeds the limits of the CRD", func(ctx context.Context, edit func(*pipelinev1.Pipeline), field string) {
+	DescribeTable("reports a pipeline that exceeds the CRD's limits", func(ctx context.Context, edit func(*pipelinev1.Pipeline), field string) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing", edit)
 		env.startManager(ctx)
@@ -259,18 +259,18 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
 	})
 
-	It("removes the ownership metadata of a pipeline that it managed before", func(ctx SpecContext) {
+	It("removes the ownership metadata from a pipeline that it previously managed", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": {"`+fleetmanagementv1alpha1.AnnotationImportMode+`": "read-only"}}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/ReadOnly"))
-		Expect(metadataOf(env.fleet.Pipeline("one"))).To(BeEmpty(), "with this metadata, the pipeline would be an orphan")
+		Expect(pipelineMetadata(env.fleet.Pipeline("one"))).To(BeEmpty(), "with this metadata, the pipeline would be an orphan")
 		Expect(env.getPipeline(ctx, "one").Finalizers).To(BeEmpty())
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
 	})
 
-	It("keeps the latest change to a pipeline that it managed before", func(ctx SpecContext) {
+	It("keeps the latest change to a pipeline that it previously managed", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))

@@ -52,7 +52,7 @@ var errorCases = map[string]errorCase{
 	"an empty response":   {fleetserver.PlainText(http.StatusInternalServerError, "", nil), "False", "SyncFailed", 0, true},
 }
 
-func entries() []TableEntry {
+func errorEntries() []TableEntry {
 	all := make([]TableEntry, 0, len(errorCases))
 	for name, c := range errorCases {
 		all = append(all, Entry(name, c))
@@ -73,8 +73,8 @@ func (env *environment) expectReportedOnce(name string, c errorCase) {
 	}
 }
 
-// endErrors clears the injected faults, advances the clock by pause and triggers a reconciliation of the named Pipeline.
-func (env *environment) endErrors(name string, pause time.Duration) {
+// clearErrors clears the injected faults, advances the clock by pause and triggers a reconciliation of the named Pipeline.
+func (env *environment) clearErrors(name string, pause time.Duration) {
 	GinkgoHelper()
 	env.fleet.ClearFaults()
 	env.advanceClock(pause)
@@ -104,12 +104,12 @@ var _ = Describe("An error from Fleet Management", func() {
 		Expect(env.pipelineReady(ctx, "one")()).To(Equal(c.status+"/"+c.reason), "the Pipeline has never been ready")
 		Expect(env.pipelineStatus(ctx, "one").SyncedHash).To(BeEmpty())
 		env.expectReportedOnce("one", c)
-		env.endErrors("one", c.pause)
+		env.clearErrors("one", c.pause)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
 		env.waitForNewList(c)
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
-	}, entries())
+	}, errorEntries())
 
 	DescribeTable("during an update is reported once, and retried", func(ctx context.Context, c errorCase) {
 		env := newEnvironment(ctx)
@@ -121,12 +121,12 @@ var _ = Describe("An error from Fleet Management", func() {
 		eventually(env, env.pipelineCondition(ctx, "one", "Synced")).Should(Equal(c.status + "/" + c.reason))
 		Expect(env.pipelineStatus(ctx, "one").SyncedHash).To(Equal(previous))
 		env.expectReportedOnce("one", c)
-		env.endErrors("one", c.pause)
+		env.clearErrors("one", c.pause)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 		Expect(env.fleet.Pipeline("one").GetEnabled()).To(BeFalse())
 		env.waitForNewList(c)
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
-	}, entries())
+	}, errorEntries())
 
 	DescribeTable("during deletion is reported once, and retried", func(ctx context.Context, c errorCase) {
 		env := newEnvironment(ctx)
@@ -139,12 +139,12 @@ var _ = Describe("An error from Fleet Management", func() {
 		writes := env.writes()
 		env.reconcilePipelines("one", "one")
 		Expect(env.writes().Since(writes)).To(BeEmpty())
-		env.endErrors("one", c.pause)
+		env.clearErrors("one", c.pause)
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
-	}, entries())
+	}, errorEntries())
 
-	It("about an invalid spec is retried when the spec changes, and not after each list", func(ctx SpecContext) {
+	It("caused by an invalid spec is retried when the spec changes, not after each list", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{
 			Procedure: "CreatePipeline", Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "invalid component"),
@@ -168,7 +168,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 	})
 
-	It("about the rate limit does not change Ready while the spec is the same", func(ctx SpecContext) {
+	It("caused by the rate limit does not affect Ready while the spec is unchanged", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -177,11 +177,11 @@ var _ = Describe("An error from Fleet Management", func() {
 		env.pollPipelines()
 		eventually(env, env.pipelineCondition(ctx, "one", "Synced")).Should(Equal("Unknown/RateLimited"))
 		Expect(env.pipelineReady(ctx, "one")()).To(Equal("True/Synced"))
-		env.endErrors("one", 15*time.Second)
+		env.clearErrors("one", 15*time.Second)
 		eventually(env, env.pipelineCondition(ctx, "one", "Synced")).Should(Equal("True/Synced"))
 	})
 
-	DescribeTable("about the credentials ends when they are accepted", func(ctx context.Context, restart bool) {
+	DescribeTable("caused by invalid credentials clears once they are accepted", func(ctx context.Context, restart bool) {
 		env := newEnvironment(ctx)
 		env.fleet.SetCredentials(username, "another password")
 		env.startManager(ctx)
@@ -209,7 +209,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Entry("with a restart", true),
 	)
 
-	It("about permissions delays a deletion until they are granted", func(ctx SpecContext) {
+	It("caused by missing permissions delays a deletion until they are granted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -220,12 +220,12 @@ var _ = Describe("An error from Fleet Management", func() {
 		env.advanceClock(30 * time.Second)
 		env.reconcilePipelines("one")
 		Expect(env.fleet.Count("DeletePipeline")).To(Equal(1), "no request during the pause")
-		env.endErrors("one", 30*time.Second)
+		env.clearErrors("one", 30*time.Second)
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		Expect(env.fleet.Count("DeletePipeline")).To(Equal(2))
 	})
 
-	It("about a rename causes a new pipeline, which replaces the old pipeline", func(ctx SpecContext) {
+	It("during a rename makes Candor replace the pipeline with a new one", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -244,7 +244,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("about the list causes one request for all Pipelines", func(ctx SpecContext) {
+	It("during a list request is shared by all Pipelines", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{Procedure: "ListPipelines", Respond: fleetserver.ConnectError(connect.CodeUnavailable, "unavailable")})
 		env.startManager(ctx)
@@ -257,7 +257,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Expect(env.fleet.Count("ListPipelines")).To(BeNumerically("<=", 2))
 	})
 
-	It("about the contents is in the condition, but not in an event, because it can quote secrets", func(ctx SpecContext) {
+	It("about the contents appears in the condition but not in the event, because it can quote secrets", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{Procedure: "CreatePipeline", Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, `3:12: token = "secret"`)})
 		env.startManager(ctx)
@@ -344,16 +344,16 @@ var _ = Describe("A Pipeline after a failed request", func() {
 		Expect(env.remotePipelineNames()).To(Equal([]string{"first", "one"}))
 		Expect(env.pipelineStatus(ctx, "one").Adopted).To(BeFalse())
 	},
-		Entry("and the request is repeated", false),
+		Entry("and the request is retried", false),
 		Entry("and the Pipeline is deleted", true),
 	)
 })
 
-// rejectStatusUpdates returns a transport wrapper that fails status updates while during() returns true.
-func rejectStatusUpdates(during func() bool, code int, reason metav1.StatusReason) func(http.RoundTripper) http.RoundTripper {
+// rejectStatusUpdates returns a transport wrapper that fails status updates while shouldReject returns true.
+func rejectStatusUpdates(shouldReject func() bool, code int, reason metav1.StatusReason) func(http.RoundTripper) http.RoundTripper {
 	return func(next http.RoundTripper) http.RoundTripper {
 		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
-			if r.Method != http.MethodPut || !strings.HasSuffix(r.URL.Path, "/status") || !during() {
+			if r.Method != http.MethodPut || !strings.HasSuffix(r.URL.Path, "/status") || !shouldReject() {
 				return next.RoundTrip(r)
 			}
 			body := fmt.Sprintf(`{"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": %q, "code": %d}`, reason, code)

@@ -99,7 +99,7 @@ func (env *environment) pipelineStatus(ctx context.Context, name string) fleetma
 
 // pipelineCondition returns a function that reads the given condition from a Pipeline and formats it as STATUS/REASON.
 func (env *environment) pipelineCondition(ctx context.Context, name, condition string) func() string {
-	return func() string { return conditionOf(env.pipelineStatus(ctx, name).Conditions, condition) }
+	return func() string { return conditionState(env.pipelineStatus(ctx, name).Conditions, condition) }
 }
 
 func (env *environment) pipelineReady(ctx context.Context, name string) func() string {
@@ -187,11 +187,11 @@ func setContents(text string) func(*pipelinev1.Pipeline) {
 	return func(p *pipelinev1.Pipeline) { p.Contents = text }
 }
 
-func metadataOf(p *pipelinev1.Pipeline) map[string]any { return p.GetMetadata().AsMap() }
+func pipelineMetadata(p *pipelinev1.Pipeline) map[string]any { return p.GetMetadata().AsMap() }
 
 // pipelineMessage returns the Ready condition's message.
 func (env *environment) pipelineMessage(ctx context.Context, name string) string {
-	return messageOf(env.pipelineStatus(ctx, name).Conditions, fleetmanagementv1alpha1.ConditionReady)
+	return conditionMessage(env.pipelineStatus(ctx, name).Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
 var _ = Describe("A Pipeline", func() {
@@ -202,7 +202,7 @@ var _ = Describe("A Pipeline", func() {
 		p, live := env.getPipeline(ctx, "one"), env.fleet.Pipeline("one")
 		var system corev1.Namespace
 		Expect(cluster.Client.Get(ctx, client.ObjectKey{Name: "kube-system"}, &system)).To(Succeed())
-		Expect(metadataOf(live)).To(Equal(map[string]any{
+		Expect(pipelineMetadata(live)).To(Equal(map[string]any{
 			"k8s.managed-by": "candor", "k8s.cluster": string(system.UID), "k8s.namespace": env.namespace, "k8s.name": "one",
 		}))
 		Expect(p.Status.ID).To(Equal(live.GetId()))
@@ -217,7 +217,7 @@ var _ = Describe("A Pipeline", func() {
 		Expect(env.fleet.Count(pipelineCalls...)).To(Equal(3), "one more list")
 	})
 
-	It("keeps the annotations of users, which the manager does not cache", func(ctx SpecContext) {
+	It("keeps user annotations, which the manager does not cache", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withAnnotation("example.com/team", "a")))
@@ -225,7 +225,7 @@ var _ = Describe("A Pipeline", func() {
 		Expect(env.getPipeline(ctx, "one").Annotations).To(HaveKeyWithValue("example.com/team", "a"))
 	})
 
-	It("records one event with the permissions of the manager", func(ctx SpecContext) {
+	It("records one event using only the manager's permissions", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -235,7 +235,7 @@ var _ = Describe("A Pipeline", func() {
 		Expect(env.events(ctx)()).To(Equal([]string{"Normal Created"}))
 	})
 
-	It("is updated by its ID, and keeps the metadata of other clients", func(ctx SpecContext) {
+	It("is updated by ID, and keeps metadata set by other clients", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -244,7 +244,7 @@ var _ = Describe("A Pipeline", func() {
 		env.pollPipelines()
 		env.patchPipeline(ctx, "one", `{"spec": {"enabled": false}}`)
 		eventually(env, func() bool { return env.remotePipeline(id).GetEnabled() }).Should(BeFalse())
-		Expect(metadataOf(env.fleet.Pipeline(id))).To(HaveKeyWithValue("team", "one"))
+		Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(HaveKeyWithValue("team", "one"))
 		Expect(env.fleet.Count("UpdatePipeline")).To(Equal(1))
 		eventually(env, func() bool { p := env.getPipeline(ctx, "one"); return p.Status.ObservedGeneration == p.Generation }).Should(BeTrue())
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
@@ -264,7 +264,7 @@ var _ = Describe("A Pipeline", func() {
 		env := newEnvironment(ctx, func(o *fleetserver.Options) { o.OmitEnabled = true })
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.ConfigType, p.Spec.Contents = configType, text }))
-		Expect(env.remoteContents("one")()).NotTo(Equal(text), "Fleet Management returns another format")
+		Expect(env.remoteContents("one")()).NotTo(Equal(text), "Fleet Management reformats the contents")
 		writes := env.writes()
 		env.expectNoPipelineWrites(func() {
 			for range 12 {
@@ -274,7 +274,7 @@ var _ = Describe("A Pipeline", func() {
 		})
 		Expect(env.writes().Since(writes)).To(BeEmpty(), "writes to the API server")
 	},
-		Entry("indented by spaces", fleetmanagementv1alpha1.ConfigTypeAlloy, "logging {\n  level = \"info\"\n}\n"),
+		Entry("indented with spaces", fleetmanagementv1alpha1.ConfigTypeAlloy, "logging {\n  level = \"info\"\n}\n"),
 		Entry("with Windows line endings", fleetmanagementv1alpha1.ConfigTypeAlloy, "logging {\r\n\tlevel = \"info\"\r\n}\r\n"),
 		Entry("with comments and multi-line values", fleetmanagementv1alpha1.ConfigTypeAlloy, `// Logs of all nodes.
 local.file_match "system" {
@@ -312,7 +312,7 @@ service:
 		eventually(env, env.events(ctx)).Should(ConsistOf("Normal Created", "Normal Deleted"))
 	})
 
-	It("can have contents of 1 MB if --max-pipeline-bytes allows it", func(ctx SpecContext) {
+	It("can have 1 MB of contents if --max-pipeline-bytes allows it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.options.Fleet.MaxPipelineBytes = 1 << 20
 		env.startManager(ctx)
@@ -376,7 +376,7 @@ service:
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 	})
 
-	It("is not ready if its pipeline was deleted while it is paused", func(ctx SpecContext) {
+	It("is not ready while paused if its pipeline has been deleted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withDriftPolicy(fleetmanagementv1alpha1.DriftWarn)))
@@ -501,7 +501,7 @@ var _ = Describe("The finalizer of a Pipeline", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal(ready))
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
 		env.deletePipelines(ctx, "one")
-		env.endErrors("one", time.Minute)
+		env.clearErrors("one", time.Minute)
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		Expect(env.remotePipelineNames()).To(BeEmpty())
 	},
@@ -527,12 +527,12 @@ var _ = Describe("The name of a pipeline", func() {
 		env.deletePipelines(ctx, "one")
 		eventually(env, env.pipelineReady(ctx, "two")).Should(Equal("True/Synced"))
 	},
-		Entry("in several scripts", "名前-ünï-🚀"),
-		Entry("with the syntax of matchers", `a=b,c!=d\,"x"`),
+		Entry("with non-ASCII characters", "名前-ünï-🚀"),
+		Entry("with matcher syntax", `a=b,c!=d\,"x"`),
 		Entry("with 253 multibyte characters", strings.Repeat("ü", 253)),
 	)
 
-	It("is rejected at admission if another Pipeline has it", func(ctx SpecContext) {
+	It("is rejected at admission if another Pipeline uses it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared")), env.newPipeline("two"))
@@ -654,7 +654,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		Expect(env.writes().Since(writes)).To(BeEmpty())
 	})
 
-	It("are counted without their state by version 1 of the API", func(ctx SpecContext) {
+	It("are counted without their state if only version 1 of the API is available", func(ctx SpecContext) {
 		env := start(ctx, func(o *fleetserver.Options) { o.WithoutV2 = true })
 		pollCollectors(env)
 		eventually(env, applied(ctx, env)).Should(Equal("Unknown/StateNotReported"))

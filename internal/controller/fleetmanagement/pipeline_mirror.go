@@ -28,52 +28,52 @@ const mirrorOwner = client.FieldOwner("candor-mirror")
 
 // syncMirror copies a pipeline from Fleet Management into a mirror's spec. If the mirror previously managed the pipeline, syncMirror also
 // removes the ownership metadata in Fleet Management.
-func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.Outcome, error) {
+func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
 	for _, condition := range []string{fleetmanagementv1alpha1.ConditionPaused, fleetmanagementv1alpha1.ConditionDrifted, fleetmanagementv1alpha1.ConditionValidated} {
 		lifecycle.RemoveCondition(p, condition)
 	}
 	if err := s.Inventory.Ensure(ctx); err != nil {
 		f := *fault.Of(err, "")
-		f.Reason, f.Err = fleetmanagementv1alpha1.ReasonReadOnly, err // checkFormerMirror identifies mirrors by the reason
-		return lifecycle.Outcome{}, &f
+		f.Reason, f.Err = fleetmanagementv1alpha1.ReasonReadOnly, err // checkFormerMirror recognizes mirrors by this reason
+		return lifecycle.SyncResult{}, &f
 	}
 	if controllerutil.ContainsFinalizer(p, fleetmanagementv1alpha1.PipelineFinalizer) {
 		if err := s.rereadPipeline(ctx, p); err != nil {
-			return lifecycle.Outcome{}, err
+			return lifecycle.SyncResult{}, err
 		}
-		input := s.input(ctx, p)
+		input := s.buildInput(ctx, p)
 		for _, live := range pipelines.Managed(input) {
 			if err := s.releasePipeline(ctx, input, live); err != nil {
-				return lifecycle.Outcome{}, err
+				return lifecycle.SyncResult{}, err
 			}
 		}
 		if err := lifecycle.RemoveFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer); err != nil {
-			return lifecycle.Outcome{}, err
+			return lifecycle.SyncResult{}, err
 		}
 	}
-	live, exists := s.mirrored(p)
+	live, exists := s.findMirrored(p)
 	if !exists {
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Status: metav1.ConditionFalse, Message: s.missingMessage(p)}, nil
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Status: metav1.ConditionFalse, Message: s.missingMessage(p)}, nil
 	}
 	// Check the live matchers, because the copy in the spec may be outdated.
 	if err := s.Tenancy.checkMatchers(ctx, p.Namespace, live.Matchers); err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
-	shown, remote := s.desired(p), live
-	shown.Source, remote.Source = nil, nil
-	if len(pipelines.Diff(shown, remote)) == 0 {
+	local, remote := s.desiredPipeline(p), live
+	local.Source, remote.Source = nil, nil
+	if len(pipelines.Diff(local, remote)) == 0 {
 		p.Status.SyncedHash, p.Status.Adopted = pipelines.Hash(remote), true
 		recordPipeline(&p.Status, live)
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Message: "The spec is a copy of Fleet Management pipeline " + live.ID + "."}, nil
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonReadOnly, Message: "The spec is a copy of Fleet Management pipeline " + live.ID + "."}, nil
 	}
-	if last := p.Status.SyncedHash; last != "" && last != pipelines.Hash(shown) && last != pipelines.Hash(pipelines.Desired(p, p.Status.SyncedName)) {
-		return lifecycle.Outcome{
+	if last := p.Status.SyncedHash; last != "" && last != pipelines.Hash(local) && last != pipelines.Hash(pipelines.Desired(p, p.Status.SyncedName)) {
+		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonMirrorEdited, Status: metav1.ConditionFalse,
 			Message: "The spec was edited, but changes to a mirror are not applied to Fleet Management. Revert the edit, or set the " +
 				fleetmanagementv1alpha1.AnnotationImportMode + " annotation to " + fleetmanagementv1alpha1.ImportModeAdopt + " to manage the pipeline.",
 		}, nil
 	}
-	return lifecycle.Outcome{}, s.copySpec(ctx, p, live)
+	return lifecycle.SyncResult{}, s.copySpec(ctx, p, live)
 }
 
 // checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to adopt. A mirror's spec matches
@@ -89,13 +89,13 @@ func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 		fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt, fleetmanagementv1alpha1.ImportModeReadOnly)}
 }
 
-// mirrored returns the pipeline that p mirrors. It prefers the ID in p's annotation to the ID in p's status. If neither is set, it looks up
-// the pipeline by name.
-func (s *PipelineSyncer) mirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, bool) {
+// findMirrored returns the pipeline that p mirrors. It prefers the ID in p's annotation to the ID in p's status. If neither is set, it
+// looks up the pipeline by name.
+func (s *PipelineSyncer) findMirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, bool) {
 	if id := cmp.Or(p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID], p.Status.ID); id != "" {
 		return s.Inventory.Get(id)
 	}
-	if named := s.Inventory.Named(s.name(p)); len(named) > 0 {
+	if named := s.Inventory.Named(s.effectiveName(p)); len(named) > 0 {
 		return named[0], true
 	}
 	return fleetclient.Pipeline{}, false
@@ -106,7 +106,7 @@ func (s *PipelineSyncer) missingMessage(p *fleetmanagementv1alpha1.Pipeline) str
 	if id := cmp.Or(p.Annotations[annotation], p.Status.ID); id != "" {
 		return fmt.Sprintf("No pipeline with ID %q exists in Fleet Management. Correct the %s annotation, or delete the Pipeline.", id, annotation)
 	}
-	return fmt.Sprintf("No pipeline named %q exists in Fleet Management. Set the %s annotation to the pipeline's ID.", s.name(p), annotation)
+	return fmt.Sprintf("No pipeline named %q exists in Fleet Management. Set the %s annotation to the pipeline's ID.", s.effectiveName(p), annotation)
 }
 
 // copySpec copies live into p's spec. The change triggers another reconciliation, which updates the status.

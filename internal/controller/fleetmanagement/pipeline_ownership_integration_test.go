@@ -47,7 +47,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(Equal(1))
 	})
 
-	It("stays with the first Pipeline if a discovered one has the import mode adopt", func(ctx SpecContext) {
+	It("stays with the first Pipeline if a discovered one is in adopt mode", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared")))
@@ -132,7 +132,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.options.Fleet.RetiredClusterIDs = "retired, other-cluster"
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		Expect(metadataOf(env.fleet.Pipeline("one"))).To(HaveKeyWithValue("k8s.name", "one"))
+		Expect(pipelineMetadata(env.fleet.Pipeline("one"))).To(HaveKeyWithValue("k8s.name", "one"))
 	})
 
 	It("is taken from a deleted Pipeline if adoptionPolicy is IfUnmanaged", func(ctx SpecContext) {
@@ -161,12 +161,12 @@ var _ = Describe("The ownership of a pipeline", func() {
 			adopted := writes == 1
 			Expect(env.pipelineStatus(ctx, "one").Adopted).To(Equal(adopted))
 			if adopted {
-				Expect(metadataOf(env.fleet.Pipeline(id))).To(HaveKeyWithValue("k8s.name", "one"))
+				Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(HaveKeyWithValue("k8s.name", "one"))
 			}
 			env.deletePipelines(ctx, "one")
 			eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 			Expect(env.fleet.Pipeline(id)).NotTo(BeNil(), "an adopted pipeline is not deleted")
-			Expect(metadataOf(env.fleet.Pipeline(id))).To(BeEmpty(), "the pipeline is unmanaged again")
+			Expect(pipelineMetadata(env.fleet.Pipeline(id))).To(BeEmpty(), "the pipeline is unmanaged again")
 		},
 		Entry("Never", fleetmanagementv1alpha1.AdoptNever, contents, "False/NameInUse", 0),
 		Entry("IfIdentical and identical", fleetmanagementv1alpha1.AdoptIfIdentical, contents, "True/Synced", 1),
@@ -185,7 +185,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		eventually(env, env.isPipelineDeleted(ctx, "one")).Should(BeTrue())
 		Expect(env.fleet.Pipeline("one") != nil).To(Equal(isKept))
 		if isKept {
-			Expect(metadataOf(env.fleet.Pipeline("one"))).To(BeEmpty())
+			Expect(pipelineMetadata(env.fleet.Pipeline("one"))).To(BeEmpty())
 		}
 		eventually(env, env.events(ctx)).Should(ContainElement("Normal " + event))
 	},
@@ -195,7 +195,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		Entry("adopted, Delete", true, fleetmanagementv1alpha1.DeletionDelete, "Deleted", false),
 	)
 
-	It("does not prevent the deletion with deletionPolicy Orphan if Fleet Management no longer accepts the contents", func(ctx SpecContext) {
+	It("does not block deletion with deletionPolicy Orphan if Fleet Management no longer accepts the contents", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", func(p *fleetmanagementv1alpha1.Pipeline) {
@@ -334,7 +334,7 @@ var _ = Describe("A pipeline whose Pipeline no longer exists", func() {
 })
 
 var _ = Describe("A Pipeline with an outdated list of pipelines", func() {
-	It("keeps a pipeline that another cluster has adopted in the meantime when it is deleted", func(ctx SpecContext) {
+	It("does not delete a pipeline that another cluster has adopted in the meantime", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -398,7 +398,7 @@ var _ = Describe("A Pipeline with an outdated list of pipelines", func() {
 		Expect(env.remotePipelineNames()).To(BeEmpty())
 	})
 
-	It("does not create its pipeline again if the list omits it", func(ctx SpecContext) {
+	It("does not recreate its pipeline if the list omits it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))

@@ -24,7 +24,7 @@ import (
 const (
 	// defaultDriftInterval is the default interval at which all pipelines are listed.
 	defaultDriftInterval = 5 * time.Minute
-	// failedListDelay is the minimum time between a failed list request and the next list request.
+	// failedListDelay is the minimum time between a failed list request and the next attempt.
 	failedListDelay = 10 * time.Second
 	// orphanedPolls is the number of consecutive polls for which a pipeline must remain orphaned before it is deleted.
 	orphanedPolls = 2
@@ -73,7 +73,7 @@ func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error
 // pipelinePoller lists the pipelines and the collectors at regular intervals, and enqueues all Pipelines after each list.
 type pipelinePoller struct {
 	*PipelineSyncer
-	// orphaned maps a pipeline's ID to the number of consecutive polls for which the pipeline has been orphaned.
+	// orphaned maps a pipeline's ID to the number of consecutive polls for which it has been orphaned.
 	orphaned                        map[string]int
 	pipelineLogger, collectorLogger listLogger
 }
@@ -88,7 +88,7 @@ func (p *pipelinePoller) Start(ctx context.Context) error {
 		ticker := p.Clock.NewTicker(p.DriftInterval)
 		defer ticker.Stop()
 		ticks = ticker.C()
-		p.poll(ctx, p.Inventory.Ensure) // so that the first reconciliations share the list
+		p.poll(ctx, p.Inventory.Ensure) // list now so that the first reconciliations share one request
 	}
 	counts := p.Clock.NewTicker(p.CollectorPollInterval)
 	defer counts.Stop()
@@ -142,12 +142,12 @@ func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) er
 func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alpha1.Pipeline {
 	var list fleetmanagementv1alpha1.PipelineList
 	if err := s.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		logf.FromContext(ctx).Error(err, "Cannot list Pipelines")
+		logf.FromContext(ctx).Error(err, "Failed to list Pipelines")
 		return nil
 	}
 	for i := range list.Items {
 		p := &list.Items[i]
-		// Rejected Pipelines are retried after rejectedRetry, not after each list.
+		// Rejected Pipelines are retried after rejectedRetryDelay, not after each list.
 		if !isRejected(p) {
 			s.queue.add(client.ObjectKeyFromObject(p))
 		}
@@ -182,11 +182,11 @@ func (p *pipelinePoller) deleteOrphans(ctx context.Context, existing []fleetmana
 		owner, _ := pipelines.OwnerOf(live)
 		key := client.ObjectKey{Namespace: owner.Namespace, Name: owner.Name}
 		if err := p.Reader.Get(ctx, key, &fleetmanagementv1alpha1.Pipeline{}); !apierrors.IsNotFound(err) {
-			continue // the cache is outdated
+			continue // the cache was outdated, or the lookup failed
 		}
 		log := logf.FromContext(ctx).WithValues("pipeline", live.Name, "id", live.ID, "owner", key)
 		if err := p.deletePipeline(ctx, live.ID); err != nil {
-			log.Info("Cannot delete an orphaned pipeline", "error", err.Error())
+			log.Info("Failed to delete an orphaned pipeline", "error", err.Error())
 			continue
 		}
 		log.Info("Deleted an orphaned pipeline")

@@ -34,10 +34,10 @@ func (env *environment) useStack(other *fleetserver.Server) {
 	env.writeCredentials()
 }
 
-var _ = Describe("Credentials of another stack", func() {
+var _ = Describe("Credentials for another stack", func() {
 	expectUnchanged := func(env *environment) {
 		GinkgoHelper()
-		Expect(env.fleet.Pipeline(otherPipelineID).GetContents()).To(Equal("other {}"), "the pipeline of another client")
+		Expect(env.fleet.Pipeline(otherPipelineID).GetContents()).To(Equal("other {}"), "another client's pipeline is unchanged")
 	}
 
 	DescribeTable("create the pipelines in the other stack, and keep existing pipelines", func(ctx context.Context, existing string, restart bool, ready string) {
@@ -93,7 +93,7 @@ var _ = Describe("Credentials of another stack", func() {
 	})
 })
 
-var _ = Describe("Another address of the same stack", func() {
+var _ = Describe("A different URL for the same stack", func() {
 	It("changes nothing", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("imported")
@@ -115,8 +115,8 @@ var _ = Describe("Another address of the same stack", func() {
 	})
 })
 
-var _ = Describe("Another cluster ID", func() {
-	It("does not adopt pipelines with the previous ID", func(ctx SpecContext) {
+var _ = Describe("A manager with a different cluster ID", func() {
+	It("does not adopt pipelines created under the previous ID", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))

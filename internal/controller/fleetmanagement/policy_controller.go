@@ -29,13 +29,13 @@ import (
 // maxMatchedIDs is the maximum number of IDs in status.matchedCollectorIDs.
 const maxMatchedIDs = 1000
 
-// PolicySyncer records the selected collectors in each RemoteAttributePolicy's status. The collector controller sets the attributes.
+// PolicySyncer records the selected collectors in each RemoteAttributePolicy's status. The attributes are set by the collector controller.
 type PolicySyncer struct {
 	// Client reads from a cache.
 	Client    client.Reader
 	Selectors *Selectors
-	// Known returns an error if the collectors have not been listed yet. The field is optional.
-	Known func() error
+	// CheckListed returns an error if the collectors have not been listed yet. It may be nil.
+	CheckListed func() error
 	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy
 	Clock   clock.PassiveClock
@@ -46,7 +46,7 @@ type PolicySyncer struct {
 func SetupPolicies(mgr manager.Manager, options controller.Options, s *PolicySyncer) error {
 	b := builderFor(mgr, options, "remoteattributepolicy", &fleetmanagementv1alpha1.RemoteAttributePolicy{}).
 		Watches(&fleetmanagementv1alpha1.Collector{}, s.Selectors.enqueueSelecting(s.Client, &fleetmanagementv1alpha1.RemoteAttributePolicyList{})).
-		Watches(&fleetmanagementv1alpha1.RemoteAttributePolicy{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requests) {
+		Watches(&fleetmanagementv1alpha1.RemoteAttributePolicy{}, handler.Funcs{DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ requestQueue) {
 			s.Selectors.forget(e.Object.GetUID())
 		}})
 	b = s.Tenancy.watch(b, func(ctx context.Context, namespace string) []reconcile.Request {
@@ -56,10 +56,10 @@ func SetupPolicies(mgr manager.Manager, options controller.Options, s *PolicySyn
 }
 
 // Sync implements lifecycle.Syncer.
-func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.RemoteAttributePolicy) (lifecycle.Outcome, error) {
+func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.RemoteAttributePolicy) (lifecycle.SyncResult, error) {
 	ids, err := s.match(ctx, p)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	p.Status.MatchedCount = int32(len(ids)) //nolint:gosec // a cluster has fewer than 2^31 objects
 	s.setTruncated(p, len(ids))
@@ -67,29 +67,29 @@ func (s *PolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Remo
 
 	rules, err := s.Tenancy.Rules(ctx, p.Namespace)
 	if err != nil {
-		return lifecycle.Outcome{}, err
+		return lifecycle.SyncResult{}, err
 	}
 	if violation := rules.CheckSelector(p.Spec.Selector.Matchers, p.Spec.Selector.CollectorIDs); violation != nil {
 		message := "This policy's attributes will not be set. "
 		if rules.InvalidPolicies() != nil {
 			message = "Attribute changes in this namespace are suspended. "
 		}
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonTenantForbidden, Status: metav1.ConditionFalse, Message: message + violation.Error()}, nil
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonTenantForbidden, Status: metav1.ConditionFalse, Message: message + violation.Error()}, nil
 	}
 	if len(ids) > 0 {
-		return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonMatched, Message: fmt.Sprintf("Selects %s.", count(len(ids), "collector"))}, nil
+		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonMatched, Message: fmt.Sprintf("Selects %s.", formatCount(len(ids), "collector"))}, nil
 	}
 	last := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 	wasNoMatch := last != nil && last.Reason == fleetmanagementv1alpha1.ReasonNoMatch && last.ObservedGeneration == p.Generation
-	if s.Known != nil && !wasNoMatch { // after a restart, the previous result is kept until the collectors are listed
-		if err := s.Known(); err != nil {
-			return lifecycle.Outcome{
+	if s.CheckListed != nil && !wasNoMatch { // after a restart, the previous result is kept until the collectors are listed
+		if err := s.CheckListed(); err != nil {
+			return lifecycle.SyncResult{
 				Reason: fault.Of(err, fleetmanagementv1alpha1.ReasonListCollectorsFailed).Reason, Status: metav1.ConditionUnknown, Message: err.Error(),
-				PollAfter: listedRecheck, Silent: true,
+				PollAfter: listRecheckDelay, Silent: true,
 			}, nil
 		}
 	}
-	return lifecycle.Outcome{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: "The selector matches no registered Collector in this namespace."}, nil
+	return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonNoMatch, Message: "The selector matches no registered Collector in this namespace."}, nil
 }
 
 // match returns the sorted IDs of the selected collectors.

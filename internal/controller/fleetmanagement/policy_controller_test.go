@@ -82,7 +82,7 @@ func (f *policyFixture) reconcile(p *fleetmanagementv1alpha1.RemoteAttributePoli
 	return now, err
 }
 
-func conditionsOf(p *fleetmanagementv1alpha1.RemoteAttributePolicy) map[string]string {
+func conditionStates(p *fleetmanagementv1alpha1.RemoteAttributePolicy) map[string]string {
 	all := map[string]string{}
 	for _, c := range p.Status.Conditions {
 		all[c.Type] = string(c.Status) + "/" + c.Reason
@@ -105,7 +105,7 @@ func TestPolicyRecoversWhenCollectorsCanBeRead(t *testing.T) {
 	matched := map[string]string{"Ready": "True/Matched", "Synced": "True/Matched", "Truncated": "False/NotTruncated"}
 	p, err := f.reconcile(newPolicy())
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(conditionsOf(p)).To(Equal(matched))
+	g.Expect(conditionStates(p)).To(Equal(matched))
 	g.Expect(p.Status.MatchedCollectorIDs).To(Equal([]string{"edge-0000", "edge-0001"}))
 	first := p.Status.DeepCopy()
 
@@ -113,14 +113,14 @@ func TestPolicyRecoversWhenCollectorsCanBeRead(t *testing.T) {
 	for range 2 {
 		p, err = f.reconcile(newPolicy())
 		g.Expect(err).To(MatchError(match.Substrings("namespace team", "the cache is closed")))
-		g.Expect(conditionsOf(p)).To(Equal(map[string]string{"Ready": "False/ListFailed", "Synced": "False/ListFailed", "Truncated": "False/NotTruncated"}))
+		g.Expect(conditionStates(p)).To(Equal(map[string]string{"Ready": "False/ListFailed", "Synced": "False/ListFailed", "Truncated": "False/NotTruncated"}))
 	}
-	g.Expect(f.writes).To(Equal(2), "the status did not change")
+	g.Expect(f.writes).To(Equal(2), "the repeated failure causes no write")
 
 	f.listErr = nil
 	p, err = f.reconcile(newPolicy())
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(conditionsOf(p)).To(Equal(matched))
+	g.Expect(conditionStates(p)).To(Equal(matched))
 	g.Expect(p.Status.MatchedCollectorIDs).To(Equal(first.MatchedCollectorIDs))
 	g.Expect(meta.FindStatusCondition(p.Status.Conditions, "Ready").Message).To(Equal("Selects 2 collectors."))
 	_, err = f.reconcile(newPolicy())
@@ -135,8 +135,8 @@ func TestStatusContainsUpTo1000CollectorIDs(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(p.Status.MatchedCount).To(Equal(int32(maxMatchedIDs + 1)))
 	g.Expect(p.Status.MatchedCollectorIDs).To(HaveLen(maxMatchedIDs))
-	g.Expect(conditionsOf(p)).To(HaveKeyWithValue("Truncated", "True/MatchedIDsTruncated"))
-	g.Expect(conditionsOf(p)).To(HaveKeyWithValue("Ready", "True/Matched"))
+	g.Expect(conditionStates(p)).To(HaveKeyWithValue("Truncated", "True/MatchedIDsTruncated"))
+	g.Expect(conditionStates(p)).To(HaveKeyWithValue("Ready", "True/Matched"))
 }
 
 func TestSelectorAttributes(t *testing.T) {
@@ -179,14 +179,14 @@ func TestPolicyIsUnknownUntilCollectorsAreListed(t *testing.T) {
 	g := NewWithT(t)
 	f := newPolicyFixture(t, newPolicy(), 0)
 	known := error(&fault.Fault{Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonNoCredentials, Err: errors.New("no credentials yet")})
-	f.reconciler.Syncer.(*PolicySyncer).Known = func() error { return known }
+	f.reconciler.Syncer.(*PolicySyncer).CheckListed = func() error { return known }
 	p, err := f.reconcile(newPolicy())
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(conditionsOf(p)).To(Equal(map[string]string{"Ready": "Unknown/NoCredentials", "Synced": "Unknown/NoCredentials", "Truncated": "False/NotTruncated"}))
+	g.Expect(conditionStates(p)).To(Equal(map[string]string{"Ready": "Unknown/NoCredentials", "Synced": "Unknown/NoCredentials", "Truncated": "False/NotTruncated"}))
 	known = nil
 	p, _ = f.reconcile(newPolicy())
-	g.Expect(conditionsOf(p)).To(HaveKeyWithValue("Ready", "True/NoMatch"))
+	g.Expect(conditionStates(p)).To(HaveKeyWithValue("Ready", "True/NoMatch"))
 	known = errors.New("not listed since a restart")
 	p, _ = f.reconcile(newPolicy())
-	g.Expect(conditionsOf(p)).To(HaveKeyWithValue("Ready", "True/NoMatch"), "the previous result is kept")
+	g.Expect(conditionStates(p)).To(HaveKeyWithValue("Ready", "True/NoMatch"), "the previous result is kept")
 }

@@ -152,10 +152,10 @@ func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha
 // coalesces a burst of changes into one reconciliation.
 const matchDelay = time.Second
 
-// enqueueSelecting returns a handler for Collector events. The handler enqueues each object whose selector starts or stops matching the
-// Collector. list must be an empty list of the kind to enqueue.
+// enqueueSelecting returns an event handler that enqueues each object whose selector starts or stops matching a Collector. list must be an
+// empty list of the kind to enqueue.
 func (s *Selectors) enqueueSelecting(reader client.Reader, list client.ObjectList) handler.Funcs {
-	enqueue := func(ctx context.Context, q requests, before, after *fleetmanagementv1alpha1.Collector) {
+	enqueue := func(ctx context.Context, q requestQueue, before, after *fleetmanagementv1alpha1.Collector) {
 		var oldFacts, newFacts facts
 		namespace := ""
 		if before != nil {
@@ -186,10 +186,14 @@ func (s *Selectors) enqueueSelecting(reader client.Reader, list client.ObjectLis
 		return o.(*fleetmanagementv1alpha1.Collector)
 	}
 	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) { enqueue(ctx, q, nil, collector(e.Object)) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) {
+			enqueue(ctx, q, nil, collector(e.Object))
+		},
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
 			enqueue(ctx, q, collector(e.ObjectOld), collector(e.ObjectNew))
 		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) { enqueue(ctx, q, collector(e.Object), nil) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) {
+			enqueue(ctx, q, collector(e.Object), nil)
+		},
 	}
 }

@@ -35,8 +35,8 @@ const (
 	maxBackoff = 5 * time.Minute
 )
 
-// builderFor returns a controller builder for the given object's kind. The controller reconciles a resource when its spec or cached
-// annotations change.
+// builderFor returns a controller builder for the given object's kind. The controller reconciles a resource when its spec or any annotation
+// kept in the cache changes.
 func builderFor(mgr manager.Manager, options controller.Options, name string, object client.Object) *builder.Builder {
 	if options.RateLimiter == nil {
 		options.RateLimiter = workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minBackoff, maxBackoff)
@@ -44,12 +44,12 @@ func builderFor(mgr manager.Manager, options controller.Options, name string, ob
 	return lifecycle.BuilderFor(mgr, options, name, object, predicate.AnnotationChangedPredicate{})
 }
 
-// reconcilerFor wraps s in a reconciler that counts reconciliations by reason. If changed is not nil, it supplies the timestamp for
+// reconcilerFor wraps s in a reconciler that counts reconciliations by reason. If set, timestamp returns the reference time for
 // fleet_resource_sync_age_seconds.
 func reconcilerFor[T lifecycle.Object](mgr manager.Manager, c clock.PassiveClock, s lifecycle.Syncer[T], kind, finalizer string, m *Metrics,
-	changed func(T) *metav1.Time,
+	timestamp func(T) *metav1.Time,
 ) reconcile.Reconciler {
-	return reconcile.AsReconciler(mgr.GetClient(), &countingReconciler[T]{kind: kind, metrics: m, clock: c, changed: changed, next: &lifecycle.Reconciler[T]{
+	return reconcile.AsReconciler(mgr.GetClient(), &countingReconciler[T]{kind: kind, metrics: m, clock: c, timestamp: timestamp, next: &lifecycle.Reconciler[T]{
 		Client: mgr.GetClient(), Recorder: mgr.GetEventRecorder("candor"), Syncer: s,
 		Condition: fleetmanagementv1alpha1.ConditionSynced, Summary: fleetmanagementv1alpha1.ConditionReady, Finalizer: finalizer, Now: c.Now,
 	}})
@@ -67,18 +67,18 @@ type countingReconciler[T lifecycle.Object] struct {
 	kind    string
 	metrics *Metrics
 	clock   clock.PassiveClock
-	// changed, if set, returns the timestamp for fleet_resource_sync_age_seconds. Depending on the kind, this is the time of the last
-	// remote change, heartbeat, successful fetch or successful discovery.
-	changed func(T) *metav1.Time
-	next    reconcile.ObjectReconciler[T]
+	// timestamp, if set, returns the reference time for fleet_resource_sync_age_seconds. Depending on the kind, this is the time of the
+	// last remote change, heartbeat, successful fetch or successful discovery.
+	timestamp func(T) *metav1.Time
+	next      reconcile.ObjectReconciler[T]
 }
 
 // Reconcile implements reconcile.ObjectReconciler.
 func (c *countingReconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, error) {
 	before := obj.GetResourceVersion()
 	result, err := c.next.Reconcile(ctx, obj)
-	if written := obj.GetResourceVersion() != before; written && c.changed != nil {
-		if at := c.changed(obj); at != nil {
+	if written := obj.GetResourceVersion() != before; written && c.timestamp != nil {
+		if at := c.timestamp(obj); at != nil {
 			c.metrics.recordAge(c.kind, c.clock.Since(at.Time))
 		}
 	}
@@ -93,29 +93,29 @@ func (c *countingReconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Resu
 	return result, err
 }
 
-// ownQueue gives a syncer access to its controller's work queue. Requests added before the controller starts are dropped, which is safe
+// queueRef gives a syncer access to its controller's work queue. Requests added before the controller starts are dropped, which is safe
 // because the controller reconciles everything at startup.
-type ownQueue struct {
-	queue atomic.Pointer[requests]
+type queueRef struct {
+	queue atomic.Pointer[requestQueue]
 }
 
-func (o *ownQueue) source() source.Source {
-	return source.Func(func(_ context.Context, q requests) error {
+func (o *queueRef) source() source.Source {
+	return source.Func(func(_ context.Context, q requestQueue) error {
 		o.queue.Store(&q)
 		return nil
 	})
 }
 
-func (o *ownQueue) add(key client.ObjectKey) { o.addAfter(key, 0) }
+func (o *queueRef) add(key client.ObjectKey) { o.addAfter(key, 0) }
 
-func (o *ownQueue) addAfter(key client.ObjectKey, wait time.Duration) {
+func (o *queueRef) addAfter(key client.ObjectKey, wait time.Duration) {
 	if q := o.queue.Load(); q != nil {
 		(*q).AddAfter(reconcile.Request{NamespacedName: key}, wait)
 	}
 }
 
 // addAll enqueues every object of one kind. list must be an empty list of that kind.
-func (o *ownQueue) addAll(c client.Reader, list client.ObjectList) {
+func (o *queueRef) addAll(c client.Reader, list client.ObjectList) {
 	if o.queue.Load() == nil {
 		return
 	}
@@ -132,8 +132,8 @@ func signal(c chan<- struct{}) {
 	}
 }
 
-// older reports whether a was created before b. If both were created in the same second, older compares their UIDs.
-func older(a, b client.Object) bool {
+// isOlder reports whether a was created before b. If both were created in the same second, it compares their UIDs.
+func isOlder(a, b client.Object) bool {
 	createdA, createdB := a.GetCreationTimestamp(), b.GetCreationTimestamp()
 	if !createdA.Equal(&createdB) {
 		return createdA.Before(&createdB)

@@ -19,7 +19,7 @@ const (
 	shareOfRateLimit = 0.8
 )
 
-// LimitsAPI is the subset of the client that StackLimits needs.
+// LimitsAPI is the subset of the Fleet Management client that StackLimits needs.
 type LimitsAPI interface {
 	Available() error
 	Limits(ctx context.Context) (fleetclient.Limits, error)
@@ -74,7 +74,7 @@ func (l *StackLimits) update(ctx context.Context) {
 	}
 	limits, err := l.api.Limits(ctx)
 	if err != nil {
-		logf.FromContext(ctx).V(1).Info("Cannot read the stack's limits", "error", err.Error())
+		logf.FromContext(ctx).V(1).Info("Failed to read the stack's limits", "error", err.Error())
 		return
 	}
 	l.metrics.setStackLimits(limits)

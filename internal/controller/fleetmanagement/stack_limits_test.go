@@ -33,7 +33,7 @@ func (a *limitsAPI) Limits(context.Context) (fleetclient.Limits, error) {
 
 func (a *limitsAPI) SetRate(rps float64) { a.rates = append(a.rates, rps) }
 
-func TestTheRateIsBelowTheLimitOfTheStack(t *testing.T) {
+func TestRequestRateStaysBelowTheStackLimit(t *testing.T) {
 	g := NewWithT(t)
 	api, metrics := &limitsAPI{unavailable: errors.New("no credentials")}, NewMetrics()
 	limits := NewStackLimits(api, clock.RealClock{}, metrics)
@@ -44,17 +44,17 @@ func TestTheRateIsBelowTheLimitOfTheStack(t *testing.T) {
 	limits.update(t.Context())
 	g.Expect(api.rates).To(Equal([]float64{8}))
 	published := ConsistOf(`fleet_stack_limit{limit="pipelines"} 100`, `fleet_stack_limit{limit="requests_per_second"} 10`)
-	g.Expect(exported(t, metrics.limits)).To(published)
+	g.Expect(gatherSeries(t, metrics.limits)).To(published)
 
 	api.err = errors.New("unavailable")
 	limits.update(t.Context())
 	g.Expect(api.rates).To(HaveLen(1))
-	g.Expect(exported(t, metrics.limits)).To(published, "the previous limits are kept")
+	g.Expect(gatherSeries(t, metrics.limits)).To(published, "the previous limits are kept")
 
 	api.err, api.limits = nil, fleetclient.Limits{}
 	limits.update(t.Context())
 	g.Expect(api.rates).To(Equal([]float64{8, 0}))
-	g.Expect(exported(t, metrics.limits)).To(BeEmpty(), "the stack no longer publishes its limits")
+	g.Expect(gatherSeries(t, metrics.limits)).To(BeEmpty(), "the stack no longer publishes its limits")
 }
 
 func TestLimitsAreReadEveryHourAndForNewCredentials(t *testing.T) {

@@ -41,7 +41,7 @@ import (
 var cluster *suite.Cluster
 
 // make test runs this suite in several processes.
-func TestFleetManagement(t *testing.T) { suite.Run(t, "Controllers of fleetmanagement.grafana.com") }
+func TestFleetManagement(t *testing.T) { suite.Run(t, "Controllers for fleetmanagement.grafana.com") }
 
 var _ = BeforeSuite(func(ctx SpecContext) { cluster = suite.Start(ctx) })
 
@@ -89,8 +89,8 @@ func newEnvironment(ctx context.Context, change ...func(*fleetserver.Options)) *
 		c(&options)
 	}
 	env.fleet = fleetserver.New(options)
-	folder := GinkgoT().TempDir()
-	env.options.Fleet.CredentialsFolder, env.options.Fleet.CAFile = filepath.Join(folder, "credentials"), filepath.Join(folder, "ca.pem")
+	dir := GinkgoT().TempDir()
+	env.options.Fleet.CredentialsDir, env.options.Fleet.CAFile = filepath.Join(dir, "credentials"), filepath.Join(dir, "ca.pem")
 	env.options.Fleet.RPS, env.options.Fleet.Burst = 1000, 1000
 	env.options.Fleet.CollectorPollInterval = pollInterval
 	Expect(os.WriteFile(env.options.Fleet.CAFile, env.fleet.CA(), 0o600)).To(Succeed())
@@ -132,8 +132,8 @@ func (env *environment) enableControllers(names ...string) {
 	suite.EnableOnly(env.options, names...)
 }
 
-// kindOf maps each controller in app.Options to its kind.
-var kindOf = map[string]string{
+// controllerKinds maps each controller in app.Options to its kind.
+var controllerKinds = map[string]string{
 	"pipeline": "Pipeline", "collector": "Collector", "policy": "RemoteAttributePolicy", "external-sync": "ExternalAttributeSync",
 	"pipeline-discovery": "PipelineDiscovery", "collector-discovery": "CollectorDiscovery", "tenant-policy": "TenantPolicy",
 }
@@ -142,7 +142,7 @@ var kindOf = map[string]string{
 func (env *environment) startManager(ctx context.Context) {
 	GinkgoHelper()
 	before := map[string]float64{}
-	for controller, kind := range kindOf {
+	for controller, kind := range controllerKinds {
 		if !env.options.Controllers[controller].Enabled {
 			continue
 		}
@@ -154,11 +154,11 @@ func (env *environment) startManager(ctx context.Context) {
 		}
 	}
 	requests := env.fleet.Count()
-	env.manager = cluster.StartManager(ctx, env.options, app.Parts{Clock: env.clock}, env.requests.Wrap, env.wrapTransport)
+	env.manager = cluster.StartManager(ctx, env.options, app.Dependencies{Clock: env.clock}, env.requests.Wrap, env.wrapTransport)
 	for kind, n := range before {
 		Eventually(countReconciliations).WithArguments(kind).WithTimeout(timeout).Should(BeNumerically(">", n), kind)
 	}
-	_, err := os.Stat(env.options.Fleet.CredentialsFolder)
+	_, err := os.Stat(env.options.Fleet.CredentialsDir)
 	if lists := env.options.Controllers["pipeline"].Enabled || env.options.Controllers["collector"].Enabled; lists && err == nil {
 		Eventually(func() int { return env.fleet.Count() }).WithTimeout(timeout).Should(BeNumerically(">", requests), "no list request")
 	}
@@ -320,16 +320,16 @@ func (env *environment) reconcile(objects ...client.Object) {
 // writeCredentials writes the Fleet Management credentials to the directory that the manager reads.
 func (env *environment) writeCredentials() {
 	GinkgoHelper()
-	folder := env.options.Fleet.CredentialsFolder
-	Expect(os.MkdirAll(folder, 0o700)).To(Succeed())
+	dir := env.options.Fleet.CredentialsDir
+	Expect(os.MkdirAll(dir, 0o700)).To(Succeed())
 	for name, content := range map[string]string{"base-url": env.fleet.URL(), "username": env.username, "password": password} {
-		Expect(os.WriteFile(filepath.Join(folder, name), []byte(content), 0o600)).To(Succeed())
+		Expect(os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600)).To(Succeed())
 	}
 }
 
 func (env *environment) removeCredentials() {
 	GinkgoHelper()
-	Expect(os.RemoveAll(env.options.Fleet.CredentialsFolder)).To(Succeed())
+	Expect(os.RemoveAll(env.options.Fleet.CredentialsDir)).To(Succeed())
 }
 
 // metric returns a function that reads one of the manager's metrics. labels holds name-value pairs.
@@ -399,16 +399,16 @@ func mergePatch(body string) client.Patch {
 	return client.RawPatch("application/merge-patch+json", []byte(body))
 }
 
-// conditionOf formats the given condition as STATUS/REASON. It returns an empty string if the condition is missing.
-func conditionOf(conditions []metav1.Condition, conditionType string) string {
+// conditionState formats the given condition as STATUS/REASON. It returns an empty string if the condition is missing.
+func conditionState(conditions []metav1.Condition, conditionType string) string {
 	if c := meta.FindStatusCondition(conditions, conditionType); c != nil {
 		return string(c.Status) + "/" + c.Reason
 	}
 	return ""
 }
 
-// messageOf returns the given condition's message, or an empty string if the condition is missing.
-func messageOf(conditions []metav1.Condition, conditionType string) string {
+// conditionMessage returns the given condition's message, or an empty string if the condition is missing.
+func conditionMessage(conditions []metav1.Condition, conditionType string) string {
 	if c := meta.FindStatusCondition(conditions, conditionType); c != nil {
 		return c.Message
 	}

@@ -39,45 +39,45 @@ type compiledPolicy struct {
 	err        error
 }
 
-// Rules returns the rules for existing resources in a namespace. If it returns an error, callers must not apply resources in the namespace.
-// All errors are of type *fault.Fault.
+// Rules returns the rules for existing resources in a namespace. If it returns an error, callers must not apply those resources. Every
+// error is a *fault.Fault.
 func (t *Tenancy) Rules(ctx context.Context, namespace string) (tenant.Rules, error) {
-	return t.rules(ctx, namespace, func(tenant.Policy) bool { return true }, tenant.ForNamespace)
+	return t.buildRules(ctx, namespace, func(tenant.Policy) bool { return true }, tenant.ForNamespace)
 }
 
 // RulesFor returns the rules that apply to a request made by user in namespace. If it returns an error, callers must reject the request. A
 // missing namespace is an error only if a policy lists user as a subject.
 func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error) {
 	hasUser := func(p tenant.Policy) bool { return p.HasSubject(user) }
-	return t.rules(ctx, namespace, hasUser, func(policies []tenant.Policy, labels map[string]string) tenant.Rules {
+	return t.buildRules(ctx, namespace, hasUser, func(policies []tenant.Policy, labels map[string]string) tenant.Rules {
 		return tenant.ForUser(policies, user, labels)
 	})
 }
 
-// rules builds the rules for namespace by passing all policies and the namespace's labels to newRules. If no policy satisfies isRelevant,
-// the returned rules allow everything.
-func (t *Tenancy) rules(ctx context.Context, namespace string, isRelevant func(tenant.Policy) bool,
+// buildRules builds the rules for namespace by passing all policies and the namespace's labels to newRules. If no policy satisfies
+// isRelevant, the returned rules allow everything.
+func (t *Tenancy) buildRules(ctx context.Context, namespace string, isRelevant func(tenant.Policy) bool,
 	newRules func([]tenant.Policy, map[string]string) tenant.Rules,
 ) (tenant.Rules, error) {
 	if t == nil {
 		return tenant.Rules{}, nil
 	}
-	policies, err := t.policies(ctx)
+	policies, err := t.listPolicies(ctx)
 	if err != nil || !slices.ContainsFunc(policies, isRelevant) {
 		return tenant.Rules{}, err
 	}
-	labels, err := t.labels(ctx, namespace)
+	labels, err := t.getNamespaceLabels(ctx, namespace)
 	if err != nil {
 		return tenant.Rules{}, err
 	}
 	return newRules(policies, labels), nil
 }
 
-// policies returns all policies. Each policy is compiled once per generation.
-func (t *Tenancy) policies(ctx context.Context) ([]tenant.Policy, error) {
+// listPolicies returns all policies. Each policy is compiled once per generation.
+func (t *Tenancy) listPolicies(ctx context.Context) ([]tenant.Policy, error) {
 	var list fleetmanagementv1alpha1.TenantPolicyList
 	if err := t.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		return nil, readFailed("listing the TenantPolicies", err)
+		return nil, wrapReadError("listing the TenantPolicies", err)
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -97,14 +97,14 @@ func (t *Tenancy) policies(ctx context.Context) ([]tenant.Policy, error) {
 	return all, nil
 }
 
-// labels returns a namespace's labels from the cache. The labels must not be modified.
-func (t *Tenancy) labels(ctx context.Context, name string) (map[string]string, error) {
+// getNamespaceLabels returns a namespace's labels. They belong to the cache and must not be modified.
+func (t *Tenancy) getNamespaceLabels(ctx context.Context, name string) (map[string]string, error) {
 	namespace := namespaceMetadata()
 	err := t.Client.Get(ctx, client.ObjectKey{Name: name}, namespace, &client.GetOptions{
 		UnsafeDisableDeepCopy: ptr.To(true), DisableReadYourWritesConsistency: true,
 	})
 	if err != nil {
-		return nil, readFailed("reading the labels of namespace "+name, err)
+		return nil, wrapReadError("reading the labels of namespace "+name, err)
 	}
 	return namespace.Labels, nil
 }
@@ -115,7 +115,7 @@ func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers 
 	if err != nil {
 		return err
 	}
-	return forbidden(rules.CheckMatchers(matchers))
+	return wrapForbidden(rules.CheckMatchers(matchers))
 }
 
 // checkAdoption returns a fault if Pipelines in namespace are not allowed to adopt live.
@@ -125,20 +125,20 @@ func (t *Tenancy) checkAdoption(ctx context.Context, namespace string, live flee
 		return err
 	}
 	if err := rules.CheckMatchers(live.Matchers); err != nil {
-		return forbidden(fmt.Errorf("cannot adopt existing pipeline %q with its current matchers: %w; choose a different spec.name", live.Name, err))
+		return wrapForbidden(fmt.Errorf("cannot adopt existing pipeline %q with its current matchers: %w; choose a different spec.name", live.Name, err))
 	}
 	return nil
 }
 
-// forbidden wraps err in a TenantForbidden fault. It returns nil if err is nil.
-func forbidden(err error) error {
+// wrapForbidden wraps err in a TenantForbidden fault. It returns nil if err is nil.
+func wrapForbidden(err error) error {
 	if err == nil {
 		return nil
 	}
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonTenantForbidden, Err: err}
 }
 
-func readFailed(action string, err error) error {
+func wrapReadError(action string, err error) error {
 	return &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonListFailed, Unclear: true, Err: fmt.Errorf("%s: %w", action, err)}
 }
 

@@ -42,24 +42,24 @@ func newTenancyFixture(t *testing.T, policies ...*fleetmanagementv1alpha1.Tenant
 	if err := errors.Join(fleetmanagementv1alpha1.AddToScheme(scheme), corev1.AddToScheme(scheme)); err != nil {
 		t.Fatal(err)
 	}
-	objects := []client.Object{namespaceOf("team-a", "a"), namespaceOf("team-b", "b"), namespaceOf("without-team", "")}
+	objects := []client.Object{newNamespace("team-a", "a"), newNamespace("team-b", "b"), newNamespace("without-team", "")}
 	for _, p := range policies {
 		objects = append(objects, p)
 	}
-	b := &tenancyFixture{}
-	b.client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{
+	fixture := &tenancyFixture{}
+	fixture.client = fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, opts ...client.ListOption) error {
-			if b.listErr != nil {
-				return b.listErr
+			if fixture.listErr != nil {
+				return fixture.listErr
 			}
 			return c.List(ctx, list, opts...)
 		},
 	}).Build()
-	b.Tenancy = &Tenancy{Client: b.client}
-	return b
+	fixture.Tenancy = &Tenancy{Client: fixture.client}
+	return fixture
 }
 
-func namespaceOf(name, team string) *corev1.Namespace {
+func newNamespace(name, team string) *corev1.Namespace {
 	n := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
 	if team != "" {
 		n.Labels = map[string]string{"team": team}
@@ -67,9 +67,9 @@ func namespaceOf(name, team string) *corev1.Namespace {
 	return n
 }
 
-// tenantPolicy returns a policy for the user jane. The policy requires the matcher team=<team> and selects namespaces labeled team=<team>.
-// If team is empty, the policy has no namespaceSelector.
-func tenantPolicy(name, team string) *fleetmanagementv1alpha1.TenantPolicy {
+// newTenantPolicy returns a policy for the user jane. The policy requires the matcher team=<team> and selects namespaces labeled
+// team=<team>. If team is empty, the policy has no namespaceSelector.
+func newTenantPolicy(name, team string) *fleetmanagementv1alpha1.TenantPolicy {
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), Generation: 1}}
 	p.Spec.Subjects = []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: "jane"}}
 	p.Spec.RequiredMatchers = []string{`team="` + team + `"`}
@@ -92,13 +92,13 @@ func TestWithoutEnforcementEverythingIsAllowed(t *testing.T) {
 }
 
 func TestNamespaceLabelsSelectPolicies(t *testing.T) {
-	b := newTenancyFixture(t, tenantPolicy("a", "a"), tenantPolicy("everywhere", ""))
+	fixture := newTenancyFixture(t, newTenantPolicy("a", "a"), newTenantPolicy("everywhere", ""))
 	for namespace, want := range map[string]string{
 		"team-a": "TenantPolicy a:", "team-b": "", "without-team": "",
 	} {
 		t.Run(namespace, func(t *testing.T) {
 			g := NewWithT(t)
-			err := b.checkMatchers(t.Context(), namespace, []string{"x=y"})
+			err := fixture.checkMatchers(t.Context(), namespace, []string{"x=y"})
 			if want == "" {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
@@ -110,37 +110,37 @@ func TestNamespaceLabelsSelectPolicies(t *testing.T) {
 		})
 	}
 	g := NewWithT(t)
-	rules, err := b.RulesFor(t.Context(), tenant.User{Name: "jane"}, "team-b")
+	rules, err := fixture.RulesFor(t.Context(), tenant.User{Name: "jane"}, "team-b")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(rules.CheckMatchers(nil)).To(MatchError(ContainSubstring("TenantPolicy everywhere: ")), "a policy without a selector applies to its subjects in all namespaces")
 }
 
 func TestUsersWithoutPoliciesAreAllowedInMissingNamespaces(t *testing.T) {
 	g := NewWithT(t)
-	b := newTenancyFixture(t, tenantPolicy("a", "a"))
-	rules, err := b.RulesFor(t.Context(), tenant.User{Name: "joe"}, "team-c")
+	fixture := newTenancyFixture(t, newTenantPolicy("a", "a"))
+	rules, err := fixture.RulesFor(t.Context(), tenant.User{Name: "joe"}, "team-c")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(rules.HasPolicies()).To(BeFalse())
-	_, err = b.RulesFor(t.Context(), tenant.User{Name: "jane"}, "team-c")
+	_, err = fixture.RulesFor(t.Context(), tenant.User{Name: "jane"}, "team-c")
 	g.Expect(err).To(MatchError(ContainSubstring("labels of namespace team-c")), "a policy can apply to the user in this namespace")
 }
 
 func TestPoliciesAreCompiledOncePerGeneration(t *testing.T) {
 	g := NewWithT(t)
-	p := tenantPolicy("a", "a")
-	b := newTenancyFixture(t, p, tenantPolicy("b", "b"))
-	g.Expect(b.checkMatchers(t.Context(), "team-a", []string{"team=a"})).To(Succeed())
+	p := newTenantPolicy("a", "a")
+	fixture := newTenancyFixture(t, p, newTenantPolicy("b", "b"))
+	g.Expect(fixture.checkMatchers(t.Context(), "team-a", []string{"team=a"})).To(Succeed())
 
 	p.Spec.RequiredMatchers = []string{"team=other"}
-	g.Expect(b.client.Update(t.Context(), p)).To(Succeed())
-	g.Expect(b.checkMatchers(t.Context(), "team-a", []string{"team=a"})).To(Succeed(), "the policy is not compiled again for the same generation")
+	g.Expect(fixture.client.Update(t.Context(), p)).To(Succeed())
+	g.Expect(fixture.checkMatchers(t.Context(), "team-a", []string{"team=a"})).To(Succeed(), "the policy is not compiled again for the same generation")
 	p.Generation++
-	g.Expect(b.client.Update(t.Context(), p)).To(Succeed())
-	g.Expect(b.checkMatchers(t.Context(), "team-a", []string{"team=a"})).NotTo(Succeed())
+	g.Expect(fixture.client.Update(t.Context(), p)).To(Succeed())
+	g.Expect(fixture.checkMatchers(t.Context(), "team-a", []string{"team=a"})).NotTo(Succeed())
 
-	g.Expect(b.client.Delete(t.Context(), p)).To(Succeed())
-	g.Expect(b.checkMatchers(t.Context(), "team-a", nil)).To(Succeed())
-	g.Expect(b.compiled).To(HaveLen(1), "deleted policies are removed")
+	g.Expect(fixture.client.Delete(t.Context(), p)).To(Succeed())
+	g.Expect(fixture.checkMatchers(t.Context(), "team-a", nil)).To(Succeed())
+	g.Expect(fixture.compiled).To(HaveLen(1), "deleted policies are removed")
 }
 
 func TestReadErrorsDenyRequests(t *testing.T) {
@@ -154,9 +154,9 @@ func TestReadErrorsDenyRequests(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			b := newTenancyFixture(t, tenantPolicy("a", "a"))
-			b.listErr = test.listErr
-			err := b.checkMatchers(t.Context(), test.namespace, []string{"team=a"})
+			fixture := newTenancyFixture(t, newTenantPolicy("a", "a"))
+			fixture.listErr = test.listErr
+			err := fixture.checkMatchers(t.Context(), test.namespace, []string{"team=a"})
 			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 			f := fault.Of(err, "")
 			g.Expect(f.Kind).To(Equal(fault.Retry))
@@ -166,10 +166,10 @@ func TestReadErrorsDenyRequests(t *testing.T) {
 }
 
 func TestPolicyAndLabelChangesEnqueueAffectedNamespaces(t *testing.T) {
-	a, b := tenantPolicy("p", "a"), tenantPolicy("p", "b")
-	everywhere, users := tenantPolicy("p", "a"), tenantPolicy("p", "")
+	a, b := newTenantPolicy("p", "a"), newTenantPolicy("p", "b")
+	everywhere, users := newTenantPolicy("p", "a"), newTenantPolicy("p", "")
 	everywhere.Spec.NamespaceSelector = &metav1.LabelSelector{}
-	invalid := tenantPolicy("p", "a")
+	invalid := newTenantPolicy("p", "a")
 	invalid.Spec.RequiredMatchers = []string{"team=="}
 	for name, test := range map[string]struct {
 		// before is nil for a new policy, and after is nil for a deleted policy.
@@ -188,7 +188,7 @@ func TestPolicyAndLabelChangesEnqueueAffectedNamespaces(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			fixture, q := newTenancyFixture(t), newQueue(t)
-			h := fixture.policyChanged(listOne)
+			h := fixture.policyHandler(listOne)
 			switch {
 			case test.before == nil:
 				h.Create(t.Context(), event.CreateEvent{Object: test.after}, q)
@@ -197,7 +197,7 @@ func TestPolicyAndLabelChangesEnqueueAffectedNamespaces(t *testing.T) {
 			default:
 				h.Update(t.Context(), event.UpdateEvent{ObjectOld: test.before, ObjectNew: test.after}, q)
 			}
-			NewWithT(t).Expect(queued(q)).To(Equal(test.want))
+			NewWithT(t).Expect(drainQueue(q)).To(Equal(test.want))
 		})
 	}
 	for name, test := range map[string]struct {
@@ -211,13 +211,13 @@ func TestPolicyAndLabelChangesEnqueueAffectedNamespaces(t *testing.T) {
 		"unrelated label":                        {"a", "a", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fixture, q := newTenancyFixture(t, tenantPolicy("a", "a"), tenantPolicy("b", "b"), tenantPolicy("c", "")), newQueue(t)
-			before, after := namespaceOf("n", test.before), namespaceOf("n", test.after)
+			fixture, q := newTenancyFixture(t, newTenantPolicy("a", "a"), newTenantPolicy("b", "b"), newTenantPolicy("c", "")), newQueue(t)
+			before, after := newNamespace("n", test.before), newNamespace("n", test.after)
 			metav1.SetMetaDataLabel(&after.ObjectMeta, "other", "label")
-			h := fixture.namespaceChanged(listOne)
+			h := fixture.namespaceHandler(listOne)
 			h.Create(t.Context(), event.CreateEvent{Object: before}, q)
 			h.Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
-			NewWithT(t).Expect(queued(q)).To(Equal(test.want))
+			NewWithT(t).Expect(drainQueue(q)).To(Equal(test.want))
 		})
 	}
 }
@@ -227,15 +227,15 @@ func listOne(_ context.Context, namespace string) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: namespace, Name: "x"}}}
 }
 
-func newQueue(t *testing.T) requests {
+func newQueue(t *testing.T) requestQueue {
 	t.Helper()
 	q := workqueue.NewTypedRateLimitingQueue(workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Second, time.Second))
 	t.Cleanup(q.ShutDown)
 	return q
 }
 
-// queued returns the sorted namespaces of the requests in a queue.
-func queued(q requests) []string {
+// drainQueue empties q and returns the sorted namespaces of its requests.
+func drainQueue(q requestQueue) []string {
 	var all []string
 	for q.Len() > 0 {
 		request, _ := q.Get()

@@ -22,7 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// listRequests returns a reconcile request for each of a controller's objects in namespace.
+// listRequests returns a reconcile request for each object of a controller's kind in namespace.
 type listRequests func(ctx context.Context, namespace string) []reconcile.Request
 
 // watch adds TenantPolicy and Namespace watches to b. When the policies for a namespace change, the objects in that namespace are
@@ -32,67 +32,67 @@ func (t *Tenancy) watch(b *builder.Builder, list listRequests) *builder.Builder 
 		return b
 	}
 	return b.
-		Watches(&fleetmanagementv1alpha1.TenantPolicy{}, t.policyChanged(list), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
-		WatchesMetadata(&corev1.Namespace{}, t.namespaceChanged(list))
+		Watches(&fleetmanagementv1alpha1.TenantPolicy{}, t.policyHandler(list), builder.WithPredicates(predicate.GenerationChangedPredicate{})).
+		WatchesMetadata(&corev1.Namespace{}, t.namespaceHandler(list))
 }
 
-type requests = workqueue.TypedRateLimitingInterface[reconcile.Request]
+type requestQueue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// policyChanged returns a handler for TenantPolicy events. The handler enqueues the objects in every namespace that the old or new version
-// of the policy selects.
-func (t *Tenancy) policyChanged(list listRequests) handler.EventHandler {
-	enqueue := func(ctx context.Context, q requests, objects ...client.Object) {
+// policyHandler returns an event handler that enqueues the objects in every namespace selected by the old or new version of a TenantPolicy.
+func (t *Tenancy) policyHandler(list listRequests) handler.EventHandler {
+	enqueue := func(ctx context.Context, q requestQueue, objects ...client.Object) {
 		namespaces, err := listNamespaces(ctx, t.Client)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "Cannot list the namespaces for a TenantPolicy")
+			logf.FromContext(ctx).Error(err, "Failed to list the namespaces for a TenantPolicy")
 			return
 		}
 		for _, o := range objects {
-			policy, _ := tenant.Compile(o.(*fleetmanagementv1alpha1.TenantPolicy)) // invalid policies also apply
+			policy, _ := tenant.Compile(o.(*fleetmanagementv1alpha1.TenantPolicy)) // an invalid policy still applies to its namespaces
 			for i := range namespaces {
 				if policy.AppliesToExisting(namespaces[i].Labels) {
-					add(q, list(ctx, namespaces[i].Name))
+					addRequests(q, list(ctx, namespaces[i].Name))
 				}
 			}
 		}
 	}
 	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) { enqueue(ctx, q, e.Object) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) { enqueue(ctx, q, e.ObjectOld, e.ObjectNew) },
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) { enqueue(ctx, q, e.Object) },
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { enqueue(ctx, q, e.Object) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
+			enqueue(ctx, q, e.ObjectOld, e.ObjectNew)
+		},
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { enqueue(ctx, q, e.Object) },
 	}
 }
 
-// namespaceChanged returns a handler for Namespace updates. If a label change affects which TenantPolicies select a namespace, the handler
-// enqueues that namespace's objects. Create events are ignored, because reconciliation fails and is retried until the namespace is in the
-// cache.
-func (t *Tenancy) namespaceChanged(list listRequests) handler.EventHandler {
-	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
+// namespaceHandler returns an event handler that enqueues a namespace's objects when a label change affects which TenantPolicies select it.
+// Create events are ignored, because reconciliation fails and is retried until the namespace is in the cache.
+func (t *Tenancy) namespaceHandler(list listRequests) handler.EventHandler {
+	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
 		before, after := e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()
 		if maps.Equal(before, after) {
 			return
 		}
-		policies, err := t.policies(ctx)
+		policies, err := t.listPolicies(ctx)
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "Cannot list the TenantPolicies for a namespace")
+			logf.FromContext(ctx).Error(err, "Failed to list the TenantPolicies for a namespace")
 			return
 		}
 		for _, policy := range policies {
 			if policy.AppliesToExisting(before) != policy.AppliesToExisting(after) {
-				add(q, list(ctx, e.ObjectNew.GetName()))
+				addRequests(q, list(ctx, e.ObjectNew.GetName()))
 				return
 			}
 		}
 	}}
 }
 
-func add(q requests, all []reconcile.Request) {
+func addRequests(q requestQueue, all []reconcile.Request) {
 	for _, request := range all {
 		q.Add(request)
 	}
 }
 
-// listNamespaces returns the metadata of all namespaces from the cache. The metadata must not be modified.
+// listNamespaces returns the metadata of all namespaces. The results belong to the cache and must not be modified.
 func listNamespaces(ctx context.Context, reader client.Reader) ([]metav1.PartialObjectMetadata, error) {
 	var list metav1.PartialObjectMetadataList
 	list.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("NamespaceList"))

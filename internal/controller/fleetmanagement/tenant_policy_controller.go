@@ -41,7 +41,7 @@ type TenantPolicySyncer struct {
 // SetupTenantPolicies adds the tenantpolicy controller to the manager.
 func SetupTenantPolicies(mgr manager.Manager, options controller.Options, s *TenantPolicySyncer) error {
 	b := builderFor(mgr, options, "tenantpolicy", &fleetmanagementv1alpha1.TenantPolicy{}).
-		WatchesMetadata(&corev1.Namespace{}, s.namespaceChanged())
+		WatchesMetadata(&corev1.Namespace{}, s.namespaceHandler())
 	r := reconcile.AsReconciler(mgr.GetClient(), &countingReconciler[*fleetmanagementv1alpha1.TenantPolicy]{
 		kind: "TenantPolicy", metrics: s.Metrics, next: &lifecycle.Reconciler[*fleetmanagementv1alpha1.TenantPolicy]{
 			Client: mgr.GetClient(), Recorder: mgr.GetEventRecorder("candor"), Syncer: s,
@@ -51,21 +51,21 @@ func SetupTenantPolicies(mgr manager.Manager, options controller.Options, s *Ten
 	return complete(b, r, "tenantpolicy")
 }
 
-// namespaceChanged returns a handler for Namespace events. The handler enqueues each policy that starts or stops selecting the namespace.
-func (s *TenantPolicySyncer) namespaceChanged() handler.Funcs {
+// namespaceHandler returns an event handler that enqueues each policy that starts or stops selecting a namespace.
+func (s *TenantPolicySyncer) namespaceHandler() handler.Funcs {
 	return handler.Funcs{
-		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requests) { s.enqueue(ctx, q, nil, e.Object) },
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requests) {
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q requestQueue) { s.enqueue(ctx, q, nil, e.Object) },
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q requestQueue) {
 			s.enqueue(ctx, q, e.ObjectOld, e.ObjectNew)
 		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requests) { s.enqueue(ctx, q, e.Object, nil) },
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q requestQueue) { s.enqueue(ctx, q, e.Object, nil) },
 	}
 }
 
-func (s *TenantPolicySyncer) enqueue(ctx context.Context, q requests, before, after client.Object) {
+func (s *TenantPolicySyncer) enqueue(ctx context.Context, q requestQueue, before, after client.Object) {
 	var list fleetmanagementv1alpha1.TenantPolicyList
 	if err := s.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
-		logf.FromContext(ctx).Error(err, "Cannot list the TenantPolicies for a namespace")
+		logf.FromContext(ctx).Error(err, "Failed to list the TenantPolicies for a namespace")
 		return
 	}
 	for i := range list.Items {
@@ -78,10 +78,10 @@ func (s *TenantPolicySyncer) enqueue(ctx context.Context, q requests, before, af
 }
 
 // Sync implements lifecycle.Syncer.
-func (s *TenantPolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.TenantPolicy) (lifecycle.Outcome, error) {
+func (s *TenantPolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.TenantPolicy) (lifecycle.SyncResult, error) {
 	namespaces, err := listNamespaces(ctx, s.Client)
 	if err != nil {
-		return lifecycle.Outcome{}, readFailed("listing the namespaces", err)
+		return lifecycle.SyncResult{}, wrapReadError("listing the namespaces", err)
 	}
 	policy, err := tenant.Compile(p)
 	matched := 0
@@ -93,7 +93,7 @@ func (s *TenantPolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha
 	p.Status.BoundSubjectCount = int32(len(p.Spec.Subjects)) //nolint:gosec // the CRD allows at most 1,000 subjects
 	p.Status.MatchedNamespaces = int32(matched)              //nolint:gosec // a cluster has fewer than 2^31 objects
 	if err != nil {
-		return lifecycle.Outcome{}, &fault.Fault{
+		return lifecycle.SyncResult{}, &fault.Fault{
 			Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonParseError,
 			Err: fmt.Errorf("the policy is invalid, so Candor will reject all requests from its subjects: %w", err),
 		}
@@ -102,11 +102,11 @@ func (s *TenantPolicySyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha
 	if !s.Enforced {
 		reason = fleetmanagementv1alpha1.ReasonNotEnforced
 	}
-	return lifecycle.Outcome{Reason: reason, Message: s.message(p, matched)}, nil
+	return lifecycle.SyncResult{Reason: reason, Message: s.formatMessage(p, matched)}, nil
 }
 
-func (s *TenantPolicySyncer) message(p *fleetmanagementv1alpha1.TenantPolicy, matched int) string {
-	message := fmt.Sprintf("Applies to %s in %s", count(len(p.Spec.Subjects), "subject"), count(matched, "namespace"))
+func (s *TenantPolicySyncer) formatMessage(p *fleetmanagementv1alpha1.TenantPolicy, matched int) string {
+	message := fmt.Sprintf("Applies to %s in %s", formatCount(len(p.Spec.Subjects), "subject"), formatCount(matched, "namespace"))
 	if matched == 0 {
 		message += " (spec.namespaceSelector matches no namespace)"
 	}

@@ -114,7 +114,7 @@ func setMatchers(matchers ...string) func(*pipelinev1.Pipeline) {
 func readPipelineReady(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) string {
 	GinkgoHelper()
 	Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())
-	return conditionOf(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
+	return conditionState(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
 // tenantPolicyStatus returns a function that reads a TenantPolicy's Valid and Ready conditions, and its subject and namespace counts.
@@ -126,8 +126,8 @@ func (env *environment) tenantPolicyStatus(ctx context.Context, name string) fun
 			return err.Error()
 		}
 		conditions := p.Status.Conditions
-		return fmt.Sprintf("%s %s %d subjects %d namespaces", conditionOf(conditions, fleetmanagementv1alpha1.ConditionValid),
-			conditionOf(conditions, fleetmanagementv1alpha1.ConditionReady), p.Status.BoundSubjectCount, p.Status.MatchedNamespaces)
+		return fmt.Sprintf("%s %s %d subjects %d namespaces", conditionState(conditions, fleetmanagementv1alpha1.ConditionValid),
+			conditionState(conditions, fleetmanagementv1alpha1.ConditionReady), p.Status.BoundSubjectCount, p.Status.MatchedNamespaces)
 	}
 }
 
@@ -137,7 +137,7 @@ func (env *environment) tenantPolicyMessage(ctx context.Context, name string) st
 	env.waitUntilIdle()
 	var p fleetmanagementv1alpha1.TenantPolicy
 	Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(env.newTenantPolicy(name)), &p)).To(Succeed())
-	return messageOf(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
+	return conditionMessage(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
 // createFetchedSync creates an ExternalAttributeSync that has already fetched attributes for a collector.
@@ -163,7 +163,7 @@ var _ = Describe("A TenantPolicy", func() {
 		env.enableControllers("tenant-policy")
 	})
 
-	It("reports the number of its subjects and namespaces", func(ctx SpecContext) {
+	It("reports how many subjects and namespaces it covers", func(ctx SpecContext) {
 		var all corev1.NamespaceList
 		Expect(cluster.Client.List(ctx, &all)).To(Succeed())
 		env.create(ctx, env.newTenantPolicy("one"), env.newTenantPolicy("all", withNamespaceSelector(nil)),
@@ -216,7 +216,7 @@ var _ = Describe("A TenantPolicy", func() {
 		Expect(env.writes()).To(Equal(kube.Counts{"update tenantpolicies/status": 2}))
 	})
 
-	It("needs only the metadata of namespaces", func(ctx SpecContext) {
+	It("needs only namespace metadata", func(ctx SpecContext) {
 		accepted := make(chan string, 100)
 		env.wrapTransport = func(next http.RoundTripper) http.RoundTripper {
 			return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
@@ -279,7 +279,7 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 		Expect(env.remoteContents("a")()).To(Equal("logging { }"))
 	})
 
-	It("is checked with the matchers of its pipeline if it is read-only", func(ctx SpecContext) {
+	It("is checked against its pipeline's matchers if it is read-only", func(ctx SpecContext) {
 		readOnly := func(id string) pipelineOption {
 			return func(p *fleetmanagementv1alpha1.Pipeline) {
 				withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)(p)
@@ -530,7 +530,7 @@ var _ = Describe("A tenant in a namespace with a TenantPolicy", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "b"}))
 	})
 
-	It("cannot block a collector for other namespaces", func(ctx SpecContext) {
+	It("cannot stop other namespaces from managing a collector", func(ctx SpecContext) {
 		env := newTenantEnvironment(ctx)
 		env.addRemoteCollector("edge-1", map[string]string{"site": "rome"}, map[string]string{"rack": "7"})
 		other := env.createOtherNamespace(ctx)
@@ -545,7 +545,7 @@ var _ = Describe("A tenant in a namespace with a TenantPolicy", func() {
 		eventually(env, env.remoteAttributes("edge-1")).Should(Equal(map[string]string{"rack": "7", "team": "b"}))
 		ready := func() string {
 			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(second), second)).To(Succeed())
-			return conditionOf(second.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
+			return conditionState(second.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 		}
 		eventually(env, ready).Should(Equal("True/Synced"))
 		env.reconcileCollectors("first") // updates status.otherRemoteAttributes
@@ -632,7 +632,7 @@ var _ = Describe("Changes to TenantPolicies and namespace labels", func() {
 		By("adding the label to a namespace")
 		expectReconciliations(inOther, func() { setTeam(ctx, other, env.namespace) })
 		Expect(readPipelineReady(ctx, env.newPipeline("other", withNamespace(other)))).To(Equal(tenantForbidden))
-		By("changing another label of a namespace")
+		By("changing an unrelated namespace label")
 		expectReconciliations(none, func() { patch(ctx, newNamespace(other), `{"metadata": {"labels": {"other": "label"}}}`) })
 		By("removing the label from a namespace")
 		expectReconciliations(inOther, func() { setTeam(ctx, other, "") })

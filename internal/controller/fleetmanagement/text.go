@@ -16,36 +16,36 @@ const normal, warning = corev1.EventTypeNormal, corev1.EventTypeWarning
 // maxListed is the maximum number of items to list in a message.
 const maxListed = 10
 
-// list joins the first maxListed items and appends the number of omitted items.
-func list(items []string) string { return firstOf(items, maxListed) }
+// joinItems joins the first maxListed items and appends the number of omitted items.
+func joinItems(items []string) string { return joinFirst(items, maxListed) }
 
-// firstOf joins the first n items and appends the number of omitted items.
-func firstOf(items []string, n int) string {
+// joinFirst joins the first n items and appends the number of omitted items.
+func joinFirst(items []string, n int) string {
 	if len(items) <= n {
 		return strings.Join(items, ", ")
 	}
 	return fmt.Sprintf("%s and %d more", strings.Join(items[:n], ", "), len(items)-n)
 }
 
-// quoted truncates each item to 100 characters and quotes it.
-func quoted(items []string) []string {
+// quoteAll truncates each item to 100 characters and quotes it.
+func quoteAll(items []string) []string {
 	all := make([]string, 0, len(items))
 	for _, item := range items {
-		all = append(all, fmt.Sprintf("%q", cut(item, 100)))
+		all = append(all, fmt.Sprintf("%q", truncate(item, 100)))
 	}
 	return all
 }
 
-// cut truncates text to the given number of characters.
-func cut(text string, characters int) string {
+// truncate limits text to the given number of characters.
+func truncate(text string, characters int) string {
 	if runes := []rune(text); len(runes) > characters {
 		return string(runes[:characters])
 	}
 	return text
 }
 
-// count formats n followed by noun, for example "1 collector" or "2 collectors".
-func count(n int, noun string) string {
+// formatCount formats n followed by noun, for example "1 collector" or "2 collectors".
+func formatCount(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
 	}

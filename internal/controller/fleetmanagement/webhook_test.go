@@ -158,7 +158,7 @@ var _ = Describe("The Fleet Management webhooks", Ordered, ContinueOnFailure, fu
 		Eventually(func() error { return cluster.Client.Create(ctx, newPipeline("logging { }"), client.DryRunAll) }).Should(Succeed())
 	})
 
-	It("reject invalid Alloy with its position and a correction", func(ctx SpecContext) {
+	It("reject invalid Alloy configuration, and report the position or a fix", func(ctx SpecContext) {
 		err := cluster.Client.Create(ctx, newPipeline("invalid {{{"))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 		Expect(err).To(MatchError(ContainSubstring("spec.contents: Invalid value: line 1, column 10")))
@@ -174,7 +174,7 @@ var _ = Describe("The Fleet Management webhooks", Ordered, ContinueOnFailure, fu
 		Expect(cluster.Client.Create(ctx, p)).To(MatchError(ContainSubstring(`spec.selector.matchers[0]: Invalid value: "a==b"`)))
 	})
 
-	It("accept updates that do not change invalid fields, and deletions", func(ctx SpecContext) {
+	It("accept deletions, and updates that leave invalid fields unchanged", func(ctx SpecContext) {
 		change := func(body string) error {
 			return cluster.Client.Patch(ctx, existing.DeepCopy(), client.RawPatch("application/merge-patch+json", []byte(body)))
 		}
@@ -220,8 +220,8 @@ func serveWebhooks(o webhook.Options) {
 	})
 }
 
-var _ = Describe("The webhooks of discoveries, ExternalAttributeSyncs and TenantPolicies", func() {
-	It("accept updates that do not change invalid fields, and deletions", func(ctx SpecContext) {
+var _ = Describe("The webhooks for discoveries, ExternalAttributeSyncs and TenantPolicies", func() {
+	It("accept deletions, and updates that leave invalid fields unchanged", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		discovery := exampleCollectorDiscovery(env.namespace, "", []string{"a==b"}, nil)
 		sync := exampleSync(env.namespace, "a", []string{"a=b"}, nil)
@@ -249,7 +249,7 @@ var _ = Describe("The webhooks of discoveries, ExternalAttributeSyncs and Tenant
 		}
 	})
 
-	It("warn if the controller, or one that it needs, is disabled", func(ctx SpecContext) {
+	It("warn if the controller, or one that it depends on, is disabled", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.enableControllers("pipeline-discovery", "collector-discovery", "external-sync")
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
@@ -263,7 +263,7 @@ var _ = Describe("The webhooks of discoveries, ExternalAttributeSyncs and Tenant
 	})
 })
 
-var _ = Describe("A discovery with another target namespace", func() {
+var _ = Describe("A discovery that targets another namespace", func() {
 	// start starts a manager with webhooks and creates another namespace.
 	start := func(ctx context.Context, change ...func(*environment)) (env *environment, target string) {
 		GinkgoHelper()
@@ -282,8 +282,8 @@ var _ = Describe("A discovery with another target namespace", func() {
 	It("requires permission to create the resources there", func(ctx SpecContext) {
 		env, target := start(ctx)
 		user := newEditor(ctx, "carl", env.namespace)
-		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, "", nil, nil))).Should(Succeed(), "the namespace of the discovery")
-		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, env.namespace))()).To(Succeed(), "the namespace of the discovery by name")
+		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, "", nil, nil))).Should(Succeed(), "the discovery's own namespace")
+		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, env.namespace))()).To(Succeed(), "the discovery's own namespace, set explicitly")
 		err := dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, target, nil, nil))()
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 		Expect(err).To(MatchError(match.Substrings("spec.targetNamespace: Forbidden: carl", "create collectors", target)))
@@ -293,7 +293,7 @@ var _ = Describe("A discovery with another target namespace", func() {
 		Expect(dryRunCreate(ctx, user, examplePipelineDiscovery(env.namespace, target))()).To(Succeed())
 	})
 
-	It("is only checked if its spec changes", func(ctx SpecContext) {
+	It("is checked only if its spec changes", func(ctx SpecContext) {
 		env, target := start(ctx)
 		user := newEditor(ctx, "carl", env.namespace)
 		d := exampleCollectorDiscovery(env.namespace, target, nil, nil)
@@ -331,7 +331,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		return env
 	}
 
-	It("reject forbidden resources of tenants, and accept those of other users", func(ctx SpecContext) {
+	It("reject forbidden resources from tenants, but accept them from other users", func(ctx SpecContext) {
 		env := start(ctx)
 		tenant, other := newEditor(ctx, "ann"), newEditor(ctx, "bob")
 		policy := exampleTenantPolicy("team-a", ann, `team="a"`)
@@ -494,16 +494,16 @@ func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 const (
 	// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
 	validationProcedure = "UpsertPipeline"
-	// notValidated is a substring of the warning returned when Fleet Management does not respond.
+	// notValidated is a substring of the warning returned when Fleet Management cannot validate a pipeline.
 	notValidated = "could not validate"
 )
 
-var rejectsPipeline = fleetserver.Rule{Procedure: validationProcedure, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "no such component")}
+var rejectPipelineRule = fleetserver.Rule{Procedure: validationProcedure, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "no such component")}
 
-var _ = Describe("The webhook for Pipelines with remote validation", func() {
+var _ = Describe("The Pipeline webhook with remote validation", func() {
 	It("sends no requests by default", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		env.fleet.Fail(rejectsPipeline)
+		env.fleet.Fail(rejectPipelineRule)
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
 		Expect(user.NewWarnings()).To(BeEmpty())
@@ -512,7 +512,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 
 	It("warns if Fleet Management rejects the pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		env.fleet.Fail(rejectsPipeline)
+		env.fleet.Fail(rejectPipelineRule)
 		user := env.startManagerWithWebhooks(ctx, "warn")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
 		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", "rejected", "no such component")))
@@ -525,7 +525,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 
 	It("rejects the pipeline in enforce mode", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
-		env.fleet.Fail(rejectsPipeline)
+		env.fleet.Fail(rejectPipelineRule)
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		err := user.Create(ctx, env.newPipeline("one"))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
@@ -534,7 +534,7 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 	})
 
-	DescribeTable("accepts the pipeline with one warning if there is no response", func(ctx context.Context, response fleetserver.Response, cause string, requests int) {
+	DescribeTable("accepts the pipeline with one warning if it cannot be validated", func(ctx context.Context, response fleetserver.Response, cause string, requests int) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{Procedure: validationProcedure, Respond: response})
 		user := env.startManagerWithWebhooks(ctx, "enforce")
@@ -575,15 +575,15 @@ var _ = Describe("The webhook for Pipelines with remote validation", func() {
 		env := newEnvironment(ctx)
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
-		Expect(env.fleet.Count(validationProcedure)).To(Equal(1), "the updates of the controller are not validated")
-		env.fleet.Fail(rejectsPipeline)
+		Expect(env.fleet.Count(validationProcedure)).To(Equal(1), "the controller's updates are not validated")
+		env.fleet.Fail(rejectPipelineRule)
 		patch := func(body string) error { return user.Patch(ctx, env.newPipeline("one"), mergePatch(body)) }
 		Expect(patch(`{"metadata": {"annotations": {"example.com/touched": "yes"}}}`)).To(Succeed())
 		Expect(patch(`{"spec": {"paused": true}}`)).To(Succeed())
 		Expect(patch(`{"metadata": {"labels": {"touched": "while-paused"}}}`)).To(Succeed())
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		eventually(env, env.pipelineCondition(ctx, "one", "Paused")).Should(Equal("True/Paused"))
-		// Wait until the API server's cache is up to date. If the cache is stale, the API server calls the webhooks twice.
+		// Wait until the API server's cache is up to date. Otherwise, the API server calls the webhooks twice.
 		Eventually(func(g Gomega) {
 			cached := env.newPipeline("one")
 			g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(cached), cached, &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}})).To(Succeed())
@@ -623,7 +623,7 @@ func (env *environment) newInvalidPipeline() *fleetmanagementv1alpha1.Pipeline {
 }
 
 var _ = Describe("While the Fleet Management webhooks are unavailable,", func() {
-	It("finalizers of deleted resources can be removed", func(ctx SpecContext) {
+	It("finalizers can be removed from resources that are being deleted", func(ctx SpecContext) {
 		const namespace = "default"
 		objects := []client.Object{
 			examplePipeline(namespace), exampleCollector(namespace, "edge-1", nil), examplePipelineDiscovery(namespace, ""),
@@ -651,7 +651,7 @@ var _ = Describe("While the Fleet Management webhooks are unavailable,", func() 
 		}
 	})
 
-	It("an invalid Pipeline is stored, and not sent to Fleet Management", func(ctx SpecContext) {
+	It("an invalid Pipeline is stored but not sent to Fleet Management", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.create(ctx, env.newPipeline("one", func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = "invalid {{{" }))
 		env.startManager(ctx)
@@ -660,7 +660,7 @@ var _ = Describe("While the Fleet Management webhooks are unavailable,", func() 
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("a Pipeline that is larger than --max-pipeline-bytes is stored, and not sent to Fleet Management", func(ctx SpecContext) {
+	It("a Pipeline that is larger than --max-pipeline-bytes is stored but not sent to Fleet Management", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.options.Fleet.MaxPipelineBytes = 100
 		env.create(ctx, env.newPipeline("one", func(p *fleetmanagementv1alpha1.Pipeline) {

@@ -39,17 +39,17 @@ func Check(contents string) []lint.Problem {
 	if !errors.As(err, &diags) {
 		return []lint.Problem{{Message: err.Error()}}
 	}
-	return describeSyntaxErrors(contents, problemsOf(diags))
+	return describeSyntaxErrors(contents, convertDiagnostics(diags))
 }
 
 // tokenNames makes parser errors readable by replacing token names such as IDENT with plain words.
 var tokenNames = strings.NewReplacer("TERMINATOR", "end of line", "IDENT", "identifier", "EOF", "end of file", "STRING", "string",
 	"NUMBER", "number", "FLOAT", "number", "BOOL", "boolean", "ILLEGAL", "invalid token")
 
-func problemsOf(diags diag.Diagnostics) []lint.Problem {
+func convertDiagnostics(diags diag.Diagnostics) []lint.Problem {
 	var problems []lint.Problem
 	for _, d := range diags {
-		problems = append(problems, problemAt(d.StartPos, tokenNames.Replace(d.Message)))
+		problems = append(problems, newProblem(d.StartPos, tokenNames.Replace(d.Message)))
 		if len(problems) == lint.MaxProblems {
 			break
 		}
@@ -57,12 +57,12 @@ func problemsOf(diags diag.Diagnostics) []lint.Problem {
 	return problems
 }
 
-func problemAt(at token.Position, message string) lint.Problem {
+func newProblem(at token.Position, message string) lint.Problem {
 	return lint.Problem{Line: at.Line, Column: at.Column, Message: message}
 }
 
-// maxKey is the maximum number of characters of a YAML key to include in an error.
-const maxKey = 120
+// maxKeyLength is the maximum number of characters of a YAML key to include in an error.
+const maxKeyLength = 120
 
 // yamlKey matches the start of a YAML mapping. It never matches a valid Alloy configuration.
 var yamlKey = regexp.MustCompile(`\A(?:\x{FEFF}|\s|#[^\n]*(?:\n|\z)|---[^\n]*(?:\n|\z))*("?[A-Za-z_][\w./-]*"?)\s*:(?:\s|\z)`)
@@ -73,7 +73,7 @@ func describeSyntaxErrors(contents string, problems []lint.Problem) []lint.Probl
 	if key := yamlKey.FindStringSubmatch(contents); key != nil {
 		first := problems[0]
 		first.Message = fmt.Sprintf("found the YAML key %s, but spec.configType is Alloy: "+
-			"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", strconv.Quote(lint.Shorten(strings.Trim(key[1], `"`), maxKey)))
+			"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", strconv.Quote(lint.Shorten(strings.Trim(key[1], `"`), maxKeyLength)))
 		return []lint.Problem{first}
 	}
 	visible := redact([]byte(contents))

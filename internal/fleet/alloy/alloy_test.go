@@ -14,7 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-func messages(problems []lint.Problem) []string {
+func formatProblems(problems []lint.Problem) []string {
 	var lines []string
 	for _, p := range problems {
 		lines = append(lines, p.String())
@@ -54,17 +54,17 @@ func TestSyntaxErrorsHaveAPosition(t *testing.T) {
 		"the second line of a string in backquotes": {"a {\n b = `x\nhunter2` c\n}\n", []string{
 			"line 3, column 10: Alloy syntax error: expected end of line, got identifier: correct this line: `…`",
 		}},
-		"an error beside a comment": {"a { // password is hunter2\n b = = /* hunter2 \r\n hunter2 */ 1\n}", []string{
+		"an error next to a comment": {"a { // password is hunter2\n b = = /* hunter2 \r\n hunter2 */ 1\n}", []string{
 			"line 2, column 6: Alloy syntax error: expected expression, got =: correct this line: b = = //…",
 		}},
-		"errors in two lines": {"a = 'x'\nb = 1 ? 2\n", []string{
+		"errors on two lines": {"a = 'x'\nb = 1 ? 2\n", []string{
 			"line 1, column 5: Alloy syntax error: illegal single-quoted string; use double quotes: correct this line: a = '…'",
 			"line 2, column 7: Alloy syntax error: illegal character U+003F '?': correct this line: b = 1 ? 2",
 		}},
 		"empty contents":                    {"", []string{"is empty or contains only comments: add at least one block"}},
-		"only space and comments":           {" \n// a\n/* b */\n\n", []string{"is empty or contains only comments: add at least one block"}},
-		"YAML":                              {"receivers:\n  otlp: {}\n", []string{foundYAML(1, 10, "receivers")}},
-		"YAML after a comment and a marker": {"# config\n---\n\"service\":\n  pipelines: {}\n", []string{foundYAML(1, 1, "service")}},
+		"only whitespace and comments":      {" \n// a\n/* b */\n\n", []string{"is empty or contains only comments: add at least one block"}},
+		"YAML":                              {"receivers:\n  otlp: {}\n", []string{yamlKeyMessage(1, 10, "receivers")}},
+		"YAML after a comment and a marker": {"# config\n---\n\"service\":\n  pipelines: {}\n", []string{yamlKeyMessage(1, 1, "service")}},
 		"too many nested brackets": {"a { b = " + strings.Repeat("[", 500) + strings.Repeat("]", 500) + "}", []string{
 			"line 1, column 208: is too complex: the maximum is 200 nested brackets and 1000 operators per value",
 		}},
@@ -78,16 +78,16 @@ func TestSyntaxErrorsHaveAPosition(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			problems := Check(test.contents)
-			g.Expect(messages(problems)).To(Equal(test.want))
-			g.Expect(fmt.Sprint(messages(problems))).NotTo(ContainSubstring("hunter2"))
+			g.Expect(formatProblems(problems)).To(Equal(test.want))
+			g.Expect(fmt.Sprint(formatProblems(problems))).NotTo(ContainSubstring("hunter2"))
 		})
 	}
-	t.Run("more errors than are reported", func(t *testing.T) {
+	t.Run("more than MaxProblems errors", func(t *testing.T) {
 		NewWithT(t).Expect(Check(strings.Repeat("a = )\n", 1000))).To(HaveLen(lint.MaxProblems))
 	})
 }
 
-func foundYAML(line, column int, key string) string {
+func yamlKeyMessage(line, column int, key string) string {
 	return fmt.Sprintf("line %d, column %d: found the YAML key %q, but spec.configType is Alloy: "+
 		"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", line, column, key)
 }
@@ -106,7 +106,7 @@ func largeConfiguration() string {
 	return b.String()
 }
 
-func BenchmarkCheckOf1MiB(b *testing.B) {
+func BenchmarkCheck1MiB(b *testing.B) {
 	contents := largeConfiguration()
 	if problems := Check(contents); len(problems) > 0 {
 		b.Fatal(problems[0])
@@ -128,7 +128,7 @@ func TestLargeConfigurationsAreCheckedQuickly(t *testing.T) {
 			g := NewWithT(t)
 			start := time.Now()
 			g.Expect(Check(strings.Repeat(part, size/len(part)))).NotTo(BeEmpty())
-			g.Expect(time.Since(start)).To(BeNumerically("<", 4*time.Second), "the timeout of the webhook is 5s")
+			g.Expect(time.Since(start)).To(BeNumerically("<", 4*time.Second), "the webhook times out after 5s")
 		})
 	}
 }

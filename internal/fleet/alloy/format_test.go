@@ -14,9 +14,9 @@ func TestFormatIgnoresFormattingAndKeepsComments(t *testing.T) {
 	const formatted = "// metrics of nginx\nprometheus.scrape \"nginx\" {\n\ttargets    = [{__address__ = \"nginx:9113\"}]\n\tforward_to = []\n}"
 	for name, contents := range map[string]string{
 		"formatted":            formatted,
-		"a final line break":   formatted + "\n",
+		"a trailing newline":   formatted + "\n",
 		"Windows line endings": strings.ReplaceAll(formatted, "\n", "\r\n"),
-		"indented by spaces":   strings.ReplaceAll(formatted, "\t", "  "),
+		"indented with spaces": strings.ReplaceAll(formatted, "\t", "  "),
 		"unaligned":            strings.ReplaceAll(formatted, "targets    =", "targets="),
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -28,7 +28,7 @@ func TestFormatIgnoresFormattingAndKeepsComments(t *testing.T) {
 	}
 }
 
-func TestFormatDoesNotChangeItsOwnResult(t *testing.T) {
+func TestFormatIsIdempotent(t *testing.T) {
 	for _, contents := range []string{
 		"a \"b\" {\n  x = 1 // first\n  long = [{a = 1,\n b = 2}, {\n c = 3}] // second\n}",
 		"a {\n  f = concat(x.y,\n    [{__address__ = \"a\", b = {c = 1,\n d = 2}}],\n  )\n  /* why */ g = `x\n  y`\n}\n\n\n// end",

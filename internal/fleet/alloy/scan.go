@@ -38,14 +38,14 @@ func scan(src []byte) scanResult {
 		// Further errors on the same line are usually caused by the first one.
 		at := file.PositionFor(pos)
 		if n := len(result.illegal); n == 0 || n < lint.MaxProblems && result.illegal[n-1].Line != at.Line {
-			result.illegal = append(result.illegal, problemAt(at, message))
+			result.illegal = append(result.illegal, newProblem(at, message))
 		}
 	}, 0)
 	nesting, operators := 0, 0
 	for tokens := 1; ; tokens++ {
 		pos, tok, _ := s.Scan()
 		if tokens > maxTokens {
-			problem := problemAt(file.PositionFor(pos), fmt.Sprintf("the configuration has more than %d tokens: split the pipeline", maxTokens))
+			problem := newProblem(file.PositionFor(pos), fmt.Sprintf("the configuration has more than %d tokens: split the pipeline", maxTokens))
 			result.tooComplex = &problem
 			return result
 		}
@@ -64,7 +64,7 @@ func scan(src []byte) scanResult {
 		}
 		result.empty = result.empty && tok == token.TERMINATOR
 		if nesting > maxNesting || operators > maxOperators {
-			problem := problemAt(file.PositionFor(pos),
+			problem := newProblem(file.PositionFor(pos),
 				fmt.Sprintf("is too complex: the maximum is %d nested brackets and %d operators per value", maxNesting, maxOperators))
 			result.tooComplex = &problem
 			return result

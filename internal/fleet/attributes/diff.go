@@ -20,18 +20,18 @@ import (
 type Policies struct {
 	Conflict fleetmanagementv1alpha1.ConflictPolicy
 	Release  fleetmanagementv1alpha1.ReleasePolicy
-	// Unknown reports whether the named resource's attributes have yet to be determined. If so, Diff keeps the recorded owners of those
-	// attributes and does not correct drift in them. Optional.
+	// Unknown reports whether the named resource's attributes have yet to be determined. If so, Diff keeps their recorded owners and does
+	// not correct drift in them. Optional.
 	Unknown func(kind fleetmanagementv1alpha1.OwnerKind, name string) bool
 }
 
 // Plan describes the changes to a collector's remote attributes.
 type Plan struct {
-	// Ops are the operations to send. They are sorted with removals first, then by key. An operation fails if its attribute has changed
-	// since the plan was made.
+	// Ops are the operations to send, sorted with removals first, then by key. An operation fails if its attribute has changed since the
+	// plan was made.
 	Ops []client.Op
-	// Owners lists the owner that each attribute will have after Ops is applied. The list is sorted by key. Each entry includes the
-	// attribute's previous value so that Candor can restore it later.
+	// Owners lists the owner that each attribute will have after Ops is applied, sorted by key. Each entry includes the attribute's
+	// previous value so that Candor can restore it later.
 	Owners []fleetmanagementv1alpha1.AttributeOwner
 	// Conflicts are the sorted keys of attributes that another client has set to a different value. The conflict policy determines whether
 	// the plan overwrites these attributes, skips them, or makes no changes at all.
@@ -124,7 +124,7 @@ func (p *Plan) release(record fleetmanagementv1alpha1.AttributeOwner, live map[s
 }
 
 // OwnersAhead returns the owners to record before Ops is sent, and reports whether they differ from the recorded owners. The result
-// includes every attribute that Ops adds or overwrites, so Candor can still release those attributes after a crash.
+// includes every attribute that Ops adds or overwrites, so Candor can still release them after a crash.
 func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, differ bool) {
 	owners = slices.Clone(p.owned)
 	for _, o := range p.Owners {

@@ -75,7 +75,7 @@ func (l Limits) WithOthers(live map[string]string, owned []fleetmanagementv1alph
 	return l
 }
 
-// Check returns the reason an attribute is invalid or forbidden, or an empty string if it is valid. It ignores Total.
+// Check returns the reason an attribute is invalid or forbidden, or an empty string if it is allowed. Check does not enforce Total.
 func (l Limits) Check(key, value string) string {
 	switch {
 	case key == "":
@@ -99,10 +99,10 @@ func (l Limits) Check(key, value string) string {
 type Merged struct {
 	// Attributes maps each key to its value and the resource that defines it.
 	Attributes map[string]Claim
-	// Invalid lists the attributes that cannot be set. The list is sorted by precedence, then by key. If a lower-precedence layer defines
-	// the same key, Merge falls back to that layer's value.
+	// Invalid lists the attributes that cannot be set, sorted by precedence, then by key. If a lower-precedence layer defines the same key,
+	// Merge falls back to that layer's value.
 	Invalid []InvalidAttribute
-	// Ties lists the ties between resources, sorted by key.
+	// Ties lists the keys on which equally ranked resources disagree, sorted by key.
 	Ties []Tie
 }
 

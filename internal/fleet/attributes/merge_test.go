@@ -22,7 +22,7 @@ const (
 
 type attrs = map[string]string
 
-func TestMergePrefersTheFirstLayer(t *testing.T) {
+func TestMergePrefersTheLayerWithTheHighestPrecedence(t *testing.T) {
 	for name, test := range map[string]struct {
 		layers []Layer
 		want   map[string]Claim
@@ -131,7 +131,7 @@ func matchInvalid(want InvalidAttribute) types.GomegaMatcher {
 	)
 }
 
-func numbered(prefix string, n int) attrs {
+func numberedAttributes(prefix string, n int) attrs {
 	all := attrs{}
 	for i := range n {
 		all[fmt.Sprintf("%s%03d", prefix, i)] = "1"
@@ -141,23 +141,23 @@ func numbered(prefix string, n int) attrs {
 
 func TestMergeLimitsTheNumberOfAttributes(t *testing.T) {
 	g := NewWithT(t)
-	layers := []Layer{{policy, "n/p", 0, numbered("p", 60)}, {collector, "n/c", 0, numbered("c", 60)}}
+	layers := []Layer{{policy, "n/p", 0, numberedAttributes("p", 60)}, {collector, "n/c", 0, numberedAttributes("c", 60)}}
 	merged := Merge(layers, DefaultLimits())
 	g.Expect(merged.Attributes).To(HaveLen(100))
 	g.Expect(merged.Invalid).To(HaveLen(20), "the last keys of the layer with the lowest precedence")
 	g.Expect(merged.Invalid[0]).To(matchInvalid(InvalidAttribute{"p040", policy, "n/p", "100 attributes"}))
 
-	live := numbered("other", 5)
+	live := numberedAttributes("other", 5)
 	live["c000"], live["released"], live["restored"], live["changed"] = "adopted", "ours", "ours", "theirs"
 	previous := "theirs"
 	owned := []fleetmanagementv1alpha1.AttributeOwner{
 		{Key: "released", Value: "ours"}, {Key: "restored", Value: "ours", PreviousValue: &previous}, {Key: "changed", Value: "ours"},
 	}
 	limits := DefaultLimits().WithOthers(live, owned, layers, fleetmanagementv1alpha1.ReleaseRestore)
-	g.Expect(limits.Others).To(Equal(7), "attributes of other clients, restored ones, and changed ones")
+	g.Expect(limits.Others).To(Equal(7), "other clients' attributes, plus the restored and changed ones")
 	merged = Merge(layers, limits)
 	g.Expect(merged.Attributes).To(HaveLen(93))
 	g.Expect(merged.Invalid[0].Reason).To(ContainSubstring("7 set by other clients"))
 	g.Expect(DefaultLimits().WithOthers(live, owned, layers, fleetmanagementv1alpha1.ReleaseRemove).Others).To(Equal(6), "nothing is restored")
-	g.Expect(Merge(layers, DefaultLimits().WithOthers(numbered("other", 200), nil, nil, "")).Attributes).To(BeEmpty())
+	g.Expect(Merge(layers, DefaultLimits().WithOthers(numberedAttributes("other", 200), nil, nil, "")).Attributes).To(BeEmpty())
 }

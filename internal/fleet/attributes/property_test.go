@@ -89,7 +89,7 @@ func TestReleaseRestoresThePreviousValues(t *testing.T) {
 	}
 }
 
-func TestDiffKeepsAttributesOfOtherClients(t *testing.T) {
+func TestDiffKeepsAttributesSetByOtherClients(t *testing.T) {
 	g, random := NewWithT(t), rand.New(rand.NewPCG(20, 0))
 	conflicts := []fleetmanagementv1alpha1.ConflictPolicy{"", fleetmanagementv1alpha1.ConflictSkip, fleetmanagementv1alpha1.ConflictFail}
 	releases := []fleetmanagementv1alpha1.ReleasePolicy{"", fleetmanagementv1alpha1.ReleaseRemove}

@@ -46,7 +46,7 @@ func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []O
 		return err
 	}
 	missing, err := c.tryPath(ctx, ids, ops, documentedPath, before)
-	if e := (*Error)(nil); len(missing) == 0 || errors.As(err, &e) && !e.isResultOfAPI() {
+	if e := (*Error)(nil); len(missing) == 0 || errors.As(err, &e) && !e.isAPIResponse() {
 		return err
 	}
 	missing, pointerErr := c.tryPath(ctx, ids, missing, pointerPath, before)
@@ -54,9 +54,9 @@ func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []O
 	case len(missing) == 0:
 		return nil
 	case pointerErr != nil && (err == nil || fault.Of(pointerErr, "").Kind != fault.Terminal):
-		return pointerErr // the API accepts this path but failed for another reason
+		return pointerErr // the API accepted the path but the request failed for another reason
 	case err != nil:
-		return err // both paths fail, so the path is not the cause
+		return err // both formats failed, so the path is not the cause
 	}
 	notStored := &NotStoredError{}
 	for _, op := range missing {
@@ -67,8 +67,8 @@ func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []O
 
 // tryPath sends ops in the given path format and returns the operations that had no effect. before is a snapshot of the first collector,
 // taken before the update. If the collector cannot be read back, tryPath assumes success and leaves verification to the next request.
-func (c *Client) tryPath(ctx context.Context, ids []string, ops []Op, form pathForm, before Collector) (missing []Op, err error) {
-	if err := c.applyOps(ctx, ids, ops, form); err != nil {
+func (c *Client) tryPath(ctx context.Context, ids []string, ops []Op, format pathFormat, before Collector) (missing []Op, err error) {
+	if err := c.applyOps(ctx, ids, ops, format); err != nil {
 		return ops, err
 	}
 	if live, err := c.GetCollector(ctx, ids[0]); err == nil {
@@ -78,7 +78,7 @@ func (c *Client) tryPath(ctx context.Context, ids []string, ops []Op, form pathF
 			case !op.isInEffect(live):
 				missing = append(missing, op)
 			case !op.isInEffect(before):
-				c.paths.remember(op.Key, form)
+				c.paths.markVerified(op.Key, format)
 			}
 		}
 	}
@@ -93,30 +93,29 @@ func (o Op) isInEffect(c Collector) bool {
 	return exists && value == o.Value
 }
 
-// applyOps sends ops in a single request. Keys with a verified path format use that format, and all other keys use the format specified by
-// form.
-func (c *Client) applyOps(ctx context.Context, ids []string, ops []Op, form pathForm) error {
+// applyOps sends ops in a single request. The format argument applies only to keys whose path format has not been verified yet.
+func (c *Client) applyOps(ctx context.Context, ids []string, ops []Op, format pathFormat) error {
 	request := &collectorv1.BulkUpdateCollectorsRequest{Ids: ids}
 	for _, op := range ops {
-		request.Ops = append(request.Ops, op.message(c.paths.formFor(op.Key, form)))
+		request.Ops = append(request.Ops, op.toProto(c.paths.formatFor(op.Key, format)))
 	}
 	_, err := call[collectorv1.BulkUpdateCollectorsResponse](ctx, c, collectorService+"BulkUpdateCollectors", request)
 	return err
 }
 
-// pathForm is the path format that an operation uses to address a remote attribute.
-type pathForm int
+// pathFormat determines how an operation addresses a remote attribute.
+type pathFormat int
 
 const (
 	// documentedPath is remoteAttributes.KEY.
-	documentedPath pathForm = iota
+	documentedPath pathFormat = iota
 	// pointerPath is /remote_attributes/KEY, a JSON pointer (RFC 6901).
 	pointerPath
 )
 
 var escapePointer = strings.NewReplacer("~", "~0", "/", "~1")
 
-func (f pathForm) path(key string) string {
+func (f pathFormat) path(key string) string {
 	if f == pointerPath {
 		return "/remote_attributes/" + escapePointer.Replace(key)
 	}
@@ -126,21 +125,21 @@ func (f pathForm) path(key string) string {
 // keyKind identifies a class of keys that need the same path format. Dots and slashes matter because they are also path separators.
 type keyKind struct{ dots, slashes bool }
 
-func kindOfKey(key string) keyKind {
+func classifyKey(key string) keyKind {
 	return keyKind{dots: strings.Contains(key, "."), slashes: strings.ContainsAny(key, "/~")}
 }
 
 // attributePaths records the verified path format for each kind of key. The zero value is ready to use.
 type attributePaths struct {
 	mu       sync.Mutex
-	verified map[keyKind]pathForm
+	verified map[keyKind]pathFormat
 }
 
-func (p *attributePaths) formFor(key string, unverified pathForm) pathForm {
+func (p *attributePaths) formatFor(key string, unverified pathFormat) pathFormat {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if form, verified := p.verified[kindOfKey(key)]; verified {
-		return form
+	if format, verified := p.verified[classifyKey(key)]; verified {
+		return format
 	}
 	return unverified
 }
@@ -148,15 +147,15 @@ func (p *attributePaths) formFor(key string, unverified pathForm) pathForm {
 func (p *attributePaths) isUnverified(op Op) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	_, verified := p.verified[kindOfKey(op.Key)]
+	_, verified := p.verified[classifyKey(op.Key)]
 	return !verified
 }
 
-func (p *attributePaths) remember(key string, form pathForm) {
+func (p *attributePaths) markVerified(key string, format pathFormat) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.verified == nil {
-		p.verified = map[keyKind]pathForm{}
+		p.verified = map[keyKind]pathFormat{}
 	}
-	p.verified[kindOfKey(key)] = form
+	p.verified[classifyKey(key)] = format
 }

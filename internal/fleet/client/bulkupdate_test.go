@@ -18,7 +18,7 @@ import (
 
 func startWithCollectors(t *testing.T, options fleetserver.Options) *fixture {
 	t.Helper()
-	f := start(t, options)
+	f := newFixture(t, options)
 	f.server.PutCollector(&collectorv1.Collector{Id: "one"})
 	f.server.PutCollector(&collectorv1.Collector{Id: "two"})
 	return f
@@ -47,7 +47,7 @@ func TestBulkUpdateFindsThePathThatWorks(t *testing.T) {
 		first   int
 	}{
 		"the server accepts the documented path":          {fleetserver.Options{}, 1},
-		"the server refuses the documented path":          {fleetserver.Options{AttributePaths: fleetserver.PointerPaths}, 2},
+		"the server rejects the documented path":          {fleetserver.Options{AttributePaths: fleetserver.PointerPaths}, 2},
 		"the server ignores the documented path":          {fleetserver.Options{AttributePaths: fleetserver.PointerPaths, IgnoreOtherPaths: true}, 2},
 		"the path depends on the key, others are ignored": {fleetserver.Options{AttributePaths: fleetserver.PointerPathsForSpecialKeys, IgnoreOtherPaths: true}, 2},
 	} {
@@ -57,7 +57,7 @@ func TestBulkUpdateFindsThePathThatWorks(t *testing.T) {
 			g.Expect(setAttributes(t, f, "a")).To(Equal(test.first))
 			reads := f.server.Count("GetCollector")
 			g.Expect(setAttributes(t, f, "b")).To(Equal(1), "the path is remembered")
-			g.Expect(f.server.Count("GetCollector")).To(Equal(reads), "and not verified again")
+			g.Expect(f.server.Count("GetCollector")).To(Equal(reads), "the path is not verified again")
 		})
 	}
 }
@@ -74,36 +74,36 @@ func TestBulkUpdateFindsThePathForEachKindOfKey(t *testing.T) {
 	g.Expect(f.server.Count("BulkUpdateCollectors")).To(Equal(2 + 3 + 3))
 }
 
-func TestBulkUpdateReportsChangesWithoutEffect(t *testing.T) {
+func TestBulkUpdateReportsChangesThatHadNoEffect(t *testing.T) {
 	g := NewWithT(t)
 	f := startWithCollectors(t, fleetserver.Options{AttributePaths: fleetserver.NoPaths, IgnoreOtherPaths: true})
 	err := f.BulkUpdateCollectors(t.Context(), []string{"one", "two"}, []client.Op{{Kind: client.OpAdd, Key: "team", Value: "a"}})
 	var notStored *client.NotStoredError
 	g.Expect(errors.As(err, &notStored)).To(BeTrue())
 	g.Expect(notStored.Keys).To(ConsistOf("team"))
-	g.Expect(faultOf(t, err).Kind).To(Equal(fault.Terminal))
+	g.Expect(asFault(t, err).Kind).To(Equal(fault.Terminal))
 	g.Expect(f.server.Count("BulkUpdateCollectors")).To(Equal(2), "one for each path")
 }
 
-func TestBulkUpdateReturnsTheReasonOfARefusal(t *testing.T) {
+func TestBulkUpdateReturnsTheReasonForARejection(t *testing.T) {
 	g := NewWithT(t)
 	f := startWithCollectors(t, fleetserver.Options{})
 	f.server.Fail(fleetserver.Rule{Procedure: "BulkUpdateCollectors", Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "value is too long")})
 	err := f.BulkUpdateCollectors(t.Context(), []string{"one"}, []client.Op{{Kind: client.OpAdd, Key: "team", Value: "a"}})
 	g.Expect(err).To(MatchError(ContainSubstring("value is too long")))
-	g.Expect(faultOf(t, err).Kind).To(Equal(fault.Terminal))
+	g.Expect(asFault(t, err).Kind).To(Equal(fault.Terminal))
 }
 
-func TestBulkUpdateReportsAMismatchWhateverThePath(t *testing.T) {
+func TestBulkUpdateReportsAMismatchRegardlessOfThePath(t *testing.T) {
 	for name, options := range map[string]fleetserver.Options{
-		"documented paths, others refused": {},
-		"documented paths, others ignored": {IgnoreOtherPaths: true},
-		"JSON pointers, others refused":    {AttributePaths: fleetserver.PointerPaths},
-		"JSON pointers, others ignored":    {AttributePaths: fleetserver.PointerPaths, IgnoreOtherPaths: true},
+		"documented paths, others rejected": {},
+		"documented paths, others ignored":  {IgnoreOtherPaths: true},
+		"JSON pointers, others rejected":    {AttributePaths: fleetserver.PointerPaths},
+		"JSON pointers, others ignored":     {AttributePaths: fleetserver.PointerPaths, IgnoreOtherPaths: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, options)
+			f := newFixture(t, options)
 			f.server.PutCollector(&collectorv1.Collector{Id: "one", RemoteAttributes: map[string]string{"team": "a"}})
 			f.server.PutCollector(&collectorv1.Collector{Id: "two", RemoteAttributes: map[string]string{"team": "changed"}})
 			old := "a"
@@ -133,7 +133,7 @@ func TestBulkUpdateRemembersOnlyAPathThatChangedSomething(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, fleetserver.Options{AttributePaths: fleetserver.PointerPaths, IgnoreOtherPaths: true})
+			f := newFixture(t, fleetserver.Options{AttributePaths: fleetserver.PointerPaths, IgnoreOtherPaths: true})
 			f.server.PutCollector(&collectorv1.Collector{Id: "one", RemoteAttributes: map[string]string{"team": "a"}})
 			g.Expect(f.BulkUpdateCollectors(t.Context(), []string{"one"}, []client.Op{op})).To(Succeed())
 			g.Expect(f.BulkUpdateCollectors(t.Context(), []string{"one"}, []client.Op{{Kind: client.OpAdd, Key: "team", Value: "b"}})).To(Succeed())
@@ -142,11 +142,11 @@ func TestBulkUpdateRemembersOnlyAPathThatChangedSomething(t *testing.T) {
 	}
 }
 
-func TestBulkUpdateDoesNotRepeatARequestWithoutAResponse(t *testing.T) {
+func TestBulkUpdateDoesNotRetryAfterADroppedConnection(t *testing.T) {
 	g := NewWithT(t)
 	f := startWithCollectors(t, fleetserver.Options{})
 	f.server.Fail(fleetserver.Rule{Procedure: "BulkUpdateCollectors", Respond: fleetserver.Drop()})
 	err := f.BulkUpdateCollectors(t.Context(), []string{"one"}, []client.Op{{Kind: client.OpAdd, Key: "team", Value: "a"}})
-	g.Expect(faultOf(t, err).Kind).To(Equal(fault.Retry))
+	g.Expect(asFault(t, err).Kind).To(Equal(fault.Retry))
 	g.Expect(f.server.Count("BulkUpdateCollectors")).To(Equal(1))
 }

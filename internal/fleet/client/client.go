@@ -37,7 +37,7 @@ const (
 
 	// pauseAfterRejection is how long to pause requests when the credentials are rejected or the URL is wrong.
 	pauseAfterRejection = time.Minute
-	// maxFailures is the number of consecutive failures that triggers a pause. A failure is a request that does not receive a valid
+	// maxFailures is the number of consecutive failures that triggers a pause. A request counts as a failure if it receives no valid
 	// response.
 	maxFailures = 5
 	// pauseAfterFailures is how long to pause requests after maxFailures consecutive failures.
@@ -67,7 +67,7 @@ type Options struct {
 
 // Client calls Fleet Management. It leaves retries to the controllers. A Client is safe for concurrent use.
 //
-// All errors are of type *fault.Fault. Errors from failed requests wrap an *Error.
+// All errors are *fault.Fault values. Those from failed requests wrap an *Error.
 type Client struct {
 	options Options
 	limiter *rate.Limiter
@@ -129,8 +129,8 @@ func (c *Client) Available() error {
 	return err
 }
 
-// Bind returns a context that is bound to the current stack, along with the stack's identifier. IDs are only valid within a stack, so
-// requests made with the returned context fail with ErrOtherStack once the credentials point to another stack.
+// Bind returns a context that is bound to the current stack, along with the stack's identifier. Pipeline and collector IDs are only valid
+// within a stack, so requests made with the returned context fail with ErrOtherStack once the credentials point to another stack.
 //
 // If the credentials are unavailable, Bind uses the last known stack. If no stack is known, it returns ctx and an empty string.
 func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string) {
@@ -163,11 +163,11 @@ func (c *Client) send(ctx context.Context, procedure, contentType string, body [
 	start := c.options.Clock.Now()
 	response, failure := c.exchange(ctx, credentials, procedure, contentType, body)
 	c.options.Metrics.observe(procedure, failure, c.options.Clock.Since(start))
-	if ctx.Err() == nil { // the caller timing out is not a server failure
+	if ctx.Err() == nil { // a request that the caller canceled is not a server failure
 		c.updatePauses(procedure, credentials, failure)
 	}
 	if failure != nil {
-		return nil, failure.fault()
+		return nil, failure.toFault()
 	}
 	return response, nil
 }
@@ -180,13 +180,13 @@ func (c *Client) admit(ctx context.Context, procedure string) (Credentials, erro
 		return Credentials{}, err
 	}
 	if stack, bound := ctx.Value(stackKey{}).(string); bound && stack != credentials.stack() {
-		return Credentials{}, aborted(procedure, "the request was canceled because the credentials now refer to a different stack", ErrOtherStack).fault()
+		return Credentials{}, notSentError(procedure, "the request was canceled because the credentials now refer to a different stack", ErrOtherStack).toFault()
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, key := range []string{"", procedure} {
 		if p := c.pauses[key]; c.options.Clock.Now().Before(p.until) {
-			f := p.cause.fault()
+			f := p.cause.toFault()
 			f.Kind, f.After, f.Err = fault.Wait, p.until.Sub(c.options.Clock.Now()), &pausedError{p.cause}
 			return Credentials{}, f
 		}
@@ -236,7 +236,7 @@ func (c *Client) waitForRateLimit(ctx context.Context, procedure string) error {
 	}
 	if ctx.Err() != nil {
 		reservation.CancelAt(c.options.Clock.Now())
-		return aborted(procedure, "the request was canceled while waiting for the rate limiter", ctx.Err()).fault()
+		return notSentError(procedure, "the request was canceled while waiting for the rate limiter", ctx.Err()).toFault()
 	}
 	return nil
 }
@@ -250,7 +250,7 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	}
 	now := c.options.Clock.Now()
 	switch {
-	case failure == nil || failure.isResultOfAPI():
+	case failure == nil || failure.isAPIResponse():
 		c.failures = 0
 		c.endPause("")
 	case failure.class == failed:
@@ -262,16 +262,16 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	switch {
 	case failure == nil:
 		c.endPause(procedure)
-	case (procedure == getLimits || procedure == listCollectorsV2) && failure.class != busy && failure.class != unauthenticated:
+	case (procedure == getLimits || procedure == listCollectorsV2) && failure.class != rateLimited && failure.class != unauthenticated:
 		// Not every stack supports GetLimits or version 2 of ListCollectors, and Candor works without them.
-	case failure.class == busy:
+	case failure.class == rateLimited:
 		c.beginPause("", failure, now.Add(failure.RetryAfter))
 	case failure.class == unauthenticated:
 		c.beginPause("", failure, now.Add(pauseAfterRejection))
 	case failure.class == unsupported && failure.Code == "":
 		c.beginPause("", failure, now.Add(pauseAfterRejection))
 	case failure.class == forbidden && failure.Code == "" && !isList(procedure):
-		// A gateway may have rejected this pipeline's contents, so do not pause requests for other pipelines.
+		// A gateway may have rejected only this pipeline's contents, so do not pause requests for other pipelines.
 	case failure.class == forbidden || failure.class == unsupported:
 		c.beginPause(procedure, failure, now.Add(pauseAfterRejection))
 	}
@@ -292,7 +292,7 @@ func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 func (c *Client) endPause(key string) {
 	if last, exists := c.pauses[key]; exists && !c.options.Clock.Now().Before(last.until) {
 		delete(c.pauses, key)
-		if last.cause.class != busy && last.cause.class != failed {
+		if last.cause.class != rateLimited && last.cause.class != failed {
 			c.options.Recovered()
 		}
 	}
@@ -311,7 +311,7 @@ func (c *Client) pauseReasons() map[string]bool {
 	}
 	for _, p := range c.pauses {
 		// Keep reporting a rejection until a request succeeds, but report rate limiting only until its pause expires.
-		if reason := classes[p.cause.class].reason; p.cause.class != failed && (p.cause.class != busy || c.options.Clock.Now().Before(p.until)) {
+		if reason := classes[p.cause.class].reason; p.cause.class != failed && (p.cause.class != rateLimited || c.options.Clock.Now().Before(p.until)) {
 			reasons[reason] = true
 		}
 	}
@@ -325,7 +325,7 @@ type pausedError struct{ cause *Error }
 
 // Error implements error.
 func (e *pausedError) Error() string {
-	return fmt.Sprintf("requests are paused after a failure: %s", e.cause.describe())
+	return fmt.Sprintf("requests are paused after a failure: %s", e.cause.describeFailure())
 }
 
 // Unwrap returns the error that caused the pause.

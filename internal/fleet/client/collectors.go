@@ -20,7 +20,7 @@ import (
 
 const (
 	collectorService = "/collector.v1.CollectorService/"
-	// listCollectorsV2 is not supported by every stack.
+	// listCollectorsV2 is a procedure that not every stack supports.
 	listCollectorsV2 = "/collector.v2.CollectorService/ListCollectors"
 	// pageSize is the number of collectors per page. Version 2 of the API allows at most 500.
 	pageSize = 500
@@ -40,7 +40,7 @@ func (c *Client) ListCollectors(ctx context.Context, visit func(Collector)) erro
 			return err
 		}
 	}
-	if err := c.listAtOnce(ctx, visit); err != nil {
+	if err := c.listUnpaged(ctx, visit); err != nil {
 		return err
 	}
 	c.mu.Lock()
@@ -81,7 +81,7 @@ type collectorV2 struct {
 }
 
 func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
-	states, seenTokens := stateTexts{}, map[string]bool{}
+	states, seenTokens := stringPool{}, map[string]bool{}
 	for request := (listRequest{PageSize: pageSize, IncludeState: true}); ; {
 		var page listResponse
 		if err := callJSON(ctx, c, listCollectorsV2, request, &page); err != nil {
@@ -94,17 +94,17 @@ func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 			return nil
 		}
 		if seenTokens[page.NextPageToken] {
-			return invalidResponse(listCollectorsV2, errors.New("the server repeated a page token"))
+			return invalidResponseError(listCollectorsV2, errors.New("the server repeated a page token"))
 		}
 		seenTokens[page.NextPageToken] = true
 		request.PageToken = page.NextPageToken
 	}
 }
 
-// stateTexts interns the strings in collector states. This saves memory because thousands of collectors report the same strings.
-type stateTexts map[string]string
+// stringPool interns the strings in collector states, which saves memory because thousands of collectors report the same ones.
+type stringPool map[string]string
 
-func (t stateTexts) share(text string) string {
+func (t stringPool) intern(text string) string {
 	if known, exists := t[text]; exists {
 		return known
 	}
@@ -113,13 +113,13 @@ func (t stateTexts) share(text string) string {
 	return text
 }
 
-func (v *collectorV2) convert(states stateTexts) Collector {
+func (v *collectorV2) convert(states stringPool) Collector {
 	collector := Collector{
 		ID: v.ID, Name: v.Name, Enabled: v.Enabled, Type: CollectorUnspecified,
 		LocalAttributes: v.LocalAttributes, RemoteAttributes: v.RemoteAttributes,
 		CreatedAt: v.CreatedAt, UpdatedAt: v.UpdatedAt, MarkedInactiveAt: v.MarkedInactiveAt,
 		State: CollectorState{
-			Health: states.share(v.State.Status), LastSeen: v.State.LastSeen, ConfigError: states.share(cutError(v.State.RemoteConfigStatus.ErrorMessage)),
+			Health: states.intern(v.State.Status), LastSeen: v.State.LastSeen, ConfigError: states.intern(truncateError(v.State.RemoteConfigStatus.ErrorMessage)),
 		},
 	}
 	switch v.CollectorType {
@@ -130,12 +130,12 @@ func (v *collectorV2) convert(states stateTexts) Collector {
 	}
 	// The enum values are prefixed, as in RemoteConfigStatuses_APPLIED.
 	if _, config, _ := strings.Cut(v.State.RemoteConfigStatus.Status, "_"); config != "UNSET" {
-		collector.State.Config = states.share(config)
+		collector.State.Config = states.intern(config)
 	}
 	return collector
 }
 
-func cutError(message string) string {
+func truncateError(message string) string {
 	end := min(len(message), maxConfigError)
 	for end < len(message) && !utf8.RuneStart(message[end]) {
 		end--
@@ -143,15 +143,15 @@ func cutError(message string) string {
 	return message[:end]
 }
 
-// listAtOnce lists all collectors in a single request to version 1 of the API. It decodes them one at a time because a fully decoded list
+// listUnpaged lists all collectors in a single request to version 1 of the API. It decodes them one at a time because a fully decoded list
 // takes several times as much memory as the response.
-func (c *Client) listAtOnce(ctx context.Context, visit func(Collector)) error {
+func (c *Client) listUnpaged(ctx context.Context, visit func(Collector)) error {
 	request, err := proto.Marshal(&collectorv1.ListCollectorsRequest{})
 	if err != nil {
 		return err
 	}
 	const procedure = collectorService + "ListCollectors"
-	response, err := c.send(ctx, procedure, protobuf, request)
+	response, err := c.send(ctx, procedure, contentTypeProto, request)
 	if err != nil {
 		return err
 	}
@@ -159,26 +159,26 @@ func (c *Client) listAtOnce(ctx context.Context, visit func(Collector)) error {
 	for len(response) > 0 {
 		number, kind, length := protowire.ConsumeTag(response)
 		if length < 0 {
-			return invalidResponse(procedure, protowire.ParseError(length))
+			return invalidResponseError(procedure, protowire.ParseError(length))
 		}
 		response = response[length:]
 		if number != fieldCollectors || kind != protowire.BytesType {
 			if length = protowire.ConsumeFieldValue(number, kind, response); length < 0 {
-				return invalidResponse(procedure, protowire.ParseError(length))
+				return invalidResponseError(procedure, protowire.ParseError(length))
 			}
 			response = response[length:]
 			continue
 		}
 		encoded, length := protowire.ConsumeBytes(response)
 		if length < 0 {
-			return invalidResponse(procedure, protowire.ParseError(length))
+			return invalidResponseError(procedure, protowire.ParseError(length))
 		}
 		response = response[length:]
 		var collector collectorv1.Collector
 		if err := proto.Unmarshal(encoded, &collector); err != nil {
-			return invalidResponse(procedure, err)
+			return invalidResponseError(procedure, err)
 		}
-		visit(collectorOf(&collector))
+		visit(collectorFromProto(&collector))
 	}
 	return nil
 }
@@ -189,12 +189,12 @@ func (c *Client) GetCollector(ctx context.Context, id string) (Collector, error)
 	if err != nil {
 		return Collector{}, err
 	}
-	return collectorOf(collector), nil
+	return collectorFromProto(collector), nil
 }
 
 // UpdateCollector replaces a collector's name and all of its remote attributes. It also updates Enabled unless that field is nil.
 func (c *Client) UpdateCollector(ctx context.Context, collector Collector) error {
-	_, err := call[collectorv1.Collector](ctx, c, collectorService+"UpdateCollector", &collectorv1.UpdateCollectorRequest{Collector: collector.message()})
+	_, err := call[collectorv1.Collector](ctx, c, collectorService+"UpdateCollector", &collectorv1.UpdateCollectorRequest{Collector: collector.toProto()})
 	return err
 }
 

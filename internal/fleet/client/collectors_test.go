@@ -39,7 +39,7 @@ func TestCollectorsAreListedWithTheirState(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, test.options)
+			f := newFixture(t, test.options)
 			inactive := time.Date(2026, 2, 3, 4, 5, 6, 0, time.UTC)
 			f.server.PutCollector(&collectorv1.Collector{
 				Id: "c", Name: "edge", CollectorType: collectorv1.CollectorType_COLLECTOR_TYPE_OTEL, MarkedInactiveAt: timestamppb.New(inactive),
@@ -65,7 +65,7 @@ func TestCollectorsAreListedWithTheirState(t *testing.T) {
 
 func TestCollectorsAreListedInPages(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	g.Expect(listCollectors(t, f)).To(BeEmpty())
 	f.server.PutCollectors(1001, func(i int) *collectorv1.Collector { return &collectorv1.Collector{Id: fmt.Sprint(i)} })
 	f.server.Reset()
@@ -88,7 +88,7 @@ func TestListFailsIfAPageTokenRepeats(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, fleetserver.Options{})
+			f := newFixture(t, fleetserver.Options{})
 			// End the list with an empty token so that the test cannot hang.
 			for _, token := range append(tokens, "") {
 				page := fleetserver.PlainText(200, `{"nextPageToken":"`+token+`"}`, map[string]string{"Content-Type": "application/json"})
@@ -96,7 +96,7 @@ func TestListFailsIfAPageTokenRepeats(t *testing.T) {
 			}
 			err := f.ListCollectors(t.Context(), func(client.Collector) {})
 			g.Expect(err).To(MatchError(ContainSubstring("the server repeated a page token")))
-			g.Expect(faultOf(t, err).Kind).To(Equal(fault.Retry))
+			g.Expect(asFault(t, err).Kind).To(Equal(fault.Retry))
 		})
 	}
 }
@@ -109,7 +109,7 @@ func closedChannel() chan struct{} {
 
 func TestVersion2IsRequestedOnceIfTheStackDoesNotSupportIt(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{WithoutV2: true})
+	f := newFixture(t, fleetserver.Options{WithoutV2: true})
 	f.server.PutCollector(&collectorv1.Collector{Id: "c"})
 	g.Expect(listCollectors(t, f)).To(HaveLen(1))
 	g.Expect(f.server.Count()).To(Equal(2))
@@ -119,7 +119,7 @@ func TestVersion2IsRequestedOnceIfTheStackDoesNotSupportIt(t *testing.T) {
 
 func TestUpdateCollectorKeepsEnabledIfItIsNotSet(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.PutCollector(&collectorv1.Collector{Id: "c", Name: "edge", RemoteAttributes: map[string]string{"team": "a"}})
 	collector, err := f.GetCollector(t.Context(), "c")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -133,7 +133,7 @@ func TestUpdateCollectorKeepsEnabledIfItIsNotSet(t *testing.T) {
 
 func TestBulkUpdateAppliesOperations(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.PutCollector(&collectorv1.Collector{Id: "c", RemoteAttributes: map[string]string{"team": "a", "a/b~c": "old"}})
 	old := "old"
 	ops := []client.Op{
@@ -144,35 +144,35 @@ func TestBulkUpdateAppliesOperations(t *testing.T) {
 	g.Expect(f.BulkUpdateCollectors(t.Context(), []string{"c"}, ops)).To(Succeed())
 	g.Expect(f.server.Collector("c").GetRemoteAttributes()).To(Equal(map[string]string{"new": "1", "a/b~c": "2"}))
 	g.Expect(f.BulkUpdateCollectors(t.Context(), []string{"c"}, ops[1:2])).To(MatchError(client.ErrMismatch))
-	g.Expect(faultOf(t, f.BulkUpdateCollectors(t.Context(), []string{"c", "none"}, ops[:1])).Kind).To(Equal(fault.NotFound))
+	g.Expect(asFault(t, f.BulkUpdateCollectors(t.Context(), []string{"c", "none"}, ops[:1])).Kind).To(Equal(fault.NotFound))
 }
 
-func TestLimitsAreZeroIfTheStackDoesNotPublishThem(t *testing.T) {
+func TestLimitsAreZeroIfTheStackDoesNotReportThem(t *testing.T) {
 	json := map[string]string{"Content-Type": "application/json"}
 	all := client.Limits{Collectors: 30000, Pipelines: 500, APIRequestsPerSecond: 3}
 	for name, test := range map[string]struct {
 		response fleetserver.Response
 		want     client.Limits
 	}{
-		"names with underscores":         {fleetserver.PlainText(200, `{"collectors":30000,"pipelines":500,"requests_per_second_api":3}`, json), all},
-		"JSON names, numbers as strings": {fleetserver.PlainText(200, `{"collectors":"30000","pipelines":"500","requestsPerSecondApi":"3","new":[{}]}`, json), all},
-		"an empty response":              {fleetserver.PlainText(200, `{}`, json), client.Limits{}},
-		"permission denied":              {fleetserver.ConnectError(connect.CodePermissionDenied, ""), client.Limits{}},
-		"an unknown procedure":           {fleetserver.ConnectError(connect.CodeUnimplemented, ""), client.Limits{}},
-		"an unknown service":             {fleetserver.PlainText(404, "404 page not found", nil), client.Limits{}},
+		"snake_case names":                    {fleetserver.PlainText(200, `{"collectors":30000,"pipelines":500,"requests_per_second_api":3}`, json), all},
+		"camelCase names, numbers as strings": {fleetserver.PlainText(200, `{"collectors":"30000","pipelines":"500","requestsPerSecondApi":"3","new":[{}]}`, json), all},
+		"an empty response":                   {fleetserver.PlainText(200, `{}`, json), client.Limits{}},
+		"permission denied":                   {fleetserver.ConnectError(connect.CodePermissionDenied, ""), client.Limits{}},
+		"an unknown procedure":                {fleetserver.ConnectError(connect.CodeUnimplemented, ""), client.Limits{}},
+		"an unknown service":                  {fleetserver.PlainText(404, "404 page not found", nil), client.Limits{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, fleetserver.Options{})
+			f := newFixture(t, fleetserver.Options{})
 			f.server.Fail(fleetserver.Rule{Procedure: "GetLimits", Respond: test.response})
 			g.Expect(f.Limits(t.Context())).To(Equal(test.want))
 			g.Expect(f.Available()).To(Succeed(), "other requests are not paused")
 		})
 	}
 	t.Run("an error", func(t *testing.T) {
-		f := start(t, fleetserver.Options{})
+		f := newFixture(t, fleetserver.Options{})
 		f.server.SetCredentials("another", "another")
 		_, err := f.Limits(t.Context())
-		NewWithT(t).Expect(faultOf(t, err).Reason).To(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
+		NewWithT(t).Expect(asFault(t, err).Reason).To(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
 	})
 }

@@ -26,13 +26,13 @@ const (
 	CollectorUnspecified = "Unspecified"
 )
 
-func (p Pipeline) message() (*pipelinev1.Pipeline, error) {
+func (p Pipeline) toProto() (*pipelinev1.Pipeline, error) {
 	message := &pipelinev1.Pipeline{
 		Name:       p.Name,
 		Contents:   p.Contents,
 		Matchers:   p.Matchers,
 		Enabled:    &p.Enabled,
-		Source:     p.Source.message(),
+		Source:     p.Source.toProto(),
 		ConfigType: pipelinev1.ConfigType_CONFIG_TYPE_ALLOY,
 	}
 	if p.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {
@@ -54,7 +54,7 @@ func (p Pipeline) message() (*pipelinev1.Pipeline, error) {
 	return message, nil
 }
 
-func pipelineOf(message *pipelinev1.Pipeline) Pipeline {
+func pipelineFromProto(message *pipelinev1.Pipeline) Pipeline {
 	pipeline := Pipeline{
 		ID:         message.GetId(),
 		Name:       message.GetName(),
@@ -62,9 +62,9 @@ func pipelineOf(message *pipelinev1.Pipeline) Pipeline {
 		Matchers:   message.GetMatchers(),
 		Enabled:    message.Enabled == nil || message.GetEnabled(), // pipelines are enabled by default
 		ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy,
-		Source:     sourceOf(message.GetSource()),
-		CreatedAt:  timeOf(message.GetCreatedAt()),
-		UpdatedAt:  timeOf(message.GetUpdatedAt()),
+		Source:     sourceFromProto(message.GetSource()),
+		CreatedAt:  timeFromProto(message.GetCreatedAt()),
+		UpdatedAt:  timeFromProto(message.GetUpdatedAt()),
 	}
 	if message.GetConfigType() == pipelinev1.ConfigType_CONFIG_TYPE_OTEL {
 		pipeline.ConfigType = fleetmanagementv1alpha1.ConfigTypeOTel
@@ -75,8 +75,8 @@ func pipelineOf(message *pipelinev1.Pipeline) Pipeline {
 	return pipeline
 }
 
-// message converts s to its protobuf form. It returns nil if s is nil or Fleet Management does not support the source type.
-func (s *Source) message() *pipelinev1.PipelineSource {
+// toProto converts s to its protobuf form. It returns nil if s is nil or Fleet Management does not support the source type.
+func (s *Source) toProto() *pipelinev1.PipelineSource {
 	if s == nil {
 		return nil
 	}
@@ -94,7 +94,7 @@ func (s *Source) message() *pipelinev1.PipelineSource {
 	return message
 }
 
-func sourceOf(message *pipelinev1.PipelineSource) *Source {
+func sourceFromProto(message *pipelinev1.PipelineSource) *Source {
 	source := &Source{Namespace: message.GetNamespace()}
 	switch message.GetType() {
 	case pipelinev1.PipelineSource_SOURCE_TYPE_GIT:
@@ -112,7 +112,7 @@ func sourceOf(message *pipelinev1.PipelineSource) *Source {
 	return source
 }
 
-func (c Collector) message() *collectorv1.Collector {
+func (c Collector) toProto() *collectorv1.Collector {
 	message := &collectorv1.Collector{Id: c.ID, Name: c.Name, Enabled: c.Enabled, RemoteAttributes: c.RemoteAttributes}
 	switch c.Type {
 	case CollectorAlloy:
@@ -123,7 +123,7 @@ func (c Collector) message() *collectorv1.Collector {
 	return message
 }
 
-func collectorOf(message *collectorv1.Collector) Collector {
+func collectorFromProto(message *collectorv1.Collector) Collector {
 	collector := Collector{
 		ID:               message.GetId(),
 		Name:             message.GetName(),
@@ -131,9 +131,9 @@ func collectorOf(message *collectorv1.Collector) Collector {
 		Type:             CollectorUnspecified,
 		LocalAttributes:  message.GetLocalAttributes(),
 		RemoteAttributes: message.GetRemoteAttributes(),
-		CreatedAt:        timeOf(message.GetCreatedAt()),
-		UpdatedAt:        timeOf(message.GetUpdatedAt()),
-		MarkedInactiveAt: timeOf(message.GetMarkedInactiveAt()),
+		CreatedAt:        timeFromProto(message.GetCreatedAt()),
+		UpdatedAt:        timeFromProto(message.GetUpdatedAt()),
+		MarkedInactiveAt: timeFromProto(message.GetMarkedInactiveAt()),
 	}
 	switch message.GetCollectorType() {
 	case collectorv1.CollectorType_COLLECTOR_TYPE_ALLOY:
@@ -144,8 +144,8 @@ func collectorOf(message *collectorv1.Collector) Collector {
 	return collector
 }
 
-func (o Op) message(form pathForm) *collectorv1.Operation {
-	message := &collectorv1.Operation{Path: form.path(o.Key)}
+func (o Op) toProto(format pathFormat) *collectorv1.Operation {
+	message := &collectorv1.Operation{Path: format.path(o.Key)}
 	switch o.Kind {
 	case OpAdd:
 		message.Op, message.Value = collectorv1.Operation_ADD, &o.Value
@@ -160,8 +160,8 @@ func (o Op) message(form pathForm) *collectorv1.Operation {
 	return message
 }
 
-// timeOf converts a protobuf timestamp to a time.Time. It returns the zero time if the timestamp is unset.
-func timeOf(message *timestamppb.Timestamp) time.Time {
+// timeFromProto converts a protobuf timestamp to a time.Time. It returns the zero time if the timestamp is unset.
+func timeFromProto(message *timestamppb.Timestamp) time.Time {
 	if message == nil {
 		return time.Time{}
 	}

@@ -53,41 +53,41 @@ func (c Credentials) Format(state fmt.State, _ rune) { _, _ = io.WriteString(sta
 // MarshalJSON encodes the result of String as a JSON string.
 func (c Credentials) MarshalJSON() ([]byte, error) { return json.Marshal(c.String()) }
 
-// FolderCredentials returns a function that loads credentials from the base-url, username and password files in folder. The files are read
+// DirectoryCredentials returns a function that loads credentials from the base-url, username and password files in dir. The files are read
 // on every call. If all three are missing or empty, the function returns fallback.
-func FolderCredentials(folder string, fallback Credentials) func() (Credentials, error) {
+func DirectoryCredentials(dir string, fallback Credentials) func() (Credentials, error) {
 	return func() (Credentials, error) {
-		read, err := readFolder(folder)
+		read, err := readDirectory(dir)
 		if err != nil {
 			return Credentials{}, err
 		}
 		if read != (Credentials{}) {
-			return read, read.complete("the folder "+folder, fileBaseURL, fileUsername, filePassword)
+			return read, read.checkComplete("the directory "+dir, fileBaseURL, fileUsername, filePassword)
 		}
-		return fallback, fallback.complete("the environment", "FLEET_MANAGEMENT_BASE_URL", "FLEET_MANAGEMENT_USERNAME", "FLEET_MANAGEMENT_PASSWORD")
+		return fallback, fallback.checkComplete("the environment", "FLEET_MANAGEMENT_BASE_URL", "FLEET_MANAGEMENT_USERNAME", "FLEET_MANAGEMENT_PASSWORD")
 	}
 }
 
-// readFolder reads the credential files in folder. If the volume is updated during the read, readFolder starts over to avoid pairing a new
-// username with an old password.
-func readFolder(folder string) (Credentials, error) {
-	if folder == "" {
+// readDirectory reads the credential files in dir. If the volume is updated during the read, it starts over to avoid pairing a new username
+// with an old password.
+func readDirectory(dir string) (Credentials, error) {
+	if dir == "" {
 		return Credentials{}, nil
 	}
 	for {
 		// The kubelet updates all files in a volume atomically by replacing the ..data symlink.
-		before, _ := os.Readlink(filepath.Join(folder, "..data"))
-		read, err := readFiles(folder)
-		if after, _ := os.Readlink(filepath.Join(folder, "..data")); after == before {
+		before, _ := os.Readlink(filepath.Join(dir, "..data"))
+		read, err := readFiles(dir)
+		if after, _ := os.Readlink(filepath.Join(dir, "..data")); after == before {
 			return read, err
 		}
 	}
 }
 
-func readFiles(folder string) (Credentials, error) {
+func readFiles(dir string) (Credentials, error) {
 	var read Credentials
 	for name, value := range map[string]*string{fileBaseURL: &read.BaseURL, fileUsername: &read.Username, filePassword: &read.Password} {
-		content, err := os.ReadFile(filepath.Join(folder, name))
+		content, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return Credentials{}, fmt.Errorf("%w: %w", ErrNoCredentials, err)
 		}
@@ -96,8 +96,8 @@ func readFiles(folder string) (Credentials, error) {
 	return read, nil
 }
 
-// complete checks that all fields of c are set. The arguments are the source and field names to use in the error message.
-func (c Credentials) complete(where, baseURL, username, password string) error {
+// checkComplete checks that all fields of c are set. The arguments name the source and its fields in the error message.
+func (c Credentials) checkComplete(where, baseURL, username, password string) error {
 	var missing []string
 	for _, field := range []struct{ name, value string }{{baseURL, c.BaseURL}, {username, c.Username}, {password, c.Password}} {
 		if strings.TrimSpace(field.value) == "" {

@@ -22,8 +22,8 @@ import (
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 )
 
-func TestFolderCredentials(t *testing.T) {
-	inFolder := client.Credentials{BaseURL: "https://fleet.example", Username: "1", Password: "p"}
+func TestDirectoryCredentials(t *testing.T) {
+	fromFiles := client.Credentials{BaseURL: "https://fleet.example", Username: "1", Password: "p"}
 	environment := client.Credentials{BaseURL: "https://environment.example", Username: "2", Password: "e"}
 	for name, test := range map[string]struct {
 		files    map[string]string
@@ -31,21 +31,21 @@ func TestFolderCredentials(t *testing.T) {
 		want     client.Credentials
 		err      string
 	}{
-		"the folder is complete":        {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, inFolder, ""},
-		"the folder is empty":           {nil, environment, environment, ""},
-		"the folder has other files":    {map[string]string{"README": "x"}, environment, environment, ""},
-		"the folder lacks a file":       {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}, "missing base-url"},
-		"the folder has empty files":    {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}, "missing username and password"},
-		"there are none":                {nil, client.Credentials{}, client.Credentials{}, "base-url, username and password"},
+		"the directory is complete":     {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, fromFiles, ""},
+		"the directory is empty":        {nil, environment, environment, ""},
+		"the directory has other files": {map[string]string{"README": "x"}, environment, environment, ""},
+		"the directory lacks a file":    {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}, "missing base-url"},
+		"the directory has empty files": {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}, "missing username and password"},
+		"there are no credentials":      {nil, client.Credentials{}, client.Credentials{}, "base-url, username and password"},
 		"the environment is incomplete": {nil, client.Credentials{BaseURL: "https://fleet.example", Username: "1"}, client.Credentials{}, "missing FLEET_MANAGEMENT_PASSWORD"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			folder := t.TempDir()
+			dir := t.TempDir()
 			for file, content := range test.files {
-				g.Expect(os.WriteFile(filepath.Join(folder, file), []byte(content), 0o600)).To(Succeed())
+				g.Expect(os.WriteFile(filepath.Join(dir, file), []byte(content), 0o600)).To(Succeed())
 			}
-			got, err := client.FolderCredentials(folder, test.fallback)()
+			got, err := client.DirectoryCredentials(dir, test.fallback)()
 			if test.err != "" {
 				g.Expect(err).To(MatchError(client.ErrNoCredentials))
 				g.Expect(err).To(MatchError(HaveSuffix(test.err)))
@@ -55,40 +55,40 @@ func TestFolderCredentials(t *testing.T) {
 			g.Expect(got).To(Equal(test.want))
 		})
 	}
-	t.Run("the folder does not exist", func(t *testing.T) {
-		got, err := client.FolderCredentials(filepath.Join(t.TempDir(), "none"), environment)()
+	t.Run("the directory does not exist", func(t *testing.T) {
+		got, err := client.DirectoryCredentials(filepath.Join(t.TempDir(), "none"), environment)()
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		NewWithT(t).Expect(got).To(Equal(environment))
 	})
 }
 
-// mount writes files to folder the way the kubelet does. Each file is a symlink into a directory that is swapped atomically.
-func mount(t *testing.T, folder, version string, files map[string]string) {
+// mountSecret writes files to dir the way the kubelet does. Each file is a symlink into a directory that is swapped atomically.
+func mountSecret(t *testing.T, dir, version string, files map[string]string) {
 	t.Helper()
 	g := NewWithT(t)
-	g.Expect(os.Mkdir(filepath.Join(folder, version), 0o700)).To(Succeed())
+	g.Expect(os.Mkdir(filepath.Join(dir, version), 0o700)).To(Succeed())
 	for name, content := range files {
-		g.Expect(os.WriteFile(filepath.Join(folder, version, name), []byte(content), 0o600)).To(Succeed())
-		if _, err := os.Lstat(filepath.Join(folder, name)); err != nil {
-			g.Expect(os.Symlink(filepath.Join("..data", name), filepath.Join(folder, name))).To(Succeed())
+		g.Expect(os.WriteFile(filepath.Join(dir, version, name), []byte(content), 0o600)).To(Succeed())
+		if _, err := os.Lstat(filepath.Join(dir, name)); err != nil {
+			g.Expect(os.Symlink(filepath.Join("..data", name), filepath.Join(dir, name))).To(Succeed())
 		}
 	}
-	g.Expect(os.Symlink(version, filepath.Join(folder, "..data_tmp"))).To(Succeed())
-	g.Expect(os.Rename(filepath.Join(folder, "..data_tmp"), filepath.Join(folder, "..data"))).To(Succeed())
+	g.Expect(os.Symlink(version, filepath.Join(dir, "..data_tmp"))).To(Succeed())
+	g.Expect(os.Rename(filepath.Join(dir, "..data_tmp"), filepath.Join(dir, "..data"))).To(Succeed())
 }
 
-func TestARenewedSecretIsUsedByTheNextRequest(t *testing.T) {
+func TestTheNextRequestUsesARotatedSecret(t *testing.T) {
 	g := NewWithT(t)
-	folder := t.TempDir()
+	dir := t.TempDir()
 	server := fleetserver.New(fleetserver.Options{Username: username, Password: password})
 	t.Cleanup(server.Close)
-	f := newClient(t, "", newHTTPClient(t, server.CA()), func(o *client.Options) { o.Credentials = client.FolderCredentials(folder, client.Credentials{}) })
+	f := newClient(t, "", newHTTPClient(t, server.CA()), func(o *client.Options) { o.Credentials = client.DirectoryCredentials(dir, client.Credentials{}) })
 	files := map[string]string{"base-url": server.URL() + "/pipeline.v1.PipelineService/\n", "username": username + "\n", "password": "outdated\n"}
-	mount(t, folder, "..1", files)
-	g.Expect(faultOf(t, list(t.Context(), f.Client)).Reason).To(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
+	mountSecret(t, dir, "..1", files)
+	g.Expect(asFault(t, listPipelines(t.Context(), f.Client)).Reason).To(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
 	files["password"] = password
-	mount(t, folder, "..2", files)
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	mountSecret(t, dir, "..2", files)
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 }
 
 func TestBaseURLs(t *testing.T) {
@@ -119,14 +119,14 @@ func TestBaseURLs(t *testing.T) {
 				g.Expect(user + " " + secret).To(Equal(username + " " + password))
 				return emptyResponse(http.StatusOK, nil), nil
 			})})
-			err := list(t.Context(), f.Client)
+			err := listPipelines(t.Context(), f.Client)
 			if want != "" {
 				g.Expect(err).NotTo(HaveOccurred())
 				g.Expect(requested).To(Equal(want + "pipeline.v1.PipelineService/ListPipelines"))
 				return
 			}
-			g.Expect(faultOf(t, err).Kind).To(Equal(fault.Wait))
-			g.Expect(faultOf(t, err).Reason).To(Equal(fleetmanagementv1alpha1.ReasonBaseURLWrong))
+			g.Expect(asFault(t, err).Kind).To(Equal(fault.Wait))
+			g.Expect(asFault(t, err).Reason).To(Equal(fleetmanagementv1alpha1.ReasonBaseURLWrong))
 			g.Expect(err).To(MatchError(And(HavePrefix("base-url "), Not(ContainSubstring(password)))))
 			g.Expect(requested).To(BeEmpty())
 		})
@@ -135,8 +135,8 @@ func TestBaseURLs(t *testing.T) {
 
 func TestThePasswordIsNotPrinted(t *testing.T) {
 	secret := client.Credentials{BaseURL: "https://user:" + password + "@fleet.example/?t=" + password, Username: username, Password: password}
-	f := start(t, fleetserver.Options{})
-	NewWithT(t).Expect(list(t.Context(), f.Client)).To(Succeed())
+	f := newFixture(t, fleetserver.Options{})
+	NewWithT(t).Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 	for name, value := range map[string]any{
 		"credentials": secret, "a pointer": &secret, "a struct": struct{ C client.Credentials }{secret}, "a client": f.Client,
 	} {
@@ -164,8 +164,8 @@ func TestErrorsAndSpansDoNotContainThePassword(t *testing.T) {
 		}
 	}
 	for name, handler := range map[string]http.HandlerFunc{
-		"an error of the API":   echo(400, "application/json", `{"code":"invalid_argument","message":"%s"}`),
-		"an error of a gateway": echo(403, "text/plain", "%s"),
+		"an API error":    echo(400, "application/json", `{"code":"invalid_argument","message":"%s"}`),
+		"a gateway error": echo(403, "text/plain", "%s"),
 		"a redirect": func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "https://user:"+password+"@elsewhere.example/?t="+password, http.StatusTemporaryRedirect)
 		},
@@ -174,11 +174,11 @@ func TestErrorsAndSpansDoNotContainThePassword(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			url, ca := serve(t, handler)
+			url, ca := startServer(t, handler)
 			f := newClient(t, url, newHTTPClient(t, ca))
-			err := list(t.Context(), f.Client)
+			err := listPipelines(t.Context(), f.Client)
 			g.Expect(err).To(HaveOccurred())
-			for _, text := range []string{fmt.Sprintf("%+v", err), fmt.Sprint(list(t.Context(), f.Client)), fmt.Sprint(f.Available()), formatSpans(f)} {
+			for _, text := range []string{fmt.Sprintf("%+v", err), fmt.Sprint(listPipelines(t.Context(), f.Client)), fmt.Sprint(f.Available()), formatSpans(f)} {
 				g.Expect(text).NotTo(Or(ContainSubstring(password), ContainSubstring(basic)))
 			}
 			for ; err != nil; err = errors.Unwrap(err) {

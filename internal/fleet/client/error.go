@@ -42,10 +42,10 @@ type Error struct {
 }
 
 // Error implements error.
-func (e *Error) Error() string { return e.Procedure + ": " + e.describe() }
+func (e *Error) Error() string { return e.Procedure + ": " + e.describeFailure() }
 
-// describe returns the error text without the procedure name.
-func (e *Error) describe() string {
+// describeFailure returns the error text without the procedure name.
+func (e *Error) describeFailure() string {
 	text := classes[e.class].text
 	switch {
 	case e.Code != "":
@@ -73,10 +73,10 @@ func (e *Error) Is(target error) bool {
 	return false
 }
 
-// isResultOfAPI reports whether the API itself processed the request. If so, other requests may still succeed.
-func (e *Error) isResultOfAPI() bool {
+// isAPIResponse reports whether the API itself processed the request. If so, other requests may still succeed.
+func (e *Error) isAPIResponse() bool {
 	switch e.class {
-	case unauthenticated, busy:
+	case unauthenticated, rateLimited:
 		return false
 	case failed: // these codes can apply to a single request and do not indicate an outage
 		return e.Code == "internal" || e.Code == "unknown" || e.Code == "data_loss"
@@ -84,8 +84,8 @@ func (e *Error) isResultOfAPI() bool {
 	return e.Code != ""
 }
 
-// aborted returns the error for a request that was not sent.
-func aborted(procedure, message string, cause error) *Error {
+// notSentError returns the error for a request that was not sent.
+func notSentError(procedure, message string, cause error) *Error {
 	return &Error{Procedure: path.Base(procedure), Message: message, class: failed, cause: cause}
 }
 
@@ -94,13 +94,13 @@ type class int
 
 const (
 	failed class = iota
-	refused
+	rejected
 	unauthenticated
 	forbidden
 	notFound
 	unsupported
 	conflict
-	busy
+	rateLimited
 )
 
 var classes = map[class]struct {
@@ -109,7 +109,7 @@ var classes = map[class]struct {
 	text   string
 }{
 	failed:          {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "no valid response from Fleet Management"},
-	refused:         {fault.Terminal, fleetmanagementv1alpha1.ReasonValidationError, "Fleet Management rejected the request"},
+	rejected:        {fault.Terminal, fleetmanagementv1alpha1.ReasonValidationError, "Fleet Management rejected the request"},
 	unauthenticated: {fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed, "Fleet Management rejected the credentials: check the username and password"},
 	forbidden: {
 		fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed,
@@ -118,35 +118,35 @@ var classes = map[class]struct {
 	notFound:    {fault.NotFound, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management did not find the pipeline or collector"},
 	unsupported: {fault.Wait, fleetmanagementv1alpha1.ReasonBaseURLWrong, "the URL does not point to the Fleet Management API: check base-url"},
 	conflict:    {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management reported a conflict"},
-	busy:        {fault.Wait, fleetmanagementv1alpha1.ReasonRateLimited, "Fleet Management is rate limiting requests"},
+	rateLimited: {fault.Wait, fleetmanagementv1alpha1.ReasonRateLimited, "Fleet Management is rate limiting requests"},
 }
 
-// fault wraps e in a Fault whose kind, reason and retry delay depend on the error class.
-func (e *Error) fault() *fault.Fault {
+// toFault wraps e in a Fault whose kind, reason and retry delay depend on the error class.
+func (e *Error) toFault() *fault.Fault {
 	c := classes[e.class]
-	f := &fault.Fault{Kind: c.kind, Reason: c.reason, Err: e, Unclear: e.class == busy}
+	f := &fault.Fault{Kind: c.kind, Reason: c.reason, Err: e, Unclear: e.class == rateLimited}
 	switch e.class {
 	case unauthenticated, forbidden, unsupported:
 		f.After = pauseAfterRejection
-	case busy:
+	case rateLimited:
 		f.After = e.RetryAfter
 	}
 	return f
 }
 
-// tooLarge appears in the error message for an oversized request. The error code alone is ambiguous because Fleet Management also uses it
-// for rate limiting.
-const tooLarge = "larger than configured max"
+// tooLargeMessage appears in the error message for an oversized request. The resource_exhausted code alone is ambiguous because Fleet
+// Management also uses it for rate limiting.
+const tooLargeMessage = "larger than configured max"
 
-func classOfCode(code, message string) class {
+func classifyCode(code, message string) class {
 	switch code {
 	case "invalid_argument", "out_of_range":
-		return refused
+		return rejected
 	case "resource_exhausted":
-		if strings.Contains(message, tooLarge) {
-			return refused
+		if strings.Contains(message, tooLargeMessage) {
+			return rejected
 		}
-		return busy
+		return rateLimited
 	case "unauthenticated":
 		return unauthenticated
 	case "permission_denied":
@@ -162,17 +162,17 @@ func classOfCode(code, message string) class {
 	}
 }
 
-// classOfStatus classifies an error response by its HTTP status. It is the fallback for responses without an API error code.
-func classOfStatus(status int) class {
+// classifyStatus classifies an error response by its HTTP status. It is the fallback for responses without an API error code.
+func classifyStatus(status int) class {
 	switch status {
 	case http.StatusUnauthorized:
 		return unauthenticated
 	case http.StatusForbidden:
 		return forbidden
 	case http.StatusTooManyRequests:
-		return busy
+		return rateLimited
 	case http.StatusBadRequest, http.StatusRequestEntityTooLarge:
-		return refused
+		return rejected
 	case http.StatusRequestTimeout:
 		return failed
 	}

@@ -58,7 +58,7 @@ func TestErrorsBecomeFaults(t *testing.T) {
 		"aborted":                                {api(connect.CodeAborted), fault.Retry, syncFailed},
 		"failed_precondition":                    {api(connect.CodeFailedPrecondition), fault.Retry, syncFailed},
 		"resource_exhausted":                     {api(connect.CodeResourceExhausted), fault.Wait, rateLimited},
-		"resource_exhausted by a large request":  {fleetserver.ConnectError(connect.CodeResourceExhausted, "message size 5 is larger than configured max 4"), fault.Terminal, invalid},
+		"resource_exhausted for a large request": {fleetserver.ConnectError(connect.CodeResourceExhausted, "message size 5 is larger than configured max 4"), fault.Terminal, invalid},
 		"unavailable":                            {api(connect.CodeUnavailable), fault.Retry, syncFailed},
 		"internal":                               {api(connect.CodeInternal), fault.Retry, syncFailed},
 		"unimplemented":                          {api(connect.CodeUnimplemented), fault.Wait, baseURL},
@@ -72,20 +72,20 @@ func TestErrorsBecomeFaults(t *testing.T) {
 		"429 from a gateway":                     {gateway(429), fault.Wait, rateLimited},
 		"502 from a gateway":                     {gateway(502), fault.Retry, syncFailed},
 		"503 from a gateway":                     {gateway(503), fault.Retry, syncFailed},
-		"404 with JSON of another API":           {typed(404, "application/json", `{"message":"no route"}`), fault.Wait, baseURL},
+		"404 with JSON from another API":         {typed(404, "application/json", `{"message":"no route"}`), fault.Wait, baseURL},
 		"an HTML page":                           {htmlPage(200), fault.Wait, baseURL},
 		"a redirect":                             {fleetserver.PlainText(308, "", map[string]string{"Location": "https://elsewhere.example/"}), fault.Wait, baseURL},
 		"JSON instead of protobuf":               {typed(200, "application/json", "{}"), fault.Wait, baseURL},
 		"an invalid message":                     {typed(200, "application/proto", "\xff\xff\xff\xff"), fault.Retry, syncFailed},
-		"a response that is shorter than stated": {fleetserver.PlainText(200, "\x0a", map[string]string{"Content-Type": "application/proto", "Content-Length": "100"}), fault.Retry, syncFailed},
+		"a truncated response":                   {fleetserver.PlainText(200, "\x0a", map[string]string{"Content-Type": "application/proto", "Content-Length": "100"}), fault.Retry, syncFailed},
 		"a closed connection":                    {fleetserver.Drop(), fault.Retry, syncFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, fleetserver.Options{})
+			f := newFixture(t, fleetserver.Options{})
 			f.server.Fail(fleetserver.Rule{Respond: test.response})
 			_, err := f.UpdatePipeline(t.Context(), client.Pipeline{ID: "1", Name: "p"})
-			got := faultOf(t, err)
+			got := asFault(t, err)
 			g.Expect(got.Kind).To(Equal(test.kind), err.Error())
 			g.Expect(got.Reason).To(Equal(test.reason), err.Error())
 			if test.kind == fault.Wait {
@@ -93,7 +93,7 @@ func TestErrorsBecomeFaults(t *testing.T) {
 			} else {
 				g.Expect(got.After).To(BeZero())
 			}
-			g.Expect(errorOf(t, err).Procedure).To(Equal("UpdatePipeline"))
+			g.Expect(asError(t, err).Procedure).To(Equal("UpdatePipeline"))
 			g.Expect(errors.Is(err, client.ErrExists)).To(Equal(name == "already_exists"))
 			g.Expect(errors.Is(err, client.ErrMismatch)).To(Equal(name == "aborted" || name == "failed_precondition"))
 			g.Expect(err.Error()).NotTo(Or(ContainSubstring("<"), ContainSubstring("https://127")))
@@ -107,31 +107,31 @@ func TestErrorMessages(t *testing.T) {
 		response fleetserver.Response
 		want     string
 	}{
-		"one line":         {fleetserver.ConnectError(connect.CodeInvalidArgument, "config:\n\tline 1\r\n is wrong"), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): config: line 1 is wrong"},
-		"up to 200 bytes":  {fleetserver.ConnectError(connect.CodeInvalidArgument, strings.Repeat("ä", 5000)), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): " + strings.Repeat("ä", 98) + "…"},
-		"no HTML":          {htmlPage(404), "ListPipelines: the URL does not point to the Fleet Management API: check base-url (404 Not Found): an HTML page"},
-		"of a rate limit":  {fleetserver.PlainText(429, "", nil), "ListPipelines: Fleet Management is rate limiting requests (429 Too Many Requests)"},
-		"of a broken list": {fleetserver.Drop(), "ListPipelines: no valid response from Fleet Management: "},
+		"one line":             {fleetserver.ConnectError(connect.CodeInvalidArgument, "config:\n\tline 1\r\n is wrong"), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): config: line 1 is wrong"},
+		"up to 200 bytes":      {fleetserver.ConnectError(connect.CodeInvalidArgument, strings.Repeat("ä", 5000)), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): " + strings.Repeat("ä", 98) + "…"},
+		"no HTML":              {htmlPage(404), "ListPipelines: the URL does not point to the Fleet Management API: check base-url (404 Not Found): an HTML page"},
+		"a rate limit":         {fleetserver.PlainText(429, "", nil), "ListPipelines: Fleet Management is rate limiting requests (429 Too Many Requests)"},
+		"a dropped connection": {fleetserver.Drop(), "ListPipelines: no valid response from Fleet Management: "},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f := start(t, fleetserver.Options{})
+			f := newFixture(t, fleetserver.Options{})
 			f.server.Fail(fleetserver.Rule{Respond: test.response})
-			NewWithT(t).Expect(list(t.Context(), f.Client)).To(MatchError(HavePrefix(test.want)))
+			NewWithT(t).Expect(listPipelines(t.Context(), f.Client)).To(MatchError(HavePrefix(test.want)))
 		})
 	}
 }
 
-func TestACanceledRequest(t *testing.T) {
+func TestACanceledRequestReturnsTheContextError(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.Fail(fleetserver.Rule{Respond: fleetserver.Hang()})
 	ctx, cancel := context.WithCancel(t.Context())
 	result := make(chan error)
-	go func() { result <- list(ctx, f.Client) }()
+	go func() { result <- listPipelines(ctx, f.Client) }()
 	g.Eventually(func() int { return f.server.Count() }).Should(Equal(1))
 	cancel()
 	g.Expect(<-result).To(MatchError(context.Canceled))
-	g.Expect(list(ctx, f.Client)).To(MatchError(context.Canceled))
+	g.Expect(listPipelines(ctx, f.Client)).To(MatchError(context.Canceled))
 	g.Expect(f.server.Count()).To(Equal(1))
 }
 
@@ -141,7 +141,7 @@ func TestTimeouts(t *testing.T) {
 		want time.Duration
 	}{
 		"one pipeline":  {func(ctx context.Context, c *client.Client) error { return c.DeletePipeline(ctx, "1") }, 30 * time.Second},
-		"all pipelines": {list, 2 * time.Minute},
+		"all pipelines": {listPipelines, 2 * time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -171,7 +171,7 @@ func TestLargeResponsesAreAborted(t *testing.T) {
 			g := NewWithT(t)
 			var sent atomic.Int64
 			done := make(chan struct{})
-			url, ca := serve(t, func(w http.ResponseWriter, _ *http.Request) {
+			url, ca := startServer(t, func(w http.ResponseWriter, _ *http.Request) {
 				defer close(done)
 				w.Header().Set("Content-Type", "application/proto")
 				if header != "" {
@@ -189,9 +189,9 @@ func TestLargeResponsesAreAborted(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			limited, err := egress.NewClient(egress.Options{Guard: guard, CABundle: ca, MaxBody: 1 << 20})
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(list(t.Context(), newClient(t, url, limited).Client)).To(MatchError(egress.ErrBodyTooLarge))
+			g.Expect(listPipelines(t.Context(), newClient(t, url, limited).Client)).To(MatchError(egress.ErrBodyTooLarge))
 			<-done
-			g.Expect(sent.Load()).To(BeNumerically("<", 64<<20), "only the buffers of the connection")
+			g.Expect(sent.Load()).To(BeNumerically("<", 64<<20), "the server can only fill the connection's buffers")
 		})
 	}
 }

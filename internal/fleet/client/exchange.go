@@ -27,8 +27,8 @@ import (
 )
 
 const (
-	protobuf = "application/proto"
-	jsonText = "application/json"
+	contentTypeProto = "application/proto"
+	contentTypeJSON  = "application/json"
 
 	// maxErrorBody is the maximum number of bytes to read from an error response. maxMessage is the maximum length of the error message in
 	// bytes.
@@ -48,13 +48,13 @@ func call[Response any, Message interface {
 	if err != nil {
 		return nil, fmt.Errorf("encoding the request: %w", err)
 	}
-	responseBody, err := c.send(ctx, procedure, protobuf, body)
+	responseBody, err := c.send(ctx, procedure, contentTypeProto, body)
 	if err != nil {
 		return nil, err
 	}
 	response := Message(new(Response))
 	if err := proto.Unmarshal(responseBody, response); err != nil {
-		return nil, invalidResponse(procedure, err)
+		return nil, invalidResponseError(procedure, err)
 	}
 	return response, nil
 }
@@ -65,18 +65,18 @@ func callJSON(ctx context.Context, c *Client, procedure string, request, respons
 	if err != nil {
 		return fmt.Errorf("encoding the request: %w", err)
 	}
-	responseBody, err := c.send(ctx, procedure, jsonText, body)
+	responseBody, err := c.send(ctx, procedure, contentTypeJSON, body)
 	if err != nil {
 		return err
 	}
 	if err := json.Unmarshal(responseBody, response); err != nil {
-		return invalidResponse(procedure, err)
+		return invalidResponseError(procedure, err)
 	}
 	return nil
 }
 
-func invalidResponse(procedure string, err error) error {
-	return (&Error{Procedure: path.Base(procedure), Status: http.StatusOK, Message: fault.OneLine(err.Error(), maxMessage), cause: err}).fault()
+func invalidResponseError(procedure string, err error) error {
+	return (&Error{Procedure: path.Base(procedure), Status: http.StatusOK, Message: fault.OneLine(err.Error(), maxMessage), cause: err}).toFault()
 }
 
 // exchange sends a unary Connect request and returns the response body.
@@ -89,51 +89,51 @@ func (c *Client) exchange(ctx context.Context, credentials Credentials, procedur
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, credentials.BaseURL+procedure, bytes.NewReader(body))
 	if err != nil {
-		return nil, aborted(procedure, "cannot create the request", err)
+		return nil, notSentError(procedure, "cannot create the request", err)
 	}
 	request.Header.Set("Content-Type", contentType)
 	request.Header.Set("Connect-Protocol-Version", "1")
 	request.SetBasicAuth(credentials.Username, credentials.Password)
 	response, err := c.options.HTTP.Do(request)
 	if err != nil {
-		return nil, credentials.noResponse(ctx, procedure, 0, err)
+		return nil, credentials.noResponseError(ctx, procedure, 0, err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	mediaType, _, _ := mime.ParseMediaType(response.Header.Get("Content-Type"))
 	switch {
 	case response.StatusCode != http.StatusOK:
-		return nil, c.errorResponse(credentials, procedure, mediaType, response)
+		return nil, c.parseErrorResponse(credentials, procedure, mediaType, response)
 	case mediaType != contentType:
 		return nil, &Error{Procedure: path.Base(procedure), Status: response.StatusCode, class: unsupported, Message: "the response has an unexpected content type"}
 	case response.ContentLength > MaxResponse:
-		return nil, credentials.noResponse(ctx, procedure, response.StatusCode, egress.ErrBodyTooLarge)
+		return nil, credentials.noResponseError(ctx, procedure, response.StatusCode, egress.ErrBodyTooLarge)
 	}
 	responseBody, err := io.ReadAll(response.Body)
 	if err != nil {
-		return nil, credentials.noResponse(ctx, procedure, response.StatusCode, err)
+		return nil, credentials.noResponseError(ctx, procedure, response.StatusCode, err)
 	}
 	return responseBody, nil
 }
 
-// errorResponse converts an error response to an Error. The response may come from the API or from a gateway in front of it.
-func (c *Client) errorResponse(credentials Credentials, procedure, mediaType string, response *http.Response) *Error {
-	e := &Error{Procedure: path.Base(procedure), Status: response.StatusCode, class: classOfStatus(response.StatusCode)}
+// parseErrorResponse converts an error response to an Error. The response may come from the API or from a gateway in front of it.
+func (c *Client) parseErrorResponse(credentials Credentials, procedure, mediaType string, response *http.Response) *Error {
+	e := &Error{Procedure: path.Base(procedure), Status: response.StatusCode, class: classifyStatus(response.StatusCode)}
 	body, _ := io.ReadAll(io.LimitReader(response.Body, maxErrorBody))
-	var ofAPI struct{ Code, Message string }
+	var apiError struct{ Code, Message string }
 	switch {
-	case mediaType == jsonText && json.Unmarshal(body, &ofAPI) == nil && ofAPI.Code != "":
-		e.Code, e.Message, e.class = ofAPI.Code, ofAPI.Message, classOfCode(ofAPI.Code, ofAPI.Message)
+	case mediaType == contentTypeJSON && json.Unmarshal(body, &apiError) == nil && apiError.Code != "":
+		e.Code, e.Message, e.class = apiError.Code, apiError.Message, classifyCode(apiError.Code, apiError.Message)
 	case strings.Contains(mediaType, "html"):
 		e.Message = "an HTML page"
 	default:
 		e.Message = string(body)
 	}
-	e.Message = credentials.clean(e.Message)
+	e.Message = credentials.sanitize(e.Message)
 	wait := fault.RetryAfter(response.Header.Get("Retry-After"), c.options.Clock.Now())
 	if wait > 0 && response.StatusCode == http.StatusServiceUnavailable {
-		e.class = busy
+		e.class = rateLimited
 	}
-	if e.class == busy {
+	if e.class == rateLimited {
 		if e.RetryAfter = wait; wait <= 0 {
 			e.RetryAfter = defaultRetryAfter + rand.N(defaultRetryAfter/5)
 		}
@@ -145,8 +145,8 @@ func (c *Client) errorResponse(credentials Credentials, procedure, mediaType str
 // stable across attempts.
 var connectionDetails = regexp.MustCompile(`\S+:\d+->|stream ID \d+; `)
 
-// noResponse returns the error for a request that did not receive a complete response.
-func (c Credentials) noResponse(ctx context.Context, procedure string, status int, err error) *Error {
+// noResponseError returns the error for a request that did not receive a complete response.
+func (c Credentials) noResponseError(ctx context.Context, procedure string, status int, err error) *Error {
 	if withURL := (*url.Error)(nil); errors.As(err, &withURL) {
 		err = withURL.Err
 	}
@@ -163,16 +163,16 @@ func (c Credentials) noResponse(ctx context.Context, procedure string, status in
 	default:
 		e.Message = connectionDetails.ReplaceAllString(err.Error(), "")
 	}
-	e.Message = c.clean(e.Message)
+	e.Message = c.sanitize(e.Message)
 	return e
 }
 
-// minSecret is the minimum length of a password to redact. A shorter password could match ordinary words in a message.
-const minSecret = 8
+// minRedactedLength is the length below which a password is not redacted, because it could match ordinary words in a message.
+const minRedactedLength = 8
 
-// clean redacts the password from text, collapses the text to one line, and truncates it to maxMessage bytes.
-func (c Credentials) clean(text string) string {
-	if len(c.Password) >= minSecret {
+// sanitize redacts the password from text, collapses the text to one line, and truncates it to maxMessage bytes.
+func (c Credentials) sanitize(text string) string {
+	if len(c.Password) >= minRedactedLength {
 		basic := base64.StdEncoding.EncodeToString([]byte(c.Username + ":" + c.Password))
 		text = strings.NewReplacer(c.Password, "[password]", basic, "[password]").Replace(text)
 	}

@@ -93,8 +93,8 @@ func newClient(t *testing.T, baseURL string, httpClient *http.Client, options ..
 	return f
 }
 
-// start starts a fake Fleet Management server and returns a Client for it.
-func start(t *testing.T, options fleetserver.Options) *fixture {
+// newFixture starts a fake Fleet Management server and returns a Client for it.
+func newFixture(t *testing.T, options fleetserver.Options) *fixture {
 	t.Helper()
 	options.Username, options.Password = username, password
 	server := fleetserver.New(options)
@@ -104,8 +104,8 @@ func start(t *testing.T, options fleetserver.Options) *fixture {
 	return f
 }
 
-// serve starts an HTTPS server and returns its URL and certificate.
-func serve(t *testing.T, handler http.HandlerFunc) (baseURL string, ca []byte) {
+// startServer starts an HTTPS server and returns its URL and certificate.
+func startServer(t *testing.T, handler http.HandlerFunc) (baseURL string, ca []byte) {
 	t.Helper()
 	server := httptest.NewUnstartedServer(handler)
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
@@ -130,22 +130,22 @@ func emptyResponse(status int, header http.Header) *http.Response {
 	return &http.Response{StatusCode: status, Header: header, Body: http.NoBody}
 }
 
-// faultOf asserts that err is a *fault.Fault and returns it. It does not unwrap err, because a Client must return faults directly.
-func faultOf(t *testing.T, err error) *fault.Fault {
+// asFault asserts that err is a *fault.Fault and returns it. It does not unwrap err, because a Client must return faults directly.
+func asFault(t *testing.T, err error) *fault.Fault {
 	t.Helper()
 	f, ok := err.(*fault.Fault) //nolint:errorlint // see above
 	NewWithT(t).Expect(ok).To(BeTrue(), "%v is a %T", err, err)
 	return f
 }
 
-func errorOf(t *testing.T, err error) *client.Error {
+func asError(t *testing.T, err error) *client.Error {
 	t.Helper()
 	e := (*client.Error)(nil)
 	NewWithT(t).Expect(errors.As(err, &e)).To(BeTrue(), "%v", err)
 	return e
 }
 
-func list(ctx context.Context, c *client.Client) error {
+func listPipelines(ctx context.Context, c *client.Client) error {
 	_, err := c.ListPipelines(ctx)
 	return err
 }

@@ -60,7 +60,7 @@ func (m *Metrics) observe(procedure string, failure *Error, duration time.Durati
 	m.duration.WithLabelValues(procedure, status).Observe(duration.Seconds())
 }
 
-// metricStatus returns the API error code. If the error did not come from the API, metricStatus returns the closest equivalent code.
+// metricStatus returns the API error code, or the closest equivalent if the error did not come from the API.
 func (e *Error) metricStatus() string {
 	switch {
 	case e.Code != "":
@@ -71,8 +71,8 @@ func (e *Error) metricStatus() string {
 		return "canceled"
 	}
 	return map[class]string{
-		failed: "unavailable", refused: "invalid_argument", unauthenticated: "unauthenticated", forbidden: "permission_denied",
-		notFound: "not_found", unsupported: "unimplemented", conflict: "aborted", busy: "resource_exhausted",
+		failed: "unavailable", rejected: "invalid_argument", unauthenticated: "unauthenticated", forbidden: "permission_denied",
+		notFound: "not_found", unsupported: "unimplemented", conflict: "aborted", rateLimited: "resource_exhausted",
 	}[e.class]
 }
 
@@ -123,7 +123,7 @@ func endSpan(span trace.Span, err error) {
 	}
 	if e := (*Error)(nil); errors.As(err, &e) {
 		span.SetAttributes(attribute.String("rpc.connect_rpc.error_code", e.metricStatus()))
-		if e.class == refused { // the message can contain parts of the request
+		if e.class == rejected { // the message can contain parts of the request
 			withoutMessage := *e
 			withoutMessage.Message = ""
 			err = &withoutMessage

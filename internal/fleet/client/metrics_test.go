@@ -40,12 +40,12 @@ func gatherMetrics(t *testing.T, f *fixture) map[string]float64 {
 
 func TestMetrics(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	f := newFixture(t, fleetserver.Options{})
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 	g.Expect(f.DeletePipeline(t.Context(), "1")).NotTo(Succeed())
 	f.server.Fail(fleetserver.Rule{Times: 1, Respond: fleetserver.PlainText(429, "", nil)})
-	g.Expect(list(t.Context(), f.Client)).NotTo(Succeed())
-	g.Expect(list(t.Context(), f.Client)).NotTo(Succeed(), "this request is not sent")
+	g.Expect(listPipelines(t.Context(), f.Client)).NotTo(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).NotTo(Succeed(), "this request is not sent")
 	const pipelines = "/pipeline.v1.PipelineService/"
 	g.Expect(gatherMetrics(t, f)).To(Equal(map[string]float64{
 		"fleet_api_requests_total{" + pipelines + "ListPipelines}":                              2,
@@ -64,7 +64,7 @@ func TestMetrics(t *testing.T) {
 
 	f.clock.Step(time.Minute)
 	f.server.SetCredentials("another", "another")
-	g.Expect(list(t.Context(), f.Client)).NotTo(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).NotTo(Succeed())
 	g.Expect(gatherMetrics(t, f)).To(And(HaveKeyWithValue("fleet_api_paused{AuthFailed}", 1.0), HaveKeyWithValue("fleet_api_paused{RateLimited}", 0.0)))
 	f.setCredentials(func(*client.Credentials) {}, client.ErrNoCredentials)
 	g.Expect(f.Available()).NotTo(Succeed())
@@ -87,8 +87,8 @@ func formatSpans(f *fixture) string {
 
 func TestSpans(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	f := newFixture(t, fleetserver.Options{})
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 	f.server.Fail(fleetserver.Rule{Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, `token = "secret in the contents"`)})
 	_, err := f.CreatePipeline(t.Context(), client.Pipeline{Name: "p"})
 	g.Expect(err).To(MatchError(ContainSubstring("secret in the contents")))

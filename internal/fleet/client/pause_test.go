@@ -25,7 +25,7 @@ import (
 func expectPaused(t *testing.T, err error, reason string, after time.Duration) {
 	t.Helper()
 	g := NewWithT(t)
-	f := faultOf(t, err)
+	f := asFault(t, err)
 	g.Expect(f.Kind).To(Equal(fault.Wait))
 	g.Expect(f.Reason).To(Equal(reason))
 	g.Expect(f.After).To(Equal(after))
@@ -34,10 +34,10 @@ func expectPaused(t *testing.T, err error, reason string, after time.Duration) {
 
 func TestRejectedCredentialsPauseAllRequestsForAMinute(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.SetCredentials(username, "another")
 	g.Expect(f.Available()).To(Succeed())
-	g.Expect(faultOf(t, list(t.Context(), f.Client)).Reason).To(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
+	g.Expect(asFault(t, listPipelines(t.Context(), f.Client)).Reason).To(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
 	first := f.Available().Error()
 	f.clock.Step(59 * time.Second)
 	expectPaused(t, f.DeletePipeline(t.Context(), "1"), fleetmanagementv1alpha1.ReasonAuthFailed, time.Second)
@@ -53,30 +53,30 @@ func TestRejectedCredentialsPauseAllRequestsForAMinute(t *testing.T) {
 
 	f.server.SetCredentials(username, password)
 	f.clock.Step(time.Minute)
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 	g.Expect(f.recovered.Load()).To(BeEquivalentTo(1))
 }
 
 func TestNewCredentialsEndAPause(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.SetCredentials(username, "renewed")
-	g.Expect(list(t.Context(), f.Client)).NotTo(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).NotTo(Succeed())
 	f.setCredentials(func(c *client.Credentials) { c.Password = "renewed" }, nil)
 	g.Expect(f.Available()).To(Succeed())
 	g.Expect(f.recovered.Load()).To(BeEquivalentTo(1))
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 }
 
-func TestAResponseToOldCredentialsStartsNoPause(t *testing.T) {
+func TestRejectionOfOldCredentialsDoesNotStartAPause(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	release := make(chan struct{})
 	f.server.Fail(fleetserver.Rule{Times: 1, Respond: fleetserver.Hold(release)})
 	f.server.Fail(fleetserver.Rule{Times: 1, Respond: fleetserver.ConnectError(connect.CodeUnauthenticated, "")})
 	result := make(chan error)
-	go func() { result <- list(t.Context(), f.Client) }()
+	go func() { result <- listPipelines(t.Context(), f.Client) }()
 	g.Eventually(func() int { return f.server.Count() }).Should(Equal(1))
 	f.server.SetCredentials(username, "renewed")
 	f.setCredentials(func(c *client.Credentials) { c.Password = "renewed" }, nil)
@@ -88,10 +88,10 @@ func TestAResponseToOldCredentialsStartsNoPause(t *testing.T) {
 
 func TestNothingIsSentWithoutCredentials(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.setCredentials(func(*client.Credentials) {}, client.ErrNoCredentials)
-	for _, err := range []error{list(t.Context(), f.Client), f.Available()} {
-		missing := faultOf(t, err)
+	for _, err := range []error{listPipelines(t.Context(), f.Client), f.Available()} {
+		missing := asFault(t, err)
 		g.Expect(missing.Kind).To(Equal(fault.Wait))
 		g.Expect(missing.Reason).To(Equal(fleetmanagementv1alpha1.ReasonNoCredentials))
 		g.Expect(missing.After).To(Equal(time.Minute))
@@ -99,60 +99,60 @@ func TestNothingIsSentWithoutCredentials(t *testing.T) {
 	}
 	g.Expect(f.server.Count()).To(BeZero())
 	f.setCredentials(func(*client.Credentials) {}, nil)
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 	g.Expect(f.recovered.Load()).To(BeEquivalentTo(1))
 }
 
 func TestARequestIsBoundToAStack(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	bound, stack := f.Bind(t.Context())
 	g.Expect(stack).NotTo(BeEmpty())
 
 	f.server.SetCredentials(username, "renewed")
 	f.setCredentials(func(c *client.Credentials) { c.Password = "renewed" }, nil)
-	g.Expect(list(bound, f.Client)).To(Succeed(), "a new password does not change the stack")
+	g.Expect(listPipelines(bound, f.Client)).To(Succeed(), "a new password does not change the stack")
 
 	f.server.SetCredentials("815", "renewed")
 	f.setCredentials(func(c *client.Credentials) { c.Username = "815" }, nil)
 	before := f.server.Count()
-	g.Expect(list(bound, f.Client)).To(MatchError(client.ErrOtherStack))
+	g.Expect(listPipelines(bound, f.Client)).To(MatchError(client.ErrOtherStack))
 	g.Expect(f.server.Count()).To(Equal(before))
 	bound, other := f.Bind(t.Context())
 	g.Expect(other).NotTo(Equal(stack))
-	g.Expect(list(bound, f.Client)).To(Succeed())
+	g.Expect(listPipelines(bound, f.Client)).To(Succeed())
 
 	f.setCredentials(func(*client.Credentials) {}, client.ErrNoCredentials)
 	_, last := f.Bind(t.Context())
-	g.Expect(last).To(Equal(other), "without credentials, it is the last stack")
+	g.Expect(last).To(Equal(other), "without credentials, Bind returns the last known stack")
 }
 
-func TestAWrongAddressPausesAllRequests(t *testing.T) {
+func TestAWrongURLPausesAllRequests(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.setCredentials(func(c *client.Credentials) { c.BaseURL += "/a/grafana-collector-app" }, nil)
 	g.Expect(f.DeletePipeline(t.Context(), "1")).NotTo(Succeed())
-	expectPaused(t, list(t.Context(), f.Client), fleetmanagementv1alpha1.ReasonBaseURLWrong, time.Minute)
+	expectPaused(t, listPipelines(t.Context(), f.Client), fleetmanagementv1alpha1.ReasonBaseURLWrong, time.Minute)
 }
 
-func TestForbiddenProceduresArePausedAlone(t *testing.T) {
+func TestOnlyTheForbiddenProcedureIsPaused(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.Fail(fleetserver.Rule{Procedure: "DeletePipeline", Respond: fleetserver.ConnectError(connect.CodePermissionDenied, "read only")})
 	g.Expect(f.DeletePipeline(t.Context(), "1")).NotTo(Succeed())
 	expectPaused(t, f.DeletePipeline(t.Context(), "1"), fleetmanagementv1alpha1.ReasonAuthFailed, time.Minute)
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 	g.Expect(f.Available()).To(Succeed())
 
 	f.server.ClearFaults()
 	f.clock.Step(time.Minute)
-	g.Expect(faultOf(t, f.DeletePipeline(t.Context(), "1")).Kind).To(Equal(fault.NotFound))
+	g.Expect(asFault(t, f.DeletePipeline(t.Context(), "1")).Kind).To(Equal(fault.NotFound))
 }
 
 // If a web application firewall rejects one pipeline's contents, requests for other pipelines must still be sent.
-func TestAGatewayThatForbidsOneRequestPausesNothing(t *testing.T) {
+func TestOneRequestBlockedByAGatewayDoesNotStartAPause(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.Fail(fleetserver.Rule{Procedure: "UpsertPipeline", Times: 1, Respond: fleetserver.PlainText(403, "blocked", nil)})
 	valid := client.Pipeline{Name: "p", Contents: "logging {}"}
 	g.Expect(f.ValidatePipeline(t.Context(), valid)).NotTo(Succeed())
@@ -163,9 +163,9 @@ func TestRetryAfterPausesAllRequests(t *testing.T) {
 	for status, name := range map[int]string{429: "too many requests", 503: "unavailable"} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, fleetserver.Options{})
+			f := newFixture(t, fleetserver.Options{})
 			f.server.Fail(fleetserver.Rule{Times: 1, Respond: fleetserver.PlainText(status, "slow down", map[string]string{"Retry-After": "7"})})
-			limited := faultOf(t, list(t.Context(), f.Client))
+			limited := asFault(t, listPipelines(t.Context(), f.Client))
 			g.Expect(limited.After).To(Equal(7 * time.Second))
 			g.Expect(limited.Unclear).To(BeTrue())
 			f.clock.Step(7*time.Second - time.Millisecond)
@@ -173,20 +173,20 @@ func TestRetryAfterPausesAllRequests(t *testing.T) {
 			g.Expect(f.server.Count()).To(Equal(1))
 
 			f.clock.Step(time.Millisecond)
-			g.Expect(list(t.Context(), f.Client)).To(Succeed())
-			g.Expect(f.recovered.Load()).To(BeZero(), "the controllers return after the specified time")
+			g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
+			g.Expect(f.recovered.Load()).To(BeZero(), "the controllers have already scheduled a retry")
 		})
 	}
 }
 
 func TestARequestSentBeforeAPauseDoesNotEndIt(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	release := make(chan struct{})
 	f.server.Fail(fleetserver.Rule{Procedure: "ListPipelines", Respond: fleetserver.Hold(release)})
 	f.server.Fail(fleetserver.Rule{Procedure: "DeletePipeline", Respond: fleetserver.PlainText(429, "slow down", map[string]string{"Retry-After": "60"})})
 	result := make(chan error)
-	go func() { result <- list(t.Context(), f.Client) }()
+	go func() { result <- listPipelines(t.Context(), f.Client) }()
 	g.Eventually(func() int { return f.server.Count("ListPipelines") }).Should(Equal(1))
 	g.Expect(f.DeletePipeline(t.Context(), "1")).NotTo(Succeed())
 	close(release)
@@ -194,7 +194,7 @@ func TestARequestSentBeforeAPauseDoesNotEndIt(t *testing.T) {
 	expectPaused(t, f.Available(), fleetmanagementv1alpha1.ReasonRateLimited, time.Minute)
 }
 
-func TestCallersThatStopWaitingPauseNothing(t *testing.T) {
+func TestCallerTimeoutsDoNotStartAPause(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		f := newClient(t, "https://fleet.example", &http.Client{Transport: roundTripper(func(request *http.Request) (*http.Response, error) {
@@ -212,33 +212,33 @@ func TestCallersThatStopWaitingPauseNothing(t *testing.T) {
 
 func TestConsecutiveFailuresPauseAllRequests(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.PutCollector(&collectorv1.Collector{Id: "c"})
 	f.server.Fail(fleetserver.Rule{Times: 4, Respond: fleetserver.Drop()})
 	for range 4 {
-		g.Expect(list(t.Context(), f.Client)).NotTo(Succeed())
+		g.Expect(listPipelines(t.Context(), f.Client)).NotTo(Succeed())
 	}
-	g.Expect(list(t.Context(), f.Client)).To(Succeed(), "and the count starts again")
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed(), "a success resets the count")
 
 	f.server.Fail(fleetserver.Rule{Respond: fleetserver.PlainText(502, "bad gateway", nil)})
 	for range 5 {
 		g.Expect(f.Available()).To(Succeed())
-		g.Expect(list(t.Context(), f.Client)).NotTo(Succeed())
+		g.Expect(listPipelines(t.Context(), f.Client)).NotTo(Succeed())
 	}
-	expectPaused(t, list(t.Context(), f.Client), fleetmanagementv1alpha1.ReasonSyncFailed, 30*time.Second)
+	expectPaused(t, listPipelines(t.Context(), f.Client), fleetmanagementv1alpha1.ReasonSyncFailed, 30*time.Second)
 	f.clock.Step(30 * time.Second)
-	g.Expect(list(t.Context(), f.Client)).NotTo(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).NotTo(Succeed())
 	expectPaused(t, f.Available(), fleetmanagementv1alpha1.ReasonSyncFailed, 30*time.Second)
 
 	f.server.ClearFaults()
 	f.clock.Step(30 * time.Second)
-	g.Expect(list(t.Context(), f.Client)).To(Succeed())
+	g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 	g.Expect(f.Available()).To(Succeed())
 }
 
-func TestARequestThatBreaksTheServerPausesNothing(t *testing.T) {
+func TestInternalErrorsDoNotStartAPause(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	f.server.Fail(fleetserver.Rule{Procedure: "UpsertPipeline", Respond: fleetserver.ConnectError(connect.CodeInternal, "panic")})
 	for range 10 {
 		g.Expect(f.ValidatePipeline(t.Context(), client.Pipeline{Name: "p", Contents: "logging {}"})).NotTo(Succeed())
@@ -246,7 +246,7 @@ func TestARequestThatBreaksTheServerPausesNothing(t *testing.T) {
 	g.Expect(f.Available()).To(Succeed())
 }
 
-func TestRequestsAreLimitedToARate(t *testing.T) {
+func TestRequestsAreRateLimited(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		begin := time.Now()
@@ -256,25 +256,25 @@ func TestRequestsAreLimitedToARate(t *testing.T) {
 			return emptyResponse(http.StatusOK, nil), nil
 		})}, func(o *client.Options) { o.Clock, o.RPS, o.Burst = clock.RealClock{}, 2, 2 })
 		for range 4 {
-			g.Expect(list(t.Context(), f.Client)).To(Succeed())
+			g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 		}
 		g.Expect(sent).To(Equal([]time.Duration{0, 0, 500 * time.Millisecond, time.Second}))
 
 		f.SetRate(1)
-		g.Expect(list(t.Context(), f.Client)).To(Succeed())
+		g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
 		g.Expect(sent[4]).To(Equal(2 * time.Second))
 		f.SetRate(100)
-		g.Expect(list(t.Context(), f.Client)).To(Succeed())
-		g.Expect(sent[5]).To(Equal(2500*time.Millisecond), "the rate never exceeds that of the options")
+		g.Expect(listPipelines(t.Context(), f.Client)).To(Succeed())
+		g.Expect(sent[5]).To(Equal(2500*time.Millisecond), "the rate never exceeds Options.RPS")
 
 		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 		defer cancel()
-		g.Expect(list(ctx, f.Client)).To(MatchError(context.DeadlineExceeded))
+		g.Expect(listPipelines(ctx, f.Client)).To(MatchError(context.DeadlineExceeded))
 		g.Expect(sent).To(HaveLen(6))
 	})
 }
 
-func TestRequestsThatWaitForTheRateLimitAreNotSentDuringAPause(t *testing.T) {
+func TestQueuedRequestsAreNotSentDuringAPause(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		requests := 0
@@ -284,10 +284,10 @@ func TestRequestsThatWaitForTheRateLimitAreNotSentDuringAPause(t *testing.T) {
 		})}, func(o *client.Options) { o.Clock, o.RPS, o.Burst = clock.RealClock{}, 1, 1 })
 		results := make(chan error, 10)
 		for range 10 {
-			go func() { results <- list(t.Context(), f.Client) }()
+			go func() { results <- listPipelines(t.Context(), f.Client) }()
 		}
 		for range 10 {
-			g.Expect(faultOf(t, <-results).Reason).To(Equal(fleetmanagementv1alpha1.ReasonRateLimited))
+			g.Expect(asFault(t, <-results).Reason).To(Equal(fleetmanagementv1alpha1.ReasonRateLimited))
 		}
 		g.Expect(requests).To(Equal(1))
 	})

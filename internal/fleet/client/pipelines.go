@@ -19,14 +19,14 @@ func (c *Client) ListPipelines(ctx context.Context) ([]Pipeline, error) {
 	}
 	pipelines := make([]Pipeline, 0, len(list.GetPipelines()))
 	for _, pipeline := range list.GetPipelines() {
-		pipelines = append(pipelines, pipelineOf(pipeline))
+		pipelines = append(pipelines, pipelineFromProto(pipeline))
 	}
 	return pipelines, nil
 }
 
 // GetPipeline returns the pipeline with the given ID, or a NotFound fault if it does not exist.
 func (c *Client) GetPipeline(ctx context.Context, id string) (Pipeline, error) {
-	return pipelineOr(call[pipelinev1.Pipeline](ctx, c, pipelineService+"GetPipeline", &pipelinev1.GetPipelineRequest{Id: id}))
+	return convertResult(call[pipelinev1.Pipeline](ctx, c, pipelineService+"GetPipeline", &pipelinev1.GetPipelineRequest{Id: id}))
 }
 
 // PipelineID returns the ID of the pipeline with the given name, or a NotFound fault if there is no such pipeline.
@@ -37,26 +37,26 @@ func (c *Client) PipelineID(ctx context.Context, name string) (string, error) {
 
 // CreatePipeline creates a pipeline and returns the stored version. If the name is already in use, the error matches ErrExists.
 func (c *Client) CreatePipeline(ctx context.Context, pipeline Pipeline) (Pipeline, error) {
-	message, err := pipeline.message()
+	message, err := pipeline.toProto()
 	if err != nil {
 		return Pipeline{}, err
 	}
 	message.Id = nil
-	return pipelineOr(call[pipelinev1.Pipeline](ctx, c, pipelineService+"CreatePipeline", &pipelinev1.CreatePipelineRequest{Pipeline: message}))
+	return convertResult(call[pipelinev1.Pipeline](ctx, c, pipelineService+"CreatePipeline", &pipelinev1.CreatePipelineRequest{Pipeline: message}))
 }
 
 // UpdatePipeline overwrites the pipeline identified by pipeline.ID and returns the stored version. Changing Name renames the pipeline.
 func (c *Client) UpdatePipeline(ctx context.Context, pipeline Pipeline) (Pipeline, error) {
-	message, err := pipeline.message()
+	message, err := pipeline.toProto()
 	if err != nil {
 		return Pipeline{}, err
 	}
-	return pipelineOr(call[pipelinev1.Pipeline](ctx, c, pipelineService+"UpdatePipeline", &pipelinev1.UpdatePipelineRequest{Pipeline: message}))
+	return convertResult(call[pipelinev1.Pipeline](ctx, c, pipelineService+"UpdatePipeline", &pipelinev1.UpdatePipelineRequest{Pipeline: message}))
 }
 
 // ValidatePipeline checks whether Fleet Management would accept a pipeline. The pipeline is not stored.
 func (c *Client) ValidatePipeline(ctx context.Context, pipeline Pipeline) error {
-	message, err := pipeline.message()
+	message, err := pipeline.toProto()
 	if err != nil {
 		return err
 	}
@@ -70,9 +70,9 @@ func (c *Client) DeletePipeline(ctx context.Context, id string) error {
 	return err
 }
 
-func pipelineOr(pipeline *pipelinev1.Pipeline, err error) (Pipeline, error) {
+func convertResult(pipeline *pipelinev1.Pipeline, err error) (Pipeline, error) {
 	if err != nil {
 		return Pipeline{}, err
 	}
-	return pipelineOf(pipeline), nil
+	return pipelineFromProto(pipeline), nil
 }

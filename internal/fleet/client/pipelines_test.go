@@ -18,7 +18,7 @@ import (
 
 func TestPipelinesAreCreatedReadUpdatedAndDeleted(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	ctx := t.Context()
 	want := client.Pipeline{
 		Name: "logs", Contents: "logging { }", Matchers: []string{`env="prod"`}, Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy,
@@ -48,9 +48,9 @@ func TestPipelinesAreCreatedReadUpdatedAndDeleted(t *testing.T) {
 	g.Expect(updated).To(Equal(renamed), "an update replaces all fields")
 
 	g.Expect(f.DeletePipeline(ctx, want.ID)).To(Succeed())
-	g.Expect(faultOf(t, f.DeletePipeline(ctx, want.ID)).Kind).To(Equal(fault.NotFound))
+	g.Expect(asFault(t, f.DeletePipeline(ctx, want.ID)).Kind).To(Equal(fault.NotFound))
 	_, err = f.GetPipeline(ctx, want.ID)
-	g.Expect(faultOf(t, err).Kind).To(Equal(fault.NotFound))
+	g.Expect(asFault(t, err).Kind).To(Equal(fault.NotFound))
 }
 
 func TestPipelineSources(t *testing.T) {
@@ -63,22 +63,22 @@ func TestPipelineSources(t *testing.T) {
 		"Git":       {&client.Source{Type: fleetmanagementv1alpha1.SourceGit, Namespace: "n"}, 1, &client.Source{Type: fleetmanagementv1alpha1.SourceGit, Namespace: "n"}},
 		"Terraform": {&client.Source{Type: fleetmanagementv1alpha1.SourceTerraform, Namespace: "n"}, 2, &client.Source{Type: fleetmanagementv1alpha1.SourceTerraform, Namespace: "n"}},
 		"Grafana":   {&client.Source{Type: fleetmanagementv1alpha1.SourceGrafana, Namespace: "n"}, 3, &client.Source{Type: fleetmanagementv1alpha1.SourceGrafana, Namespace: "n"}},
-		"a source that Fleet Management does not have": {&client.Source{Type: fleetmanagementv1alpha1.SourceKubernetes, Namespace: "n"}, 0, nil},
+		"a source that Fleet Management does not support": {&client.Source{Type: fleetmanagementv1alpha1.SourceKubernetes, Namespace: "n"}, 0, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			f := start(t, fleetserver.Options{})
+			f := newFixture(t, fleetserver.Options{})
 			created, err := f.CreatePipeline(t.Context(), client.Pipeline{Name: "p", Contents: "logging {}", Source: test.source})
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(created.Source).To(Equal(test.read))
 			sent := f.server.Calls()[0].Request.(*pipelinev1.CreatePipelineRequest).GetPipeline()
 			g.Expect(sent.GetSource().GetType()).To(BeEquivalentTo(test.sent))
-			g.Expect(sent.Enabled).To(HaveValue(BeFalse()), "the default of the server is not used")
+			g.Expect(sent.Enabled).To(HaveValue(BeFalse()), "the server's default is not used")
 		})
 	}
-	t.Run("a source that Candor does not know", func(t *testing.T) {
+	t.Run("an unknown source type", func(t *testing.T) {
 		g := NewWithT(t)
-		f := start(t, fleetserver.Options{})
+		f := newFixture(t, fleetserver.Options{})
 		stored := f.server.PutPipeline(&pipelinev1.Pipeline{
 			Name: "p", Contents: "logging {}", Enabled: proto.Bool(true), Source: &pipelinev1.PipelineSource{Type: 9, Namespace: "n"},
 		})
@@ -90,8 +90,8 @@ func TestPipelineSources(t *testing.T) {
 
 func TestMetadataThatCannotBeEncodedIsATerminalFault(t *testing.T) {
 	g := NewWithT(t)
-	f := start(t, fleetserver.Options{})
+	f := newFixture(t, fleetserver.Options{})
 	_, err := f.CreatePipeline(t.Context(), client.Pipeline{Name: "p", Metadata: map[string]any{"k": struct{}{}}})
-	g.Expect(faultOf(t, err).Kind).To(Equal(fault.Terminal))
+	g.Expect(asFault(t, err).Kind).To(Equal(fault.Terminal))
 	g.Expect(f.server.Count()).To(BeZero())
 }

@@ -38,7 +38,7 @@ type Collector struct {
 	Type                                   string
 	LocalAttributes, RemoteAttributes      map[string]string
 	CreatedAt, UpdatedAt, MarkedInactiveAt time.Time
-	// State is the state reported by the collector. It is populated only if the stack supports version 2 of the API.
+	// State is populated only if the stack supports version 2 of the API.
 	State CollectorState
 }
 

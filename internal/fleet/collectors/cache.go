@@ -40,8 +40,8 @@ type Cache struct {
 	mu     sync.RWMutex
 	byID   map[string]*client.Collector // the collectors are never changed in place
 	listed time.Time
-	// written contains the IDs of collectors that this process changed during the current list request. The response might not include the
-	// changes.
+	// written contains the IDs of collectors that this process changed during the current list request. The response might not reflect
+	// those changes.
 	written map[string]bool
 }
 
@@ -120,7 +120,7 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 			delete(next, id)
 		}
 	}
-	changed := changes(c.byID, next)
+	changed := findChangedIDs(c.byID, next)
 	c.byID, c.listed = next, c.Clock.Now()
 	c.mu.Unlock()
 	if c.Changed != nil {
@@ -129,8 +129,8 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	return nil
 }
 
-// compact returns a memory-efficient equivalent of attributes. If attributes equals known, it returns known. Otherwise, it returns a copy
-// with interned keys.
+// compact returns a memory-efficient equivalent of attributes: it reuses known if the two maps are equal, and otherwise returns a copy with
+// interned keys.
 func compact(attributes, known map[string]string, keys map[string]string) map[string]string {
 	if len(attributes) == 0 {
 		return nil
@@ -148,10 +148,10 @@ func compact(attributes, known map[string]string, keys map[string]string) map[st
 	return shared
 }
 
-func changes(before, after map[string]*client.Collector) map[string]bool {
+func findChangedIDs(before, after map[string]*client.Collector) map[string]bool {
 	changed := map[string]bool{}
 	for id, collector := range after {
-		if known := before[id]; known == nil || !sameExceptTimes(known, collector) {
+		if known := before[id]; known == nil || !equalIgnoringTimes(known, collector) {
 			changed[id] = true
 		}
 	}
@@ -163,7 +163,7 @@ func changes(before, after map[string]*client.Collector) map[string]bool {
 	return changed
 }
 
-func sameExceptTimes(a, b *client.Collector) bool {
+func equalIgnoringTimes(a, b *client.Collector) bool {
 	sameEnabled := a.Enabled == b.Enabled || a.Enabled != nil && b.Enabled != nil && *a.Enabled == *b.Enabled
 	return sameEnabled && a.Name == b.Name && a.Type == b.Type && a.MarkedInactiveAt.Equal(b.MarkedInactiveAt) &&
 		a.State.Health == b.State.Health && a.State.ConfigError == b.State.ConfigError &&
@@ -172,7 +172,7 @@ func sameExceptTimes(a, b *client.Collector) bool {
 
 // Set stores a collector returned by GetCollector. That response does not include the collector's state, so Set keeps the cached state.
 func (c *Cache) Set(collector client.Collector) {
-	c.change(collector.ID, func(known *client.Collector) *client.Collector {
+	c.updateEntry(collector.ID, func(known *client.Collector) *client.Collector {
 		if known != nil {
 			collector.State = known.State
 		}
@@ -182,12 +182,12 @@ func (c *Cache) Set(collector client.Collector) {
 
 // Remove evicts a collector from the cache. Call it when the collector no longer exists in Fleet Management.
 func (c *Cache) Remove(id string) {
-	c.change(id, func(*client.Collector) *client.Collector { return nil })
+	c.updateEntry(id, func(*client.Collector) *client.Collector { return nil })
 }
 
 // apply applies ops to a collector's cached remote attributes. Call it after the update has succeeded in Fleet Management.
 func (c *Cache) apply(id string, ops []client.Op) {
-	c.change(id, func(known *client.Collector) *client.Collector {
+	c.updateEntry(id, func(known *client.Collector) *client.Collector {
 		if known == nil {
 			return nil
 		}
@@ -197,7 +197,7 @@ func (c *Cache) apply(id string, ops []client.Op) {
 	})
 }
 
-func (c *Cache) change(id string, change func(*client.Collector) *client.Collector) {
+func (c *Cache) updateEntry(id string, change func(*client.Collector) *client.Collector) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.byID == nil {

@@ -16,13 +16,13 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-func newCache(f *fleet) (*Cache, *clocktesting.FakeClock, *[]map[string]bool) {
+func newCache(f *fakeFleet) (*Cache, *clocktesting.FakeClock, *[]map[string]bool) {
 	clock, changes := clocktesting.NewFakeClock(time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)), &[]map[string]bool{}
 	return &Cache{List: f.list, Clock: clock, Changed: func(ids map[string]bool) { *changes = append(*changes, ids) }}, clock, changes
 }
 
 func TestRefreshListsOnlyIfTheLastListIsTooOld(t *testing.T) {
-	g, f := NewWithT(t), newFleet("one")
+	g, f := NewWithT(t), newFakeFleet("one")
 	c, clock, _ := newCache(f)
 	g.Expect(c.Listed()).To(BeZero())
 	g.Expect(c.Refresh(t.Context(), time.Minute)).To(Succeed())
@@ -37,22 +37,22 @@ func TestRefreshListsOnlyIfTheLastListIsTooOld(t *testing.T) {
 func TestChangedReceivesTheCollectorsThatDiffer(t *testing.T) {
 	all := map[string]bool{"one": true}
 	for name, test := range map[string]struct {
-		change func(f *fleet)
+		change func(f *fakeFleet)
 		want   map[string]bool
 	}{
-		"nothing":            {func(*fleet) {}, map[string]bool{}},
-		"a heartbeat":        {edit(func(c *client.Collector) { c.UpdatedAt, c.State.LastSeen = time.Now(), time.Now() }), map[string]bool{}},
-		"a local attribute":  {edit(func(c *client.Collector) { c.LocalAttributes = map[string]string{"os": "linux"} }), all},
-		"a remote attribute": {edit(func(c *client.Collector) { c.RemoteAttributes = map[string]string{"team": "a"} }), all},
-		"the name":           {edit(func(c *client.Collector) { c.Name = "edge" }), all},
-		"enabled":            {edit(func(c *client.Collector) { c.Enabled = new(bool) }), all},
-		"the health":         {edit(func(c *client.Collector) { c.State.Health = "error" }), all},
-		"inactivity":         {edit(func(c *client.Collector) { c.MarkedInactiveAt = time.Now() }), all},
-		"a deletion":         {func(f *fleet) { delete(f.collectors, "one") }, all},
-		"a registration":     {func(f *fleet) { f.collectors["two"] = client.Collector{ID: "two"} }, map[string]bool{"two": true}},
+		"nothing":            {func(*fakeFleet) {}, map[string]bool{}},
+		"a heartbeat":        {editCollector(func(c *client.Collector) { c.UpdatedAt, c.State.LastSeen = time.Now(), time.Now() }), map[string]bool{}},
+		"a local attribute":  {editCollector(func(c *client.Collector) { c.LocalAttributes = map[string]string{"os": "linux"} }), all},
+		"a remote attribute": {editCollector(func(c *client.Collector) { c.RemoteAttributes = map[string]string{"team": "a"} }), all},
+		"the name":           {editCollector(func(c *client.Collector) { c.Name = "edge" }), all},
+		"enabled":            {editCollector(func(c *client.Collector) { c.Enabled = new(bool) }), all},
+		"the health":         {editCollector(func(c *client.Collector) { c.State.Health = "error" }), all},
+		"inactivity":         {editCollector(func(c *client.Collector) { c.MarkedInactiveAt = time.Now() }), all},
+		"a deletion":         {func(f *fakeFleet) { delete(f.collectors, "one") }, all},
+		"a registration":     {func(f *fakeFleet) { f.collectors["two"] = client.Collector{ID: "two"} }, map[string]bool{"two": true}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, f := NewWithT(t), newFleet("one")
+			g, f := NewWithT(t), newFakeFleet("one")
 			c, _, changes := newCache(f)
 			g.Expect(c.Refresh(t.Context(), 0)).To(Succeed())
 			test.change(f)
@@ -62,21 +62,21 @@ func TestChangedReceivesTheCollectorsThatDiffer(t *testing.T) {
 	}
 }
 
-func edit(change func(*client.Collector)) func(*fleet) {
-	return func(f *fleet) {
+func editCollector(change func(*client.Collector)) func(*fakeFleet) {
+	return func(f *fakeFleet) {
 		collector := f.collectors["one"]
 		change(&collector)
 		f.collectors["one"] = collector
 	}
 }
 
-func TestAListDoesNotUndoChangesThatAreMadeMeanwhile(t *testing.T) {
-	g, f := NewWithT(t), newFleet("one", "two", "three")
+func TestAListDoesNotUndoConcurrentChanges(t *testing.T) {
+	g, f := NewWithT(t), newFakeFleet("one", "two", "three")
 	c, _, _ := newCache(f)
 	g.Expect(c.Refresh(t.Context(), 0)).To(Succeed())
 	c.List = func(ctx context.Context, visit func(client.Collector)) error {
 		err := f.list(ctx, visit)
-		c.apply("one", []client.Op{add("team", "a")})
+		c.apply("one", []client.Op{addOp("team", "a")})
 		c.Remove("two")
 		c.Set(client.Collector{ID: "four"})
 		return err
@@ -90,7 +90,7 @@ func TestAListDoesNotUndoChangesThatAreMadeMeanwhile(t *testing.T) {
 }
 
 func TestAFailedListKeepsTheCollectors(t *testing.T) {
-	g, f := NewWithT(t), newFleet("one", "two")
+	g, f := NewWithT(t), newFakeFleet("one", "two")
 	c, clock, changes := newCache(f)
 	g.Expect(c.Refresh(t.Context(), 0)).To(Succeed())
 	listed := c.Listed()
@@ -105,8 +105,8 @@ func TestAFailedListKeepsTheCollectors(t *testing.T) {
 	g.Expect(*changes).To(HaveLen(1))
 }
 
-func TestAFailedListIsRepeatedAfterADelay(t *testing.T) {
-	g, f := NewWithT(t), newFleet("one")
+func TestAFailedListIsRetriedAfterADelay(t *testing.T) {
+	g, f := NewWithT(t), newFakeFleet("one")
 	c, clock, _ := newCache(f)
 	failed, lists := errors.New("internal error"), 0
 	c.List = func(context.Context, func(client.Collector)) error { lists++; return failed }
@@ -120,12 +120,12 @@ func TestAFailedListIsRepeatedAfterADelay(t *testing.T) {
 }
 
 func TestEqualAttributesShareMemory(t *testing.T) {
-	g, f := NewWithT(t), newFleet("one")
+	g, f := NewWithT(t), newFakeFleet("one")
 	c, _, _ := newCache(f)
-	f.set("one", map[string]string{"team": "a"})
+	f.setAttributes("one", map[string]string{"team": "a"})
 	g.Expect(c.Refresh(t.Context(), 0)).To(Succeed())
 	before, _ := c.Get("one")
-	f.set("one", maps.Clone(before.RemoteAttributes))
+	f.setAttributes("one", maps.Clone(before.RemoteAttributes))
 	g.Expect(c.Refresh(t.Context(), 0)).To(Succeed())
 	after, _ := c.Get("one")
 	g.Expect(after.RemoteAttributes).To(HaveKeyWithValue("team", "a"))

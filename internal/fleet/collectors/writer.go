@@ -59,8 +59,7 @@ type Rejection struct {
 	Until time.Time
 }
 
-// settingsOp encodes s as an Op so that it can be stored in a Rejection. The Op's key is empty, which distinguishes it from attribute
-// operations.
+// settingsOp encodes s as an Op so that it can be stored in a Rejection. The empty key distinguishes it from attribute operations.
 func settingsOp(s Settings) client.Op {
 	enabled := ""
 	if s.Enabled != nil {
@@ -86,7 +85,7 @@ type Writer struct {
 	Done func(id string)
 
 	mu sync.Mutex
-	// groups maps keyOf(ops) to the group of collectors waiting for those operations. groupOf maps each collector ID to its group.
+	// groups maps groupKey(ops) to the group of collectors waiting for those operations. groupOf maps each collector ID to its group.
 	groups  map[string]*group
 	groupOf map[string]*group
 	// settings holds the queued settings, keyed by collector ID.
@@ -97,7 +96,7 @@ type Writer struct {
 	rejections map[string]map[string]Rejection
 	// retries maps each collector ID to the value last passed to AllowRetry.
 	retries map[string]string
-	// written maps each collector ID to the attributes that have been set since the last call to Recorded.
+	// written maps each collector ID to the attributes that have been set since the last call to ClearWritten.
 	written map[string]map[string]string
 }
 
@@ -125,7 +124,7 @@ func NewWriter(api API, cache *Cache, clock clock.WithTicker) *Writer {
 func (w *Writer) Submit(id string, ops []client.Op) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	key := keyOf(ops)
+	key := groupKey(ops)
 	g := w.groups[key]
 	if last := w.groupOf[id]; last != nil {
 		if last == g {
@@ -140,8 +139,8 @@ func (w *Writer) Submit(id string, ops []client.Op) {
 	g.ids[id], g.grew, w.groupOf[id] = true, true, g
 }
 
-// keyOf returns a map key that uniquely identifies ops.
-func keyOf(ops []client.Op) string {
+// groupKey returns a map key that uniquely identifies ops.
+func groupKey(ops []client.Op) string {
 	var key strings.Builder
 	for _, op := range ops {
 		fmt.Fprintf(&key, "%d %q %q", op.Kind, op.Key, op.Value)
@@ -206,16 +205,16 @@ func (w *Writer) RejectedSettings(id string, settings Settings) (reason string, 
 	return r.Reason, exists && r.Concerns(settingsOp(settings))
 }
 
-// Written returns the attributes that have been set on a collector since the last call to Recorded. Candor owns these attributes even if
-// the Collector's status does not list them yet.
+// Written returns the attributes that have been set on a collector since the last call to ClearWritten. Candor owns these attributes even
+// if the Collector's status does not list them yet.
 func (w *Writer) Written(id string) map[string]string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return maps.Clone(w.written[id])
 }
 
-// Recorded clears the values that Written returns. Call it after the Collector's status has been updated.
-func (w *Writer) Recorded(id string) {
+// ClearWritten clears the attributes that Written returns. Call it once they are recorded in the Collector's status.
+func (w *Writer) ClearWritten(id string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.written, id)
@@ -234,7 +233,7 @@ func (w *Writer) Forget(id string) {
 // NeedLeaderElection implements manager.LeaderElectionRunnable.
 func (*Writer) NeedLeaderElection() bool { return true }
 
-// Start implements manager.Runnable. Changes that are still queued when ctx is canceled are not sent. The next leader resubmits them.
+// Start implements manager.Runnable. Changes that are still queued when ctx is canceled are dropped, and the next leader resubmits them.
 func (w *Writer) Start(ctx context.Context) error {
 	ticker := w.Clock.NewTicker(flushInterval)
 	defer ticker.Stop()

@@ -28,27 +28,27 @@ var (
 	errOutage   = &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("unavailable")}
 )
 
-// fleet is an in-memory implementation of API. Its bulk updates are atomic.
-type fleet struct {
+// fakeFleet is an in-memory implementation of API. Its bulk updates are atomic.
+type fakeFleet struct {
 	mu         sync.Mutex
 	collectors map[string]client.Collector
-	// rejects reports whether an operation is invalid.
-	rejects func(id string, op client.Op) bool
+	// isInvalid reports whether an operation is invalid.
+	isInvalid func(id string, op client.Op) bool
 	// err, if set, is returned by every bulk update.
 	err, settingsErr      error
 	updates, reads, lists int
 	sizes                 []int
 }
 
-func newFleet(ids ...string) *fleet {
-	f := &fleet{collectors: map[string]client.Collector{}, rejects: func(string, client.Op) bool { return false }}
+func newFakeFleet(ids ...string) *fakeFleet {
+	f := &fakeFleet{collectors: map[string]client.Collector{}, isInvalid: func(string, client.Op) bool { return false }}
 	for _, id := range ids {
 		f.collectors[id] = client.Collector{ID: id, Name: id}
 	}
 	return f
 }
 
-func (f *fleet) list(_ context.Context, visit func(client.Collector)) error {
+func (f *fakeFleet) list(_ context.Context, visit func(client.Collector)) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.lists++
@@ -58,7 +58,7 @@ func (f *fleet) list(_ context.Context, visit func(client.Collector)) error {
 	return nil
 }
 
-func (f *fleet) GetCollector(_ context.Context, id string) (client.Collector, error) {
+func (f *fakeFleet) GetCollector(_ context.Context, id string) (client.Collector, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.reads++
@@ -68,7 +68,7 @@ func (f *fleet) GetCollector(_ context.Context, id string) (client.Collector, er
 	return client.Collector{}, errNotFound
 }
 
-func (f *fleet) UpdateCollector(_ context.Context, collector client.Collector) error {
+func (f *fakeFleet) UpdateCollector(_ context.Context, collector client.Collector) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.updates++
@@ -79,7 +79,7 @@ func (f *fleet) UpdateCollector(_ context.Context, collector client.Collector) e
 	return nil
 }
 
-func (f *fleet) BulkUpdateCollectors(_ context.Context, ids []string, ops []client.Op) error {
+func (f *fakeFleet) BulkUpdateCollectors(_ context.Context, ids []string, ops []client.Op) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.sizes = append(f.sizes, len(ids))
@@ -91,7 +91,7 @@ func (f *fleet) BulkUpdateCollectors(_ context.Context, ids []string, ops []clie
 		switch {
 		case !exists:
 			return errNotFound
-		case slices.ContainsFunc(ops, func(op client.Op) bool { return f.rejects(id, op) }):
+		case slices.ContainsFunc(ops, func(op client.Op) bool { return f.isInvalid(id, op) }):
 			return errRejected
 		case !attributes.Fits(collector.RemoteAttributes, ops):
 			return errMismatch
@@ -105,7 +105,7 @@ func (f *fleet) BulkUpdateCollectors(_ context.Context, ids []string, ops []clie
 	return nil
 }
 
-func (f *fleet) set(id string, remote map[string]string) {
+func (f *fakeFleet) setAttributes(id string, remote map[string]string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	collector := f.collectors[id]
@@ -113,7 +113,7 @@ func (f *fleet) set(id string, remote map[string]string) {
 	f.collectors[id] = collector
 }
 
-func (f *fleet) has(key, value string) (ids []string) {
+func (f *fakeFleet) idsWith(key, value string) (ids []string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for id, collector := range f.collectors {
@@ -125,7 +125,7 @@ func (f *fleet) has(key, value string) (ids []string) {
 	return ids
 }
 
-func numbered(n int) []string {
+func numberedIDs(n int) []string {
 	ids := make([]string, n)
 	for i := range ids {
 		ids[i] = fmt.Sprintf("c%05d", i)
@@ -133,11 +133,11 @@ func numbered(n int) []string {
 	return ids
 }
 
-func add(key, value string) client.Op { return client.Op{Kind: client.OpAdd, Key: key, Value: value} }
+func addOp(key, value string) client.Op { return client.Op{Kind: client.OpAdd, Key: key, Value: value} }
 
-// run starts a Writer whose Cache contains all collectors in f. done returns the IDs passed to Writer.Done so far. Call run in a synctest
-// bubble.
-func run(t *testing.T, f *fleet) (w *Writer, done func() []string) {
+// startWriter starts a Writer whose Cache contains all collectors in f. done returns the IDs passed to Writer.Done so far. Call it in a
+// synctest bubble.
+func startWriter(t *testing.T, f *fakeFleet) (w *Writer, done func() []string) {
 	t.Helper()
 	cache := &Cache{List: f.list, Clock: clock.RealClock{}}
 	NewWithT(t).Expect(cache.Refresh(t.Context(), 0)).To(Succeed())
@@ -160,26 +160,26 @@ func run(t *testing.T, f *fleet) (w *Writer, done func() []string) {
 	}
 }
 
-func wait(d time.Duration) {
+func advanceTime(d time.Duration) {
 	time.Sleep(d)
 	synctest.Wait()
 }
 
 func TestEqualOperationsAreSentInOneRequest(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, ids := NewWithT(t), numbered(1200)
-		f := newFleet(ids...)
-		w, done := run(t, f)
+		g, ids := NewWithT(t), numberedIDs(1200)
+		f := newFakeFleet(ids...)
+		w, done := startWriter(t, f)
 		for i, id := range ids {
-			w.Submit(id, []client.Op{add("team", "a")})
+			w.Submit(id, []client.Op{addOp("team", "a")})
 			if i%10 == 0 {
 				time.Sleep(time.Millisecond)
 			}
 		}
 		g.Expect(w.Pending(ids[0])).To(BeTrue())
-		wait(3 * time.Second)
+		advanceTime(3 * time.Second)
 		g.Expect(f.sizes).To(ConsistOf(500, 500, 200))
-		g.Expect(f.has("team", "a")).To(Equal(ids))
+		g.Expect(f.idsWith("team", "a")).To(Equal(ids))
 		g.Expect(done()).To(Equal(ids))
 		g.Expect(w.Pending(ids[0])).To(BeFalse())
 		cached, _ := w.Cache.Get(ids[0])
@@ -189,62 +189,64 @@ func TestEqualOperationsAreSentInOneRequest(t *testing.T) {
 
 func TestAGroupThatKeepsGrowingIsSentAfterFiveSeconds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, ids := NewWithT(t), numbered(20)
-		f := newFleet(ids...)
-		w, _ := run(t, f)
+		g, ids := NewWithT(t), numberedIDs(20)
+		f := newFakeFleet(ids...)
+		w, _ := startWriter(t, f)
 		for _, id := range ids {
-			w.Submit(id, []client.Op{add("team", "a")})
-			wait(500 * time.Millisecond)
+			w.Submit(id, []client.Op{addOp("team", "a")})
+			advanceTime(500 * time.Millisecond)
 		}
 		g.Expect(f.sizes).NotTo(BeEmpty())
 		g.Expect(len(f.sizes)).To(BeNumerically("<=", 3))
 	})
 }
 
-func TestNewOperationsReplaceThoseThatWait(t *testing.T) {
+func TestNewOperationsReplaceQueuedOnes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		f := newFleet("one", "two")
-		w, _ := run(t, f)
-		w.Submit("one", []client.Op{add("team", "a")})
-		w.Submit("two", []client.Op{add("team", "a")})
-		w.Submit("one", []client.Op{add("team", "b")})
-		wait(3 * time.Second)
-		g.Expect(f.has("team", "a")).To(Equal([]string{"two"}))
-		g.Expect(f.has("team", "b")).To(Equal([]string{"one"}))
+		f := newFakeFleet("one", "two")
+		w, _ := startWriter(t, f)
+		w.Submit("one", []client.Op{addOp("team", "a")})
+		w.Submit("two", []client.Op{addOp("team", "a")})
+		w.Submit("one", []client.Op{addOp("team", "b")})
+		advanceTime(3 * time.Second)
+		g.Expect(f.idsWith("team", "a")).To(Equal([]string{"two"}))
+		g.Expect(f.idsWith("team", "b")).To(Equal([]string{"one"}))
 	})
 }
 
-func TestACollectorThatPreventsARequestIsFound(t *testing.T) {
+func TestACollectorThatFailsABulkRequestIsIsolated(t *testing.T) {
 	for name, test := range map[string]struct {
-		spoil    func(f *fleet, id string)
-		rejected bool
+		breakCollector func(f *fakeFleet, id string)
+		rejected       bool
 	}{
-		"it was deleted":        {func(f *fleet, id string) { delete(f.collectors, id) }, false},
-		"it was changed":        {func(f *fleet, id string) { f.set(id, map[string]string{"team": "other"}) }, false},
-		"it rejects the change": {func(f *fleet, id string) { f.rejects = func(other string, _ client.Op) bool { return other == id } }, true},
+		"it was deleted": {func(f *fakeFleet, id string) { delete(f.collectors, id) }, false},
+		"it was changed": {func(f *fakeFleet, id string) { f.setAttributes(id, map[string]string{"team": "other"}) }, false},
+		"it rejects the change": {func(f *fakeFleet, id string) {
+			f.isInvalid = func(other string, _ client.Op) bool { return other == id }
+		}, true},
 	} {
 		for _, listed := range []time.Duration{0, time.Hour} {
 			t.Run(fmt.Sprintf("%s, %s after the list", name, listed), func(t *testing.T) {
 				synctest.Test(t, func(t *testing.T) {
-					g, ids := NewWithT(t), numbered(500)
-					f := newFleet(ids...)
-					w, done := run(t, f)
-					wait(listed)
+					g, ids := NewWithT(t), numberedIDs(500)
+					f := newFakeFleet(ids...)
+					w, done := startWriter(t, f)
+					advanceTime(listed)
 					bad := ids[321]
-					test.spoil(f, bad)
+					test.breakCollector(f, bad)
 					for _, id := range ids {
-						w.Submit(id, []client.Op{add("team", "a")})
+						w.Submit(id, []client.Op{addOp("team", "a")})
 					}
-					wait(10 * time.Second)
+					advanceTime(10 * time.Second)
 					g.Expect(done()).To(Equal(ids))
-					if len(f.has("team", "a")) == 0 { // the Writer refreshed the cache, so resubmit as the controller would
+					if len(f.idsWith("team", "a")) == 0 { // the Writer refreshed the cache, so resubmit as the controller would
 						for _, id := range ids {
-							w.Submit(id, []client.Op{add("team", "a")})
+							w.Submit(id, []client.Op{addOp("team", "a")})
 						}
-						wait(10 * time.Second)
+						advanceTime(10 * time.Second)
 					}
-					g.Expect(f.has("team", "a")).To(Equal(slices.Delete(slices.Clone(ids), 321, 322)))
+					g.Expect(f.idsWith("team", "a")).To(Equal(slices.Delete(slices.Clone(ids), 321, 322)))
 					g.Expect(len(f.sizes)).To(BeNumerically("<=", 36))
 					g.Expect(w.Rejections(bad)).To(HaveLen(map[bool]int{true: 1}[test.rejected]))
 					g.Expect(w.TakeFailure(bad)).To(Succeed())
@@ -256,33 +258,33 @@ func TestACollectorThatPreventsARequestIsFound(t *testing.T) {
 
 func TestARejectedOperationIsNotTriedForAllCollectors(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, ids := NewWithT(t), numbered(500)
-		f := newFleet(ids...)
-		f.rejects = func(_ string, op client.Op) bool { return op.Key == "bad" }
-		w, _ := run(t, f)
+		g, ids := NewWithT(t), numberedIDs(500)
+		f := newFakeFleet(ids...)
+		f.isInvalid = func(_ string, op client.Op) bool { return op.Key == "bad" }
+		w, _ := startWriter(t, f)
 		for _, id := range ids {
-			w.Submit(id, []client.Op{add("team", "a"), add("bad", "x")})
+			w.Submit(id, []client.Op{addOp("team", "a"), addOp("bad", "x")})
 		}
-		wait(10 * time.Second)
-		g.Expect(f.has("team", "a")).To(Equal(ids), "other operations are applied")
+		advanceTime(10 * time.Second)
+		g.Expect(f.idsWith("team", "a")).To(Equal(ids), "other operations are applied")
 		g.Expect(len(f.sizes)).To(BeNumerically("<=", 6))
 		rejection := w.Rejections(ids[400])["bad"]
 		g.Expect(rejection.Reason).To(Equal("invalid value"))
-		g.Expect(rejection.Concerns(add("bad", "x"))).To(BeTrue())
-		g.Expect(rejection.Concerns(add("bad", "y"))).To(BeFalse())
-		wait(30 * time.Minute)
-		g.Expect(w.Rejections(ids[400])).To(BeEmpty(), "it can be tried again")
+		g.Expect(rejection.Concerns(addOp("bad", "x"))).To(BeTrue())
+		g.Expect(rejection.Concerns(addOp("bad", "y"))).To(BeFalse())
+		advanceTime(30 * time.Minute)
+		g.Expect(w.Rejections(ids[400])).To(BeEmpty(), "the operation can be retried")
 	})
 }
 
-func TestAnOperationWithoutEffectIsARejection(t *testing.T) {
+func TestAnIgnoredOperationCountsAsRejected(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		f := newFleet("one")
+		f := newFakeFleet("one")
 		f.err = &fault.Fault{Kind: fault.Terminal, Reason: "ValidationError", Err: &client.NotStoredError{Keys: []string{"team"}}}
-		w, _ := run(t, f)
-		w.Submit("one", []client.Op{add("env", "prod"), add("team", "a")})
-		wait(3 * time.Second)
+		w, _ := startWriter(t, f)
+		w.Submit("one", []client.Op{addOp("env", "prod"), addOp("team", "a")})
+		advanceTime(3 * time.Second)
 		g.Expect(f.sizes).To(HaveLen(1))
 		g.Expect(w.Rejections("one")).To(And(HaveLen(1), HaveKey("team")))
 		cached, _ := w.Cache.Get("one")
@@ -290,16 +292,16 @@ func TestAnOperationWithoutEffectIsARejection(t *testing.T) {
 	})
 }
 
-func TestAnOutageIsAFailureOfAllCollectors(t *testing.T) {
+func TestAnOutageIsReportedForEveryCollector(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		g, ids := NewWithT(t), numbered(500)
-		f := newFleet(ids...)
+		g, ids := NewWithT(t), numberedIDs(500)
+		f := newFakeFleet(ids...)
 		f.err = errOutage
-		w, done := run(t, f)
+		w, done := startWriter(t, f)
 		for _, id := range ids {
-			w.Submit(id, []client.Op{add("team", "a")})
+			w.Submit(id, []client.Op{addOp("team", "a")})
 		}
-		wait(3 * time.Second)
+		advanceTime(3 * time.Second)
 		g.Expect(f.sizes).To(HaveLen(1), "the Writer does not retry")
 		g.Expect(done()).To(Equal(ids))
 		g.Expect(w.TakeFailure(ids[7])).To(MatchError(errOutage))
@@ -310,13 +312,13 @@ func TestAnOutageIsAFailureOfAllCollectors(t *testing.T) {
 func TestSettingsAreWrittenWithTheCurrentAttributes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		f := newFleet("one")
-		w, done := run(t, f)
-		f.set("one", map[string]string{"team": "set by another client"})
+		f := newFakeFleet("one")
+		w, done := startWriter(t, f)
+		f.setAttributes("one", map[string]string{"team": "set by another client"})
 		disabled := false
 		settings := Settings{Name: "edge", Enabled: &disabled}
 		w.SubmitSettings("one", settings)
-		wait(3 * time.Second)
+		advanceTime(3 * time.Second)
 		g.Expect(settings.MatchedBy(f.collectors["one"])).To(BeTrue())
 		g.Expect(f.collectors["one"].RemoteAttributes).To(HaveKey("team"))
 		g.Expect(done()).To(Equal([]string{"one"}))
@@ -324,12 +326,12 @@ func TestSettingsAreWrittenWithTheCurrentAttributes(t *testing.T) {
 		g.Expect(cached.Name).To(Equal("edge"))
 
 		w.SubmitSettings("one", settings)
-		wait(3 * time.Second)
-		g.Expect(f.updates).To(Equal(1), "nothing differs")
+		advanceTime(3 * time.Second)
+		g.Expect(f.updates).To(Equal(1), "the settings are unchanged")
 
 		f.settingsErr = errRejected
 		w.SubmitSettings("one", Settings{Name: "invalid"})
-		wait(3 * time.Second)
+		advanceTime(3 * time.Second)
 		reason, rejected := w.RejectedSettings("one", Settings{Name: "invalid"})
 		g.Expect(rejected).To(BeTrue())
 		g.Expect(reason).To(Equal("invalid value"))

@@ -19,9 +19,9 @@ import (
 const (
 	// DefaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	DefaultMaxShrinkPercent = 20
-	// alwaysAllowed is the number of resources that can be removed at once without approval. This allowance does not apply if
-	// MaxShrinkPercent is 0 or Fleet Management returns an empty list.
-	alwaysAllowed = 5
+	// removalAllowance is the number of resources that can be removed at once without approval, even if they exceed MaxShrinkPercent. The
+	// allowance does not apply if MaxShrinkPercent is 0 or Fleet Management returns an empty list.
+	removalAllowance = 5
 	// tokenLength is the length of an approval token in characters.
 	tokenLength = 8
 )
@@ -58,8 +58,7 @@ type Input struct {
 	Remotes []Remote
 	// Resources are all Pipelines or Collectors in the target namespace.
 	Resources []Resource
-	// DeleteRemoved controls what happens to a resource once its remote is gone. If true, the resource is deleted. Otherwise, it is marked
-	// as stale.
+	// DeleteRemoved is true if a resource whose remote is gone should be deleted rather than marked as stale.
 	DeleteRemoved bool
 	// MaxShrinkPercent is the approval threshold, as a percentage of the discovery's resources. Removing a larger share at once requires
 	// approval. Marking a resource as stale counts as a removal.
@@ -180,13 +179,13 @@ func Decide(in Input) Plan {
 			plan.Managed++
 		}
 		if r.Stale {
-			plan.change(UnmarkStale, r.Name, r.ID)
+			plan.addChange(UnmarkStale, r.Name, r.ID)
 		}
 	}
 	slices.Sort(plan.Stale)
 	plan.Stale = slices.Compact(plan.Stale)
 
-	removed = in.rebind(&plan, removed, remotes, byID)
+	removed = in.planRebinds(&plan, removed, remotes, byID)
 	for _, remote := range remotes {
 		if !remote.Selected {
 			continue
@@ -196,12 +195,12 @@ func Decide(in Input) Plan {
 		case r == nil && in.IsRejected(remote.ID):
 			plan.Rejected = append(plan.Rejected, remote.ID)
 		case r == nil:
-			in.create(&plan, remote, byName)
+			in.planCreation(&plan, remote, byName)
 		case r.Discovery != in.Discovery && !r.Deleting:
-			plan.Conflicts = append(plan.Conflicts, in.conflict(remote, r))
+			plan.Conflicts = append(plan.Conflicts, in.newConflict(remote, r))
 		}
 	}
-	in.remove(&plan, removed, total, len(remotes) == 0)
+	in.planRemovals(&plan, removed, total, len(remotes) == 0)
 	slices.Sort(plan.Unconfirmed)
 	plan.Unconfirmed = slices.Compact(plan.Unconfirmed)
 	return plan
@@ -220,9 +219,9 @@ func (in Input) precedence(r *Resource) int {
 	}
 }
 
-// rebind plans Rebind changes for the resources in removed whose pipelines were recreated under the same name. It returns the remaining
-// resources.
-func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
+// planRebinds plans Rebind changes for the resources in removed whose pipelines were recreated under the same name. It returns the
+// remaining resources.
+func (in Input) planRebinds(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
 	unused := map[string][]string{} // IDs by name
 	for _, remote := range remotes {
 		if byID[remote.ID] == nil {
@@ -239,15 +238,15 @@ func (in Input) rebind(plan *Plan, removed []*Resource, remotes []Remote, byID m
 		if r.ID != "" && !in.IsGone(r.ID) {
 			plan.Unconfirmed = append(plan.Unconfirmed, r.ID)
 		} else {
-			plan.change(Rebind, r.Name, ids[0])
+			plan.addChange(Rebind, r.Name, ids[0])
 		}
 		return true
 	})
 }
 
-// remove plans Delete and MarkStale changes for the resources in removed. A large removal is suspended until a user approves it.
-func (in Input) remove(plan *Plan, removed []*Resource, total int, nothingListed bool) {
-	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.deletes(r) })
+// planRemovals plans Delete and MarkStale changes for the resources in removed. A large removal is suspended until a user approves it.
+func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothingListed bool) {
+	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.shouldDelete(r) })
 	var ids []string
 	for _, r := range removed {
 		if !in.IsApproved(r.ID) {
@@ -269,15 +268,15 @@ func (in Input) remove(plan *Plan, removed []*Resource, total int, nothingListed
 		case plan.Suspended != nil && !isApproved:
 		case !in.IsGone(r.ID):
 			plan.Unconfirmed = append(plan.Unconfirmed, r.ID)
-		case in.deletes(r):
-			plan.change(Delete, r.Name, r.ID)
+		case in.shouldDelete(r):
+			plan.addChange(Delete, r.Name, r.ID)
 		default:
-			plan.change(MarkStale, r.Name, r.ID)
+			plan.addChange(MarkStale, r.Name, r.ID)
 		}
 	}
 }
 
-func (in Input) deletes(r *Resource) bool { return in.DeleteRemoved && !r.Edited }
+func (in Input) shouldDelete(r *Resource) bool { return in.DeleteRemoved && !r.Edited }
 
 // needsApproval reports whether removing n out of total resources requires approval. An empty list from Fleet Management is treated as
 // suspect because it is more likely to indicate an error than a deliberate removal.
@@ -288,12 +287,12 @@ func (in Input) needsApproval(n, total int, nothingListed bool) bool {
 	case nothingListed, in.MaxShrinkPercent == 0:
 		return true
 	default:
-		return n > alwaysAllowed && n*100 > total*in.MaxShrinkPercent
+		return n > removalAllowance && n*100 > total*in.MaxShrinkPercent
 	}
 }
 
-// create plans a new resource for the remote, or records a conflict if no name is available.
-func (in Input) create(plan *Plan, remote Remote, byName map[string]*Resource) {
+// planCreation plans a new resource for the remote, or records a conflict if no name is available.
+func (in Input) planCreation(plan *Plan, remote Remote, byName map[string]*Resource) {
 	conflict := Conflict{ID: remote.ID, Reason: fleetmanagementv1alpha1.ConflictName}
 	if strings.TrimSpace(remote.Name) == "" {
 		plan.Conflicts = append(plan.Conflicts, conflict)
@@ -304,12 +303,12 @@ func (in Input) create(plan *Plan, remote Remote, byName map[string]*Resource) {
 		switch {
 		case r == nil:
 			byName[name] = &Resource{Name: name, Discovery: in.Discovery, ID: remote.ID}
-			plan.change(Create, name, remote.ID)
+			plan.addChange(Create, name, remote.ID)
 			return
 		case r.Deleting:
 			return
 		case r.Discovery != in.Discovery:
-			plan.Conflicts = append(plan.Conflicts, in.conflict(remote, r))
+			plan.Conflicts = append(plan.Conflicts, in.newConflict(remote, r))
 			return
 		}
 		conflict.Name = name // this discovery uses the name for another remote
@@ -317,7 +316,7 @@ func (in Input) create(plan *Plan, remote Remote, byName map[string]*Resource) {
 	plan.Conflicts = append(plan.Conflicts, conflict)
 }
 
-func (in Input) conflict(remote Remote, existing *Resource) Conflict {
+func (in Input) newConflict(remote Remote, existing *Resource) Conflict {
 	reason := fleetmanagementv1alpha1.ConflictOwnedByOther
 	if existing.Discovery == (types.NamespacedName{}) {
 		reason = fleetmanagementv1alpha1.ConflictNotOwned
@@ -325,7 +324,7 @@ func (in Input) conflict(remote Remote, existing *Resource) Conflict {
 	return Conflict{ID: remote.ID, Name: existing.Name, Reason: reason}
 }
 
-func (p *Plan) change(action Action, name, id string) {
+func (p *Plan) addChange(action Action, name, id string) {
 	p.Changes = append(p.Changes, Change{action, name, id})
 }
 

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// maxBase is the maximum length of a name, excluding the hash suffix.
-	maxBase = 53
+	// maxBaseLength is the maximum length of a name, excluding the hash suffix.
+	maxBaseLength = 53
 	// hashLength is the initial length of the hash suffix. The suffix grows by hashStep characters after each name collision.
 	hashLength = 10
 	hashStep   = 6
@@ -54,11 +54,11 @@ func LabelValue(name string) string {
 	return name[:content.LabelValueMaxLength-1-hashLength] + "-" + hash(name)[:hashLength]
 }
 
-// sanitize converts a name to lowercase, replaces each sequence of invalid characters with a dash, and truncates the result to maxBase
-// characters.
+// sanitize converts a name to lowercase, replaces each sequence of invalid characters with a dash, and truncates the result to
+// maxBaseLength characters.
 func sanitize(name string) string {
 	valid := strings.TrimLeft(invalidCharacters.ReplaceAllString(strings.ToLower(name), "-"), "-")
-	return strings.TrimRight(valid[:min(len(valid), maxBase)], "-")
+	return strings.TrimRight(valid[:min(len(valid), maxBaseLength)], "-")
 }
 
 func hash(name string) string {

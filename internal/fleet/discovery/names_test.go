@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-func first(names iter.Seq[string]) string {
+func firstName(names iter.Seq[string]) string {
 	for name := range names {
 		return name
 	}
@@ -30,21 +30,21 @@ func TestNames(t *testing.T) {
 		"replaces a sequence of invalid characters with a dash": {"a / b__c", "a-b-c" + hashed("a / b__c")},
 		"replaces two dashes with one":                          {"a--b", "a-b" + hashed("a--b")},
 		"removes dashes at both ends":                           {"-a-", "a" + hashed("-a-")},
-		"replaces letters outside of ASCII":                     {"größe", "gr-e" + hashed("größe")},
-		"cuts a long name":                                      {strings.Repeat("a", 54), strings.Repeat("a", 53) + hashed(strings.Repeat("a", 54))},
-		"removes a dash before the cut":                         {strings.Repeat("a", 52) + "-bb", strings.Repeat("a", 52) + hashed(strings.Repeat("a", 52)+"-bb")},
-		"uses the prefix without valid characters":              {"日本", "c" + hashed("日本")},
+		"replaces non-ASCII letters":                            {"größe", "gr-e" + hashed("größe")},
+		"truncates a long name":                                 {strings.Repeat("a", 54), strings.Repeat("a", 53) + hashed(strings.Repeat("a", 54))},
+		"removes a trailing dash after truncating":              {strings.Repeat("a", 52) + "-bb", strings.Repeat("a", 52) + hashed(strings.Repeat("a", 52)+"-bb")},
+		"uses the prefix if no character is valid":              {"日本", "c" + hashed("日本")},
 		"uses the prefix for an empty name":                     {"", "c" + hashed("")},
 		"keeps a name that ends like a hash":                    {"a" + hashed("A"), "a" + hashed("A")},
-		"distinguishes white space at the ends":                 {" a", "a" + hashed(" a")},
+		"distinguishes surrounding whitespace":                  {" a", "a" + hashed(" a")},
 		"distinguishes invalid UTF-8":                           {"a\xff", "a" + hashed("a\xff")},
 	} {
-		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(first(Names(c.raw, "c"))).To(Equal(c.want)) })
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(firstName(Names(c.raw, "c"))).To(Equal(c.want)) })
 	}
 }
 
 func TestNamesAreStable(t *testing.T) {
-	NewWithT(t).Expect(first(Names("Edge.1", "c"))).To(Equal("edge-1-gp2vx5eqat"))
+	NewWithT(t).Expect(firstName(Names("Edge.1", "c"))).To(Equal("edge-1-gp2vx5eqat"))
 }
 
 func TestLabelValue(t *testing.T) {
@@ -66,7 +66,7 @@ func FuzzNames(f *testing.F) {
 		g := NewWithT(t)
 		names := slices.Collect(Names(raw, "c"))
 		g.Expect(len(names)).To(BeNumerically(">=", 8))
-		g.Expect(names).To(HaveLen(len(slices.Compact(slices.Sorted(slices.Values(names))))), "without duplicates")
+		g.Expect(names).To(HaveLen(len(slices.Compact(slices.Sorted(slices.Values(names))))), "the names are unique")
 		for i, name := range names {
 			g.Expect(validation.IsDNS1123Subdomain(name)).To(BeEmpty())
 			g.Expect(len(name)).To(BeNumerically("<=", 106))
@@ -75,6 +75,6 @@ func FuzzNames(f *testing.F) {
 		if names[0] != raw {
 			g.Expect(names[0]).To(HaveSuffix("-" + hash(raw)[:10]))
 		}
-		g.Expect(slices.Collect(Names(raw, "c"))).To(Equal(names), "in the same order")
+		g.Expect(slices.Collect(Names(raw, "c"))).To(Equal(names), "the order is stable")
 	})
 }

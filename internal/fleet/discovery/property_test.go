@@ -42,11 +42,11 @@ func randomInput(r *rand.Rand) Input {
 			gone = append(gone, id)
 		}
 	}
-	in.IsGone = set(gone...)
+	in.IsGone = isOneOf(gone...)
 	return in
 }
 
-func apply(in Input, plan Plan) []Resource {
+func applyPlan(in Input, plan Plan) []Resource {
 	all := slices.Clone(in.Resources)
 	for _, change := range plan.Changes {
 		i := slices.IndexFunc(all, func(r Resource) bool { return r.Name == change.Name })
@@ -81,32 +81,32 @@ func forRandomInputs(t *testing.T, property func(g *WithT, r *rand.Rand, in Inpu
 	}
 }
 
-func TestDecideChangesNothingAfterItsPlanWasApplied(t *testing.T) {
+func TestDecideChangesNothingOnceItsPlanIsApplied(t *testing.T) {
 	forRandomInputs(t, func(g *WithT, _ *rand.Rand, in Input) {
-		plan := decide(in)
+		plan := decideWithDefaults(in)
 		if slices.ContainsFunc(plan.Changes, func(c Change) bool { return c.Action == Delete }) { // the names of deleted resources can be reused
-			in.Resources = apply(in, plan)
-			plan = decide(in)
+			in.Resources = applyPlan(in, plan)
+			plan = decideWithDefaults(in)
 		}
-		in.Resources = apply(in, plan)
-		g.Expect(decide(in).Changes).To(BeEmpty())
-		g.Expect(decide(in).Observed).To(Equal(plan.Observed))
-		g.Expect(decide(in).Conflicts).To(Equal(plan.Conflicts))
+		in.Resources = applyPlan(in, plan)
+		g.Expect(decideWithDefaults(in).Changes).To(BeEmpty())
+		g.Expect(decideWithDefaults(in).Observed).To(Equal(plan.Observed))
+		g.Expect(decideWithDefaults(in).Conflicts).To(Equal(plan.Conflicts))
 	})
 }
 
 func TestDecideDoesNotDependOnTheOrderOfItsInput(t *testing.T) {
 	forRandomInputs(t, func(g *WithT, r *rand.Rand, in Input) {
-		plan := decide(in)
+		plan := decideWithDefaults(in)
 		r.Shuffle(len(in.Remotes), func(i, j int) { in.Remotes[i], in.Remotes[j] = in.Remotes[j], in.Remotes[i] })
 		r.Shuffle(len(in.Resources), func(i, j int) { in.Resources[i], in.Resources[j] = in.Resources[j], in.Resources[i] })
-		g.Expect(decide(in)).To(Equal(plan))
+		g.Expect(decideWithDefaults(in)).To(Equal(plan))
 	})
 }
 
-func TestDecideRemovesOnlyOwnResourcesOfConfirmedRemovals(t *testing.T) {
+func TestDecideRemovesOnlyOwnedResourcesWhoseRemotesAreGone(t *testing.T) {
 	forRandomInputs(t, func(g *WithT, _ *rand.Rand, in Input) {
-		plan := decide(in)
+		plan := decideWithDefaults(in)
 		byName, listed := map[string]Resource{}, map[string]bool{}
 		for _, r := range in.Resources {
 			byName[r.Name] = r
@@ -138,15 +138,15 @@ func TestDecideRemovesOnlyOwnResourcesOfConfirmedRemovals(t *testing.T) {
 			g.Expect(listed).NotTo(HaveKey(id))
 			g.Expect(in.IsGone(id)).To(BeFalse())
 		}
-		if len(in.Remotes) == 0 || removals > alwaysAllowed {
-			g.Expect(removals).To(BeZero(), "without approval")
+		if len(in.Remotes) == 0 || removals > removalAllowance {
+			g.Expect(removals).To(BeZero(), "the removal needs approval")
 		}
 	})
 }
 
 func TestDecideCountsEachSelectedRemoteOnce(t *testing.T) {
 	forRandomInputs(t, func(g *WithT, _ *rand.Rand, in Input) {
-		plan := decide(in)
+		plan := decideWithDefaults(in)
 		once := map[string]int{}
 		for _, change := range plan.Changes {
 			if change.Action == Create {

@@ -106,7 +106,7 @@ type Removal struct {
 }
 
 // newRemoval compares the old and new attributes and describes those that would be lost. blocked is the time when the sync started waiting
-// for approval. That time is hashed into the token so that an old token cannot approve a later removal.
+// for approval. It is hashed into the token so that an old token cannot approve a later removal.
 func newRemoval(before, after Attributes, maxPercent int, blocked time.Time) Removal {
 	type attribute struct{ id, key string }
 	var lost []attribute

@@ -11,8 +11,8 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// attributesOf assigns the same attributes to n collectors.
-func attributesOf(n int, attributes attrs) Attributes {
+// repeatAttributes assigns the same attributes to n collectors.
+func repeatAttributes(n int, attributes attrs) Attributes {
 	all := Attributes{}
 	for i := range n {
 		all[fmt.Sprintf("c-%04d", i)] = attributes
@@ -31,22 +31,22 @@ func TestLargeRemovalsAreDetected(t *testing.T) {
 		maxPercent    int
 		isLarge       bool
 	}{
-		"1 of 500 collectors remains":              {attributesOf(500, two), attributesOf(1, two), 25, true},
-		"no collector remains":                     {attributesOf(500, two), Attributes{}, 25, true},
-		"25% of the collectors are removed":        {attributesOf(500, two), attributesOf(375, two), 25, false},
-		"more than 25% are removed":                {attributesOf(500, two), attributesOf(374, two), 25, true},
-		"half of the attributes are removed":       {attributesOf(500, two), attributesOf(500, one), 25, true},
-		"25% of the attributes are removed":        {attributesOf(500, attrs{"team": "", "cost": "", "a": "", "b": ""}), attributesOf(500, attrs{"team": "", "cost": "", "a": ""}), 25, false},
-		"values change":                            {attributesOf(500, two), attributesOf(500, other), 0, false},
-		"attributes are added":                     {attributesOf(500, one), attributesOf(600, two), 0, false},
-		"there were no attributes":                 {Attributes{}, attributesOf(500, two), 0, false},
-		"there are no attributes before and after": {Attributes{}, Attributes{}, 0, false},
-		"3 of 4 collectors are removed":            {attributesOf(4, two), attributesOf(1, two), 25, false},
-		"the last 4 collectors are removed":        {attributesOf(4, two), Attributes{}, 25, true},
-		"5 of 8 collectors are removed":            {attributesOf(8, two), attributesOf(3, two), 25, true},
-		"one is removed, with a maximum of 0%":     {attributesOf(500, two), attributesOf(499, two), 0, true},
-		"all are removed, with a maximum of 100%":  {attributesOf(500, two), Attributes{}, 100, false},
-		"all collectors are replaced by others":    {attributesOf(10, two), others, 25, true},
+		"1 of 500 collectors remains":             {repeatAttributes(500, two), repeatAttributes(1, two), 25, true},
+		"no collector remains":                    {repeatAttributes(500, two), Attributes{}, 25, true},
+		"25% of the collectors are removed":       {repeatAttributes(500, two), repeatAttributes(375, two), 25, false},
+		"more than 25% are removed":               {repeatAttributes(500, two), repeatAttributes(374, two), 25, true},
+		"half of the attributes are removed":      {repeatAttributes(500, two), repeatAttributes(500, one), 25, true},
+		"25% of the attributes are removed":       {repeatAttributes(500, attrs{"team": "", "cost": "", "a": "", "b": ""}), repeatAttributes(500, attrs{"team": "", "cost": "", "a": ""}), 25, false},
+		"values change":                           {repeatAttributes(500, two), repeatAttributes(500, other), 0, false},
+		"attributes are added":                    {repeatAttributes(500, one), repeatAttributes(600, two), 0, false},
+		"there were no attributes":                {Attributes{}, repeatAttributes(500, two), 0, false},
+		"there are no attributes before or after": {Attributes{}, Attributes{}, 0, false},
+		"3 of 4 collectors are removed":           {repeatAttributes(4, two), repeatAttributes(1, two), 25, false},
+		"the last 4 collectors are removed":       {repeatAttributes(4, two), Attributes{}, 25, true},
+		"5 of 8 collectors are removed":           {repeatAttributes(8, two), repeatAttributes(3, two), 25, true},
+		"one is removed, with a maximum of 0%":    {repeatAttributes(500, two), repeatAttributes(499, two), 0, true},
+		"all are removed, with a maximum of 100%": {repeatAttributes(500, two), Attributes{}, 100, false},
+		"all collectors are replaced by others":   {repeatAttributes(10, two), others, 25, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			removal := newRemoval(test.before, test.after, test.maxPercent, noon)
@@ -57,7 +57,7 @@ func TestLargeRemovalsAreDetected(t *testing.T) {
 
 func TestRemovalsCountCollectorsAndAttributes(t *testing.T) {
 	g := NewWithT(t)
-	removal := newRemoval(attributesOf(500, attrs{"team": "x", "cost": "7"}), attributesOf(500, attrs{"team": "x"}), 25, noon)
+	removal := newRemoval(repeatAttributes(500, attrs{"team": "x", "cost": "7"}), repeatAttributes(500, attrs{"team": "x"}), 25, noon)
 	g.Expect([]int{removal.Collectors, removal.LosingAll, removal.Losing}).To(Equal([]int{500, 0, 500}))
 	g.Expect([]int{removal.Attributes, removal.Lost}).To(Equal([]int{1000, 500}))
 	g.Expect(removal.IDs).To(Equal([]string{"c-0000", "c-0001", "c-0002", "c-0003", "c-0004"}))

@@ -21,19 +21,19 @@ type RateLimiter struct {
 	targets map[string]*rate.Limiter
 }
 
-// Delay reserves a fetch from target and returns how long sync must wait before fetching. Later calls reuse the reservation until Delay
-// returns zero.
-func (l *RateLimiter) Delay(sync *State, target string, now time.Time) time.Duration {
+// Delay reserves a fetch from target and returns how long to wait before fetching. Later calls with the same state reuse the reservation
+// until Delay returns zero.
+func (l *RateLimiter) Delay(state *State, target string, now time.Time) time.Duration {
 	if l.Rate <= 0 {
 		return 0
 	}
-	if sync.reserved.IsZero() || sync.target != target {
-		sync.reserved, sync.target = l.reserve(target, now), target
+	if state.reserved.IsZero() || state.target != target {
+		state.reserved, state.target = l.reserve(target, now), target
 	}
-	if delay := sync.reserved.Sub(now); delay > 0 {
+	if delay := state.reserved.Sub(now); delay > 0 {
 		return delay
 	}
-	sync.reserved = time.Time{}
+	state.reserved = time.Time{}
 	return 0
 }
 

@@ -31,8 +31,8 @@ type Attributes map[string]map[string]string
 
 // Count returns the number of collectors and the total number of attributes.
 func (a Attributes) Count() (collectors, attributes int) {
-	for _, ofCollector := range a {
-		attributes += len(ofCollector)
+	for _, values := range a {
+		attributes += len(values)
 	}
 	return len(a), attributes
 }
@@ -50,7 +50,7 @@ type Records struct {
 	Attributes Attributes
 	// Size is the approximate memory usage of Attributes, in bytes.
 	Size int64
-	// Version identifies the records in conditional requests. It is empty if the source does not support such requests.
+	// Version identifies the records in conditional requests. It is empty if the source does not support them.
 	Version string
 	// Count is the number of records.
 	Count int

@@ -22,13 +22,13 @@ type attrs = map[string]string
 
 var mapping = fleetmanagementv1alpha1.AttributeMapping{CollectorIDField: "host", AttributeFields: attrs{"team": "owner", "cost": "cost_center"}}
 
-func requiring(fields ...string) fleetmanagementv1alpha1.AttributeMapping {
+func mappingWithRequired(fields ...string) fleetmanagementv1alpha1.AttributeMapping {
 	m := mapping
 	m.RequiredKeys = fields
 	return m
 }
 
-func records(t *testing.T, text string) []source.Record {
+func parseRecords(t *testing.T, text string) []source.Record {
 	t.Helper()
 	var all []source.Record
 	decoder := json.NewDecoder(strings.NewReader(text))
@@ -76,7 +76,7 @@ func TestRecordsAreMappedToAttributes(t *testing.T) {
 			  {"host": "` + strings.Repeat("h", 513) + `", "owner": "x"}]`, mapping, last, Attributes{}, "Skipped records without a valid collector ID: 6.",
 		},
 		"records without a required field, or with null, are skipped": {
-			`[{"host": "a", "owner": "x"}, {"host": "b", "owner": "x", "site": null}, {"host": "c", "owner": "x", "site": ""}]`, requiring("site"), last,
+			`[{"host": "a", "owner": "x"}, {"host": "b", "owner": "x", "site": null}, {"host": "c", "owner": "x", "site": ""}]`, mappingWithRequired("site"), last,
 			Attributes{"c": {"team": "x"}},
 			"Skipped records that lack a field in mapping.requiredKeys: 2.",
 		},
@@ -88,12 +88,12 @@ func TestRecordsAreMappedToAttributes(t *testing.T) {
 			Attributes{"a": {"cost": strings.Repeat("é", 1024)}},
 			"Skipped values with more than 1024 characters: 1.",
 		},
-		"the last of two records applies": {
+		"the last of two duplicates wins": {
 			`[{"host": "a", "owner": "x", "cost_center": "7"}, {"host": "a", "owner": "y"}]`, mapping, last,
 			Attributes{"a": {"team": "y"}},
 			"Skipped records with a duplicate collector ID: 1.",
 		},
-		"the first of two records applies, if configured": {
+		"the first of two duplicates wins, if configured": {
 			`[{"host": "a", "owner": "x"}, {"host": "a", "owner": "y"}]`, mapping, first,
 			Attributes{"a": {"team": "x"}},
 			"Skipped records with a duplicate collector ID: 1.",
@@ -104,7 +104,7 @@ func TestRecordsAreMappedToAttributes(t *testing.T) {
 		"no records": {`[]`, mapping, last, Attributes{}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, all := NewWithT(t), records(t, test.records)
+			g, all := NewWithT(t), parseRecords(t, test.records)
 			r := mapRecords(all, test.mapping, test.policy)
 			g.Expect(r.Attributes).To(Equal(test.want))
 			g.Expect(r.DescribeSkipped()).To(Equal(test.skipped))
@@ -144,7 +144,7 @@ func TestEachRecordIsCountedOnce(t *testing.T) {
 		}
 		m := mapping
 		if random.IntN(2) == 0 {
-			m = requiring("site")
+			m = mappingWithRequired("site")
 		}
 		lasts, firsts := mapRecords(all, m, fleetmanagementv1alpha1.DuplicateLast), mapRecords(all, m, fleetmanagementv1alpha1.DuplicateFirst)
 		g.Expect(len(lasts.Attributes) + lasts.Duplicates + lasts.MissingID + lasts.MissingRequired + lasts.MissingAttributes).To(Equal(len(all)))
@@ -154,9 +154,9 @@ func TestEachRecordIsCountedOnce(t *testing.T) {
 			reversed = append(reversed, all[len(all)-1-i])
 		}
 		g.Expect(mapRecords(reversed, m, fleetmanagementv1alpha1.DuplicateFirst).Attributes).To(Equal(lasts.Attributes), "the last record is the first one in reverse order")
-		for id, of := range lasts.Attributes {
+		for id, attributes := range lasts.Attributes {
 			g.Expect(id).NotTo(BeEmpty())
-			g.Expect(of).NotTo(BeEmpty())
+			g.Expect(attributes).NotTo(BeEmpty())
 		}
 	}
 }
@@ -168,18 +168,18 @@ func TestOnlyAttributesOfKnownCollectorsAreKept(t *testing.T) {
 		fields[fmt.Sprint("key", i)] = "owner"
 	}
 	r := NewRecords(fleetmanagementv1alpha1.AttributeMapping{CollectorIDField: "host", AttributeFields: fields}, "", func(id string) bool { return id == "7" })
-	before := heap()
+	before := heapAlloc()
 	for i := range source.MaxRecords {
 		r.Add(source.Record{"host": fmt.Sprint(i), "owner": strings.Repeat("x", 100)})
 	}
 	g.Expect(r.Attributes).To(HaveLen(1))
 	g.Expect(r.hashes).To(HaveLen(source.MaxRecords))
-	g.Expect(heap()-before).To(BeNumerically("<", 4<<20), "bytes")
+	g.Expect(heapAlloc()-before).To(BeNumerically("<", 4<<20), "bytes")
 	g.Expect(r.MissesAny(slices.Values([]string{"7", "none"}))).To(BeFalse())
-	g.Expect(r.MissesAny(slices.Values([]string{"7", "8"}))).To(BeTrue(), "this Collector did not exist")
+	g.Expect(r.MissesAny(slices.Values([]string{"7", "8"}))).To(BeTrue(), "Collector 8 did not exist at the time of the fetch")
 }
 
-func heap() uint64 {
+func heapAlloc() uint64 {
 	runtime.GC()
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
@@ -192,9 +192,9 @@ func TestTheSizeOfAttributesIsEstimated(t *testing.T) {
 	for i := range 10_000 {
 		records = append(records, source.Record{"host": fmt.Sprint("edge-", i), "owner": fmt.Sprintf("%050d", i), "cost_center": fmt.Sprint(i)})
 	}
-	before := heap()
+	before := heapAlloc()
 	r := mapRecords(records, mapping, "")
-	used := heap() - before
+	used := heapAlloc() - before
 	runtime.KeepAlive(records)
 	g.Expect(r.Size).To(BeNumerically("~", used, used/2), "bytes")
 }

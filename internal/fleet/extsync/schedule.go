@@ -22,8 +22,8 @@ const (
 	// maxInterval is the longest interval that ParseSchedule accepts.
 	maxInterval = 10 * year
 	year        = 365 * 24 * time.Hour
-	// jitterShare caps the jitter at a tenth of the interval.
-	jitterShare = 10
+	// jitterDivisor caps the jitter at one tenth of the interval.
+	jitterDivisor = 10
 	// maxCronJitter caps the jitter for cron schedules.
 	maxCronJitter = 30 * time.Second
 )
@@ -85,11 +85,11 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 // delays cron schedules by up to 30 seconds. This jitter is derived from last and uid, so it is stable across restarts.
 func (s Schedule) Next(last time.Time, uid string) time.Time {
 	if s.cron == nil {
-		jitter := s.interval / jitterShare
+		jitter := s.interval / jitterDivisor
 		return last.Add(s.interval - jitter + pseudoRandom(2*jitter, last, uid)).Truncate(time.Second)
 	}
 	start, interval := s.nextCron(last)
-	return start.Add(pseudoRandom(min(maxCronJitter, interval/jitterShare), start, uid)).Truncate(time.Second).UTC()
+	return start.Add(pseudoRandom(min(maxCronJitter, interval/jitterDivisor), start, uid)).Truncate(time.Second).UTC()
 }
 
 // Interval returns the time between two fetches. For a cron expression, that is the time between the next two fetches.
@@ -102,7 +102,7 @@ func (s Schedule) Interval(now time.Time) time.Duration {
 }
 
 // nextCron returns the cron expression's next activation time and the interval between that activation and the following one. The cron
-// library searches only five years ahead. If it finds no match, nextCron assumes an interval of one year.
+// library searches only five years ahead, so nextCron assumes an interval of one year if there is no match.
 func (s Schedule) nextCron(after time.Time) (start time.Time, interval time.Duration) {
 	if start = s.nextStart(after); start.IsZero() {
 		return after.Add(year), year

@@ -17,44 +17,44 @@ var noon = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
 func TestSchedulesAreParsed(t *testing.T) {
 	for name, test := range map[string]struct {
 		schedule, zone string
-		// wrong is a substring of the expected error, or empty if no error is expected.
-		wrong string
+		// wantErr is a substring of the expected error, or empty if no error is expected.
+		wantErr string
 	}{
 		"an interval":                       {schedule: "30s"},
 		"an interval with spaces":           {schedule: " 10m "},
 		"an interval with two units":        {schedule: "1h30m"},
 		"an interval of less than 30s":      {schedule: "1ns"},
-		"an interval of zero":               {schedule: "0s", wrong: "greater than 0"},
-		"a negative interval":               {schedule: "-10m", wrong: "greater than 0"},
-		"an interval without a unit":        {schedule: "600", wrong: "neither an interval"},
+		"an interval of zero":               {schedule: "0s", wantErr: "greater than 0"},
+		"a negative interval":               {schedule: "-10m", wantErr: "greater than 0"},
+		"an interval without a unit":        {schedule: "600", wantErr: "neither an interval"},
 		"an interval of ten years":          {schedule: "87600h"},
-		"an interval that is too long":      {schedule: "2562047h", wrong: "ten years"},
+		"an interval that is too long":      {schedule: "2562047h", wantErr: "ten years"},
 		"five fields":                       {schedule: "*/5 8-18 * * MON-FRI"},
 		"five fields in a time zone":        {schedule: "0 3 * * *", zone: "Europe/Berlin"},
 		"a time zone in the expression":     {schedule: "CRON_TZ=Europe/Berlin 0 3 * * *"},
 		"a time zone with the older prefix": {schedule: "TZ=Asia/Kolkata 0 3 * * *"},
-		"two time zones":                    {schedule: "TZ=Asia/Kolkata 0 3 * * *", zone: "Europe/Berlin", wrong: "only one field"},
-		"only a time zone":                  {schedule: "TZ=UTC", wrong: "five fields"},
-		"a time zone at the end":            {schedule: "0 3 * * TZ=UTC", wrong: "five fields"},
-		"two time zones in the expression":  {schedule: "TZ=UTC TZ=UTC 3 * * *", wrong: "five fields"},
-		"six fields":                        {schedule: "0 0 3 * * *", wrong: "five fields"},
-		"four fields":                       {schedule: "0 3 * *", wrong: "five fields"},
-		"@hourly":                           {schedule: "@hourly", wrong: "five fields"},
-		"@every":                            {schedule: "@every 10m", wrong: "five fields"},
-		"an invalid hour":                   {schedule: "0 24 * * *", wrong: "not a valid cron expression"},
-		"an invalid step":                   {schedule: "*/0 * * * *", wrong: "not a valid cron expression"},
-		"February 30":                       {schedule: "0 0 30 2 *", wrong: "never occurs"},
+		"two time zones":                    {schedule: "TZ=Asia/Kolkata 0 3 * * *", zone: "Europe/Berlin", wantErr: "only one field"},
+		"only a time zone":                  {schedule: "TZ=UTC", wantErr: "five fields"},
+		"a time zone at the end":            {schedule: "0 3 * * TZ=UTC", wantErr: "five fields"},
+		"two time zones in the expression":  {schedule: "TZ=UTC TZ=UTC 3 * * *", wantErr: "five fields"},
+		"six fields":                        {schedule: "0 0 3 * * *", wantErr: "five fields"},
+		"four fields":                       {schedule: "0 3 * *", wantErr: "five fields"},
+		"@hourly":                           {schedule: "@hourly", wantErr: "five fields"},
+		"@every":                            {schedule: "@every 10m", wantErr: "five fields"},
+		"an invalid hour":                   {schedule: "0 24 * * *", wantErr: "not a valid cron expression"},
+		"an invalid step":                   {schedule: "*/0 * * * *", wantErr: "not a valid cron expression"},
+		"February 30":                       {schedule: "0 0 30 2 *", wantErr: "never occurs"},
 		"February 29":                       {schedule: "0 0 29 2 *"},
-		"an empty schedule":                 {wrong: "schedule"},
-		"an unknown time zone":              {schedule: "10m", zone: "Europe/Bonn", wrong: `timeZone: "Europe/Bonn" is not a known time zone`},
-		"the local time zone":               {schedule: "10m", zone: "Local", wrong: `timeZone: "Local" is not a known time zone`},
-		"a path as time zone":               {schedule: "10m", zone: "../etc/passwd", wrong: "is not a known time zone"},
+		"an empty schedule":                 {wantErr: "schedule"},
+		"an unknown time zone":              {schedule: "10m", zone: "Europe/Bonn", wantErr: `timeZone: "Europe/Bonn" is not a known time zone`},
+		"the local time zone":               {schedule: "10m", zone: "Local", wantErr: `timeZone: "Local" is not a known time zone`},
+		"a path as the time zone":           {schedule: "10m", zone: "../etc/passwd", wantErr: "is not a known time zone"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			s, err := ParseSchedule(test.schedule, test.zone)
-			if test.wrong != "" {
-				g.Expect(err).To(MatchError(ContainSubstring(test.wrong)))
+			if test.wantErr != "" {
+				g.Expect(err).To(MatchError(ContainSubstring(test.wantErr)))
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())
@@ -72,7 +72,7 @@ func mustParse(t *testing.T, schedule, zone string) Schedule {
 	return s
 }
 
-func TestShortIntervalsCountAs30Seconds(t *testing.T) {
+func TestShortIntervalsAreRaisedTo30Seconds(t *testing.T) {
 	g := NewWithT(t)
 	for schedule, isTooShort := range map[string]bool{"1ns": true, "29s": true, "30s": false} {
 		s := mustParse(t, schedule, "")
@@ -141,7 +141,7 @@ func TestCronExpressionsFollowDaylightSavingTime(t *testing.T) {
 		"3:00 in UTC": {
 			"0 3 * * *", "", at(27, 12, 0, time.March, 2027), []time.Time{at(28, 3, 0, time.March, 2027), at(29, 3, 0, time.March, 2027)},
 		},
-		"a time zone with half an hour": {
+		"a time zone with a half-hour offset": {
 			"0 3 * * *", "Asia/Kolkata", at(27, 12, 0, time.March, 2027), []time.Time{at(27, 21, 30, time.March, 2027)},
 		},
 	} {
@@ -167,7 +167,7 @@ func TestCronExpressionsAreUpTo30SecondsLate(t *testing.T) {
 		start, gap := s.nextCron(last)
 		next := s.Next(last, fmt.Sprint(random.IntN(50)))
 		g.Expect(next).To(BeTemporally(">=", start))
-		g.Expect(next.Sub(start)).To(And(BeNumerically("<=", maxCronJitter), BeNumerically("<=", gap/jitterShare)))
+		g.Expect(next.Sub(start)).To(And(BeNumerically("<=", maxCronJitter), BeNumerically("<=", gap/jitterDivisor)))
 		g.Expect(next).To(BeTemporally(">", last))
 		g.Expect(s.Next(next, "uid").Sub(start)).To(BeNumerically(">=", gap), "a late fetch neither skips nor repeats a time")
 	}
@@ -194,7 +194,7 @@ func TestBackoffDoublesUpToTheInterval(t *testing.T) {
 	}
 }
 
-func TestFetchesFromEachTargetAreLimited(t *testing.T) {
+func TestFetchesAreRateLimitedPerTarget(t *testing.T) {
 	g := NewWithT(t)
 	limiter := &RateLimiter{Rate: 0.5, Burst: 2}
 	delay := func(target string, seconds int) time.Duration {

@@ -36,10 +36,10 @@ const (
 // recovered.
 type State struct {
 	LastFetch, LastSuccess time.Time
-	// Failures is the number of consecutive failures. Failure is the last error, and retry is the time of the next attempt.
+	// Failures is the number of consecutive failures. Failure is the last error, and retryAt is the time of the next attempt.
 	Failures int
 	Failure  *fault.Fault
-	retry    time.Time
+	retryAt  time.Time
 	// HandledFetchNow is the value of the fetch-now annotation at the last fetch.
 	HandledFetchNow string
 	// handledRetry is the value of the retry annotation at the last fetch. After a restart, the current value is assumed to have been
@@ -64,7 +64,7 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 	timeOf := func(t *metav1.Time) time.Time { return ptr.Deref(t, metav1.Time{}).Time }
 	status := &sync.Status
 	s := &State{
-		LastFetch: timeOf(status.LastSyncTime), LastSuccess: timeOf(status.LastSuccessTime), retry: timeOf(status.NextSyncTime),
+		LastFetch: timeOf(status.LastSyncTime), LastSuccess: timeOf(status.LastSuccessTime), retryAt: timeOf(status.NextSyncTime),
 		Failures: int(status.Failures), HandledFetchNow: status.HandledFetchNow,
 		handledRetry: sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry],
 	}
@@ -89,19 +89,19 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 // clock skew or a shortened interval.
 func (s *State) CorrectTimes(now time.Time, interval time.Duration) {
 	if ahead := s.LastFetch.Sub(now); ahead > 0 {
-		s.LastFetch, s.retry = now.Truncate(time.Second), s.retry.Add(-ahead)
+		s.LastFetch, s.retryAt = now.Truncate(time.Second), s.retryAt.Add(-ahead)
 	}
 	if s.LastSuccess.After(s.LastFetch) {
 		s.LastSuccess = s.LastFetch
 	}
-	if latest := now.Add(max(interval, maxRetryAfter)); s.retry.After(latest) {
-		s.retry = latest.Truncate(time.Second)
+	if latest := now.Add(max(interval, maxRetryAfter)); s.retryAt.After(latest) {
+		s.retryAt = latest.Truncate(time.Second)
 	}
 }
 
 // IsDue reports whether to fetch the records now. next is the time returned by NextFetch.
 func (s *State) IsDue(sync *fleetmanagementv1alpha1.ExternalAttributeSync, now, next time.Time) bool {
-	requested, retry := fetchNow(sync), sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry]
+	requested, retry := fetchNowValue(sync), sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry]
 	switch {
 	case sync.Spec.Paused:
 		return false
@@ -137,13 +137,13 @@ func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	return stalled != nil && (stalled.ObservedGeneration != sync.Generation || wrongToken != "" && !strings.Contains(stalled.Message, wrongToken))
 }
 
-// NextFetch returns the time of the next fetch. collectors are the IDs of the Collectors in the namespace.
+// NextFetch returns the time of the next fetch. collectors yields the IDs of the Collectors in the namespace.
 func (s *State) NextFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, schedule Schedule, collectors iter.Seq[string]) time.Time {
 	switch {
 	case s.LastFetch.IsZero():
 		return time.Time{}
 	case s.Failures > 0:
-		return s.retry
+		return s.retryAt
 	case s.Records.MissesAny(collectors):
 		return s.LastFetch.Add(MinInterval)
 	default:
@@ -165,7 +165,7 @@ func (s *State) RecordFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync,
 	if !s.HasFetched(sync) && s.Records != nil {
 		s.Records.Version = "" // force a full fetch, since the new spec may map the same records differently
 	}
-	s.LastFetch, s.sourceHash, s.HandledFetchNow = now.Truncate(time.Second), hashSource(sync.Spec), fetchNow(sync)
+	s.LastFetch, s.sourceHash, s.HandledFetchNow = now.Truncate(time.Second), hashSource(sync.Spec), fetchNowValue(sync)
 	s.handledRetry = sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry]
 	if err == nil {
 		s.Applied = s.Applied && records == s.Records
@@ -176,19 +176,19 @@ func (s *State) RecordFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync,
 	s.Failures++
 	s.Failure = &fault.Fault{Reason: cause.Reason, Err: err}
 	interval := schedule.Interval(now)
-	s.retry = s.LastFetch.Add(Backoff(s.Failures, interval))
-	if regular := schedule.Next(s.LastFetch, string(sync.UID)); regular.Before(s.retry) {
-		s.retry = regular
+	s.retryAt = s.LastFetch.Add(Backoff(s.Failures, interval))
+	if regular := schedule.Next(s.LastFetch, string(sync.UID)); regular.Before(s.retryAt) {
+		s.retryAt = regular
 	}
 	if cause.Kind == fault.Wait {
-		if requested := s.LastFetch.Add(min(cause.After, max(interval, maxRetryAfter))); requested.After(s.retry) {
-			s.retry = requested
+		if requested := s.LastFetch.Add(min(cause.After, max(interval, maxRetryAfter))); requested.After(s.retryAt) {
+			s.retryAt = requested
 		}
 	}
-	s.retry = s.retry.Truncate(time.Second)
+	s.retryAt = s.retryAt.Truncate(time.Second)
 }
 
-func fetchNow(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
+func fetchNowValue(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	value := []rune(sync.Annotations[fleetmanagementv1alpha1.AnnotationFetchNow])
 	return string(value[:min(len(value), maxHandledLength)])
 }

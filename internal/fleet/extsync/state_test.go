@@ -11,7 +11,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-func TestOnlySomeChangesOfTheSpecCauseAFetch(t *testing.T) {
+func TestOnlySomeSpecChangesTriggerAFetch(t *testing.T) {
 	type spec = fleetmanagementv1alpha1.ExternalAttributeSyncSpec
 	base := func() spec {
 		return spec{

@@ -98,7 +98,7 @@ func (s *Store) CanRemove(uid types.UID, id string) bool {
 	return assigned != nil && assigned[id] == nil
 }
 
-// Delete removes a sync's attributes.
+// Delete removes a sync's attributes and releases its memory reservation.
 func (s *Store) Delete(uid types.UID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

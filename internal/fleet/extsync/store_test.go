@@ -13,7 +13,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-func TestAllSyncsShareTheMemoryForAttributes(t *testing.T) {
+func TestAllSyncsShareOneMemoryLimit(t *testing.T) {
 	g := NewWithT(t)
 	s := &Store{MaxBytes: 100}
 	g.Expect(s.Reserve("a", 60)).To(BeTrue())
@@ -45,7 +45,7 @@ func TestAttributesComeFromTheStatusUntilTheyAreFetched(t *testing.T) {
 	expect("in-status", attrs{"a": "status"}, true)
 }
 
-func TestCollectorsThatAreNotSelectedKeepAttributesUntilARemovalIsDecided(t *testing.T) {
+func TestUnselectedCollectorsKeepAttributesWhileARemovalIsPending(t *testing.T) {
 	g := NewWithT(t)
 	var store Store
 	g.Expect(store.CanRemove("1", "a")).To(BeFalse())
@@ -58,26 +58,26 @@ func TestCollectorsThatAreNotSelectedKeepAttributesUntilARemovalIsDecided(t *tes
 
 func TestOwnedKeysAreTruncatedIfTheyAreTooLarge(t *testing.T) {
 	g := NewWithT(t)
-	owned, truncated := OwnedKeys(attributesOf(1000, attrs{"a": "b"}))
+	owned, truncated := OwnedKeys(repeatAttributes(1000, attrs{"a": "b"}))
 	g.Expect(truncated).To(BeFalse())
 	g.Expect(owned).To(HaveLen(1000))
 	g.Expect(owned[999].CollectorID).To(Equal("c-0999"), "sorted")
-	owned, truncated = OwnedKeys(attributesOf(1001, attrs{"a": "b"}))
+	owned, truncated = OwnedKeys(repeatAttributes(1001, attrs{"a": "b"}))
 	g.Expect(truncated).To(BeTrue())
 	g.Expect(owned).To(BeEmpty())
 
-	sixValuesOf := func(value string) attrs {
+	sixAttributes := func(value string) attrs {
 		attributes := attrs{}
 		for i := range 6 {
 			attributes[fmt.Sprint(i)] = strings.Repeat(value, 100)
 		}
 		return attributes
 	}
-	_, truncated = OwnedKeys(attributesOf(1000, sixValuesOf("x")))
+	_, truncated = OwnedKeys(repeatAttributes(1000, sixAttributes("x")))
 	g.Expect(truncated).To(BeTrue(), "more than 512 KiB")
-	_, truncated = OwnedKeys(attributesOf(500, sixValuesOf("x")))
+	_, truncated = OwnedKeys(repeatAttributes(500, sixAttributes("x")))
 	g.Expect(truncated).To(BeFalse())
-	_, truncated = OwnedKeys(attributesOf(500, sixValuesOf("<")))
+	_, truncated = OwnedKeys(repeatAttributes(500, sixAttributes("<")))
 	g.Expect(truncated).To(BeTrue(), "JSON needs six bytes for each character")
 
 	attributes := Attributes{"a": {"k": "v"}}

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package inventory caches items listed from Fleet Management, such as pipelines. The cache also reflects this process's own writes. All
-// controllers share the cache, so Candor sends only one list request per interval.
+// Package inventory caches items listed from Fleet Management, such as pipelines, and keeps them up to date with this process's own writes.
+// All controllers share the cache, so Candor sends only one list request per interval.
 package inventory
 
 import (
@@ -96,7 +96,7 @@ func (i *Inventory[T]) list(ctx context.Context) error {
 	return nil
 }
 
-// store saves item under id. If item is nil, store deletes the entry instead.
+// store saves item under id, or deletes the entry if item is nil.
 func (i *Inventory[T]) store(id string, item *T) {
 	if item == nil {
 		delete(i.byID, id)
@@ -189,19 +189,19 @@ func (i *Inventory[T]) write(id string, item *T) {
 
 func (i *Inventory[T]) addToIndexes(id string) {
 	if item, exists := i.byID[id]; exists {
-		i.names.add(keyOf(i.Name, item), id)
-		i.owners.add(keyOf(i.Owner, item), id)
+		i.names.add(indexKey(i.Name, item), id)
+		i.owners.add(indexKey(i.Owner, item), id)
 	}
 }
 
 func (i *Inventory[T]) removeFromIndexes(id string) {
 	if item, exists := i.byID[id]; exists {
-		i.names.remove(keyOf(i.Name, item), id)
-		i.owners.remove(keyOf(i.Owner, item), id)
+		i.names.remove(indexKey(i.Name, item), id)
+		i.owners.remove(indexKey(i.Owner, item), id)
 	}
 }
 
-func keyOf[T any](key func(T) string, item T) string {
+func indexKey[T any](key func(T) string, item T) string {
 	if key == nil {
 		return ""
 	}

@@ -22,28 +22,28 @@ import (
 // item is a fake Fleet Management resource. Its value doubles as its owner.
 type item struct{ id, name, value string }
 
-// remote simulates Fleet Management.
-type remote struct {
+// fakeRemote simulates Fleet Management.
+type fakeRemote struct {
 	mu    sync.Mutex
 	items map[string]item
 	err   error
 	lists int
-	// during is called during a list request, after the response has been built.
-	during func()
+	// duringList is called during a list request, after the response has been built.
+	duringList func()
 }
 
-func (r *remote) list(context.Context) ([]item, error) {
+func (r *fakeRemote) list(context.Context) ([]item, error) {
 	r.mu.Lock()
 	r.lists++
-	items, err, during := slices.Collect(maps.Values(r.items)), r.err, r.during
+	items, err, duringList := slices.Collect(maps.Values(r.items)), r.err, r.duringList
 	r.mu.Unlock()
-	if during != nil {
-		during()
+	if duringList != nil {
+		duringList()
 	}
 	return items, err
 }
 
-func (r *remote) put(items ...item) {
+func (r *fakeRemote) put(items ...item) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, t := range items {
@@ -51,8 +51,8 @@ func (r *remote) put(items ...item) {
 	}
 }
 
-func newInventory(items ...item) (*Inventory[item], *remote, *clocktesting.FakePassiveClock) {
-	r := &remote{items: map[string]item{}}
+func newInventory(items ...item) (*Inventory[item], *fakeRemote, *clocktesting.FakePassiveClock) {
+	r := &fakeRemote{items: map[string]item{}}
 	r.put(items...)
 	c := clocktesting.NewFakePassiveClock(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC))
 	return &Inventory[item]{
@@ -61,7 +61,7 @@ func newInventory(items ...item) (*Inventory[item], *remote, *clocktesting.FakeP
 	}, r, c
 }
 
-func contents(i *Inventory[item]) map[string]item {
+func itemsByID(i *Inventory[item]) map[string]item {
 	all := map[string]item{}
 	i.All(func(t item) bool { all[t.id] = t; return true })
 	return all
@@ -90,7 +90,7 @@ func TestConcurrentCallsShareOneList(t *testing.T) {
 	i, r, _ := newInventory()
 	var started, all sync.WaitGroup
 	started.Add(20)
-	r.during = started.Wait
+	r.duringList = started.Wait
 	for range 20 {
 		all.Go(func() {
 			started.Done()
@@ -107,25 +107,25 @@ func TestFailedListKeepsTheInventory(t *testing.T) {
 	g.Expect(i.Ensure(ctx)).To(Succeed())
 	listed := i.Listed()
 	r.err = errors.New("down")
-	r.during = func() { i.Put(item{"2", "b", "y"}) }
+	r.duringList = func() { i.Put(item{"2", "b", "y"}) }
 	c.SetTime(c.Now().Add(time.Hour))
 	g.Expect(i.Ensure(ctx)).To(MatchError("down"))
 	err := i.Refresh(ctx)
 	g.Expect(err).To(MatchError("down"))
 	g.Expect(i.Listed()).To(Equal(listed))
-	g.Expect(contents(i)).To(Equal(map[string]item{"1": {"1", "a", "x"}, "2": {"2", "b", "y"}}))
+	g.Expect(itemsByID(i)).To(Equal(map[string]item{"1": {"1", "a", "x"}, "2": {"2", "b", "y"}}))
 }
 
 func TestWritesDuringAListAreKept(t *testing.T) {
 	for name, test := range map[string]struct {
-		during func(i *Inventory[item])
-		want   map[string]item
+		duringList func(i *Inventory[item])
+		want       map[string]item
 	}{
-		"created":                   {func(i *Inventory[item]) { i.Put(item{"9", "z", "own"}) }, map[string]item{"1": {"1", "a", "listed"}, "9": {"9", "z", "own"}}},
-		"replaced":                  {func(i *Inventory[item]) { i.Put(item{"1", "a", "own"}) }, map[string]item{"1": {"1", "a", "own"}}},
-		"deleted":                   {func(i *Inventory[item]) { i.Drop("1") }, map[string]item{}},
-		"replaced and deleted":      {func(i *Inventory[item]) { i.Put(item{"1", "a", "own"}); i.Drop("1") }, map[string]item{}},
-		"deleted and created again": {func(i *Inventory[item]) { i.Drop("1"); i.Put(item{"1", "a", "own"}) }, map[string]item{"1": {"1", "a", "own"}}},
+		"created":               {func(i *Inventory[item]) { i.Put(item{"9", "z", "own"}) }, map[string]item{"1": {"1", "a", "listed"}, "9": {"9", "z", "own"}}},
+		"replaced":              {func(i *Inventory[item]) { i.Put(item{"1", "a", "own"}) }, map[string]item{"1": {"1", "a", "own"}}},
+		"deleted":               {func(i *Inventory[item]) { i.Drop("1") }, map[string]item{}},
+		"replaced and deleted":  {func(i *Inventory[item]) { i.Put(item{"1", "a", "own"}); i.Drop("1") }, map[string]item{}},
+		"deleted and recreated": {func(i *Inventory[item]) { i.Drop("1"); i.Put(item{"1", "a", "own"}) }, map[string]item{"1": {"1", "a", "own"}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, ctx := NewWithT(t), t.Context()
@@ -133,18 +133,18 @@ func TestWritesDuringAListAreKept(t *testing.T) {
 			g.Expect(i.Ensure(ctx)).To(Succeed())
 			r.put(item{"1", "a", "listed"})
 			delete(r.items, "2")
-			r.during = func() { test.during(i) }
+			r.duringList = func() { test.duringList(i) }
 			err := i.Refresh(ctx)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(contents(i)).To(Equal(test.want))
+			g.Expect(itemsByID(i)).To(Equal(test.want))
 			for _, want := range test.want {
 				g.Expect(i.Named(want.name)).To(Equal([]item{want}))
 			}
 
-			r.during = nil
+			r.duringList = nil
 			err = i.Refresh(ctx)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(contents(i)).To(Equal(map[string]item{"1": {"1", "a", "listed"}}), "the next list replaces earlier writes")
+			g.Expect(itemsByID(i)).To(Equal(map[string]item{"1": {"1", "a", "listed"}}), "the next list replaces earlier writes")
 		})
 	}
 }
@@ -152,9 +152,9 @@ func TestWritesDuringAListAreKept(t *testing.T) {
 func TestForgetDuringAListCausesAnotherList(t *testing.T) {
 	g, ctx := NewWithT(t), t.Context()
 	i, r, _ := newInventory(item{"1", "a", "other credentials"})
-	r.during = i.Forget
+	r.duringList = i.Forget
 	g.Expect(i.Ensure(ctx)).To(Succeed())
-	r.during = nil
+	r.duringList = nil
 	g.Expect(i.Listed()).To(BeZero())
 	g.Expect(i.Ensure(ctx)).To(Succeed())
 	g.Expect(r.lists).To(Equal(2))
@@ -179,39 +179,39 @@ func TestNamedReturnsItemsInOrder(t *testing.T) {
 func TestOwnedBy(t *testing.T) {
 	owned := func(id, owner string) item { return item{id, "name of " + id, owner} }
 	for name, test := range map[string]struct {
-		do   func(ctx context.Context, i *Inventory[item], r *remote) error
-		want map[string][]string // IDs by owner
+		action func(ctx context.Context, i *Inventory[item], r *fakeRemote) error
+		want   map[string][]string // IDs by owner
 	}{
-		"after a list": {func(context.Context, *Inventory[item], *remote) error { return nil }, map[string][]string{"x": {"1", "3"}, "y": {"2"}}},
-		"after a new item": {func(_ context.Context, i *Inventory[item], _ *remote) error {
+		"after a list": {func(context.Context, *Inventory[item], *fakeRemote) error { return nil }, map[string][]string{"x": {"1", "3"}, "y": {"2"}}},
+		"after a new item": {func(_ context.Context, i *Inventory[item], _ *fakeRemote) error {
 			i.Put(owned("2b", "x"))
 			return nil
 		}, map[string][]string{"x": {"1", "2b", "3"}, "y": {"2"}}},
-		"after a write without changes": {func(_ context.Context, i *Inventory[item], _ *remote) error {
+		"after a write without changes": {func(_ context.Context, i *Inventory[item], _ *fakeRemote) error {
 			i.Put(owned("1", "x"))
 			return nil
 		}, map[string][]string{"x": {"1", "3"}, "y": {"2"}}},
-		"after a change to the owner": {func(_ context.Context, i *Inventory[item], _ *remote) error {
+		"after an owner is changed": {func(_ context.Context, i *Inventory[item], _ *fakeRemote) error {
 			i.Put(owned("2", "x"))
 			return nil
 		}, map[string][]string{"x": {"1", "2", "3"}}},
-		"after a removal of the owner": {func(_ context.Context, i *Inventory[item], _ *remote) error {
+		"after an owner is removed": {func(_ context.Context, i *Inventory[item], _ *fakeRemote) error {
 			i.Put(owned("1", ""))
 			return nil
 		}, map[string][]string{"x": {"3"}, "y": {"2"}}},
-		"after deletions": {func(_ context.Context, i *Inventory[item], _ *remote) error {
+		"after deletions": {func(_ context.Context, i *Inventory[item], _ *fakeRemote) error {
 			i.Drop("1")
 			i.Drop("2")
 			return nil
 		}, map[string][]string{"x": {"3"}}},
-		"after a refresh": {func(ctx context.Context, i *Inventory[item], r *remote) error {
+		"after a refresh": {func(ctx context.Context, i *Inventory[item], r *fakeRemote) error {
 			r.put(owned("2", "x"), owned("5", "z"))
 			delete(r.items, "1")
 			err := i.Refresh(ctx)
 			return err
 		}, map[string][]string{"x": {"2", "3"}, "z": {"5"}}},
-		"after writes during a list": {func(ctx context.Context, i *Inventory[item], r *remote) error {
-			r.during = func() {
+		"after writes during a list": {func(ctx context.Context, i *Inventory[item], r *fakeRemote) error {
+			r.duringList = func() {
 				i.Put(owned("5", "z"))
 				i.Drop("1")
 				i.Put(owned("2", "x"))
@@ -219,11 +219,11 @@ func TestOwnedBy(t *testing.T) {
 			err := i.Refresh(ctx)
 			return err
 		}, map[string][]string{"x": {"2", "3"}, "z": {"5"}}},
-		"after Forget": {func(_ context.Context, i *Inventory[item], _ *remote) error {
+		"after Forget": {func(_ context.Context, i *Inventory[item], _ *fakeRemote) error {
 			i.Forget()
 			return nil
 		}, map[string][]string{"x": {"1", "3"}, "y": {"2"}}},
-		"after Forget and Ensure": {func(ctx context.Context, i *Inventory[item], r *remote) error {
+		"after Forget and Ensure": {func(ctx context.Context, i *Inventory[item], r *fakeRemote) error {
 			i.Forget()
 			r.put(owned("1", "y"))
 			return i.Ensure(ctx)
@@ -233,12 +233,12 @@ func TestOwnedBy(t *testing.T) {
 			g, ctx := NewWithT(t), t.Context()
 			i, r, _ := newInventory(owned("1", "x"), owned("2", "y"), owned("3", "x"), owned("4", ""))
 			g.Expect(i.Ensure(ctx)).To(Succeed())
-			g.Expect(test.do(ctx, i, r)).To(Succeed())
+			g.Expect(test.action(ctx, i, r)).To(Succeed())
 			g.Expect(i.owners).To(Equal(index(test.want)), "the index must not contain other entries")
 			for owner, ids := range test.want {
 				var found []string
 				for _, owned := range i.OwnedBy(owner) {
-					g.Expect(owned).To(Equal(contents(i)[owned.id]))
+					g.Expect(owned).To(Equal(itemsByID(i)[owned.id]))
 					found = append(found, owned.id)
 				}
 				g.Expect(found).To(Equal(ids), owner)
@@ -257,7 +257,7 @@ func TestWritesBeforeAnyListAreKept(t *testing.T) {
 	got, exists := i.Get("1")
 	g.Expect(exists).To(BeTrue())
 	g.Expect(got).To(Equal(item{"1", "a", "x"}))
-	g.Expect(i.Named("a")).To(BeEmpty(), "items are not indexed without the function Name")
+	g.Expect(i.Named("a")).To(BeEmpty(), "items are not indexed if Name is nil")
 	_, exists = i.Get("2")
 	g.Expect(exists).To(BeFalse())
 }
@@ -323,7 +323,7 @@ func TestConcurrentListsKeepWrites(t *testing.T) {
 	listing.Wait()
 	err := i.Refresh(ctx)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(contents(i)).To(Equal(r.items))
+	g.Expect(itemsByID(i)).To(Equal(r.items))
 }
 
 func TestEnsureWithinListsIfTheLastListIsTooOld(t *testing.T) {
@@ -336,7 +336,7 @@ func TestEnsureWithinListsIfTheLastListIsTooOld(t *testing.T) {
 	g.Expect(i.EnsureWithin(ctx, 31*time.Second)).To(BeFalse(), "the last list is recent enough")
 	g.Expect(i.EnsureWithin(ctx, 30*time.Second)).To(BeTrue())
 	g.Expect(r.lists).To(Equal(2))
-	g.Expect(contents(i)).To(HaveKey("2"))
+	g.Expect(itemsByID(i)).To(HaveKey("2"))
 	r.err = errors.New("broken")
 	g.Expect(i.EnsureWithin(ctx, 0)).Error().To(MatchError("broken"))
 }

@@ -16,7 +16,7 @@ type Problem struct {
 	// Line and Column start at 1. Column is in bytes. Both are 0 if the position is unknown or the problem affects the whole text.
 	Line, Column int
 	Message      string
-	// Excerpt is the offending line, with potential secrets redacted. It is empty if showing the line would not help.
+	// Excerpt is the offending line, with potential secrets redacted. It is empty if the line would not help to locate the problem.
 	Excerpt string
 }
 
@@ -41,7 +41,7 @@ const (
 	MaxProblems = 10
 	maxExcerpt  = 120  // characters
 	maxLine     = 1000 // bytes read from a line for an excerpt
-	elided      = "…"
+	ellipsis    = "…"
 )
 
 var (
@@ -68,19 +68,19 @@ func Excerpt(text string, line int) string {
 	text = strings.TrimSpace(text)
 	text = strings.TrimSpace(strings.ToValidUTF8(text[:min(len(text), maxLine)], "\uFFFD"))
 	if at := secretName.FindStringIndex(text); at != nil && strings.TrimSpace(text[at[1]:]) != "" {
-		text = text[:at[1]] + " " + elided
+		text = text[:at[1]] + " " + ellipsis
 	}
-	text = query.ReplaceAllString(userinfo.ReplaceAllString(text, "://"+elided+"@"), "${1}"+elided)
+	text = query.ReplaceAllString(userinfo.ReplaceAllString(text, "://"+ellipsis+"@"), "${1}"+ellipsis)
 	text = quoted.ReplaceAllStringFunc(text, func(s string) string {
 		if quote := s[:1]; strings.ContainsAny(quote, "\"'`") {
-			return quote + elided + quote
+			return quote + ellipsis + quote
 		}
 		return s
 	})
-	return Shorten(printable(text), maxExcerpt)
+	return Shorten(replaceControlChars(text), maxExcerpt)
 }
 
-func printable(text string) string {
+func replaceControlChars(text string) string {
 	return strings.Map(func(r rune) rune {
 		if r < ' ' || r == 0x7f || r == '\u2028' || r == '\u2029' {
 			return ' '
@@ -94,5 +94,5 @@ func Shorten(text string, limit int) string {
 	if utf8.RuneCountInString(text) <= limit {
 		return text
 	}
-	return string([]rune(text)[:limit-1]) + elided
+	return string([]rune(text)[:limit-1]) + ellipsis
 }

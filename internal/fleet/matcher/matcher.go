@@ -84,14 +84,14 @@ func CanonicalSet(texts []string) []string {
 	return slices.Compact(set)
 }
 
-// reserved reports whether a name or value that contains r must be quoted.
-func reserved(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("{}!=~,\\\"'`", r) }
+// isReserved reports whether a name or value that contains r must be quoted.
+func isReserved(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("{}!=~,\\\"'`", r) }
 
 func quoteName(name string) string {
-	if strings.ContainsFunc(name, reserved) || strings.ContainsFunc(name, unprintable) {
+	if strings.ContainsFunc(name, isReserved) || strings.ContainsFunc(name, isUnprintable) {
 		return strconv.Quote(name)
 	}
 	return name
 }
 
-func unprintable(r rune) bool { return !strconv.IsPrint(r) }
+func isUnprintable(r rune) bool { return !strconv.IsPrint(r) }

@@ -28,7 +28,7 @@ func pick(random *rand.Rand, from []string) string { return from[random.IntN(len
 
 // randomLiteral returns text as a matcher literal. If quotes are optional, it omits them half of the time.
 func randomLiteral(random *rand.Rand, text string) string {
-	if text != "" && !strings.ContainsFunc(text, reserved) && random.IntN(2) == 0 {
+	if text != "" && !strings.ContainsFunc(text, isReserved) && random.IntN(2) == 0 {
 		return text
 	}
 	return strconv.Quote(text)
@@ -80,7 +80,7 @@ func parseBoth(g *WithT, text string) (ours Matcher, matches func(string) bool, 
 func mayDiffer(text string) bool {
 	trimmed := strings.TrimSpace(text)
 	return !utf8.ValidString(text) || utf8.RuneCountInString(trimmed) > MaxLength ||
-		strings.HasPrefix(trimmed, "{") || strings.HasSuffix(trimmed, ",") || otherEscape.MatchString(text)
+		strings.HasPrefix(trimmed, "{") || strings.HasSuffix(trimmed, ",") || unsupportedEscape.MatchString(text)
 }
 
 // dependsOnAnchors reports whether value is a regular expression that is invalid on its own. For example, a)|(b compiles only after
@@ -117,7 +117,7 @@ func TestMatchersBehaveAsInAlertmanager(t *testing.T) {
 	g.Expect(matched).To(And(BeNumerically(">", compared/10), BeNumerically("<", compared*9/10)))
 }
 
-func TestOnlyEqualMatchersShareACanonicalText(t *testing.T) {
+func TestOnlyEqualMatchersShareACanonicalForm(t *testing.T) {
 	g, random := NewWithT(t), rand.New(rand.NewPCG(43, 0))
 	type parts struct{ name, operator, value string }
 	seen := map[string]parts{}

@@ -20,8 +20,8 @@ const maxInstructions = 3000
 
 var errTooLarge = errors.New("the regular expression is too large: avoid high repetition counts such as {1000}")
 
-// otherEscape matches text that contains an escape sequence other than \\, \" and \n.
-var otherEscape = regexp.MustCompile(`^([^\\]|\\[\\"n])*\\[^\\"n]`)
+// unsupportedEscape matches text that contains an escape sequence other than \\, \" and \n.
+var unsupportedEscape = regexp.MustCompile(`^([^\\]|\\[\\"n])*\\[^\\"n]`)
 
 // Parse parses a matcher. Errors suggest a correction but do not identify the field that contains the matcher.
 func Parse(text string) (Matcher, error) {
@@ -80,7 +80,7 @@ func ParseAll(texts []string) ([]Matcher, error) {
 func parseName(text string) (name, rest string, err error) {
 	switch {
 	case strings.ContainsRune("{}", rune(text[0])):
-		return "", "", errors.New(`a matcher must not be in braces: use the form name="value"`)
+		return "", "", errors.New(`a matcher must not be enclosed in braces: use the form name="value"`)
 	case strings.ContainsRune("=!~", rune(text[0])):
 		return "", "", errors.New(`a matcher must start with an attribute name: use the form name="value"`)
 	}
@@ -89,7 +89,7 @@ func parseName(text string) (name, rest string, err error) {
 	case err != nil:
 		return "", "", fmt.Errorf("the name %w", err)
 	case name == "" && rest == text:
-		return "", "", fmt.Errorf("a name that starts with %s must be in double quotes", firstOf(text))
+		return "", "", fmt.Errorf("a name that starts with %s must be in double quotes", quoteFirstRune(text))
 	case name == "":
 		return "", "", errors.New("the name must not be empty")
 	}
@@ -101,59 +101,59 @@ func parseOperator(name, text string) (op Operator, rest string, err error) {
 	for _, op := range []Operator{OpRegexp, OpNotRegexp, OpNotEqual, OpEqual} {
 		if rest, found := strings.CutPrefix(text, string(op)); found {
 			if op == OpEqual && strings.HasPrefix(rest, "=") {
-				return "", "", fmt.Errorf("== is not a valid operator: use %s", example(name, OpEqual, unquoted(rest[1:])))
+				return "", "", fmt.Errorf("== is not a valid operator: use %s", formatExample(name, OpEqual, unquote(rest[1:])))
 			}
 			return op, trimLeft(rest), nil
 		}
 	}
 	if text == "" || text[0] == '!' || text[0] == '~' {
-		return "", "", fmt.Errorf("the name must be followed by an operator (=, !=, =~ or !~) and a value, for example %s", example(name, OpEqual, "value"))
+		return "", "", fmt.Errorf("the name must be followed by an operator (=, !=, =~ or !~) and a value, for example %s", formatExample(name, OpEqual, "value"))
 	}
-	return "", "", fmt.Errorf("unexpected %s after the name: use an operator (=, !=, =~ or !~), or put the whole name in double quotes", firstOf(text))
+	return "", "", fmt.Errorf("unexpected %s after the name: use an operator (=, !=, =~ or !~), or put the whole name in double quotes", quoteFirstRune(text))
 }
 
 func parseValue(name string, op Operator, text string) (string, error) {
 	if text == "" {
-		return "", fmt.Errorf("a value is required: to compare with an empty value, use %s", example(name, op, ""))
+		return "", fmt.Errorf("a value is required: to compare with an empty value, use %s", formatExample(name, op, ""))
 	}
 	value, rest, err := parseLiteral(text)
 	if err != nil {
 		return "", fmt.Errorf("the value %w", err)
 	}
-	if rest = trimLeft(rest); rest == "" {
+	if trimLeft(rest) == "" {
 		return value, nil
 	}
 	if text[0] == '"' {
-		return "", fmt.Errorf(`unexpected %s after the quoted value: escape " in the value as \", or add each matcher as a separate item`, firstOf(rest))
+		return "", fmt.Errorf(`unexpected %s after the quoted value: escape " in the value as \", or add each matcher as a separate item`, quoteFirstRune(trimLeft(rest)))
 	}
 	return "", fmt.Errorf("a value that contains %s must be in double quotes: use %s, or add each matcher as a separate item",
-		firstOf(rest), example(name, op, text))
+		quoteFirstRune(rest), formatExample(name, op, text))
 }
 
 // parseLiteral consumes a bare word or quoted string from the start of text. If text starts with a reserved character other than a double
 // quote, value is empty.
 func parseLiteral(text string) (value, rest string, err error) {
 	if text[0] != '"' {
-		if end := strings.IndexFunc(text, reserved); end >= 0 {
+		if end := strings.IndexFunc(text, isReserved); end >= 0 {
 			return text[:end], text[end:], nil
 		}
 		return text, "", nil
 	}
-	end := closingQuote(text)
+	end := findClosingQuote(text)
 	if end < 0 {
 		return "", "", errors.New("is missing a closing double quote")
 	}
 	// Reject Go's other escape sequences because Fleet Management may interpret them differently. TenantPolicy checks must see the same
 	// value that Fleet Management does.
 	value, err = strconv.Unquote(text[:end+1])
-	if err != nil || otherEscape.MatchString(text[:end+1]) {
+	if err != nil || unsupportedEscape.MatchString(text[:end+1]) {
 		return "", "", errors.New(`has an invalid escape sequence: in double quotes, use \\ for a backslash, \" for a double quote and \n for a line break`)
 	}
 	return value, text[end+1:], nil
 }
 
-// closingQuote returns the index of the closing quote, or -1 if there is none. text must start with the opening quote.
-func closingQuote(text string) int {
+// findClosingQuote returns the index of the closing quote, or -1 if there is none. text must start with the opening quote.
+func findClosingQuote(text string) int {
 	for i := 1; i < len(text); i++ {
 		switch text[i] {
 		case '\\':
@@ -184,13 +184,13 @@ func Anchored(expression string) (*regexp.Regexp, error) {
 
 func trimLeft(text string) string { return strings.TrimLeftFunc(text, unicode.IsSpace) }
 
-func firstOf(text string) string {
+func quoteFirstRune(text string) string {
 	first, _ := utf8.DecodeRuneInString(text)
 	return strconv.QuoteRune(first)
 }
 
-// unquoted removes the quotes from a value, for use in a suggested correction.
-func unquoted(text string) string {
+// unquote removes the quotes from a value, for use in a suggested correction.
+func unquote(text string) string {
 	text = strings.TrimSpace(text)
 	if value, err := strconv.Unquote(text); err == nil {
 		return value
@@ -198,6 +198,6 @@ func unquoted(text string) string {
 	return text
 }
 
-func example(name string, op Operator, value string) string {
+func formatExample(name string, op Operator, value string) string {
 	return quoteName(name) + string(op) + strconv.Quote(strings.TrimSpace(value))
 }

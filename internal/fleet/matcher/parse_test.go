@@ -17,27 +17,27 @@ func TestParseAcceptsFleetManagementSyntax(t *testing.T) {
 		text      string
 		canonical string
 	}{
-		"an unquoted value":                      {`env=prod`, `env="prod"`},
-		"a quoted value":                         {`env="prod"`, `env="prod"`},
-		"a quoted name":                          {`"env"=prod`, `env="prod"`},
-		"white space":                            {"  env\t!=  \"prod\" \n", `env!="prod"`},
-		"a regular expression":                   {`env=~prod|dev.+`, `env=~"prod|dev.+"`},
-		"a negated regular expression":           {`env!~"dev.*"`, `env!~"dev.*"`},
-		"a Kubernetes label":                     {`app.kubernetes.io/name=web`, `app.kubernetes.io/name="web"`},
-		"a name with a hyphen and a colon":       {`a-b:c=d`, `a-b:c="d"`},
-		"a name that must be quoted":             {`"a b"=c`, `"a b"="c"`},
-		"a quoted value with equals signs":       {`token="YQ=="`, `token="YQ=="`},
-		"an empty value":                         {`env=""`, `env=""`},
-		"non-ASCII letters":                      {`région="île-de-france"`, `région="île-de-france"`},
-		"escape sequences":                       {`a="\"\\\\x\n"`, `a="\"\\\\x\n"`},
-		"braces and commas in quotes":            {`a=~"x{1,2}"`, `a=~"x{1,2}"`},
-		"unquoted punctuation":                   {`a=b>c;d`, `a="b>c;d"`},
-		"the collector ID in lowercase":          {`collector.id=edge-1`, `collector.ID="edge-1"`},
-		"the collector ID":                       {`collector.ID=~"edge-.*"`, `collector.ID=~"edge-.*"`},
-		"the maximum length":                     {`k=` + strings.Repeat("é", 198), `k="` + strings.Repeat("é", 198) + `"`},
-		"the maximum length without white space": {"  k=" + strings.Repeat("x", 198) + "  ", `k="` + strings.Repeat("x", 198) + `"`},
-		"a name with an invisible character":     {"a\u200bb=c", `"a\u200bb"="c"`},
-		"a value that looks like an operator":    {`a=~"=~"`, `a=~"=~"`},
+		"an unquoted value":                     {`env=prod`, `env="prod"`},
+		"a quoted value":                        {`env="prod"`, `env="prod"`},
+		"a quoted name":                         {`"env"=prod`, `env="prod"`},
+		"whitespace":                            {"  env\t!=  \"prod\" \n", `env!="prod"`},
+		"a regular expression":                  {`env=~prod|dev.+`, `env=~"prod|dev.+"`},
+		"a negated regular expression":          {`env!~"dev.*"`, `env!~"dev.*"`},
+		"a Kubernetes label":                    {`app.kubernetes.io/name=web`, `app.kubernetes.io/name="web"`},
+		"a name with a hyphen and a colon":      {`a-b:c=d`, `a-b:c="d"`},
+		"a name that must be quoted":            {`"a b"=c`, `"a b"="c"`},
+		"a quoted value with equals signs":      {`token="YQ=="`, `token="YQ=="`},
+		"an empty value":                        {`env=""`, `env=""`},
+		"non-ASCII letters":                     {`région="île-de-france"`, `région="île-de-france"`},
+		"escape sequences":                      {`a="\"\\\\x\n"`, `a="\"\\\\x\n"`},
+		"braces and commas in quotes":           {`a=~"x{1,2}"`, `a=~"x{1,2}"`},
+		"unquoted punctuation":                  {`a=b>c;d`, `a="b>c;d"`},
+		"the collector ID in lowercase":         {`collector.id=edge-1`, `collector.ID="edge-1"`},
+		"the collector ID":                      {`collector.ID=~"edge-.*"`, `collector.ID=~"edge-.*"`},
+		"the maximum length":                    {`k=` + strings.Repeat("é", 198), `k="` + strings.Repeat("é", 198) + `"`},
+		"the maximum length without whitespace": {"  k=" + strings.Repeat("x", 198) + "  ", `k="` + strings.Repeat("x", 198) + `"`},
+		"a name with an invisible character":    {"a\u200bb=c", `"a\u200bb"="c"`},
+		"a value that looks like an operator":   {`a=~"=~"`, `a=~"=~"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -52,7 +52,7 @@ func TestParseErrorsContainACorrection(t *testing.T) {
 	for name, test := range map[string]struct{ text, want string }{
 		"an empty matcher":                       {" ", `a matcher must not be empty: use the form name="value"`},
 		"invalid UTF-8":                          {"a=\xff", `a matcher must be valid UTF-8`},
-		"an escape sequence of Go":               {`env="\x70rod"`, `the value has an invalid escape sequence: in double quotes, use \\ for a backslash, \" for a double quote and \n for a line break`},
+		"a Go escape sequence":                   {`env="\x70rod"`, `the value has an invalid escape sequence: in double quotes, use \\ for a backslash, \" for a double quote and \n for a line break`},
 		"a long matcher":                         {"k=" + strings.Repeat("é", 199), `a matcher must be at most 200 characters long (got 201)`},
 		"no operator":                            {`env`, `the name must be followed by an operator (=, !=, =~ or !~) and a value, for example env="value"`},
 		"an incomplete operator":                 {`env!prod`, `the name must be followed by an operator (=, !=, =~ or !~) and a value, for example env="value"`},
@@ -61,9 +61,9 @@ func TestParseErrorsContainACorrection(t *testing.T) {
 		"no value":                               {`env=`, `a value is required: to compare with an empty value, use env=""`},
 		"two equals signs":                       {`env=="prod"`, `== is not a valid operator: use env="prod"`},
 		"two equals signs and an unquoted value": {`env== prod`, `== is not a valid operator: use env="prod"`},
-		"braces":                                 {`{env="prod"}`, `a matcher must not be in braces: use the form name="value"`},
+		"braces":                                 {`{env="prod"}`, `a matcher must not be enclosed in braces: use the form name="value"`},
 		"a name with a space":                    {`my env=prod`, `unexpected 'e' after the name: use an operator (=, !=, =~ or !~), or put the whole name in double quotes`},
-		"a value with a space":                   {`env=prod eu`, `a value that contains 'e' must be in double quotes: use env="prod eu", or add each matcher as a separate item`},
+		"a value with a space":                   {`env=prod eu`, `a value that contains ' ' must be in double quotes: use env="prod eu", or add each matcher as a separate item`},
 		"two matchers":                           {`env=prod,a=b`, `a value that contains ',' must be in double quotes: use env="prod,a=b", or add each matcher as a separate item`},
 		"two quoted matchers":                    {`env="prod",a="b"`, `unexpected ',' after the quoted value: escape " in the value as \", or add each matcher as a separate item`},
 		"an unquoted backslash":                  {`env=~a\.b`, `a value that contains '\\' must be in double quotes: use env=~"a\\.b", or add each matcher as a separate item`},
@@ -93,13 +93,13 @@ func TestMatchesComparesTheWholeValue(t *testing.T) {
 	}{
 		"an equal value":                                        {`env=prod`, "prod", true},
 		"another value":                                         {`env=prod`, "preprod", false},
-		"a value in another case":                               {`env=prod`, "Prod", false},
+		"a value with different case":                           {`env=prod`, "Prod", false},
 		"another value, negated":                                {`env!=prod`, "dev", true},
 		"a missing attribute, negated":                          {`env!=prod`, "", true},
 		"a missing attribute is empty":                          {`env=""`, "", true},
 		"an expression that matches only the start":             {`env=~prod`, "production", false},
 		"an expression that matches only the end":               {`env=~prod`, "preprod", false},
-		"an alternative that matches only a part":               {`env=~"a|b"`, "ab", false},
+		"an alternation that matches only a substring":          {`env=~"a|b"`, "ab", false},
 		"an expression that matches a missing attribute":        {`env=~".*"`, "", true},
 		"an expression that does not match a missing attribute": {`env=~".+"`, "", false},
 		"a negated expression":                                  {`env!~"dev.*"`, "dev-1", false},
@@ -116,7 +116,7 @@ func TestMatchesComparesTheWholeValue(t *testing.T) {
 
 func TestTextKeepsTheOriginalExceptForTheCollectorID(t *testing.T) {
 	for name, test := range map[string]struct{ text, want string }{
-		"white space":                               {` env =~ prod `, `env =~ prod`},
+		"whitespace":                                {` env =~ prod `, `env =~ prod`},
 		"the collector ID in lowercase":             {` collector.id =~ "collector.id.*" `, `collector.ID =~ "collector.id.*"`},
 		"the collector ID in quotes":                {`"collector.id"=a`, `collector.ID=a`},
 		"a name that starts with the collector ID":  {`collector.idle=a`, `collector.idle=a`},
@@ -143,7 +143,7 @@ func TestParseAllReportsEveryInvalidMatcher(t *testing.T) {
 	g.Expect(all[1].Value()).To(Equal("d"))
 }
 
-func TestCanonicalSetIgnoresOrderSpellingAndRepetition(t *testing.T) {
+func TestCanonicalSetIgnoresOrderFormattingAndDuplicates(t *testing.T) {
 	g := NewWithT(t)
 	set := CanonicalSet([]string{`team = x`, `env="prod"`, `team="x"`, `"team"=x`, `invalid`})
 	g.Expect(set).To(Equal([]string{`env="prod"`, `invalid`, `team="x"`}))

@@ -18,16 +18,16 @@ func TestSelectorCombinesIDsAndMatchers(t *testing.T) {
 		attributes    map[string]string
 		want          bool
 	}{
-		"all matchers match":                             {[]string{"env=prod", "team!=b"}, nil, "x", map[string]string{"env": "prod"}, true},
-		"one matcher does not match":                     {[]string{"env=prod", "team!=b"}, nil, "x", map[string]string{"env": "prod", "team": "b"}, false},
-		"a selected ID without matching attributes":      {[]string{"env=prod"}, []string{"x"}, "x", nil, true},
-		"another ID, without matchers":                   {nil, []string{"x"}, "y", map[string]string{"env": "prod"}, false},
-		"another ID with matching attributes":            {[]string{"env=prod"}, []string{"x"}, "y", map[string]string{"env": "prod"}, true},
-		"an empty selector":                              {nil, nil, "x", nil, false},
-		"a matcher for the collector ID":                 {[]string{"collector.ID=~edge-.*"}, nil, "edge-1", nil, true},
-		"a matcher for the collector ID in lowercase":    {[]string{"collector.id=edge-1"}, nil, "edge-1", nil, true},
-		"an attribute with the name of the collector ID": {[]string{"collector.ID=edge-1"}, nil, "x", map[string]string{"collector.ID": "edge-1"}, false},
-		"another reserved attribute":                     {[]string{"collector.os=linux"}, nil, "x", map[string]string{"collector.os": "linux"}, true},
+		"all matchers match":                          {[]string{"env=prod", "team!=b"}, nil, "x", map[string]string{"env": "prod"}, true},
+		"one matcher does not match":                  {[]string{"env=prod", "team!=b"}, nil, "x", map[string]string{"env": "prod", "team": "b"}, false},
+		"a selected ID without matching attributes":   {[]string{"env=prod"}, []string{"x"}, "x", nil, true},
+		"another ID, without matchers":                {nil, []string{"x"}, "y", map[string]string{"env": "prod"}, false},
+		"another ID with matching attributes":         {[]string{"env=prod"}, []string{"x"}, "y", map[string]string{"env": "prod"}, true},
+		"an empty selector":                           {nil, nil, "x", nil, false},
+		"a matcher for the collector ID":              {[]string{"collector.ID=~edge-.*"}, nil, "edge-1", nil, true},
+		"a matcher for the collector ID in lowercase": {[]string{"collector.id=edge-1"}, nil, "edge-1", nil, true},
+		"an attribute named collector.ID":             {[]string{"collector.ID=edge-1"}, nil, "x", map[string]string{"collector.ID": "edge-1"}, false},
+		"another reserved attribute":                  {[]string{"collector.os=linux"}, nil, "x", map[string]string{"collector.os": "linux"}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -49,11 +49,11 @@ func TestSelectorKeys(t *testing.T) {
 		keys          []string
 		wildcard      bool
 	}{
-		"matchers that require an attribute":                      {[]string{"b=x", "a=~.+", "b!=y"}, nil, []string{"a", "b"}, false},
-		"a negated matcher beside one that requires an attribute": {[]string{"a=x", "b!=y"}, nil, []string{"a"}, false},
-		"only a negated matcher":                                  {[]string{"b!=y"}, nil, nil, true},
-		"a negated matcher that requires an attribute":            {[]string{`b!=""`}, nil, []string{"b"}, false},
-		"an expression that matches a missing attribute":          {[]string{"a=~.*"}, nil, nil, true},
+		"matchers that require an attribute":                   {[]string{"b=x", "a=~.+", "b!=y"}, nil, []string{"a", "b"}, false},
+		"a negated matcher and one that requires an attribute": {[]string{"a=x", "b!=y"}, nil, []string{"a"}, false},
+		"only a negated matcher":                               {[]string{"b!=y"}, nil, nil, true},
+		"a negated matcher that requires an attribute":         {[]string{`b!=""`}, nil, []string{"b"}, false},
+		"an expression that matches a missing attribute":       {[]string{"a=~.*"}, nil, nil, true},
 		"an empty value":                      {[]string{`a=""`}, nil, nil, true},
 		"only IDs":                            {nil, []string{"x"}, nil, true},
 		"IDs and matchers":                    {[]string{"a=x"}, []string{"x"}, []string{"a"}, true},

@@ -10,18 +10,18 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestFormatReturnsTheSameTextForTheSameMeaning(t *testing.T) {
+func TestFormatNormalizesEquivalentConfigurations(t *testing.T) {
 	const formatted = "exporters:\n    debug:\n        verbosity: basic\nreceivers:\n    otlp:\n        protocols: {}\n"
 	for name, test := range map[string]struct {
 		contents string
 		same     bool
 	}{
-		"formatted":                        {formatted, true},
-		"other indentation, order, quotes": {"# traces\nreceivers: {otlp: {protocols: {}}}\nexporters:\n  debug:\n    verbosity: \"basic\" # for now\n", true},
-		"Windows line endings":             {"receivers:\r\n  otlp:\r\n    protocols: {}\r\nexporters:\r\n  debug:\r\n    verbosity: basic\r\n", true},
-		"an anchor":                        {"receivers: {otlp: {protocols: &none {}}}\nexporters: {debug: &d {verbosity: basic}}", true},
-		"another value":                    {"receivers: {otlp: {protocols: {}}}\nexporters: {debug: {verbosity: detailed}}", false},
-		"a number instead of a string":     {"receivers: {otlp: {protocols: {}}}\nexporters: {debug: {verbosity: 1}}", false},
+		"formatted": {formatted, true},
+		"different indentation, order and quotes": {"# traces\nreceivers: {otlp: {protocols: {}}}\nexporters:\n  debug:\n    verbosity: \"basic\" # for now\n", true},
+		"Windows line endings":                    {"receivers:\r\n  otlp:\r\n    protocols: {}\r\nexporters:\r\n  debug:\r\n    verbosity: basic\r\n", true},
+		"an anchor":                               {"receivers: {otlp: {protocols: &none {}}}\nexporters: {debug: &d {verbosity: basic}}", true},
+		"another value":                           {"receivers: {otlp: {protocols: {}}}\nexporters: {debug: {verbosity: detailed}}", false},
+		"a number instead of a string":            {"receivers: {otlp: {protocols: {}}}\nexporters: {debug: {verbosity: 1}}", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

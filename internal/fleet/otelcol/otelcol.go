@@ -36,7 +36,7 @@ func Check(contents string) *lint.Problem {
 	}
 	if at := alloyBlock.FindStringIndex(contents); at != nil {
 		line := strings.Count(contents[:at[0]], "\n") + 1
-		return failure(line, 0, "found an Alloy block, but spec.configType is OpenTelemetryCollector: set spec.configType to Alloy, or write the contents in YAML")
+		return problemf(line, 0, "found an Alloy block, but spec.configType is OpenTelemetryCollector: set spec.configType to Alloy, or write the contents in YAML")
 	}
 	return problem
 }
@@ -50,7 +50,7 @@ func countSeparators(contents string) int {
 	return count
 }
 
-func failure(line, column int, format string, args ...any) *lint.Problem {
+func problemf(line, column int, format string, args ...any) *lint.Problem {
 	return &lint.Problem{Line: line, Column: column, Message: fmt.Sprintf(format, args...)}
 }
 
@@ -64,32 +64,33 @@ var (
 // parse returns the root mapping of the document, or a problem if the document is invalid.
 func parse(contents string) (*yaml.Node, *lint.Problem) {
 	if countSeparators(contents) > maxSeparators {
-		return nil, failure(0, 0, "has more than %d values: split the pipeline", maxSeparators)
+		return nil, problemf(0, 0, "has more than %d values: split the pipeline", maxSeparators)
 	}
 	decoder := yaml.NewDecoder(strings.NewReader(contents))
 	var document yaml.Node
 	switch err := decoder.Decode(&document); {
 	case errors.Is(err, io.EOF):
-		return nil, failure(0, 0, "is empty or contains only comments: add a collector configuration")
+		return nil, problemf(0, 0, "is empty or contains only comments: add a collector configuration")
 	case err != nil:
 		return nil, syntaxError(contents, err)
 	}
 	var second yaml.Node
 	switch err := decoder.Decode(&second); {
 	case err == nil:
-		return nil, failure(second.Line, second.Column, "must contain only one YAML document, but a second one starts here")
+		return nil, problemf(second.Line, second.Column, "must contain only one YAML document, but a second one starts here")
 	case !errors.Is(err, io.EOF):
 		return nil, syntaxError(contents, err)
 	}
 	root := document.Content[0]
 	if root.Kind != yaml.MappingNode {
-		return nil, failure(root.Line, root.Column, "must be a YAML mapping with keys such as receivers and service")
+		return nil, problemf(root.Line, root.Column, "must be a YAML mapping with keys such as receivers and service")
 	}
 	if at := findTooDeep(root, maxNesting); at != nil {
-		return nil, failure(at.Line, at.Column, "is nested too deeply: the maximum is %d levels", maxNesting)
+		return nil, problemf(at.Line, at.Column, "is nested too deeply: the maximum is %d levels", maxNesting)
 	}
 	if expandedSize(root, map[*yaml.Node]int{}) > maxNodes {
-		return nil, failure(0, 0, "has recursive aliases, or aliases that expand to too many values: replace the aliases with their values")
+		return nil, problemf(0, 0,
+			"has recursive aliases, or aliases that expand to too many values: replace the aliases with their values")
 	}
 	if problem := checkKeys(root); problem != nil {
 		return nil, problem
@@ -106,12 +107,12 @@ func syntaxError(contents string, err error) *lint.Problem {
 		}
 	}
 	if strings.HasPrefix(text, "unknown anchor") {
-		return failure(0, 0, "YAML syntax error: %s: define the anchor, or replace the alias with its value", lint.Shorten(text, 200))
+		return problemf(0, 0, "YAML syntax error: %s: define the anchor, or replace the alias with its value", lint.Shorten(text, 200))
 	}
 	if strings.HasPrefix(text, "did not find expected") { // the line number refers to the start of the block
-		return failure(line, 0, "YAML syntax error: %s in the block that starts here: check its indentation", lint.Shorten(text, 200))
+		return problemf(line, 0, "YAML syntax error: %s in the block that starts here: check its indentation", lint.Shorten(text, 200))
 	}
-	problem := failure(line, 0, "YAML syntax error: %s", lint.Shorten(text, 200))
+	problem := problemf(line, 0, "YAML syntax error: %s", lint.Shorten(text, 200))
 	problem.Excerpt = lint.Excerpt(contents, line)
 	return problem
 }
@@ -120,13 +121,13 @@ func syntaxError(contents string, err error) *lint.Problem {
 func checkKeys(n *yaml.Node) *lint.Problem {
 	if n.Kind == yaml.MappingNode {
 		if len(n.Content) > 2*maxKeys {
-			return failure(n.Line, n.Column, "has more than %d keys in a mapping: split the pipeline", maxKeys)
+			return problemf(n.Line, n.Column, "has more than %d keys in a mapping: split the pipeline", maxKeys)
 		}
 		lines := make(map[string]int, len(n.Content)/2)
 		for i := 0; i < len(n.Content); i += 2 {
 			key := n.Content[i]
 			if line, exists := lines[key.Value]; exists && key.Kind == yaml.ScalarNode {
-				return failure(key.Line, key.Column, "duplicate key %q, first defined on line %d: remove one", lint.Shorten(key.Value, 100), line)
+				return problemf(key.Line, key.Column, "duplicate key %q, first defined on line %d: remove one of them", lint.Shorten(key.Value, 100), line)
 			}
 			lines[key.Value] = key.Line
 		}

@@ -51,11 +51,11 @@ func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
 		"only comments":  {"# a\n\n# b\n", "is empty or contains only comments: add a collector configuration"},
 		"a list":         {"- a\n", "line 1, column 1: must be a YAML mapping with keys such as receivers and service"},
 		"a word":         {"a\n", "line 1, column 1: must be a YAML mapping with keys such as receivers and service"},
-		"an error in the first line": {
+		"an error on the first line": {
 			"a: b: c\n",
 			"line 1: YAML syntax error: mapping values are not allowed in this context: correct this line: a: b: c",
 		},
-		"an error beside a secret": {
+		"an error next to a secret": {
 			"a:\n  password: hunter2: x\n",
 			"line 2: YAML syntax error: mapping values are not allowed in this context: correct this line: password: …",
 		},
@@ -63,7 +63,7 @@ func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
 			"receivers:\n  otlp:\n protocols:\n",
 			"line 2: YAML syntax error: did not find expected key in the block that starts here: check its indentation",
 		},
-		"a duplicate key":             {"a: 1\nb: 2\na: 3\n", `line 3, column 1: duplicate key "a", first defined on line 1: remove one`},
+		"a duplicate key":             {"a: 1\nb: 2\na: 3\n", `line 3, column 1: duplicate key "a", first defined on line 1: remove one of them`},
 		"thousands of duplicate keys": {strings.Repeat("a:\n", 90_000), "line 1, column 1: has more than 2000 keys in a mapping: split the pipeline"},
 		"an unknown anchor":           {"a: *b\n", "YAML syntax error: unknown anchor 'b' referenced: define the anchor, or replace the alias with its value"},
 		"two documents":               {"a: 1\n---\nb: 1\n", "line 2, column 1: must contain only one YAML document, but a second one starts here"},
@@ -82,7 +82,7 @@ func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
 		},
 		"a recursive alias": {"a: &a [*a]\n", recursive},
 		"a recursive merge": {"a: &a\n  <<: *a\n", recursive},
-		"nested aliases":    {nestedAliases(), recursive},
+		"nested aliases":    {newAliasBomb(), recursive},
 	} {
 		t.Run(name, func(t *testing.T) {
 			NewWithT(t).Expect(Check(test.contents)).To(HaveValue(WithTransform(lint.Problem.String, Equal(test.want))))
@@ -90,8 +90,8 @@ func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
 	}
 }
 
-// nestedAliases returns a document that expands to more than ten billion values. It has nine levels of ten aliases each.
-func nestedAliases() string {
+// newAliasBomb returns a document that expands to more than ten billion values. It has nine levels of ten aliases each.
+func newAliasBomb() string {
 	text := "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
 	for i := 1; i < 10; i++ {
 		text += fmt.Sprintf("a%d: &a%d [%s]\n", i, i, strings.TrimSuffix(strings.Repeat(fmt.Sprintf("*a%d, ", i-1), 10), ", "))
@@ -99,8 +99,8 @@ func nestedAliases() string {
 	return text
 }
 
-// sharedAlias returns a document in which 15,000 pipelines refer to the same list of 40,000 receivers.
-func sharedAlias() string {
+// newSharedAliasDocument returns a document in which 15,000 pipelines refer to the same list of 40,000 receivers.
+func newSharedAliasDocument() string {
 	return "x: &x [" + strings.Repeat("a, ", 40_000) + "]\nservice:\n  pipelines:\n" +
 		strings.Repeat("    traces: {receivers: *x}\n", 15_000)
 }
@@ -108,11 +108,11 @@ func sharedAlias() string {
 func TestLargeConfigurationsAreCheckedQuickly(t *testing.T) {
 	g := NewWithT(t)
 	start := time.Now()
-	g.Expect(Check(sharedAlias())).To(HaveValue(HaveField("Message", HavePrefix("has recursive aliases"))))
+	g.Expect(Check(newSharedAliasDocument())).To(HaveValue(HaveField("Message", HavePrefix("has recursive aliases"))))
 	g.Expect(time.Since(start)).To(BeNumerically("<", 4*time.Second))
 }
 
-func BenchmarkCheckOf1MiB(b *testing.B) {
+func BenchmarkCheck1MiB(b *testing.B) {
 	var receivers strings.Builder
 	for i := range maxKeys {
 		fmt.Fprintf(&receivers, "  otlp/%d:\n    protocols:\n      grpc: {endpoint: \"%s\"}\n", i, strings.Repeat("x", 450))

@@ -21,8 +21,8 @@ var (
 	Switches    = []string{"true", "false"}
 )
 
-// maxValue is the maximum number of characters of an annotation value to include in a message.
-const maxValue = 100
+// maxValueLength is the maximum number of characters of an annotation value to include in a message.
+const maxValueLength = 100
 
 // CheckAnnotation checks that the annotation named key is either absent from o or set to one of the given values.
 func CheckAnnotation(o metav1.Object, key string, values ...string) error {
@@ -31,11 +31,11 @@ func CheckAnnotation(o metav1.Object, key string, values ...string) error {
 		return nil
 	}
 	return fmt.Errorf("metadata.annotations[%s] is %q, but must be %s. Correct or remove the annotation",
-		key, lint.Shorten(value, maxValue), strings.Join(values, " or "))
+		key, lint.Shorten(value, maxValueLength), strings.Join(values, " or "))
 }
 
-// CheckHolds validates the import-mode and dry-run annotations, either of which can stop Candor from writing to Fleet Management.
-func CheckHolds(p *fleetmanagementv1alpha1.Pipeline) error {
+// CheckModeAnnotations validates the import-mode and dry-run annotations, either of which can stop Candor from writing to Fleet Management.
+func CheckModeAnnotations(p *fleetmanagementv1alpha1.Pipeline) error {
 	if err := CheckAnnotation(p, fleetmanagementv1alpha1.AnnotationImportMode, ImportModes...); err != nil {
 		return err
 	}

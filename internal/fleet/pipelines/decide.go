@@ -33,10 +33,10 @@ const (
 const (
 	// maxUndoneCorrections is how many times a correction can be undone before Candor pauses drift correction.
 	maxUndoneCorrections = 3
-	// A correction counts as undone if the pipeline drifts again within a time window. The window is the longer of minUndoneTime and
-	// undoneChecks*CheckInterval. Each pause lasts a quarter of the window.
-	undoneChecks  = 12
-	minUndoneTime = time.Hour
+	// A correction counts as undone if the pipeline drifts again within the undo window, which is the longer of minUndoWindow and
+	// undoWindowChecks*CheckInterval. Each pause lasts a quarter of that window.
+	undoWindowChecks = 12
+	minUndoWindow    = time.Hour
 )
 
 // Live provides access to the pipelines in Fleet Management.
@@ -57,15 +57,15 @@ type Input struct {
 	RetiredClusters []string
 	// DriftPolicy is the default for spec.driftPolicy.
 	DriftPolicy fleetmanagementv1alpha1.DriftPolicy
-	// DeletedBy is the name of the PipelineDiscovery that will delete the Pipeline if the live pipeline disappears. It is empty if there is
-	// no such discovery.
+	// DeletedBy is the name of the PipelineDiscovery that will delete the Pipeline if the live pipeline disappears, or empty if there is
+	// none.
 	DeletedBy string
 	// CheckInterval is the interval at which all pipelines are listed.
 	CheckInterval time.Duration
 	Now           time.Time
 	Live          Live
-	// ManagerOf checks whether another Pipeline in this cluster manages the given live pipeline. It returns that Pipeline's namespace and
-	// name, or an empty string if there is none.
+	// ManagerOf returns the namespace and name of another Pipeline in this cluster that manages the given live pipeline, or an empty string
+	// if there is none.
 	ManagerOf func(fleetclient.Pipeline) string
 }
 
@@ -156,8 +156,8 @@ func Managed(in Input) []fleetclient.Pipeline {
 	return managed
 }
 
-// Orphans reports whether live should remain in Fleet Management when in.Pipeline is deleted.
-func Orphans(in Input, live fleetclient.Pipeline) bool {
+// ShouldOrphan reports whether live should remain in Fleet Management when in.Pipeline is deleted.
+func ShouldOrphan(in Input, live fleetclient.Pipeline) bool {
 	switch {
 	case IsMirror(in.Pipeline), CheckAnnotation(in.Pipeline, fleetmanagementv1alpha1.AnnotationImportMode, ImportModes...) != nil:
 		return true
@@ -227,12 +227,11 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	return d
 }
 
-// correctDrift plans a write that restores the desired pipeline. If another client keeps undoing the corrections, correctDrift pauses them
-// instead.
+// correctDrift plans a write that restores the desired pipeline. If another client keeps undoing the corrections, it pauses them instead.
 func (in Input) correctDrift(d Decision, want fleetclient.Pipeline) Decision {
-	undoneTime := max(minUndoneTime, undoneChecks*in.CheckInterval)
+	undoWindow := max(minUndoWindow, undoWindowChecks*in.CheckInterval)
 	now, undone := metav1.NewTime(in.Now.Truncate(time.Second)), int32(0)
-	if last := d.Drift; last != nil && now.Sub(last.DetectedTime.Time) < undoneTime {
+	if last := d.Drift; last != nil && now.Sub(last.DetectedTime.Time) < undoWindow {
 		switch {
 		case last.RetryTime == nil:
 			undone = last.UndoneCorrections + 1
@@ -244,7 +243,7 @@ func (in Input) correctDrift(d Decision, want fleetclient.Pipeline) Decision {
 	}
 	d.Drift = &fleetmanagementv1alpha1.PipelineDrift{DetectedTime: now, Fields: d.Drifted, UndoneCorrections: undone}
 	if undone >= maxUndoneCorrections {
-		retry := metav1.NewTime(now.Add(undoneTime / 4))
+		retry := metav1.NewTime(now.Add(undoWindow / 4))
 		d.Drift.RetryTime = &retry
 		return in.pauseCorrections(d)
 	}

@@ -22,9 +22,9 @@ var (
 	otherCluster = Owner{Cluster: "c2", Namespace: "team-a", Name: "one"}
 )
 
-type fleet []fleetclient.Pipeline
+type fakeLive []fleetclient.Pipeline
 
-func (f fleet) find(match func(fleetclient.Pipeline) bool) (found []fleetclient.Pipeline) {
+func (f fakeLive) find(match func(fleetclient.Pipeline) bool) (found []fleetclient.Pipeline) {
 	for _, p := range f {
 		if match(p) {
 			found = append(found, p)
@@ -33,7 +33,7 @@ func (f fleet) find(match func(fleetclient.Pipeline) bool) (found []fleetclient.
 	return found
 }
 
-func (f fleet) Get(id string) (fleetclient.Pipeline, bool) {
+func (f fakeLive) Get(id string) (fleetclient.Pipeline, bool) {
 	found := f.find(func(p fleetclient.Pipeline) bool { return p.ID == id })
 	if len(found) == 0 {
 		return fleetclient.Pipeline{}, false
@@ -41,19 +41,19 @@ func (f fleet) Get(id string) (fleetclient.Pipeline, bool) {
 	return found[0], true
 }
 
-func (f fleet) Named(name string) []fleetclient.Pipeline {
+func (f fakeLive) Named(name string) []fleetclient.Pipeline {
 	return f.find(func(p fleetclient.Pipeline) bool { return p.Name == name })
 }
 
-func (f fleet) OwnedBy(owner string) []fleetclient.Pipeline {
+func (f fakeLive) OwnedBy(owner string) []fleetclient.Pipeline {
 	return f.find(func(p fleetclient.Pipeline) bool {
 		o, owned := OwnerOf(p)
 		return owned && o.String() == owner
 	})
 }
 
-// remote returns a live pipeline with the given ID and name. Its other fields match the spec built by newInput.
-func remote(id, name string, change ...func(*fleetclient.Pipeline)) fleetclient.Pipeline {
+// livePipeline returns a live pipeline with the given ID and name. Its other fields match the spec built by newInput.
+func livePipeline(id, name string, change ...func(*fleetclient.Pipeline)) fleetclient.Pipeline {
 	p := fleetclient.Pipeline{
 		ID: id, Name: name, Contents: "logging { }", Matchers: []string{`env="prod"`}, Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy,
 	}
@@ -67,10 +67,10 @@ func ownedBy(owner Owner) func(*fleetclient.Pipeline) {
 	return func(p *fleetclient.Pipeline) { *p = withOwner(*p, owner, false) }
 }
 
-func changed(p *fleetclient.Pipeline) { p.Contents = "loki.echo \"a\" { }" }
+func changeContents(p *fleetclient.Pipeline) { p.Contents = "loki.echo \"a\" { }" }
 
 // newInput returns the input for a Pipeline that uses the name "metrics" and has never been applied.
-func newInput(live fleet, change ...func(*Input)) Input {
+func newInput(live fakeLive, change ...func(*Input)) Input {
 	in := Input{
 		Pipeline: &fleetmanagementv1alpha1.Pipeline{
 			ObjectMeta: metav1.ObjectMeta{Namespace: self.Namespace, Name: self.Name, Generation: 2},
@@ -85,43 +85,43 @@ func newInput(live fleet, change ...func(*Input)) Input {
 	return in
 }
 
-// applied sets the status as if the current spec had been applied to the pipeline with the given ID.
-func applied(id string) func(*Input) {
+// withAppliedSpec sets the status as if the current spec had been applied to the pipeline with the given ID.
+func withAppliedSpec(id string) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, SyncedHash: Hash(Desired(in.Pipeline, in.Name)), ObservedGeneration: 2}
 	}
 }
 
-// outdated sets the status as if an earlier spec had been applied to the pipeline with the given ID.
-func outdated(id string) func(*Input) {
+// withOutdatedSpec sets the status as if an earlier spec had been applied to the pipeline with the given ID.
+func withOutdatedSpec(id string) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, SyncedHash: "another", ObservedGeneration: 1}
 	}
 }
 
-// byExistingOperator sets the status as if fleet-management-operator had applied the given generation. That operator does not store a hash.
-func byExistingOperator(id string, generation int64) func(*Input) {
+// withLegacyStatus sets the status as if fleet-management-operator had applied the given generation. That operator does not store a hash.
+func withLegacyStatus(id string, generation int64) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Status = fleetmanagementv1alpha1.PipelineStatus{ID: id, ObservedGeneration: generation}
 	}
 }
 
-func adoption(policy fleetmanagementv1alpha1.AdoptionPolicy) func(*Input) {
+func withAdoptionPolicy(policy fleetmanagementv1alpha1.AdoptionPolicy) func(*Input) {
 	return func(in *Input) { in.Pipeline.Spec.AdoptionPolicy = policy }
 }
 
-func drift(policy fleetmanagementv1alpha1.DriftPolicy) func(*Input) {
+func withDriftPolicy(policy fleetmanagementv1alpha1.DriftPolicy) func(*Input) {
 	return func(in *Input) { in.Pipeline.Spec.DriftPolicy = policy }
 }
 
-func imported(id string) func(*Input) {
+func withPipelineID(id string) func(*Input) {
 	return func(in *Input) {
 		in.Pipeline.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationPipelineID: id}
 	}
 }
 
-// managed makes ManagerOf report the given Pipeline as the manager of every live pipeline.
-func managed(by string) func(*Input) {
+// withManager makes ManagerOf report the given Pipeline as the manager of every live pipeline.
+func withManager(by string) func(*Input) {
 	return func(in *Input) { in.ManagerOf = func(fleetclient.Pipeline) string { return by } }
 }
 
@@ -137,43 +137,43 @@ func TestDecide(t *testing.T) {
 		want result
 	}{
 		"creates a missing pipeline":                               {newInput(nil), result{Create, "Created", "", false}},
-		"keeps a pipeline that is in sync":                         {newInput(fleet{remote("1", "metrics", ownedBy(self))}, applied("1")), inSync},
-		"finds its pipeline after a crash between create and save": {newInput(fleet{remote("1", "metrics", ownedBy(self))}), inSync},
-		"finds its pipeline by the ID if the metadata is lost":     {newInput(fleet{remote("1", "metrics")}, applied("1")), inSync},
-		"updates a pipeline after a change to the spec":            {newInput(fleet{remote("1", "metrics", ownedBy(self), changed)}, outdated("1")), result{Update, "Updated", "1", false}},
-		"updates a pipeline regardless of the drift policy":        {newInput(fleet{remote("1", "metrics", ownedBy(self), changed)}, outdated("1"), drift("Warn")), result{Update, "Updated", "1", false}},
-		"renames a pipeline in place":                              {newInput(fleet{remote("1", "old", ownedBy(self))}, outdated("1")), result{Update, "Renamed", "1", false}},
+		"keeps a pipeline that is in sync":                         {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self))}, withAppliedSpec("1")), inSync},
+		"finds its pipeline after a crash between create and save": {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self))}), inSync},
+		"finds its pipeline by ID if the metadata is lost":         {newInput(fakeLive{livePipeline("1", "metrics")}, withAppliedSpec("1")), inSync},
+		"updates a pipeline after a change to the spec":            {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withOutdatedSpec("1")), result{Update, "Updated", "1", false}},
+		"updates a pipeline regardless of the drift policy":        {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withOutdatedSpec("1"), withDriftPolicy("Warn")), result{Update, "Updated", "1", false}},
+		"renames a pipeline in place":                              {newInput(fakeLive{livePipeline("1", "old", ownedBy(self))}, withOutdatedSpec("1")), result{Update, "Renamed", "1", false}},
 
-		"restores changed contents":                  {newInput(fleet{remote("1", "metrics", ownedBy(self), changed)}, applied("1")), result{Update, "DriftCorrected", "1", false}},
-		"restores a changed name":                    {newInput(fleet{remote("1", "theirs", ownedBy(self))}, applied("1")), result{Update, "DriftCorrected", "1", false}},
-		"recreates a deleted pipeline":               {newInput(nil, applied("1")), result{Create, "Recreated", "", false}},
-		"waits for a discovery to delete a Pipeline": {newInput(nil, applied("1"), func(in *Input) { in.DeletedBy = "team-a/all" }), result{Wait, "RemoteDeleted", "", false}},
-		"reports changes with policy Warn":           {newInput(fleet{remote("1", "metrics", ownedBy(self), changed)}, applied("1"), drift("Warn")), result{None, "RemoteModified", "", false}},
-		"reports a deletion with policy Warn":        {newInput(nil, applied("1"), drift("Warn")), result{Wait, "RemoteDeleted", "", false}},
-		"keeps changes with policy Ignore":           {newInput(fleet{remote("1", "metrics", ownedBy(self), changed)}, applied("1"), drift("Ignore")), inSync},
-		"does not recreate with policy Ignore":       {newInput(nil, applied("1"), drift("Ignore")), result{Wait, "RemoteDeleted", "", false}},
-		"creates a pipeline for a changed spec":      {newInput(nil, outdated("1"), drift("Warn")), result{Create, "Created", "", false}},
+		"restores changed contents":                  {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1")), result{Update, "DriftCorrected", "1", false}},
+		"restores a changed name":                    {newInput(fakeLive{livePipeline("1", "theirs", ownedBy(self))}, withAppliedSpec("1")), result{Update, "DriftCorrected", "1", false}},
+		"recreates a deleted pipeline":               {newInput(nil, withAppliedSpec("1")), result{Create, "Recreated", "", false}},
+		"waits for a discovery to delete a Pipeline": {newInput(nil, withAppliedSpec("1"), func(in *Input) { in.DeletedBy = "team-a/all" }), result{Wait, "RemoteDeleted", "", false}},
+		"reports changes with policy Warn":           {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"), withDriftPolicy("Warn")), result{None, "RemoteModified", "", false}},
+		"reports a deletion with policy Warn":        {newInput(nil, withAppliedSpec("1"), withDriftPolicy("Warn")), result{Wait, "RemoteDeleted", "", false}},
+		"keeps changes with policy Ignore":           {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"), withDriftPolicy("Ignore")), inSync},
+		"does not recreate with policy Ignore":       {newInput(nil, withAppliedSpec("1"), withDriftPolicy("Ignore")), result{Wait, "RemoteDeleted", "", false}},
+		"creates a pipeline for a changed spec":      {newInput(nil, withOutdatedSpec("1"), withDriftPolicy("Warn")), result{Create, "Created", "", false}},
 
-		"adopts an identical unmanaged pipeline":              {newInput(fleet{remote("7", "metrics")}), result{Update, "Adopted", "7", true}},
-		"does not adopt a different pipeline by default":      {newInput(fleet{remote("7", "metrics", changed)}), result{Wait, "NameInUse", "", false}},
-		"adopts a different pipeline with IfUnmanaged":        {newInput(fleet{remote("7", "metrics", changed)}, adoption("IfUnmanaged")), result{Update, "Adopted", "7", true}},
-		"adopts no pipeline with policy Never":                {newInput(fleet{remote("7", "metrics")}, adoption("Never")), result{Wait, "NameInUse", "", false}},
-		"does not adopt a different, recreated pipeline":      {newInput(fleet{remote("2", "metrics", changed)}, applied("1")), result{Wait, "NameInUse", "", false}},
-		"adopts the pipeline of a deleted Pipeline":           {newInput(fleet{remote("7", "metrics", ownedBy(other))}), result{Update, "Adopted", "7", false}},
-		"overwrites an orphan with policy IfUnmanaged":        {newInput(fleet{remote("7", "metrics", ownedBy(other), changed)}, adoption("IfUnmanaged")), result{Update, "Adopted", "7", false}},
-		"never adopts the pipeline of another Pipeline":       {newInput(fleet{remote("7", "metrics", ownedBy(other))}, adoption("IfUnmanaged"), managed("team-b/two")), result{Wait, "NameInUse", "", false}},
-		"never adopts the pipeline of another cluster":        {newInput(fleet{remote("7", "metrics", ownedBy(otherCluster), changed)}, adoption("IfUnmanaged")), result{Wait, "NameInUse", "", false}},
-		"accepts an identical pipeline of another cluster":    {newInput(fleet{remote("7", "metrics", ownedBy(otherCluster))}), result{None, "ManagedElsewhere", "", false}},
-		"adopts the pipeline of a retired cluster":            {newInput(fleet{remote("7", "metrics", ownedBy(otherCluster))}, func(in *Input) { in.RetiredClusters = []string{"c2"} }), result{Update, "Adopted", "7", false}},
-		"keeps an imported pipeline that is in sync":          {newInput(fleet{remote("7", "metrics")}, imported("7")), inSync},
-		"updates an imported pipeline":                        {newInput(fleet{remote("7", "metrics", changed)}, imported("7")), result{Update, "Updated", "7", true}},
-		"does not import the pipeline of another Pipeline":    {newInput(fleet{remote("7", "theirs")}, imported("7"), managed("team-b/two")), result{Create, "Created", "", false}},
-		"does not reclaim a pipeline from another cluster":    {newInput(fleet{remote("1", "metrics", ownedBy(otherCluster), changed)}, applied("1")), result{Wait, "NameInUse", "", false}},
-		"does not rename to the name of another Pipeline":     {newInput(fleet{remote("1", "old", ownedBy(self)), remote("7", "metrics", ownedBy(other))}, outdated("1"), managed("team-b/two")), result{Wait, "NameInUse", "", false}},
-		"does not rename to the name of another pipeline":     {newInput(fleet{remote("1", "old", ownedBy(self)), remote("7", "metrics")}, outdated("1"), adoption("IfUnmanaged")), result{Wait, "NameInUse", "", false}},
-		"keeps a pipeline of the existing operator":           {newInput(fleet{remote("1", "metrics")}, byExistingOperator("1", 2)), inSync},
-		"applies a spec that the existing operator did not":   {newInput(fleet{remote("1", "metrics", changed)}, byExistingOperator("1", 1), drift("Warn")), result{Update, "Updated", "1", false}},
-		"reports changes since the existing operator's write": {newInput(fleet{remote("1", "metrics", changed)}, byExistingOperator("1", 2), drift("Warn")), result{None, "RemoteModified", "", false}},
+		"adopts an identical unmanaged pipeline":              {newInput(fakeLive{livePipeline("7", "metrics")}), result{Update, "Adopted", "7", true}},
+		"does not adopt a different pipeline by default":      {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}), result{Wait, "NameInUse", "", false}},
+		"adopts a different pipeline with IfUnmanaged":        {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withAdoptionPolicy("IfUnmanaged")), result{Update, "Adopted", "7", true}},
+		"adopts no pipeline with policy Never":                {newInput(fakeLive{livePipeline("7", "metrics")}, withAdoptionPolicy("Never")), result{Wait, "NameInUse", "", false}},
+		"does not adopt a different, recreated pipeline":      {newInput(fakeLive{livePipeline("2", "metrics", changeContents)}, withAppliedSpec("1")), result{Wait, "NameInUse", "", false}},
+		"adopts the pipeline of a deleted Pipeline":           {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(other))}), result{Update, "Adopted", "7", false}},
+		"overwrites an orphan with policy IfUnmanaged":        {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(other), changeContents)}, withAdoptionPolicy("IfUnmanaged")), result{Update, "Adopted", "7", false}},
+		"never adopts another Pipeline's pipeline":            {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(other))}, withAdoptionPolicy("IfUnmanaged"), withManager("team-b/two")), result{Wait, "NameInUse", "", false}},
+		"never adopts another cluster's pipeline":             {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster), changeContents)}, withAdoptionPolicy("IfUnmanaged")), result{Wait, "NameInUse", "", false}},
+		"accepts another cluster's identical pipeline":        {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster))}), result{None, "ManagedElsewhere", "", false}},
+		"adopts a retired cluster's pipeline":                 {newInput(fakeLive{livePipeline("7", "metrics", ownedBy(otherCluster))}, func(in *Input) { in.RetiredClusters = []string{"c2"} }), result{Update, "Adopted", "7", false}},
+		"keeps an imported pipeline that is in sync":          {newInput(fakeLive{livePipeline("7", "metrics")}, withPipelineID("7")), inSync},
+		"updates an imported pipeline":                        {newInput(fakeLive{livePipeline("7", "metrics", changeContents)}, withPipelineID("7")), result{Update, "Updated", "7", true}},
+		"does not import another Pipeline's pipeline":         {newInput(fakeLive{livePipeline("7", "theirs")}, withPipelineID("7"), withManager("team-b/two")), result{Create, "Created", "", false}},
+		"does not reclaim a pipeline from another cluster":    {newInput(fakeLive{livePipeline("1", "metrics", ownedBy(otherCluster), changeContents)}, withAppliedSpec("1")), result{Wait, "NameInUse", "", false}},
+		"does not rename to a managed pipeline's name":        {newInput(fakeLive{livePipeline("1", "old", ownedBy(self)), livePipeline("7", "metrics", ownedBy(other))}, withOutdatedSpec("1"), withManager("team-b/two")), result{Wait, "NameInUse", "", false}},
+		"does not rename to an unmanaged pipeline's name":     {newInput(fakeLive{livePipeline("1", "old", ownedBy(self)), livePipeline("7", "metrics")}, withOutdatedSpec("1"), withAdoptionPolicy("IfUnmanaged")), result{Wait, "NameInUse", "", false}},
+		"keeps a pipeline from the previous operator":         {newInput(fakeLive{livePipeline("1", "metrics")}, withLegacyStatus("1", 2)), inSync},
+		"applies a spec that the previous operator did not":   {newInput(fakeLive{livePipeline("1", "metrics", changeContents)}, withLegacyStatus("1", 1), withDriftPolicy("Warn")), result{Update, "Updated", "1", false}},
+		"reports changes since the previous operator's write": {newInput(fakeLive{livePipeline("1", "metrics", changeContents)}, withLegacyStatus("1", 2), withDriftPolicy("Warn")), result{None, "RemoteModified", "", false}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := Decide(test.in)
@@ -182,10 +182,10 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-func TestWritesKeepTheMetadataOfOtherClients(t *testing.T) {
+func TestWritesKeepMetadataSetByOtherClients(t *testing.T) {
 	g := NewWithT(t)
-	live := remote("1", "metrics", ownedBy(self), changed, func(p *fleetclient.Pipeline) { p.Metadata["team"] = "sre" })
-	d := Decide(newInput(fleet{live}, outdated("1")))
+	live := livePipeline("1", "metrics", ownedBy(self), changeContents, func(p *fleetclient.Pipeline) { p.Metadata["team"] = "sre" })
+	d := Decide(newInput(fakeLive{live}, withOutdatedSpec("1")))
 	g.Expect(d.Write.Metadata).To(Equal(map[string]any{
 		"team": "sre", "k8s.managed-by": "candor", "k8s.cluster": "c1", "k8s.namespace": "team-a", "k8s.name": "one",
 	}))
@@ -195,14 +195,14 @@ func TestWritesKeepTheMetadataOfOtherClients(t *testing.T) {
 
 func TestAdoptedPipelinesStayMarked(t *testing.T) {
 	g := NewWithT(t)
-	live := withOwner(remote("1", "metrics", changed), self, true)
-	g.Expect(IsAdopted(Decide(newInput(fleet{live})).Write)).To(BeTrue(), "with a lost status")
-	g.Expect(IsAdopted(Decide(newInput(nil, applied("1"), func(in *Input) { in.Pipeline.Status.Adopted = true })).Write)).To(BeFalse(), "once it is recreated")
+	live := withOwner(livePipeline("1", "metrics", changeContents), self, true)
+	g.Expect(IsAdopted(Decide(newInput(fakeLive{live})).Write)).To(BeTrue(), "the mark survives a lost status")
+	g.Expect(IsAdopted(Decide(newInput(nil, withAppliedSpec("1"), func(in *Input) { in.Pipeline.Status.Adopted = true })).Write)).To(BeFalse(), "a recreated pipeline is not marked")
 }
 
-func TestDuplicatesOfAnInterruptedRenameAreDeleted(t *testing.T) {
+func TestDuplicatesFromAnInterruptedRenameAreDeleted(t *testing.T) {
 	g := NewWithT(t)
-	d := Decide(newInput(fleet{remote("1", "old", ownedBy(self)), remote("2", "metrics", ownedBy(self))}, outdated("1")))
+	d := Decide(newInput(fakeLive{livePipeline("1", "old", ownedBy(self)), livePipeline("2", "metrics", ownedBy(self))}, withOutdatedSpec("1")))
 	g.Expect(d.Action).To(Equal(None))
 	g.Expect(d.Live.ID).To(Equal("2"))
 	g.Expect(d.Duplicates).To(Equal([]string{"1"}))
@@ -212,30 +212,30 @@ func TestDuplicatesOfAnInterruptedRenameAreDeleted(t *testing.T) {
 func TestOnlyCreatedPipelinesAreDuplicates(t *testing.T) {
 	adopted := func(p *fleetclient.Pipeline) { *p = withOwner(*p, self, true) }
 	for name, test := range map[string]struct {
-		live fleet
-		// keeps is the ID of the pipeline that should end up being managed.
-		keeps      string
+		live fakeLive
+		// wantID is the ID of the pipeline that should end up being managed.
+		wantID     string
 		duplicates []string
 	}{
-		"with the same spec.name":                       {fleet{remote("1", "metrics", ownedBy(self)), remote("7", "theirs")}, "1", nil},
-		"with its spec.name, after a creation":          {fleet{remote("1", "old", ownedBy(self)), remote("7", "metrics")}, "7", []string{"1"}},
-		"with its spec.name, after an adoption":         {fleet{remote("1", "old", adopted), remote("7", "metrics")}, "7", nil},
-		"with a spec.name that neither of them has yet": {fleet{remote("1", "old", ownedBy(self)), remote("7", "theirs")}, "1", nil},
+		"spec.name is unchanged":                 {fakeLive{livePipeline("1", "metrics", ownedBy(self)), livePipeline("7", "theirs")}, "1", nil},
+		"spec.name matches 7, and 1 was created": {fakeLive{livePipeline("1", "old", ownedBy(self)), livePipeline("7", "metrics")}, "7", []string{"1"}},
+		"spec.name matches 7, and 1 was adopted": {fakeLive{livePipeline("1", "old", adopted), livePipeline("7", "metrics")}, "7", nil},
+		"spec.name matches neither pipeline":     {fakeLive{livePipeline("1", "old", ownedBy(self)), livePipeline("7", "theirs")}, "1", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			in := newInput(test.live, outdated("1"), imported("7"))
+			in := newInput(test.live, withOutdatedSpec("1"), withPipelineID("7"))
 			d := Decide(in)
-			g.Expect(d.Live.ID).To(Equal(test.keeps))
+			g.Expect(d.Live.ID).To(Equal(test.wantID))
 			g.Expect(d.Duplicates).To(Equal(test.duplicates))
-			if test.keeps == "1" {
-				g.Expect(Managed(in)).To(HaveLen(1), "a deletion of the Pipeline would delete the others")
+			if test.wantID == "1" {
+				g.Expect(Managed(in)).To(HaveLen(1), "deleting the Pipeline would delete every managed pipeline")
 			}
 		})
 	}
 }
 
-func TestOrphans(t *testing.T) {
+func TestShouldOrphan(t *testing.T) {
 	deletion := func(policy fleetmanagementv1alpha1.DeletionPolicy) func(*Input) {
 		return func(in *Input) { in.Pipeline.Spec.DeletionPolicy = policy }
 	}
@@ -244,31 +244,31 @@ func TestOrphans(t *testing.T) {
 			in.Pipeline.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: value}
 		}
 	}
-	created, existing := remote("1", "metrics", ownedBy(self)), withOwner(remote("1", "metrics"), self, true)
+	created, existing := livePipeline("1", "metrics", ownedBy(self)), withOwner(livePipeline("1", "metrics"), self, true)
 	for name, test := range map[string]struct {
 		live fleetclient.Pipeline
 		in   Input
 		want bool
 	}{
-		"a created pipeline":                      {created, newInput(nil, applied("1")), false},
-		"a created pipeline, with policy Orphan":  {created, newInput(nil, applied("1"), deletion("Orphan")), true},
-		"an adopted pipeline":                     {existing, newInput(nil, applied("1")), true},
-		"an adopted pipeline, with policy Delete": {existing, newInput(nil, applied("1"), deletion("Delete")), false},
-		"an imported pipeline":                    {remote("1", "metrics"), newInput(nil, applied("1"), imported("1")), true},
-		"a pipeline of the existing operator":     {remote("1", "metrics"), newInput(nil, byExistingOperator("1", 2)), false},
-		"a mirror, with policy Delete":            {created, newInput(nil, applied("1"), deletion("Delete"), mode("read-only")), true},
-		"an invalid import mode":                  {created, newInput(nil, applied("1"), deletion("Delete"), mode("ReadOnly")), true},
+		"a created pipeline":                      {created, newInput(nil, withAppliedSpec("1")), false},
+		"a created pipeline, with policy Orphan":  {created, newInput(nil, withAppliedSpec("1"), deletion("Orphan")), true},
+		"an adopted pipeline":                     {existing, newInput(nil, withAppliedSpec("1")), true},
+		"an adopted pipeline, with policy Delete": {existing, newInput(nil, withAppliedSpec("1"), deletion("Delete")), false},
+		"an imported pipeline":                    {livePipeline("1", "metrics"), newInput(nil, withAppliedSpec("1"), withPipelineID("1")), true},
+		"a pipeline from the previous operator":   {livePipeline("1", "metrics"), newInput(nil, withLegacyStatus("1", 2)), false},
+		"a mirror, with policy Delete":            {created, newInput(nil, withAppliedSpec("1"), deletion("Delete"), mode("read-only")), true},
+		"an invalid import mode":                  {created, newInput(nil, withAppliedSpec("1"), deletion("Delete"), mode("ReadOnly")), true},
 	} {
-		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(Orphans(test.in, test.live)).To(Equal(test.want)) })
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(ShouldOrphan(test.in, test.live)).To(Equal(test.want)) })
 	}
 }
 
 // In this test, another tool overwrites the pipeline after every check.
-func TestCorrectionsPauseAtEveryCheckInterval(t *testing.T) {
+func TestCorrectionsPauseRegardlessOfTheCheckInterval(t *testing.T) {
 	for _, interval := range []time.Duration{time.Second, time.Minute, 5 * time.Minute, time.Hour} {
 		t.Run(interval.String(), func(t *testing.T) {
 			g := NewWithT(t)
-			in := newInput(fleet{remote("1", "metrics", ownedBy(self), changed)}, applied("1"))
+			in := newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"))
 			in.CheckInterval = interval
 			corrections := 0
 			check := func() Decision {
@@ -289,7 +289,7 @@ func TestCorrectionsPauseAtEveryCheckInterval(t *testing.T) {
 
 			in.Now = in.Now.Add(paused.RetryAfter - time.Second)
 			still := check()
-			g.Expect(still.Drift).To(Equal(paused.Drift), "an unchanged status costs no write")
+			g.Expect(still.Drift).To(Equal(paused.Drift), "an unchanged status needs no write")
 			g.Expect(still.Message).To(Equal(paused.Message))
 
 			in.Now = in.Now.Add(time.Second)
@@ -302,7 +302,7 @@ func TestCorrectionsPauseAtEveryCheckInterval(t *testing.T) {
 }
 
 func TestRareChangesAreAlwaysCorrected(t *testing.T) {
-	in := newInput(fleet{remote("1", "metrics", ownedBy(self), changed)}, applied("1"))
+	in := newInput(fakeLive{livePipeline("1", "metrics", ownedBy(self), changeContents)}, withAppliedSpec("1"))
 	for range 10 {
 		d := Decide(in)
 		NewWithT(t).Expect(d.Reason).To(Equal("DriftCorrected"))

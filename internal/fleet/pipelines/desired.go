@@ -58,7 +58,7 @@ func Hash(p fleetclient.Pipeline) string {
 		Enabled        bool
 		ConfigType     fleetmanagementv1alpha1.ConfigType
 		Source         *fleetclient.Source
-	}{p.Name, formatted(p), matcher.CanonicalSet(p.Matchers), p.Enabled, p.ConfigType, p.Source})
+	}{p.Name, normalizeContents(p), matcher.CanonicalSet(p.Matchers), p.Enabled, p.ConfigType, p.Source})
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:])
 }
@@ -73,7 +73,7 @@ func Diff(want, live fleetclient.Pipeline) []string {
 		}
 	}
 	compare(fieldName, want.Name != live.Name)
-	compare(fieldContents, want.Contents != live.Contents && formatted(want) != formatted(live))
+	compare(fieldContents, want.Contents != live.Contents && normalizeContents(want) != normalizeContents(live))
 	compare(fieldMatchers, !slices.Equal(matcher.CanonicalSet(want.Matchers), matcher.CanonicalSet(live.Matchers)))
 	compare(fieldEnabled, want.Enabled != live.Enabled)
 	compare(fieldConfigType, want.ConfigType != live.ConfigType)
@@ -81,9 +81,9 @@ func Diff(want, live fleetclient.Pipeline) []string {
 	return fields
 }
 
-// formatted normalizes p.Contents so that reformatting by Fleet Management does not count as a change. If the contents cannot be parsed,
-// formatted only trims the surrounding whitespace.
-func formatted(p fleetclient.Pipeline) string {
+// normalizeContents normalizes p.Contents so that reformatting by Fleet Management does not count as a change. Contents that cannot be
+// parsed are only trimmed of surrounding whitespace.
+func normalizeContents(p fleetclient.Pipeline) string {
 	format := alloy.Format
 	if p.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {
 		format = otelcol.Format

@@ -32,7 +32,7 @@ func TestDesired(t *testing.T) {
 				Source: &fleetclient.Source{Type: "Git", Namespace: "repo"},
 			},
 		},
-		"omits the source Kubernetes": {
+		"omits a Kubernetes source": {
 			fleetmanagementv1alpha1.PipelineSpec{Contents: "a {}", Source: source("Kubernetes")}, fleetclient.Pipeline{Name: "x", Contents: "a {}", Enabled: true, ConfigType: "Alloy"},
 		},
 	} {
@@ -50,27 +50,27 @@ func TestDiffAndHashIgnoreFormatting(t *testing.T) {
 	}{
 		"identical":                 {func(_, _ *fleetclient.Pipeline) {}, nil},
 		"another name":              {func(_, l *fleetclient.Pipeline) { l.Name = "other" }, []string{"name"}},
-		"other contents":            {func(_, l *fleetclient.Pipeline) { l.Contents = "loki.echo \"a\" { }" }, []string{"contents"}},
+		"different contents":        {func(_, l *fleetclient.Pipeline) { l.Contents = "loki.echo \"a\" { }" }, []string{"contents"}},
 		"another comment":           {func(_, l *fleetclient.Pipeline) { l.Contents = "// why\nlogging { }" }, []string{"contents"}},
 		"Windows line endings":      {func(_, l *fleetclient.Pipeline) { l.Contents = "logging {\r\n}\r\n" }, nil},
-		"no line break at the end":  {func(_, l *fleetclient.Pipeline) { l.Contents = "logging { \n}" }, nil},
+		"no trailing newline":       {func(_, l *fleetclient.Pipeline) { l.Contents = "logging { \n}" }, nil},
 		"invalid contents, trimmed": {func(w, l *fleetclient.Pipeline) { w.Contents, l.Contents = "invalid {{{", "invalid {{{\n" }, nil},
-		"another indentation": {func(w, l *fleetclient.Pipeline) {
+		"different indentation": {func(w, l *fleetclient.Pipeline) {
 			w.Contents, l.Contents = "logging {\n  level = \"info\"\n}\n", "logging {\n\tlevel = \"info\"\n}"
 		}, nil},
-		"YAML in another order": {func(w, l *fleetclient.Pipeline) {
+		"YAML in a different order": {func(w, l *fleetclient.Pipeline) {
 			w.ConfigType, w.Contents = fleetmanagementv1alpha1.ConfigTypeOTel, "receivers: {otlp: {}}\nexporters: {debug: {}}\n"
 			l.ConfigType, l.Contents = fleetmanagementv1alpha1.ConfigTypeOTel, "exporters:\n  debug: {}\nreceivers:\n  otlp: {}\n"
 		}, nil},
 		"an unquoted matcher": {func(_, l *fleetclient.Pipeline) { l.Matchers = []string{"env=prod"} }, nil},
-		"matchers in another order, with a duplicate": {func(w, l *fleetclient.Pipeline) {
+		"matchers in a different order, with a duplicate": {func(w, l *fleetclient.Pipeline) {
 			w.Matchers, l.Matchers = []string{"a=1", "b=2"}, []string{"b=2", "a=1", "b=2"}
 		}, nil},
-		"another matcher":  {func(_, l *fleetclient.Pipeline) { l.Matchers = nil }, []string{"matchers"}},
-		"disabled":         {func(_, l *fleetclient.Pipeline) { l.Enabled = false }, []string{"enabled"}},
-		"another language": {func(_, l *fleetclient.Pipeline) { l.ConfigType = "OpenTelemetryCollector" }, []string{"configType"}},
-		"other metadata":   {func(_, l *fleetclient.Pipeline) { l.Metadata = map[string]any{"a": "b"} }, nil},
-		"a missing source": {func(w, _ *fleetclient.Pipeline) { w.Source = git }, []string{"source"}},
+		"another matcher":     {func(_, l *fleetclient.Pipeline) { l.Matchers = nil }, []string{"matchers"}},
+		"disabled":            {func(_, l *fleetclient.Pipeline) { l.Enabled = false }, []string{"enabled"}},
+		"another config type": {func(_, l *fleetclient.Pipeline) { l.ConfigType = "OpenTelemetryCollector" }, []string{"configType"}},
+		"different metadata":  {func(_, l *fleetclient.Pipeline) { l.Metadata = map[string]any{"a": "b"} }, nil},
+		"a missing source":    {func(w, _ *fleetclient.Pipeline) { w.Source = git }, []string{"source"}},
 		"the same source": {func(w, l *fleetclient.Pipeline) {
 			w.Source, l.Source = git, &fleetclient.Source{Type: "Git", Namespace: "repo"}
 		}, nil},
@@ -78,7 +78,7 @@ func TestDiffAndHashIgnoreFormatting(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			want, live := remote("", "metrics"), remote("", "metrics")
+			want, live := livePipeline("", "metrics"), livePipeline("", "metrics")
 			test.change(&want, &live)
 			g.Expect(Diff(want, live)).To(Equal(test.fields))
 			if test.fields == nil {

@@ -12,7 +12,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 )
 
-func TestTheNameInFleetManagement(t *testing.T) {
+func TestEffectiveName(t *testing.T) {
 	const (
 		scope     = fleetmanagementv1alpha1.AnnotationNameScope
 		none      = fleetmanagementv1alpha1.NameScopeNone
@@ -25,19 +25,19 @@ func TestTheNameInFleetManagement(t *testing.T) {
 		source          *fleetmanagementv1alpha1.PipelineSource
 		want            string
 	}{
-		"the name of the Pipeline by default":             {scope: none, want: "logs"},
-		"spec.name takes precedence":                      {specName: "other", scope: none, want: "other"},
-		"no name scope":                                   {want: "logs"},
-		"the name scope of the namespace":                 {scope: namespace, want: "team-a.logs"},
-		"the name scope of the namespace, with spec.name": {specName: "other", scope: namespace, want: "team-a.other"},
-		"the name scope of the cluster":                   {scope: cluster, want: "c1.team-a.logs"},
-		"an annotation with the name scope none":          {scope: namespace, annotations: map[string]string{scope: none}, want: "logs"},
-		"an annotation with the name scope namespace":     {scope: none, annotations: map[string]string{scope: namespace}, want: "team-a.logs"},
-		"an annotation with an unknown name scope":        {scope: namespace, annotations: map[string]string{scope: "galaxy"}, want: "team-a.logs"},
-		"a mirror":                           {scope: namespace, annotations: map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}, want: "logs"},
-		"an imported pipeline":               {scope: namespace, annotations: map[string]string{fleetmanagementv1alpha1.AnnotationPipelineID: "1"}, want: "logs"},
-		"a pipeline with the source Grafana": {scope: namespace, source: &fleetmanagementv1alpha1.PipelineSource{Type: fleetmanagementv1alpha1.SourceGrafana}, want: "logs"},
-		"a pipeline with the source Git":     {scope: namespace, source: &fleetmanagementv1alpha1.PipelineSource{Type: fleetmanagementv1alpha1.SourceGit}, want: "team-a.logs"},
+		"defaults to the Pipeline's name":   {scope: none, want: "logs"},
+		"spec.name takes precedence":        {specName: "other", scope: none, want: "other"},
+		"no name scope":                     {want: "logs"},
+		"namespace scope":                   {scope: namespace, want: "team-a.logs"},
+		"namespace scope, with spec.name":   {specName: "other", scope: namespace, want: "team-a.other"},
+		"cluster scope":                     {scope: cluster, want: "c1.team-a.logs"},
+		"a name-scope=none annotation":      {scope: namespace, annotations: map[string]string{scope: none}, want: "logs"},
+		"a name-scope=namespace annotation": {scope: none, annotations: map[string]string{scope: namespace}, want: "team-a.logs"},
+		"an invalid name-scope annotation":  {scope: namespace, annotations: map[string]string{scope: "galaxy"}, want: "team-a.logs"},
+		"a mirror":                          {scope: namespace, annotations: map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}, want: "logs"},
+		"an imported pipeline":              {scope: namespace, annotations: map[string]string{fleetmanagementv1alpha1.AnnotationPipelineID: "1"}, want: "logs"},
+		"a pipeline with a Grafana source":  {scope: namespace, source: &fleetmanagementv1alpha1.PipelineSource{Type: fleetmanagementv1alpha1.SourceGrafana}, want: "logs"},
+		"a pipeline with a Git source":      {scope: namespace, source: &fleetmanagementv1alpha1.PipelineSource{Type: fleetmanagementv1alpha1.SourceGit}, want: "team-a.logs"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := &fleetmanagementv1alpha1.Pipeline{

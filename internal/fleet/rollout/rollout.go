@@ -24,10 +24,10 @@ const (
 	// failureDelay is how long to ignore failures after a pipeline changes. Early failures may still refer to the previous configuration
 	// because a collector reports a result only when it next polls. By default, Alloy polls once a minute.
 	failureDelay = 2 * time.Minute
-	// toleratedShare sets the tolerance for Condition and Differ to 1 in 100 collectors. In a large fleet, a few collectors are restarting
-	// at any given time.
-	toleratedShare = 100
-	maxErrors      = 3
+	// toleranceDivisor sets the tolerance for Condition and Differ to 1 in 100 collectors. In a large fleet, a few collectors are
+	// restarting at any given time.
+	toleranceDivisor = 100
+	maxErrors        = 3
 )
 
 // Count returns the number of active collectors that receive a pipeline, broken down by the state they report. It returns nil if the
@@ -61,7 +61,7 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 		}
 	}
 	counts := &fleetmanagementv1alpha1.PipelineCollectors{Matched: matched}
-	named := errorsThatName(pipeline.Name)
+	named := compileErrorPattern(pipeline.Name)
 	for _, e := range errorsByMessage {
 		if named.MatchString(e.Message) {
 			failed += e.Collectors
@@ -80,24 +80,24 @@ func Count(pipeline fleetclient.Pipeline, collectors iter.Seq[fleetclient.Collec
 	return counts
 }
 
-// receives reports whether Fleet Management would deliver a pipeline with the given language and matchers to c. Inactive collectors are
+// receives reports whether Fleet Management would deliver a pipeline with the given config type and matchers to c. Inactive collectors are
 // excluded because they no longer poll for configuration.
-func receives(c *fleetclient.Collector, language fleetmanagementv1alpha1.ConfigType, matchers []matcher.Matcher) bool {
+func receives(c *fleetclient.Collector, configType fleetmanagementv1alpha1.ConfigType, matchers []matcher.Matcher) bool {
 	isOTel := c.Type == fleetclient.CollectorOTel
-	if !c.MarkedInactiveAt.IsZero() || c.Enabled != nil && !*c.Enabled || isOTel != (language == fleetmanagementv1alpha1.ConfigTypeOTel) {
+	if !c.MarkedInactiveAt.IsZero() || c.Enabled != nil && !*c.Enabled || isOTel != (configType == fleetmanagementv1alpha1.ConfigTypeOTel) {
 		return false
 	}
 	for i := range matchers {
-		if !matchers[i].Matches(attribute(c, matchers[i].Name())) {
+		if !matchers[i].Matches(getAttribute(c, matchers[i].Name())) {
 			return false
 		}
 	}
 	return true
 }
 
-// attribute looks up key in c's attributes. Remote attributes take precedence over local ones unless key has the reserved "collector."
+// getAttribute looks up key in c's attributes. Remote attributes take precedence over local ones unless key has the reserved "collector."
 // prefix.
-func attribute(c *fleetclient.Collector, key string) string {
+func getAttribute(c *fleetclient.Collector, key string) string {
 	if key == matcher.CollectorID {
 		return c.ID
 	}
@@ -107,13 +107,13 @@ func attribute(c *fleetclient.Collector, key string) string {
 	return c.LocalAttributes[key]
 }
 
-var notInIdentifiers = regexp.MustCompile(`\W`)
+var nonIdentifierChars = regexp.MustCompile(`\W`)
 
-// errorsThatName returns a regular expression that matches errors about the named pipeline. The bare name could match unrelated text, so
-// the expression requires context such as "declare NAME" or "NAME.default". NAME is the pipeline's Alloy module name, which is the pipeline
-// name converted to an identifier.
-func errorsThatName(name string) *regexp.Regexp {
-	module := notInIdentifiers.ReplaceAllString(name, "_")
+// compileErrorPattern returns a regular expression that matches errors about the named pipeline. The bare name could match unrelated text,
+// so the expression requires context such as "declare NAME" or "NAME.default". NAME is the pipeline's Alloy module name, which is the
+// pipeline name converted to an identifier.
+func compileErrorPattern(name string) *regexp.Regexp {
+	module := nonIdentifierChars.ReplaceAllString(name, "_")
 	return regexp.MustCompile(fmt.Sprintf(`(^|[^\w.])%[1]s\.default\b|\b(pipeline|declare|componentName)[ .:=]+["']?(%[1]s|%[2]s)($|[^\w.-])`,
 		regexp.QuoteMeta(module), regexp.QuoteMeta(name)))
 }
@@ -169,4 +169,4 @@ func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	})
 }
 
-func isTolerated(collectors, all int32) bool { return collectors <= all/toleratedShare }
+func isTolerated(collectors, all int32) bool { return collectors <= all/toleranceDivisor }

@@ -17,25 +17,25 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-var changed = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
+var changedAt = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 
 func newPipeline(matchers ...string) fleetclient.Pipeline {
 	return fleetclient.Pipeline{
-		Name: "web-logs", Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy, Matchers: matchers, UpdatedAt: changed,
+		Name: "web-logs", Enabled: true, ConfigType: fleetmanagementv1alpha1.ConfigTypeAlloy, Matchers: matchers, UpdatedAt: changedAt,
 	}
 }
 
 // newCollector returns a collector in the given state. after is the time between the pipeline's last change and the collector's last
 // heartbeat.
 func newCollector(id, config, message string, after time.Duration) fleetclient.Collector {
-	return fleetclient.Collector{ID: id, State: fleetclient.CollectorState{Config: config, ConfigError: message, LastSeen: changed.Add(after)}}
+	return fleetclient.Collector{ID: id, State: fleetclient.CollectorState{Config: config, ConfigError: message, LastSeen: changedAt.Add(after)}}
 }
 
-func count(collectors ...fleetclient.Collector) *fleetmanagementv1alpha1.PipelineCollectors {
+func countCollectors(collectors ...fleetclient.Collector) *fleetmanagementv1alpha1.PipelineCollectors {
 	return Count(newPipeline(), slices.Values(collectors))
 }
 
-func numbers(applied, applying, failed, unattributed int32) fleetmanagementv1alpha1.PipelineCollectors {
+func newCounts(applied, applying, failed, unattributed int32) fleetmanagementv1alpha1.PipelineCollectors {
 	return fleetmanagementv1alpha1.PipelineCollectors{
 		Matched: applied + applying + failed + unattributed, Applied: &applied, Applying: &applying, Failed: &failed, Unattributed: &unattributed,
 	}
@@ -43,7 +43,7 @@ func numbers(applied, applying, failed, unattributed int32) fleetmanagementv1alp
 
 func TestCollectorsAreCountedByState(t *testing.T) {
 	g := NewWithT(t)
-	counts := count(
+	counts := countCollectors(
 		newCollector("a", "APPLIED", "", time.Second),
 		newCollector("b", "APPLIED", "", -time.Second), // has not requested the changed configuration yet
 		newCollector("c", "APPLYING", "", time.Hour),
@@ -52,14 +52,14 @@ func TestCollectorsAreCountedByState(t *testing.T) {
 		newCollector("f", "FAILED", "out of memory", time.Hour),
 		newCollector("g", "", "", time.Hour), // runs a version that does not report its state
 	)
-	want := numbers(1, 2, 2, 1)
+	want := newCounts(1, 2, 2, 1)
 	want.Matched++
 	want.Errors = []fleetmanagementv1alpha1.PipelineError{{Message: `web_logs.default: no component "x"`, Collectors: 2, ExampleCollectorID: "d"}}
 	g.Expect(counts).To(HaveValue(Equal(want)))
 }
 
-func TestOnlyTheNumberOfMatchesIsKnownWithoutStates(t *testing.T) {
-	counts := count(fleetclient.Collector{ID: "a"}, fleetclient.Collector{ID: "b"})
+func TestOnlyMatchesAreCountedIfNoStateIsReported(t *testing.T) {
+	counts := countCollectors(fleetclient.Collector{ID: "a"}, fleetclient.Collector{ID: "b"})
 	NewWithT(t).Expect(counts).To(HaveValue(Equal(fleetmanagementv1alpha1.PipelineCollectors{Matched: 2})))
 }
 
@@ -67,9 +67,9 @@ func TestAFailureBeforeTheLastChangeDoesNotCount(t *testing.T) {
 	g := NewWithT(t)
 	const message = "web_logs.default: failed"
 	for _, after := range []time.Duration{-time.Hour, 0, failureDelay - 1} {
-		g.Expect(count(newCollector("a", "FAILED", message, after))).To(HaveValue(Equal(numbers(0, 1, 0, 0))), after.String())
+		g.Expect(countCollectors(newCollector("a", "FAILED", message, after))).To(HaveValue(Equal(newCounts(0, 1, 0, 0))), after.String())
 	}
-	g.Expect(count(newCollector("a", "FAILED", message, failureDelay)).Failed).To(HaveValue(BeEquivalentTo(1)))
+	g.Expect(countCollectors(newCollector("a", "FAILED", message, failureDelay)).Failed).To(HaveValue(BeEquivalentTo(1)))
 }
 
 func TestAFailureCountsForThePipelineThatItsErrorNames(t *testing.T) {
@@ -86,7 +86,7 @@ func TestAFailureCountsForThePipelineThatItsErrorNames(t *testing.T) {
 		`attribute "web_logs" does not exist`:                              false,
 		``:                                                                 false,
 	} {
-		NewWithT(t).Expect(errorsThatName("web-logs").MatchString(message)).To(Equal(named), message)
+		NewWithT(t).Expect(compileErrorPattern("web-logs").MatchString(message)).To(Equal(named), message)
 	}
 }
 
@@ -97,16 +97,16 @@ func TestOnlyCollectorsThatReceiveThePipelineCount(t *testing.T) {
 		matchers  []string
 		want      int32
 	}{
-		"no matchers":                {fleetclient.Collector{}, nil, 1},
-		"a local attribute":          {fleetclient.Collector{LocalAttributes: map[string]string{"env": "prod"}}, []string{"env=prod"}, 1},
-		"a remote attribute wins":    {fleetclient.Collector{LocalAttributes: map[string]string{"env": "prod"}, RemoteAttributes: map[string]string{"env": "dev"}}, []string{"env=prod"}, 0},
-		"a reserved attribute":       {fleetclient.Collector{LocalAttributes: map[string]string{"collector.os": "linux"}, RemoteAttributes: map[string]string{"collector.os": "x"}}, []string{"collector.os=linux"}, 1},
-		"its ID":                     {fleetclient.Collector{ID: "edge"}, []string{"collector.ID=edge"}, 1},
-		"all matchers have to match": {fleetclient.Collector{LocalAttributes: map[string]string{"env": "prod"}}, []string{"env=prod", "team=a"}, 0},
-		"disabled":                   {fleetclient.Collector{Enabled: &disabled}, nil, 0},
-		"inactive":                   {fleetclient.Collector{MarkedInactiveAt: changed}, nil, 0},
-		"of a type other than Alloy": {fleetclient.Collector{Type: fleetclient.CollectorOTel}, nil, 0},
-		"of an unspecified type":     {fleetclient.Collector{Type: fleetclient.CollectorUnspecified}, nil, 1},
+		"no matchers":             {fleetclient.Collector{}, nil, 1},
+		"a local attribute":       {fleetclient.Collector{LocalAttributes: map[string]string{"env": "prod"}}, []string{"env=prod"}, 1},
+		"a remote attribute wins": {fleetclient.Collector{LocalAttributes: map[string]string{"env": "prod"}, RemoteAttributes: map[string]string{"env": "dev"}}, []string{"env=prod"}, 0},
+		"a reserved attribute":    {fleetclient.Collector{LocalAttributes: map[string]string{"collector.os": "linux"}, RemoteAttributes: map[string]string{"collector.os": "x"}}, []string{"collector.os=linux"}, 1},
+		"the collector ID":        {fleetclient.Collector{ID: "edge"}, []string{"collector.ID=edge"}, 1},
+		"all matchers must match": {fleetclient.Collector{LocalAttributes: map[string]string{"env": "prod"}}, []string{"env=prod", "team=a"}, 0},
+		"disabled":                {fleetclient.Collector{Enabled: &disabled}, nil, 0},
+		"inactive":                {fleetclient.Collector{MarkedInactiveAt: changedAt}, nil, 0},
+		"a type other than Alloy": {fleetclient.Collector{Type: fleetclient.CollectorOTel}, nil, 0},
+		"an unspecified type":     {fleetclient.Collector{Type: fleetclient.CollectorUnspecified}, nil, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			counts := Count(newPipeline(test.matchers...), slices.Values([]fleetclient.Collector{test.collector}))
@@ -126,22 +126,22 @@ func TestErrorsAreOrderedByFrequency(t *testing.T) {
 		}
 	}
 	var messages []string
-	for _, e := range count(collectors...).Errors {
+	for _, e := range countCollectors(collectors...).Errors {
 		messages = append(messages, e.Message)
 	}
 	NewWithT(t).Expect(messages).To(Equal([]string{"web_logs.default: 3", "web_logs.default: 1", "web_logs.default: 2"}))
 }
 
-func TestTheConditionAppliedSummarizesTheCounts(t *testing.T) {
-	failed := numbers(8, 0, 2, 0)
+func TestTheAppliedConditionSummarizesTheCounts(t *testing.T) {
+	failed := newCounts(8, 0, 2, 0)
 	failed.Errors = []fleetmanagementv1alpha1.PipelineError{{Message: "no such component"}}
 	for want, counts := range map[string]fleetmanagementv1alpha1.PipelineCollectors{
 		"False/NoMatch":              {},
 		"Unknown/StateNotReported":   {Matched: 3},
 		"False/CollectorsFailed":     failed,
-		"True/Applied":               numbers(9900, 100, 0, 0),
-		"False/Applying":             numbers(9899, 101, 0, 0),
-		"Unknown/ErrorsUnattributed": numbers(7, 1, 0, 2),
+		"True/Applied":               newCounts(9900, 100, 0, 0),
+		"False/Applying":             newCounts(9899, 101, 0, 0),
+		"Unknown/ErrorsUnattributed": newCounts(7, 1, 0, 2),
 	} {
 		condition := Condition(&counts)
 		NewWithT(t).Expect(string(condition.Status) + "/" + condition.Reason).To(Equal(want))
@@ -153,11 +153,11 @@ func TestTheConditionAppliedSummarizesTheCounts(t *testing.T) {
 
 func TestDifferIgnoresSmallChanges(t *testing.T) {
 	g := NewWithT(t)
-	all, restarting, many, one := numbers(30000, 0, 0, 0), numbers(29700, 300, 0, 0), numbers(29699, 301, 0, 0), numbers(1, 0, 0, 0)
+	all, restarting, many, one := newCounts(30000, 0, 0, 0), newCounts(29700, 300, 0, 0), newCounts(29699, 301, 0, 0), newCounts(1, 0, 0, 0)
 	g.Expect(Differ(&all, &restarting)).To(BeFalse())
 	g.Expect(Differ(&restarting, &all)).To(BeFalse())
 	g.Expect(Differ(&all, &many)).To(BeTrue())
-	g.Expect(Differ(&one, new(numbers(0, 1, 0, 0)))).To(BeTrue())
+	g.Expect(Differ(&one, new(newCounts(0, 1, 0, 0)))).To(BeTrue())
 	g.Expect(Differ(nil, &one)).To(BeTrue())
 	g.Expect(Differ(&one, &fleetmanagementv1alpha1.PipelineCollectors{Matched: 1})).To(BeTrue())
 	anotherError := all

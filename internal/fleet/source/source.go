@@ -26,16 +26,16 @@ type Result struct {
 	// Version identifies the records so that the next fetch can skip them if they are unchanged. It is empty if the source does not support
 	// versions.
 	Version string
-	// Unchanged is true if the version passed to Fetch is still current. In that case, Fetch does not call take.
+	// Unchanged is true if the version passed to Fetch is still current. In that case, Fetch does not call visit.
 	Unchanged bool
 }
 
-// Source fetches records from an external system. All errors are of type *fault.Fault and contain no credentials, query parameters or
-// record values.
+// Source fetches records from an external system. All errors are *fault.Fault values and contain no credentials, query parameters or record
+// values.
 type Source interface {
-	// Fetch calls take for each record. The callback may retain the record. known is the Version of a previous Result, or an empty string
-	// to fetch unconditionally. If Fetch returns an error, the caller must discard all records already passed to take.
-	Fetch(ctx context.Context, known string, take func(Record)) (Result, error)
+	// Fetch calls visit for each record. visit may retain the record. known is the Version of a previous Result, or an empty string to
+	// fetch unconditionally. If Fetch returns an error, the caller must discard all records already passed to visit.
+	Fetch(ctx context.Context, known string, visit func(Record)) (Result, error)
 	// Close closes the source's connections.
 	Close() error
 }

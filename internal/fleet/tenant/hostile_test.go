@@ -11,7 +11,7 @@ import (
 )
 
 func TestSimilarMatchersDoNotReplaceARequiredOne(t *testing.T) {
-	r := rules(newPolicy("p", requires(`team="billing"`, `"collector.id"=~"a|b"`, `site=""`, `café="é"`)))
+	r := newRules(newPolicy("p", withRequired(`team="billing"`, `"collector.id"=~"a|b"`, `site=""`, `café="é"`)))
 	for text, want := range map[string]bool{
 		`team=billing`: true, ` team = "billing" `: true, `"team"="billing"`: true, `"team" = "bill\u0069ng"`: false, "\u00a0team=billing\u2003": true,
 		`collector.ID=~"a|b"`: true, `collector.id=~a|b`: true, `site = ""`: true, `"caf\u00e9"=é`: false,
@@ -40,7 +40,7 @@ func TestChecksAreFastWith500Policies(t *testing.T) {
 		for j := range 100 {
 			keys = append(keys, fmt.Sprintf("k-%d-%d", i, j), "a|b")
 		}
-		all = append(all, compiled(newPolicy(fmt.Sprintf("p-%03d", i), allows(keys...)))...)
+		all = append(all, compileAll(newPolicy(fmt.Sprintf("p-%03d", i), withAllowed(keys...)))...)
 	}
 	r := ForNamespace(all, paymentsLabels)
 	g := NewWithT(t)

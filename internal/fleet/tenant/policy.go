@@ -56,14 +56,14 @@ func (p pattern) allows(value string) bool {
 func Compile(p *fleetmanagementv1alpha1.TenantPolicy) (Policy, error) {
 	r := reader{}
 	compiled := Policy{
-		name: p.Name, selector: r.selector(p.Spec.NamespaceSelector), required: r.required(p.Spec.RequiredMatchers),
-		attributes: r.attributes(p.Spec.AllowedAttributes), collectors: r.matchers("collectorMatchers", p.Spec.CollectorMatchers),
+		name: p.Name, selector: r.parseSelector(p.Spec.NamespaceSelector), required: r.parseRequired(p.Spec.RequiredMatchers),
+		attributes: r.parseAttributes(p.Spec.AllowedAttributes), collectors: r.parseMatchers("collectorMatchers", p.Spec.CollectorMatchers),
 	}
-	compiled.users, compiled.groups = r.subjects(p.Spec.Subjects)
+	compiled.users, compiled.groups = r.parseSubjects(p.Spec.Subjects)
 	if len(r.errs) == 0 {
 		return compiled, nil
 	}
-	compiled.invalid = fmt.Sprintf("TenantPolicy %s is invalid: %s", p.Name, joinFirst(r.texts(), "; "))
+	compiled.invalid = fmt.Sprintf("TenantPolicy %s is invalid: %s", p.Name, joinFirst(r.errorMessages(), "; "))
 	return compiled, r.errs.ToAggregate()
 }
 
@@ -72,7 +72,7 @@ func (p Policy) HasSubject(user User) bool {
 	return p.users[user.Name] || slices.ContainsFunc(user.Groups, func(group string) bool { return p.groups[group] })
 }
 
-// AppliesIn reports whether the policy applies to its subjects' requests in a namespace with the given labels.
+// AppliesIn reports whether the policy applies to requests from its subjects in a namespace with the given labels.
 func (p Policy) AppliesIn(namespace map[string]string) bool {
 	return p.selector == nil || p.selector.Matches(labels.Set(namespace))
 }

@@ -24,9 +24,9 @@ var (
 	ids      = []string{"edge-1", "core-1", "x"}
 )
 
-func some(random *rand.Rand, from []string, least int) []string {
+func pickSome(random *rand.Rand, from []string, minCount int) []string {
 	texts := make([]string, 0, 3)
-	for range least + random.IntN(3) {
+	for range minCount + random.IntN(3) {
 		texts = append(texts, from[random.IntN(len(from))])
 	}
 	return texts
@@ -36,11 +36,11 @@ func randomPolicies(random *rand.Rand) []*fleetmanagementv1alpha1.TenantPolicy {
 	selectors := []*metav1.LabelSelector{nil, {}, {MatchLabels: map[string]string{"team": "a"}}, {MatchLabels: map[string]string{"team": "b"}}}
 	all := make([]*fleetmanagementv1alpha1.TenantPolicy, 0, 4)
 	for i := range 1 + random.IntN(4) {
-		p := newPolicy(fmt.Sprintf("p-%d", i), requires(some(random, matchers, 1)...), collectors(some(random, matchers, 0)...),
-			selects(selectors[random.IntN(len(selectors))]),
-			subjects(rbacv1.Subject{Kind: "User", Name: []string{"jane", "joe"}[random.IntN(2)]}))
+		p := newPolicy(fmt.Sprintf("p-%d", i), withRequired(pickSome(random, matchers, 1)...), withCollectors(pickSome(random, matchers, 0)...),
+			withSelector(selectors[random.IntN(len(selectors))]),
+			withSubjects(rbacv1.Subject{Kind: "User", Name: []string{"jane", "joe"}[random.IntN(2)]}))
 		for range random.IntN(3) {
-			allows(keys[random.IntN(len(keys))], patterns[random.IntN(len(patterns))])(&p.Spec)
+			withAllowed(keys[random.IntN(len(keys))], patterns[random.IntN(len(patterns))])(&p.Spec)
 		}
 		all = append(all, p)
 	}
@@ -50,8 +50,8 @@ func randomPolicies(random *rand.Rand) []*fleetmanagementv1alpha1.TenantPolicy {
 // results holds the denial reason from each check. An empty reason means that the value is allowed.
 type results struct{ matchers, attributes, collectors []string }
 
-// check evaluates r against random matchers, attributes and collectors. The same seed always generates the same inputs.
-func check(r Rules, seed uint64) results {
+// runChecks evaluates r against random matchers, attributes and collectors. The same seed always generates the same inputs.
+func runChecks(r Rules, seed uint64) results {
 	random := rand.New(rand.NewPCG(seed, 1))
 	text := func(err error) string {
 		if err == nil {
@@ -66,7 +66,7 @@ func check(r Rules, seed uint64) results {
 			attributes[key] = values[random.IntN(len(values))]
 		}
 		id, key, value := ids[random.IntN(len(ids))], keys[random.IntN(len(keys))], values[random.IntN(len(values))]
-		all.matchers = append(all.matchers, text(r.CheckSelector(some(random, matchers, 0), nil)))
+		all.matchers = append(all.matchers, text(r.CheckSelector(pickSome(random, matchers, 0), nil)))
 		all.attributes = append(all.attributes, r.CheckAttribute(key, value), r.CheckKey(key))
 		all.collectors = append(all.collectors, r.CheckCollector(id, func(key string) string { return attributes[key] }), r.CheckCollectorID(id))
 	}
@@ -93,17 +93,17 @@ func allRules(policies []Policy) []Rules {
 func TestTheOrderOfPoliciesDoesNotMatter(t *testing.T) {
 	g, random := NewWithT(t), rand.New(rand.NewPCG(42, 0))
 	for round := range uint64(500) {
-		policies := compiled(randomPolicies(random)...)
+		policies := compileAll(randomPolicies(random)...)
 		shuffled := slices.Clone(policies)
 		random.Shuffle(len(shuffled), func(i, j int) { shuffled[i], shuffled[j] = shuffled[j], shuffled[i] })
 		after := allRules(shuffled)
 		for i, r := range allRules(policies) {
-			g.Expect(check(after[i], round)).To(Equal(check(r, round)))
+			g.Expect(runChecks(after[i], round)).To(Equal(runChecks(r, round)))
 		}
 	}
 }
 
-func TestMorePoliciesNeverForbidWhatAnotherOneAllows(t *testing.T) {
+func TestAddingAPolicyNeverForbidsWhatAnotherAllows(t *testing.T) {
 	g, random := NewWithT(t), rand.New(rand.NewPCG(43, 0))
 	kept, restricted := 0, 0
 	expectStillAllowed := func(before, after []string) {
@@ -115,10 +115,10 @@ func TestMorePoliciesNeverForbidWhatAnotherOneAllows(t *testing.T) {
 		}
 	}
 	for round := range uint64(500) {
-		policies := compiled(randomPolicies(random)...)
+		policies := compileAll(randomPolicies(random)...)
 		more := allRules(policies)
 		for i, r := range allRules(policies[1:]) {
-			before, after := check(r, round), check(more[i], round)
+			before, after := runChecks(r, round), runChecks(more[i], round)
 			if r.HasPolicies() {
 				expectStillAllowed(before.matchers, after.matchers)
 			} else if more[i].HasPolicies() {
@@ -140,7 +140,7 @@ func TestMorePoliciesNeverForbidWhatAnotherOneAllows(t *testing.T) {
 func TestAllowedCollectorsHaveAllowedIDs(t *testing.T) {
 	g, random := NewWithT(t), rand.New(rand.NewPCG(44, 0))
 	for range 2000 {
-		r := rules(randomPolicies(random)...)
+		r := newRules(randomPolicies(random)...)
 		id, value := ids[random.IntN(len(ids))], values[random.IntN(len(values))]
 		if r.CheckCollector(id, func(string) string { return value }) == "" {
 			g.Expect(r.CheckCollectorID(id)).To(BeEmpty())

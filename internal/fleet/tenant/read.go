@@ -21,11 +21,11 @@ import (
 // Validate returns the errors that Compile would report for spec.
 func Validate(spec *fleetmanagementv1alpha1.TenantPolicySpec) field.ErrorList {
 	r := reader{}
-	r.subjects(spec.Subjects)
-	r.required(spec.RequiredMatchers)
-	r.selector(spec.NamespaceSelector)
-	r.attributes(spec.AllowedAttributes)
-	r.matchers("collectorMatchers", spec.CollectorMatchers)
+	r.parseSubjects(spec.Subjects)
+	r.parseRequired(spec.RequiredMatchers)
+	r.parseSelector(spec.NamespaceSelector)
+	r.parseAttributes(spec.AllowedAttributes)
+	r.parseMatchers("collectorMatchers", spec.CollectorMatchers)
 	return r.errs
 }
 
@@ -34,7 +34,7 @@ type reader struct {
 	errs field.ErrorList
 }
 
-func (r *reader) texts() []string {
+func (r *reader) errorMessages() []string {
 	texts := make([]string, 0, len(r.errs))
 	for _, err := range r.errs {
 		texts = append(texts, err.Error())
@@ -42,7 +42,7 @@ func (r *reader) texts() []string {
 	return texts
 }
 
-func at(name string) *field.Path { return field.NewPath("spec", name) }
+func specPath(name string) *field.Path { return field.NewPath("spec", name) }
 
 func (r *reader) reject(path *field.Path, value, remedy string) {
 	r.errs = append(r.errs, field.Invalid(path, shorten(value), remedy))
@@ -52,14 +52,14 @@ func (r *reader) require(path *field.Path, remedy string) {
 	r.errs = append(r.errs, field.Required(path, remedy))
 }
 
-// subjects returns the subjects' usernames and group names as they appear in admission requests.
-func (r *reader) subjects(subjects []rbacv1.Subject) (users, groups map[string]bool) {
+// parseSubjects returns the subjects' usernames and group names as they appear in admission requests.
+func (r *reader) parseSubjects(subjects []rbacv1.Subject) (users, groups map[string]bool) {
 	users, groups = map[string]bool{}, map[string]bool{}
 	if len(subjects) == 0 {
-		r.require(at("subjects"), "add at least one User, Group or ServiceAccount")
+		r.require(specPath("subjects"), "add at least one User, Group or ServiceAccount")
 	}
 	for i, s := range subjects {
-		path := at("subjects").Index(i)
+		path := specPath("subjects").Index(i)
 		if strings.TrimSpace(s.Name) == "" {
 			r.require(path.Child("name"), "set the subject's name")
 			continue
@@ -88,37 +88,37 @@ func (r *reader) subjects(subjects []rbacv1.Subject) (users, groups map[string]b
 	return users, groups
 }
 
-// selector parses the namespaceSelector. If it is invalid, selector records an error and falls back to matching all namespaces.
-func (r *reader) selector(selector *metav1.LabelSelector) labels.Selector {
+// parseSelector parses the namespaceSelector. An invalid selector is recorded as an error and matches all namespaces.
+func (r *reader) parseSelector(selector *metav1.LabelSelector) labels.Selector {
 	if selector == nil {
 		return nil
 	}
 	parsed, err := metav1.LabelSelectorAsSelector(selector)
 	if err != nil {
-		r.errs = append(r.errs, field.Invalid(at("namespaceSelector"), field.OmitValueType{}, err.Error()))
+		r.errs = append(r.errs, field.Invalid(specPath("namespaceSelector"), field.OmitValueType{}, err.Error()))
 		return labels.Everything()
 	}
 	return parsed
 }
 
-// required returns the canonical forms of the matchers.
-func (r *reader) required(texts []string) map[string]bool {
+// parseRequired parses the required matchers and returns their canonical forms.
+func (r *reader) parseRequired(texts []string) map[string]bool {
 	if len(texts) == 0 {
-		r.require(at("requiredMatchers"), `add at least one matcher, for example team="billing"`)
+		r.require(specPath("requiredMatchers"), `add at least one matcher, for example team="billing"`)
 	}
 	canonical := map[string]bool{}
-	for _, m := range r.matchers("requiredMatchers", texts) {
+	for _, m := range r.parseMatchers("requiredMatchers", texts) {
 		canonical[m.Canonical()] = true
 	}
 	return canonical
 }
 
-func (r *reader) matchers(name string, texts []string) []matcher.Matcher {
+func (r *reader) parseMatchers(name string, texts []string) []matcher.Matcher {
 	all := make([]matcher.Matcher, 0, len(texts))
 	for i, text := range texts {
 		m, err := matcher.Parse(text)
 		if err != nil {
-			r.reject(at(name).Index(i), text, err.Error())
+			r.reject(specPath(name).Index(i), text, err.Error())
 			continue
 		}
 		all = append(all, m)
@@ -126,13 +126,13 @@ func (r *reader) matchers(name string, texts []string) []matcher.Matcher {
 	return all
 }
 
-func (r *reader) attributes(allowed []fleetmanagementv1alpha1.AllowedAttribute) map[string][]pattern {
+func (r *reader) parseAttributes(allowed []fleetmanagementv1alpha1.AllowedAttribute) map[string][]pattern {
 	if len(allowed) == 0 {
 		return nil
 	}
 	all := make(map[string][]pattern, len(allowed))
 	for i, a := range allowed {
-		path := at("allowedAttributes").Index(i)
+		path := specPath("allowedAttributes").Index(i)
 		switch {
 		case a.Key == "":
 			r.require(path.Child("key"), "set an attribute key")

@@ -30,16 +30,16 @@ type Rules struct {
 
 // ForUser returns the rules for a user's requests in a namespace with the given labels.
 func ForUser(policies []Policy, user User, namespace map[string]string) Rules {
-	return rulesOf(policies, func(p Policy) bool { return p.HasSubject(user) && p.AppliesIn(namespace) })
+	return selectRules(policies, func(p Policy) bool { return p.HasSubject(user) && p.AppliesIn(namespace) })
 }
 
 // ForNamespace returns the rules for all existing resources in a namespace with the given labels. Only policies with a namespaceSelector
 // apply to existing resources.
 func ForNamespace(policies []Policy, namespace map[string]string) Rules {
-	return rulesOf(policies, func(p Policy) bool { return p.AppliesToExisting(namespace) })
+	return selectRules(policies, func(p Policy) bool { return p.AppliesToExisting(namespace) })
 }
 
-func rulesOf(policies []Policy, applies func(Policy) bool) Rules {
+func selectRules(policies []Policy, applies func(Policy) bool) Rules {
 	var r Rules
 	for _, p := range policies {
 		if applies(p) {
@@ -117,14 +117,14 @@ func (r Rules) CheckSelector(matchers, ids []string) error {
 
 // CheckKey checks whether key is an allowed attribute key. It returns the reason for a denial, or an empty string if the key is allowed.
 func (r Rules) CheckKey(key string) string {
-	reason, _ := r.patterns(key)
+	reason, _ := r.allowedPatterns(key)
 	return reason
 }
 
 // CheckAttribute checks whether key may be set to value. It returns the reason for a denial, or an empty string if the attribute is
 // allowed. The reason never includes value.
 func (r Rules) CheckAttribute(key, value string) string {
-	reason, patterns := r.patterns(key)
+	reason, patterns := r.allowedPatterns(key)
 	if reason != "" || patterns == nil || slices.ContainsFunc(patterns, func(p pattern) bool { return p.allows(value) }) {
 		return reason
 	}
@@ -135,9 +135,9 @@ func (r Rules) CheckAttribute(key, value string) string {
 	return fmt.Sprintf("%s: the value must match %s", r.describePolicies(restrictsAttributes), joinShortened(texts, " or "))
 }
 
-// patterns returns the allowed value patterns for key. If key is forbidden, patterns returns the denial reason instead. If both results are
-// empty, any value is allowed.
-func (r Rules) patterns(key string) (reason string, patterns []pattern) {
+// allowedPatterns returns the allowed value patterns for key. If key is forbidden, it returns the reason for the denial instead. If both
+// results are empty, any value is allowed.
+func (r Rules) allowedPatterns(key string) (reason string, patterns []pattern) {
 	if err := r.InvalidPolicies(); err != nil {
 		return err.Error(), nil
 	}

@@ -32,24 +32,24 @@ func newPolicy(name string, changes ...change) *fleetmanagementv1alpha1.TenantPo
 	return p
 }
 
-func subjects(all ...rbacv1.Subject) change {
+func withSubjects(all ...rbacv1.Subject) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.Subjects = all }
 }
 
-func requires(texts ...string) change {
+func withRequired(texts ...string) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.RequiredMatchers = texts }
 }
 
-func selects(selector *metav1.LabelSelector) change {
+func withSelector(selector *metav1.LabelSelector) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.NamespaceSelector = selector }
 }
 
-func collectors(texts ...string) change {
+func withCollectors(texts ...string) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.CollectorMatchers = texts }
 }
 
-// allows returns a change that appends to spec.allowedAttributes. The arguments are alternating keys and patterns.
-func allows(all ...string) change {
+// withAllowed returns a change that appends to spec.allowedAttributes. The arguments are alternating keys and patterns.
+func withAllowed(all ...string) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) {
 		for i := 0; i < len(all); i += 2 {
 			s.AllowedAttributes = append(s.AllowedAttributes, fleetmanagementv1alpha1.AllowedAttribute{Key: all[i], ValuePattern: all[i+1]})
@@ -57,7 +57,7 @@ func allows(all ...string) change {
 	}
 }
 
-func invalidMatcher(s *fleetmanagementv1alpha1.TenantPolicySpec) {
+func withInvalidMatcher(s *fleetmanagementv1alpha1.TenantPolicySpec) {
 	s.RequiredMatchers = []string{"team=="}
 }
 
@@ -66,7 +66,7 @@ var (
 	jane           = User{Name: "jane", Groups: []string{"system:authenticated", "payments"}}
 )
 
-func compiled(all ...*fleetmanagementv1alpha1.TenantPolicy) []Policy {
+func compileAll(all ...*fleetmanagementv1alpha1.TenantPolicy) []Policy {
 	policies := make([]Policy, 0, len(all))
 	for _, p := range all {
 		policy, _ := Compile(p)
@@ -75,9 +75,9 @@ func compiled(all ...*fleetmanagementv1alpha1.TenantPolicy) []Policy {
 	return policies
 }
 
-// rules returns the rules for the payments team's namespaces.
-func rules(all ...*fleetmanagementv1alpha1.TenantPolicy) Rules {
-	return ForNamespace(compiled(all...), paymentsLabels)
+// newRules returns the rules for the payments team's namespaces.
+func newRules(all ...*fleetmanagementv1alpha1.TenantPolicy) Rules {
+	return ForNamespace(compileAll(all...), paymentsLabels)
 }
 
 func TestPolicyAppliesToItsSubjects(t *testing.T) {
@@ -87,30 +87,30 @@ func TestPolicyAppliesToItsSubjects(t *testing.T) {
 		user    User
 		want    bool
 	}{
-		"a user":                                           {rbacv1.Subject{Kind: "User", Name: "jane"}, jane, true},
-		"another user":                                     {rbacv1.Subject{Kind: "User", Name: "jan"}, jane, false},
-		"a user with the name of a group":                  {rbacv1.Subject{Kind: "User", Name: "payments"}, jane, false},
-		"a member of a group":                              {rbacv1.Subject{Kind: "Group", Name: "payments"}, jane, true},
-		"a group with the name of a user":                  {rbacv1.Subject{Kind: "Group", Name: "jane"}, jane, false},
-		"the group system:authenticated":                   {rbacv1.Subject{Kind: "Group", Name: "system:authenticated"}, jane, true},
-		"another API group":                                {rbacv1.Subject{Kind: "User", Name: "jane", APIGroup: "x"}, jane, true},
-		"a service account":                                {robot, User{Name: "system:serviceaccount:ci:robot"}, true},
-		"a service account in another namespace":           {robot, User{Name: "system:serviceaccount:cd:robot"}, false},
-		"a user with the name of a service account":        {robot, User{Name: "robot"}, false},
-		"the user name of a service account":               {rbacv1.Subject{Kind: "User", Name: "system:serviceaccount:ci:robot"}, User{Name: "system:serviceaccount:ci:robot"}, true},
-		"the group of the service accounts in a namespace": {rbacv1.Subject{Kind: "Group", Name: "system:serviceaccounts:ci"}, User{Name: "system:serviceaccount:ci:robot", Groups: []string{"system:serviceaccounts:ci"}}, true},
-		"a user name in another case":                      {rbacv1.Subject{Kind: "User", Name: "jane"}, User{Name: "Jane"}, false},
-		"an empty group":                                   {rbacv1.Subject{Kind: "Group", Name: "payments"}, User{Name: "joe", Groups: []string{""}}, false},
-		"an empty user name":                               {rbacv1.Subject{Kind: "User", Name: "jane"}, User{}, false},
+		"a user":                                    {rbacv1.Subject{Kind: "User", Name: "jane"}, jane, true},
+		"another user":                              {rbacv1.Subject{Kind: "User", Name: "jan"}, jane, false},
+		"a user with the name of a group":           {rbacv1.Subject{Kind: "User", Name: "payments"}, jane, false},
+		"a member of a group":                       {rbacv1.Subject{Kind: "Group", Name: "payments"}, jane, true},
+		"a group with the name of a user":           {rbacv1.Subject{Kind: "Group", Name: "jane"}, jane, false},
+		"the system:authenticated group":            {rbacv1.Subject{Kind: "Group", Name: "system:authenticated"}, jane, true},
+		"another API group":                         {rbacv1.Subject{Kind: "User", Name: "jane", APIGroup: "x"}, jane, true},
+		"a service account":                         {robot, User{Name: "system:serviceaccount:ci:robot"}, true},
+		"a service account in another namespace":    {robot, User{Name: "system:serviceaccount:cd:robot"}, false},
+		"a user with the name of a service account": {robot, User{Name: "robot"}, false},
+		"a service account's username":              {rbacv1.Subject{Kind: "User", Name: "system:serviceaccount:ci:robot"}, User{Name: "system:serviceaccount:ci:robot"}, true},
+		"a namespace's service account group":       {rbacv1.Subject{Kind: "Group", Name: "system:serviceaccounts:ci"}, User{Name: "system:serviceaccount:ci:robot", Groups: []string{"system:serviceaccounts:ci"}}, true},
+		"a username with different case":            {rbacv1.Subject{Kind: "User", Name: "jane"}, User{Name: "Jane"}, false},
+		"an empty group":                            {rbacv1.Subject{Kind: "Group", Name: "payments"}, User{Name: "joe", Groups: []string{""}}, false},
+		"an empty username":                         {rbacv1.Subject{Kind: "User", Name: "jane"}, User{}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			policy, err := Compile(newPolicy("p", subjects(test.subject)))
+			policy, err := Compile(newPolicy("p", withSubjects(test.subject)))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(policy.HasSubject(test.user)).To(Equal(test.want))
 			g.Expect(ForUser([]Policy{policy}, test.user, paymentsLabels).HasPolicies()).To(Equal(test.want))
 			g.Expect(ForUser([]Policy{policy}, test.user, nil).HasPolicies()).To(BeFalse(), "the policy does not apply in other namespaces")
-			g.Expect(ForNamespace([]Policy{policy}, paymentsLabels).HasPolicies()).To(BeTrue(), "the policy applies to existing resources of all users")
+			g.Expect(ForNamespace([]Policy{policy}, paymentsLabels).HasPolicies()).To(BeTrue(), "the policy applies to existing resources regardless of the user")
 		})
 	}
 }
@@ -131,7 +131,7 @@ func TestPolicyAppliesInSelectedNamespaces(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			policy, err := Compile(newPolicy("p", selects(test.selector)))
+			policy, err := Compile(newPolicy("p", withSelector(test.selector)))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(policy.AppliesIn(test.labels)).To(Equal(test.user))
 			g.Expect(policy.AppliesToExisting(test.labels)).To(Equal(test.stored))
@@ -143,7 +143,7 @@ func TestPolicyAppliesInSelectedNamespaces(t *testing.T) {
 
 func TestEmptyRulesAllowEverything(t *testing.T) {
 	g := NewWithT(t)
-	for _, r := range []Rules{{}, ForUser(compiled(newPolicy("p")), User{Name: "root"}, paymentsLabels), ForNamespace(compiled(newPolicy("p")), nil)} {
+	for _, r := range []Rules{{}, ForUser(compileAll(newPolicy("p")), User{Name: "root"}, paymentsLabels), ForNamespace(compileAll(newPolicy("p")), nil)} {
 		g.Expect(r.HasPolicies()).To(BeFalse())
 		g.Expect(r.InvalidPolicies()).To(Succeed())
 		g.Expect(r.CheckSelector(nil, []string{"edge-1"})).To(Succeed())
@@ -171,21 +171,21 @@ func TestRequiredMatchersIgnoreFormatting(t *testing.T) {
 			"an equivalent regular expression": {[]string{`team=~"payments"`}, false},
 			"a stricter regular expression":    {[]string{`team=~"pay.*"`, `team!="x"`}, false},
 			"a negated matcher":                {[]string{`team!="payments"`}, false},
-			"a value in another case":          {[]string{`team="Payments"`}, false},
+			"a value with different case":      {[]string{`team="Payments"`}, false},
 			"an invalid matcher":               {[]string{`team=="payments"`}, false},
 		} {
 			t.Run(text+", "+name, func(t *testing.T) {
-				err := rules(newPolicy("p", requires(text))).CheckMatchers(test.matchers)
+				err := newRules(newPolicy("p", withRequired(text))).CheckMatchers(test.matchers)
 				NewWithT(t).Expect(err == nil).To(Equal(test.allowed), "%v", err)
 			})
 		}
 	}
 }
 
-func TestMessagesOfViolations(t *testing.T) {
+func TestMessagesExplainViolations(t *testing.T) {
 	two := []*fleetmanagementv1alpha1.TenantPolicy{
-		newPolicy("b", requires("team=payments", "env = dev"), allows("tier", "gold|silver", "team", "payments"), collectors("site=berlin", "collector.id=~edge-.*")),
-		newPolicy("a", allows("tier", "bronze", "note", ""), collectors("site=paris")),
+		newPolicy("b", withRequired("team=payments", "env = dev"), withAllowed("tier", "gold|silver", "team", "payments"), withCollectors("site=berlin", "collector.id=~edge-.*")),
+		newPolicy("a", withAllowed("tier", "bronze", "note", ""), withCollectors("site=paris")),
 		newPolicy("c"),
 	}
 	withSite := func(site string) func(string) string {
@@ -193,41 +193,41 @@ func TestMessagesOfViolations(t *testing.T) {
 	}
 	for name, test := range map[string]struct{ got, want string }{
 		"missing matchers": {
-			fmt.Sprint(rules(two...).CheckMatchers([]string{"x=y"})),
+			fmt.Sprint(newRules(two...).CheckMatchers([]string{"x=y"})),
 			`TenantPolicies a, b, c: one of the matchers must be env="dev" or team="payments"`,
 		},
 		"collector IDs": {
-			fmt.Sprint(rules(newPolicy("p")).CheckIDs([]string{"edge-1"})),
+			fmt.Sprint(newRules(newPolicy("p")).CheckIDs([]string{"edge-1"})),
 			"TenantPolicy p: collectorIDs are not allowed: use matchers",
 		},
 		"collector IDs with an allowed matcher": {
-			fmt.Sprint(rules(newPolicy("p")).CheckSelector([]string{"team=payments"}, []string{"edge-1"})),
+			fmt.Sprint(newRules(newPolicy("p")).CheckSelector([]string{"team=payments"}, []string{"edge-1"})),
 			"TenantPolicy p: collectorIDs are not allowed: use matchers",
 		},
-		"no collector IDs":                      {fmt.Sprint(rules(newPolicy("p")).CheckSelector([]string{"team=payments"}, nil)), "<nil>"},
-		"an attribute that is not allowed":      {rules(two...).CheckKey("env"), "TenantPolicies a, b: only these attributes are allowed: note, team, tier"},
-		"an allowed attribute":                  {rules(two...).CheckKey("tier"), ""},
-		"a value that is not allowed":           {rules(two...).CheckAttribute("tier", "platinum"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
-		"a value that contains an allowed one":  {rules(two...).CheckAttribute("tier", "gold1"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
-		"a value with an additional line break": {rules(two...).CheckAttribute("tier", "gold\n"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
-		"a value that the first policy allows":  {rules(two...).CheckAttribute("tier", "silver"), ""},
-		"a value that the second policy allows": {rules(two...).CheckAttribute("tier", "bronze"), ""},
-		"an attribute with any value":           {rules(two...).CheckAttribute("note", ""), ""},
+		"no collector IDs":                      {fmt.Sprint(newRules(newPolicy("p")).CheckSelector([]string{"team=payments"}, nil)), "<nil>"},
+		"an attribute that is not allowed":      {newRules(two...).CheckKey("env"), "TenantPolicies a, b: only these attributes are allowed: note, team, tier"},
+		"an allowed attribute":                  {newRules(two...).CheckKey("tier"), ""},
+		"a value that is not allowed":           {newRules(two...).CheckAttribute("tier", "platinum"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
+		"a value that contains an allowed one":  {newRules(two...).CheckAttribute("tier", "gold1"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
+		"a value with a trailing newline":       {newRules(two...).CheckAttribute("tier", "gold\n"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
+		"a value that the first policy allows":  {newRules(two...).CheckAttribute("tier", "silver"), ""},
+		"a value that the second policy allows": {newRules(two...).CheckAttribute("tier", "bronze"), ""},
+		"an attribute with any value":           {newRules(two...).CheckAttribute("note", ""), ""},
 		"an attribute with any value in one of two policies": {
-			rules(newPolicy("a", allows("tier", "")), newPolicy("b", allows("tier", "x"))).CheckAttribute("tier", "y"), "",
+			newRules(newPolicy("a", withAllowed("tier", "")), newPolicy("b", withAllowed("tier", "x"))).CheckAttribute("tier", "y"), "",
 		},
-		"an allowed value of another attribute": {rules(two...).CheckAttribute("env", "gold"), "TenantPolicies a, b: only these attributes are allowed: note, team, tier"},
+		"a value allowed for another attribute": {newRules(two...).CheckAttribute("env", "gold"), "TenantPolicies a, b: only these attributes are allowed: note, team, tier"},
 		"policies that allow all attributes": {
-			rules(newPolicy("p")).CheckAttribute("any", "value"), "",
+			newRules(newPolicy("p")).CheckAttribute("any", "value"), "",
 		},
-		"a collector that is not allowed":              {rules(two...).CheckCollector("edge-1", withSite("rome")), `TenantPolicies a, b: the collector must match site="berlin" and collector.ID=~"edge-.*" or site="paris"`},
-		"a collector that matches one of two matchers": {rules(two...).CheckCollector("core-1", withSite("berlin")), `TenantPolicies a, b: the collector must match site="berlin" and collector.ID=~"edge-.*" or site="paris"`},
-		"a collector that the first policy allows":     {rules(two...).CheckCollector("edge-1", withSite("berlin")), ""},
-		"a collector that the second policy allows":    {rules(two...).CheckCollector("core-1", withSite("paris")), ""},
-		"policies that allow all collectors":           {rules(newPolicy("p")).CheckCollector("core-1", withSite("")), ""},
-		"an ID that can be allowed":                    {rules(two[0]).CheckCollectorID("edge-1"), ""},
-		"an ID that is not allowed":                    {rules(two[0]).CheckCollectorID("core-1"), `TenantPolicy b: the collector must match site="berlin" and collector.ID=~"edge-.*"`},
-		"an ID that a policy ignores":                  {rules(two...).CheckCollectorID("core-1"), ""},
+		"a collector that is not allowed":              {newRules(two...).CheckCollector("edge-1", withSite("rome")), `TenantPolicies a, b: the collector must match site="berlin" and collector.ID=~"edge-.*" or site="paris"`},
+		"a collector that matches one of two matchers": {newRules(two...).CheckCollector("core-1", withSite("berlin")), `TenantPolicies a, b: the collector must match site="berlin" and collector.ID=~"edge-.*" or site="paris"`},
+		"a collector that the first policy allows":     {newRules(two...).CheckCollector("edge-1", withSite("berlin")), ""},
+		"a collector that the second policy allows":    {newRules(two...).CheckCollector("core-1", withSite("paris")), ""},
+		"policies that allow all collectors":           {newRules(newPolicy("p")).CheckCollector("core-1", withSite("")), ""},
+		"an ID that can be allowed":                    {newRules(two[0]).CheckCollectorID("edge-1"), ""},
+		"an ID that is not allowed":                    {newRules(two[0]).CheckCollectorID("core-1"), `TenantPolicy b: the collector must match site="berlin" and collector.ID=~"edge-.*"`},
+		"an ID that a policy ignores":                  {newRules(two...).CheckCollectorID("core-1"), ""},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(test.got).To(Equal(test.want)) })
 	}
@@ -236,9 +236,9 @@ func TestMessagesOfViolations(t *testing.T) {
 func TestInvalidPolicyDeniesEverything(t *testing.T) {
 	mentionInvalidPolicy := match.Substrings("TenantPolicy bad", `spec.requiredMatchers[0]: Invalid value: "team=="`)
 	for name, r := range map[string]Rules{
-		"for its subjects":       ForUser(compiled(newPolicy("bad", invalidMatcher), newPolicy("good")), jane, paymentsLabels),
-		"for existing resources": rules(newPolicy("good"), newPolicy("bad", invalidMatcher)),
-		"with a valid policy":    rules(newPolicy("another"), newPolicy("bad", invalidMatcher, requires("team=="), allows("a", ""))),
+		"for its subjects":       ForUser(compileAll(newPolicy("bad", withInvalidMatcher), newPolicy("good")), jane, paymentsLabels),
+		"for existing resources": newRules(newPolicy("good"), newPolicy("bad", withInvalidMatcher)),
+		"with a valid policy":    newRules(newPolicy("another"), newPolicy("bad", withInvalidMatcher, withRequired("team=="), withAllowed("a", ""))),
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -252,10 +252,10 @@ func TestInvalidPolicyDeniesEverything(t *testing.T) {
 		})
 	}
 	g := NewWithT(t)
-	g.Expect(ForUser(compiled(newPolicy("bad", invalidMatcher)), User{Name: "root"}, paymentsLabels).HasPolicies()).To(BeFalse(), "the user is not a subject")
-	g.Expect(rules(newPolicy("bad", invalidMatcher, selects(nil))).HasPolicies()).To(BeFalse(), "the policy does not apply to existing resources")
+	g.Expect(ForUser(compileAll(newPolicy("bad", withInvalidMatcher)), User{Name: "root"}, paymentsLabels).HasPolicies()).To(BeFalse(), "the user is not a subject")
+	g.Expect(newRules(newPolicy("bad", withInvalidMatcher, withSelector(nil))).HasPolicies()).To(BeFalse(), "the policy does not apply to existing resources")
 	invalidSelector := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "team", Operator: "Is"}}}
-	g.Expect(ForNamespace(compiled(newPolicy("bad", selects(invalidSelector))), nil).InvalidPolicies()).To(MatchError(ContainSubstring("spec.namespaceSelector")), "the policy applies in all namespaces")
+	g.Expect(ForNamespace(compileAll(newPolicy("bad", withSelector(invalidSelector))), nil).InvalidPolicies()).To(MatchError(ContainSubstring("spec.namespaceSelector")), "the policy applies in all namespaces")
 }
 
 func TestErrorsNameTheInvalidField(t *testing.T) {
@@ -263,21 +263,21 @@ func TestErrorsNameTheInvalidField(t *testing.T) {
 		change change
 		field  string
 	}{
-		"no subjects":                                        {subjects(), "spec.subjects"},
-		"a subject without a name":                           {subjects(rbacv1.Subject{Kind: "User", Name: " "}), "spec.subjects[0].name"},
-		"an unknown kind of subject":                         {subjects(rbacv1.Subject{Kind: "Role", Name: "x"}), "spec.subjects[0].kind"},
-		"a service account without a namespace":              {subjects(rbacv1.Subject{Kind: "ServiceAccount", Name: "x"}), "spec.subjects[0].namespace"},
-		"a user with a namespace":                            {subjects(rbacv1.Subject{Kind: "User", Name: "x", Namespace: "y"}), "spec.subjects[0].namespace"},
-		"a group with a namespace":                           {subjects(rbacv1.Subject{Kind: "Group", Name: "x", Namespace: "y"}), "spec.subjects[0].namespace"},
-		"no required matchers":                               {requires(), "spec.requiredMatchers"},
-		"an invalid required matcher":                        {requires("a=b", "a"), "spec.requiredMatchers[1]"},
-		"an invalid selector":                                {selects(&metav1.LabelSelector{MatchLabels: map[string]string{"a": "-"}}), "spec.namespaceSelector"},
-		"an attribute without a key":                         {allows("", "x"), "spec.allowedAttributes[0].key"},
-		"a reserved attribute":                               {allows("collector.os", ""), "spec.allowedAttributes[0].key"},
-		"an invalid value pattern":                           {allows("a", "", "b", "("), "spec.allowedAttributes[1].valuePattern"},
-		"a value pattern that is valid only between anchors": {allows("a", "x)|(y"), "spec.allowedAttributes[0].valuePattern"},
-		"a value pattern that is too large":                  {allows("a", strings.Repeat("(x?){1000}", 18)), "spec.allowedAttributes[0].valuePattern"},
-		"an invalid collector matcher":                       {collectors("a=b", "{a=b}"), "spec.collectorMatchers[1]"},
+		"no subjects":                                        {withSubjects(), "spec.subjects"},
+		"a subject without a name":                           {withSubjects(rbacv1.Subject{Kind: "User", Name: " "}), "spec.subjects[0].name"},
+		"an unknown kind of subject":                         {withSubjects(rbacv1.Subject{Kind: "Role", Name: "x"}), "spec.subjects[0].kind"},
+		"a service account without a namespace":              {withSubjects(rbacv1.Subject{Kind: "ServiceAccount", Name: "x"}), "spec.subjects[0].namespace"},
+		"a user with a namespace":                            {withSubjects(rbacv1.Subject{Kind: "User", Name: "x", Namespace: "y"}), "spec.subjects[0].namespace"},
+		"a group with a namespace":                           {withSubjects(rbacv1.Subject{Kind: "Group", Name: "x", Namespace: "y"}), "spec.subjects[0].namespace"},
+		"no required matchers":                               {withRequired(), "spec.requiredMatchers"},
+		"an invalid required matcher":                        {withRequired("a=b", "a"), "spec.requiredMatchers[1]"},
+		"an invalid selector":                                {withSelector(&metav1.LabelSelector{MatchLabels: map[string]string{"a": "-"}}), "spec.namespaceSelector"},
+		"an attribute without a key":                         {withAllowed("", "x"), "spec.allowedAttributes[0].key"},
+		"a reserved attribute":                               {withAllowed("collector.os", ""), "spec.allowedAttributes[0].key"},
+		"an invalid value pattern":                           {withAllowed("a", "", "b", "("), "spec.allowedAttributes[1].valuePattern"},
+		"a value pattern that is valid only between anchors": {withAllowed("a", "x)|(y"), "spec.allowedAttributes[0].valuePattern"},
+		"a value pattern that is too large":                  {withAllowed("a", strings.Repeat("(x?){1000}", 18)), "spec.allowedAttributes[0].valuePattern"},
+		"an invalid collector matcher":                       {withCollectors("a=b", "{a=b}"), "spec.collectorMatchers[1]"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -289,7 +289,7 @@ func TestErrorsNameTheInvalidField(t *testing.T) {
 			g.Expect(err).To(MatchError(errs.ToAggregate().Error()))
 		})
 	}
-	NewWithT(t).Expect(Validate(&newPolicy("p", allows("a", "x|y"), collectors("a=b")).Spec)).To(BeEmpty())
+	NewWithT(t).Expect(Validate(&newPolicy("p", withAllowed("a", "x|y"), withCollectors("a=b")).Spec)).To(BeEmpty())
 }
 
 func TestMessagesAreSortedAndBounded(t *testing.T) {
@@ -297,22 +297,22 @@ func TestMessagesAreSortedAndBounded(t *testing.T) {
 	var many []*fleetmanagementv1alpha1.TenantPolicy
 	for i := range 50 {
 		n := (i * 7) % 50
-		many = append(many, newPolicy(fmt.Sprintf("p-%02d", n), requires(fmt.Sprintf("team=t-%02d", n)), allows(fmt.Sprintf("k-%02d", n), "")))
+		many = append(many, newPolicy(fmt.Sprintf("p-%02d", n), withRequired(fmt.Sprintf("team=t-%02d", n)), withAllowed(fmt.Sprintf("k-%02d", n), "")))
 	}
-	message := rules(many...).CheckMatchers(nil).Error()
+	message := newRules(many...).CheckMatchers(nil).Error()
 	g.Expect(message).To(And(HavePrefix("TenantPolicies p-00, p-01, "), ContainSubstring(`p-09, and 40 more: one of the matchers must be team="t-00" or `),
 		HaveSuffix(`team="t-09", and 40 more`)))
-	g.Expect(rules(many...).CheckKey("x")).To(HaveSuffix("only these attributes are allowed: k-00, k-01, k-02, k-03, k-04, k-05, k-06, k-07, k-08, k-09, and 40 more"))
+	g.Expect(newRules(many...).CheckKey("x")).To(HaveSuffix("only these attributes are allowed: k-00, k-01, k-02, k-03, k-04, k-05, k-06, k-07, k-08, k-09, and 40 more"))
 
 	long := strings.Repeat("x", 1000)
-	g.Expect(len(rules(newPolicy("p", allows("a", long))).CheckAttribute("a", "b"))).To(BeNumerically("<", 200))
+	g.Expect(len(newRules(newPolicy("p", withAllowed("a", long))).CheckAttribute("a", "b"))).To(BeNumerically("<", 200))
 	var bad []*fleetmanagementv1alpha1.TenantPolicy
 	for i := range 50 {
 		var texts []string
 		for j := range 100 {
 			texts = append(texts, fmt.Sprintf("%d-%s", j, long))
 		}
-		bad = append(bad, newPolicy(fmt.Sprintf("p-%02d", i), requires(texts...)))
+		bad = append(bad, newPolicy(fmt.Sprintf("p-%02d", i), withRequired(texts...)))
 	}
-	g.Expect(len(rules(bad...).InvalidPolicies().Error())).To(BeNumerically("<", 32<<10))
+	g.Expect(len(newRules(bad...).InvalidPolicies().Error())).To(BeNumerically("<", 32<<10))
 }

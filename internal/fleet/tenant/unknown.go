@@ -19,7 +19,7 @@ func (r Rules) CheckUnknownPipeline() error {
 	if err := r.InvalidPolicies(); err != nil {
 		return err
 	}
-	return r.checkLater("the existing pipeline's matchers", nil)
+	return r.checkDeferrable("the existing pipeline's matchers", nil)
 }
 
 // CheckUnknownCollectors checks whether a resource may set attributes through a selector. The selected collectors are unknown at admission
@@ -31,7 +31,7 @@ func (r Rules) CheckUnknownCollectors() error {
 	if !slices.ContainsFunc(r.policies, restrictsCollectors) {
 		return nil
 	}
-	return r.checkLater("the attributes of the selected collectors", restrictsCollectors)
+	return r.checkDeferrable("the attributes of the selected collectors", restrictsCollectors)
 }
 
 // CheckUnknownCollector is like CheckCollector, but for use at admission time, when only the ID is known. If the outcome depends on the
@@ -44,7 +44,7 @@ func (r Rules) CheckUnknownCollector(id string) string {
 	if r.checkCollector(byID) == "" {
 		return ""
 	}
-	return textOf(r.checkLater("the collector's attributes", restrictsCollectors))
+	return errorText(r.checkDeferrable("the collector's attributes", restrictsCollectors))
 }
 
 // CheckUnknownValue is like CheckAttribute, but for a value that is unknown at admission time. If the outcome depends on the value, the
@@ -53,16 +53,16 @@ func (r Rules) CheckUnknownValue(key string) string {
 	if reason := r.CheckKey(key); reason != "" {
 		return reason
 	}
-	_, patterns := r.patterns(key)
+	_, patterns := r.allowedPatterns(key)
 	if len(patterns) == 0 || slices.ContainsFunc(patterns, func(p pattern) bool { return p.expression == nil }) {
 		return ""
 	}
-	return textOf(r.checkLater("the values from the source", restrictsAttributes))
+	return errorText(r.checkDeferrable("the values from the source", restrictsAttributes))
 }
 
-// checkLater returns an error unless the check can be deferred to reconciliation. Deferring requires a policy that both matches filter and
-// applies to existing resources. A nil filter matches all policies.
-func (r Rules) checkLater(what string, filter func(Policy) bool) error {
+// checkDeferrable returns an error unless the check can be deferred to reconciliation. Deferring requires a policy that both matches filter
+// and applies to existing resources. A nil filter matches all policies.
+func (r Rules) checkDeferrable(what string, filter func(Policy) bool) error {
 	if slices.ContainsFunc(r.policies, func(p Policy) bool { return p.selector != nil && (filter == nil || filter(p)) }) {
 		return nil
 	}
@@ -70,7 +70,7 @@ func (r Rules) checkLater(what string, filter func(Policy) bool) error {
 		"ask an administrator to give the policy a namespaceSelector that matches this namespace", r.describePolicies(filter), what)
 }
 
-func textOf(err error) string {
+func errorText(err error) string {
 	if err == nil {
 		return ""
 	}

@@ -10,8 +10,8 @@ import (
 )
 
 func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
-	withoutSelector := selects(nil)
-	byID, bySite := collectors("collector.ID=~edge-.*"), collectors("site=berlin")
+	withoutSelector := withSelector(nil)
+	byID, bySite := withCollectors("collector.ID=~edge-.*"), withCollectors("site=berlin")
 	for name, test := range map[string]struct {
 		policies []change
 		// other, if set, configures an additional policy that has a namespaceSelector.
@@ -19,21 +19,21 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 		// pipeline, collectors, collector and value are true if the corresponding check, such as CheckUnknownPipeline, should succeed.
 		pipeline, collectors, collector, value bool
 	}{
-		"a policy with a namespaceSelector":           {[]change{bySite, allows("tier", "gold")}, nil, true, true, true, true},
-		"a policy without a namespaceSelector":        {[]change{withoutSelector, bySite, allows("tier", "gold")}, nil, false, false, false, false},
-		"a collector that is allowed by ID":           {[]change{withoutSelector, byID, allows("tier", "gold")}, nil, false, false, true, false},
-		"all collectors and values are allowed":       {[]change{withoutSelector, allows("tier", "")}, nil, false, true, true, true},
+		"a policy with a namespaceSelector":           {[]change{bySite, withAllowed("tier", "gold")}, nil, true, true, true, true},
+		"a policy without a namespaceSelector":        {[]change{withoutSelector, bySite, withAllowed("tier", "gold")}, nil, false, false, false, false},
+		"a collector that is allowed by ID":           {[]change{withoutSelector, byID, withAllowed("tier", "gold")}, nil, false, false, true, false},
+		"all collectors and values are allowed":       {[]change{withoutSelector, withAllowed("tier", "")}, nil, false, true, true, true},
 		"all collectors and attributes are allowed":   {[]change{withoutSelector}, nil, false, true, true, true},
-		"another policy that restricts only matchers": {[]change{withoutSelector, bySite, allows("tier", "gold")}, allows(), true, false, false, false},
-		"another policy that restricts collectors":    {[]change{withoutSelector, bySite, allows("tier", "gold")}, bySite, true, true, true, false},
-		"another policy that restricts attributes":    {[]change{withoutSelector, bySite, allows("tier", "gold")}, allows("tier", "silver"), true, false, false, true},
-		"an invalid policy":                           {[]change{bySite, allows("tier", "gold"), invalidMatcher}, nil, false, false, false, false},
+		"another policy that restricts only matchers": {[]change{withoutSelector, bySite, withAllowed("tier", "gold")}, withAllowed(), true, false, false, false},
+		"another policy that restricts collectors":    {[]change{withoutSelector, bySite, withAllowed("tier", "gold")}, bySite, true, true, true, false},
+		"another policy that restricts attributes":    {[]change{withoutSelector, bySite, withAllowed("tier", "gold")}, withAllowed("tier", "silver"), true, false, false, true},
+		"an invalid policy":                           {[]change{bySite, withAllowed("tier", "gold"), withInvalidMatcher}, nil, false, false, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			all := compiled(newPolicy("p", test.policies...))
+			all := compileAll(newPolicy("p", test.policies...))
 			if test.other != nil {
-				all = append(all, compiled(newPolicy("q", test.other))...)
+				all = append(all, compileAll(newPolicy("q", test.other))...)
 			}
 			r := ForUser(all, jane, paymentsLabels)
 			pipeline, collectors := r.CheckUnknownPipeline() == nil, r.CheckUnknownCollectors() == nil
@@ -47,6 +47,6 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 	g.Expect(empty.CheckUnknownCollectors()).To(Succeed())
 	g.Expect(empty.CheckUnknownCollector("any")).To(BeEmpty())
 	g.Expect(empty.CheckUnknownValue("any")).To(BeEmpty())
-	g.Expect(ForUser(compiled(newPolicy("p", withoutSelector, allows("tier", "gold"))), jane, nil).CheckUnknownValue("team")).To(ContainSubstring("allowed: tier"))
-	g.Expect(ForUser(compiled(newPolicy("p", withoutSelector, byID)), jane, nil).CheckUnknownCollector("core-1")).To(ContainSubstring(`collector.ID=~"edge-.*"`))
+	g.Expect(ForUser(compileAll(newPolicy("p", withoutSelector, withAllowed("tier", "gold"))), jane, nil).CheckUnknownValue("team")).To(ContainSubstring("allowed: tier"))
+	g.Expect(ForUser(compileAll(newPolicy("p", withoutSelector, byID)), jane, nil).CheckUnknownCollector("core-1")).To(ContainSubstring(`collector.ID=~"edge-.*"`))
 }

@@ -24,29 +24,29 @@ type (
 func collectorRules(o Options) []rule[collector] {
 	return []rule[collector]{
 		{
-			reads: func(c collector) any { return c.Spec.ID },
-			check: func(old, now collector, f *findings) { checkID(old, now, f) },
+			inputs: func(c collector) any { return c.Spec.ID },
+			check:  func(old, cur collector, f *feedback) { checkID(old, cur, f) },
 		},
 		{
-			reads: func(c collector) any { return c.Spec.RemoteAttributes },
-			check: func(old, now collector, f *findings) {
+			inputs: func(c collector) any { return c.Spec.RemoteAttributes },
+			check: func(old, cur collector, f *feedback) {
 				var before map[string]string
 				if old != nil {
 					before = old.Spec.RemoteAttributes
 				}
-				checkAttributes(spec.Child("remoteAttributes"), before, now.Spec.RemoteAttributes, o.attributeLimits(), f)
+				checkAttributes(spec.Child("remoteAttributes"), before, cur.Spec.RemoteAttributes, o.attributeLimits(), f)
 			},
 		},
 		annotationRule[collector](fleetmanagementv1alpha1.AnnotationSkipRemoteDelete, pipelines.Switches...),
 	}
 }
 
-func checkID(old, now collector, f *findings) {
+func checkID(old, cur collector, f *feedback) {
 	path := spec.Child("id")
 	switch {
 	case old != nil:
-		f.reject(path, now.Spec.ID, fmt.Sprintf("cannot be changed from %q: create a new Collector and delete this one", old.Spec.ID))
-	case strings.TrimSpace(now.Spec.ID) == "":
+		f.reject(path, cur.Spec.ID, fmt.Sprintf("cannot be changed from %q: create a new Collector and delete this one", old.Spec.ID))
+	case strings.TrimSpace(cur.Spec.ID) == "":
 		f.require(path, "set the collector's Fleet Management ID")
 	}
 }
@@ -54,42 +54,42 @@ func checkID(old, now collector, f *findings) {
 func policyRules(o Options) []rule[policy] {
 	return []rule[policy]{
 		{
-			reads: func(p policy) any { return p.Spec.Attributes },
-			check: func(old, now policy, f *findings) {
+			inputs: func(p policy) any { return p.Spec.Attributes },
+			check: func(old, cur policy, f *feedback) {
 				path := spec.Child("attributes")
-				if len(now.Spec.Attributes) == 0 {
+				if len(cur.Spec.Attributes) == 0 {
 					f.require(path, "add at least one attribute, or delete the policy")
 				}
 				var before map[string]string
 				if old != nil {
 					before = old.Spec.Attributes
 				}
-				checkAttributes(path, before, now.Spec.Attributes, o.attributeLimits(), f)
+				checkAttributes(path, before, cur.Spec.Attributes, o.attributeLimits(), f)
 			},
 		},
 		{
-			reads: func(p policy) any { return p.Spec.Selector },
-			check: func(old, now policy, f *findings) {
+			inputs: func(p policy) any { return p.Spec.Selector },
+			check: func(old, cur policy, f *feedback) {
 				var before fleetmanagementv1alpha1.PolicySelector
 				if old != nil {
 					before = old.Spec.Selector
 				}
-				checkSelector(spec.Child("selector"), before, now.Spec.Selector, f)
+				checkSelector(spec.Child("selector"), before, cur.Spec.Selector, f)
 			},
 		},
 	}
 }
 
 // checkAttributes enforces the maximum number of attributes and validates those that are new or changed.
-func checkAttributes(path *field.Path, before, now map[string]string, limits attributes.Limits, f *findings) {
-	if len(now) > limits.Total {
-		f.errs = append(f.errs, field.TooMany(path, len(now), limits.Total))
+func checkAttributes(path *field.Path, before, cur map[string]string, limits attributes.Limits, f *feedback) {
+	if len(cur) > limits.Total {
+		f.errs = append(f.errs, field.TooMany(path, len(cur), limits.Total))
 	}
-	for _, key := range slices.Sorted(maps.Keys(now)) {
-		if value, existed := before[key]; existed && value == now[key] {
+	for _, key := range slices.Sorted(maps.Keys(cur)) {
+		if value, existed := before[key]; existed && value == cur[key] {
 			continue
 		}
-		if reason := limits.Check(key, now[key]); reason != "" {
+		if reason := limits.Check(key, cur[key]); reason != "" {
 			f.reject(path.Key(shorten(key)), omitted, reason)
 		}
 	}

@@ -22,21 +22,21 @@ const (
 	maxCollectorID  = 512
 )
 
-func checkSelector(path *field.Path, before, now fleetmanagementv1alpha1.PolicySelector, f *findings) {
-	if len(now.Matchers) == 0 && len(now.CollectorIDs) == 0 {
+func checkSelector(path *field.Path, before, cur fleetmanagementv1alpha1.PolicySelector, f *feedback) {
+	if len(cur.Matchers) == 0 && len(cur.CollectorIDs) == 0 {
 		f.require(path, "set matchers or collectorIDs; an empty selector matches no collectors")
 	}
-	checkMatchers(path.Child("matchers"), before.Matchers, now.Matchers, f)
-	checkCollectorIDs(path.Child("collectorIDs"), before.CollectorIDs, now.CollectorIDs, f)
+	checkMatchers(path.Child("matchers"), before.Matchers, cur.Matchers, f)
+	checkCollectorIDs(path.Child("collectorIDs"), before.CollectorIDs, cur.CollectorIDs, f)
 }
 
 // checkMatchers enforces maxMatchers and validates newly added matchers.
-func checkMatchers(path *field.Path, before, now []string, f *findings) {
-	if len(now) > maxMatchers {
-		f.errs = append(f.errs, field.TooMany(path, len(now), maxMatchers))
+func checkMatchers(path *field.Path, before, cur []string, f *feedback) {
+	if len(cur) > maxMatchers {
+		f.errs = append(f.errs, field.TooMany(path, len(cur), maxMatchers))
 		return
 	}
-	for i, text := range now {
+	for i, text := range cur {
 		if slices.Contains(before, text) {
 			continue
 		}
@@ -47,12 +47,12 @@ func checkMatchers(path *field.Path, before, now []string, f *findings) {
 }
 
 // checkCollectorIDs enforces maxCollectorIDs and validates newly added IDs.
-func checkCollectorIDs(path *field.Path, before, now []string, f *findings) {
-	if len(now) > maxCollectorIDs {
-		f.errs = append(f.errs, field.TooMany(path, len(now), maxCollectorIDs))
+func checkCollectorIDs(path *field.Path, before, cur []string, f *feedback) {
+	if len(cur) > maxCollectorIDs {
+		f.errs = append(f.errs, field.TooMany(path, len(cur), maxCollectorIDs))
 		return
 	}
-	for i, id := range now {
+	for i, id := range cur {
 		switch {
 		case slices.Contains(before, id):
 		case strings.TrimSpace(id) == "":
@@ -64,7 +64,7 @@ func checkCollectorIDs(path *field.Path, before, now []string, f *findings) {
 }
 
 // checkOneOf checks that value is either empty or one of the supported values.
-func checkOneOf[T ~string](path *field.Path, value T, f *findings, supported ...T) {
+func checkOneOf[T ~string](path *field.Path, value T, f *feedback, supported ...T) {
 	if value != "" && !slices.Contains(supported, value) {
 		f.errs = append(f.errs, field.NotSupported(path, value, supported))
 	}
@@ -73,20 +73,20 @@ func checkOneOf[T ~string](path *field.Path, value T, f *findings, supported ...
 // annotationRule returns a rule that restricts the annotation named key to the given values.
 func annotationRule[T metav1.Object](key string, values ...string) rule[T] {
 	return rule[T]{
-		reads: func(o T) any {
+		inputs: func(o T) any {
 			value, set := o.GetAnnotations()[key]
 			return []any{value, set}
 		},
-		check: func(_, now T, f *findings) {
-			if value, set := now.GetAnnotations()[key]; set && !slices.Contains(values, value) {
-				f.errs = append(f.errs, field.NotSupported(annotation(key), shorten(value), values))
+		check: func(_, cur T, f *feedback) {
+			if value, set := cur.GetAnnotations()[key]; set && !slices.Contains(values, value) {
+				f.errs = append(f.errs, field.NotSupported(annotationPath(key), shorten(value), values))
 			}
 		},
 	}
 }
 
-func annotation(key string) *field.Path { return field.NewPath("metadata", "annotations").Key(key) }
+func annotationPath(key string) *field.Path { return field.NewPath("metadata", "annotations").Key(key) }
 
-const maxShown = 100
+const maxShownLength = 100
 
-func shorten(text string) string { return lint.Shorten(text, maxShown) }
+func shorten(text string) string { return lint.Shorten(text, maxShownLength) }

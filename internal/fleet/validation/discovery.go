@@ -24,39 +24,39 @@ func pipelineDiscoveryRules() []rule[pipelineDiscovery] {
 		pollRule(func(d pipelineDiscovery) string { return d.Spec.PollInterval }),
 		targetRule(func(d pipelineDiscovery) string { return d.Spec.TargetNamespace }),
 		{
-			reads: func(d pipelineDiscovery) any { return d.Spec.Selector.ConfigType },
-			check: func(_, now pipelineDiscovery, f *findings) {
-				if configType := now.Spec.Selector.ConfigType; configType != nil {
+			inputs: func(d pipelineDiscovery) any { return d.Spec.Selector.ConfigType },
+			check: func(_, cur pipelineDiscovery, f *feedback) {
+				if configType := cur.Spec.Selector.ConfigType; configType != nil {
 					checkOneOf(spec.Child("selector", "configType"), *configType, f, fleetmanagementv1alpha1.ConfigTypeAlloy, fleetmanagementv1alpha1.ConfigTypeOTel)
 				}
 			},
 		},
 		{
-			reads: func(d pipelineDiscovery) any { return managesStack(d) },
-			check: func(_, now pipelineDiscovery, f *findings) {
-				if managesStack(now) {
+			inputs: func(d pipelineDiscovery) any { return adoptsAllPipelines(d) },
+			check: func(_, cur pipelineDiscovery, f *feedback) {
+				if adoptsAllPipelines(cur) {
 					f.warn(spec.Child("selector"), "is empty: this PipelineDiscovery will adopt all pipelines in the stack")
 				}
 			},
 		},
 		{
-			reads: func(d pipelineDiscovery) any { return d.Spec.ImportMode },
-			check: func(_, now pipelineDiscovery, f *findings) {
-				checkOneOf(spec.Child("importMode"), now.Spec.ImportMode, f, fleetmanagementv1alpha1.ImportAdopt, fleetmanagementv1alpha1.ImportReadOnly)
+			inputs: func(d pipelineDiscovery) any { return d.Spec.ImportMode },
+			check: func(_, cur pipelineDiscovery, f *feedback) {
+				checkOneOf(spec.Child("importMode"), cur.Spec.ImportMode, f, fleetmanagementv1alpha1.ImportAdopt, fleetmanagementv1alpha1.ImportReadOnly)
 			},
 		},
 		{
-			reads: func(d pipelineDiscovery) any { return d.Spec.Policy },
-			check: func(_, now pipelineDiscovery, f *findings) {
-				checkOneOf(spec.Child("policy", "onPipelineRemoved"), now.Spec.Policy.OnPipelineRemoved, f,
+			inputs: func(d pipelineDiscovery) any { return d.Spec.Policy },
+			check: func(_, cur pipelineDiscovery, f *feedback) {
+				checkOneOf(spec.Child("policy", "onPipelineRemoved"), cur.Spec.Policy.OnPipelineRemoved, f,
 					fleetmanagementv1alpha1.RemovalKeep, fleetmanagementv1alpha1.RemovalDelete)
 			},
 		},
 	}
 }
 
-// managesStack reports whether a discovery adopts all pipelines in the stack.
-func managesStack(d pipelineDiscovery) bool {
+// adoptsAllPipelines reports whether a discovery adopts all pipelines in the stack.
+func adoptsAllPipelines(d pipelineDiscovery) bool {
 	return d.Spec.ImportMode == fleetmanagementv1alpha1.ImportAdopt && d.Spec.Selector == (fleetmanagementv1alpha1.PipelineDiscoverySelector{})
 }
 
@@ -65,13 +65,13 @@ func collectorDiscoveryRules() []rule[collectorDiscovery] {
 		pollRule(func(d collectorDiscovery) string { return d.Spec.PollInterval }),
 		targetRule(func(d collectorDiscovery) string { return d.Spec.TargetNamespace }),
 		{
-			reads: func(d collectorDiscovery) any { return d.Spec.Selector },
-			check: func(old, now collectorDiscovery, f *findings) {
+			inputs: func(d collectorDiscovery) any { return d.Spec.Selector },
+			check: func(old, cur collectorDiscovery, f *feedback) {
 				var before fleetmanagementv1alpha1.CollectorDiscoverySelector
 				if old != nil {
 					before = old.Spec.Selector
 				}
-				path, selector := spec.Child("selector"), now.Spec.Selector
+				path, selector := spec.Child("selector"), cur.Spec.Selector
 				if len(selector.Matchers) == 0 && len(selector.CollectorIDs) == 0 {
 					f.warn(path, "is empty: all collectors in the stack will be selected")
 				}
@@ -80,9 +80,9 @@ func collectorDiscoveryRules() []rule[collectorDiscovery] {
 			},
 		},
 		{
-			reads: func(d collectorDiscovery) any { return d.Spec.Policy },
-			check: func(_, now collectorDiscovery, f *findings) {
-				path, policy := spec.Child("policy"), now.Spec.Policy
+			inputs: func(d collectorDiscovery) any { return d.Spec.Policy },
+			check: func(_, cur collectorDiscovery, f *feedback) {
+				path, policy := spec.Child("policy"), cur.Spec.Policy
 				checkOneOf(path.Child("onCollectorRemoved"), policy.OnCollectorRemoved, f, fleetmanagementv1alpha1.RemovalKeep, fleetmanagementv1alpha1.RemovalDelete)
 				checkOneOf(path.Child("onConflict"), policy.OnConflict, f, fleetmanagementv1alpha1.ConflictHandlingSkip)
 			},
@@ -95,16 +95,16 @@ const MinPollInterval = time.Minute
 
 func pollRule[T metav1.Object](interval func(T) string) rule[T] {
 	return rule[T]{
-		reads: func(d T) any { return interval(d) },
-		check: func(_, now T, f *findings) {
-			path, text := spec.Child("pollInterval"), interval(now)
+		inputs: func(d T) any { return interval(d) },
+		check: func(_, cur T, f *feedback) {
+			path, text := spec.Child("pollInterval"), interval(cur)
 			if text == "" {
 				return
 			}
-			switch every, err := time.ParseDuration(text); {
+			switch duration, err := time.ParseDuration(text); {
 			case err != nil:
 				f.reject(path, shorten(text), "is not a duration: use a number and a unit, for example 5m or 1h30m")
-			case every < MinPollInterval:
+			case duration < MinPollInterval:
 				f.reject(path, text, "is too short: use at least 1m")
 			}
 		},
@@ -119,10 +119,10 @@ func targetRule[T interface {
 }](target func(T) string,
 ) rule[T] {
 	return rule[T]{
-		reads: func(d T) any { return target(d) },
-		check: func(old, now T, f *findings) {
+		inputs: func(d T) any { return target(d) },
+		check: func(old, cur T, f *feedback) {
 			var zero T
-			path, namespace := spec.Child("targetNamespace"), target(now)
+			path, namespace := spec.Child("targetNamespace"), target(cur)
 			switch {
 			case old != zero:
 				f.reject(path, shorten(namespace), fmt.Sprintf("cannot be changed from %q: recreate this resource to use a different namespace", target(old)))

@@ -38,58 +38,58 @@ func TestPipelineDiscoveryValidation(t *testing.T) {
 	)
 	deleted.DeletionTimestamp, touched.Labels = &metav1.Time{}, map[string]string{"team": "a"}
 	for name, test := range map[string]struct {
-		old, now *fleetmanagementv1alpha1.PipelineDiscovery
-		want     []string
-		warns    []string
+		old, cur     *fleetmanagementv1alpha1.PipelineDiscovery
+		want         []string
+		wantWarnings []string
 		// detail, if set, must appear in one of the errors.
 		detail string
 	}{
-		"default values": {now: newPipelineDiscovery()},
-		"all fields": {now: newPipelineDiscovery(pollInterval("1m"), targetNamespace("team-b"), func(s *spec) {
+		"default values": {cur: newPipelineDiscovery()},
+		"all fields": {cur: newPipelineDiscovery(pollInterval("1m"), targetNamespace("team-b"), func(s *spec) {
 			s.Selector.ConfigType = ptr.To(fleetmanagementv1alpha1.ConfigTypeOTel)
 			s.ImportMode, s.Policy.OnPipelineRemoved = fleetmanagementv1alpha1.ImportAdopt, fleetmanagementv1alpha1.RemovalDelete
 		})},
-		"ReadOnly with an empty selector": {now: newPipelineDiscovery(func(s *spec) { s.Selector.Enabled = nil })},
-		"Adopt with an empty selector": {now: newPipelineDiscovery(func(s *spec) {
+		"ReadOnly with an empty selector": {cur: newPipelineDiscovery(func(s *spec) { s.Selector.Enabled = nil })},
+		"Adopt with an empty selector": {cur: newPipelineDiscovery(func(s *spec) {
 			s.Selector.Enabled, s.ImportMode = nil, fleetmanagementv1alpha1.ImportAdopt
-		}), warns: []string{"spec.selector: is empty"}},
-		"an unknown configType": {now: newPipelineDiscovery(func(s *spec) { s.Selector.ConfigType = ptr.To(fleetmanagementv1alpha1.ConfigType("Vector")) }), want: []string{
+		}), wantWarnings: []string{"spec.selector: is empty"}},
+		"an unknown configType": {cur: newPipelineDiscovery(func(s *spec) { s.Selector.ConfigType = ptr.To(fleetmanagementv1alpha1.ConfigType("Vector")) }), want: []string{
 			`spec.selector.configType: Unsupported value: "Vector"`,
 		}},
-		"a poll interval without a unit": {now: newPipelineDiscovery(pollInterval("300")), want: []string{
+		"a poll interval without a unit": {cur: newPipelineDiscovery(pollInterval("300")), want: []string{
 			`spec.pollInterval: Invalid value: "300"`,
 		}, detail: "not a duration"},
-		"a poll interval that is too short": {now: newPipelineDiscovery(pollInterval("59s")), want: []string{`spec.pollInterval: Invalid value: "59s"`}, detail: "at least 1m"},
-		"a negative poll interval":          {now: newPipelineDiscovery(pollInterval("-5m")), want: []string{`spec.pollInterval: Invalid value: "-5m"`}, detail: "at least 1m"},
-		"an invalid target namespace": {now: newPipelineDiscovery(targetNamespace("Team_B")), want: []string{
+		"a poll interval that is too short": {cur: newPipelineDiscovery(pollInterval("59s")), want: []string{`spec.pollInterval: Invalid value: "59s"`}, detail: "at least 1m"},
+		"a negative poll interval":          {cur: newPipelineDiscovery(pollInterval("-5m")), want: []string{`spec.pollInterval: Invalid value: "-5m"`}, detail: "at least 1m"},
+		"an invalid target namespace": {cur: newPipelineDiscovery(targetNamespace("Team_B")), want: []string{
 			`spec.targetNamespace: Invalid value: "Team_B"`,
 		}},
-		"a target namespace that is too long": {now: newPipelineDiscovery(targetNamespace(strings.Repeat("x", 64))), want: []string{
+		"a target namespace that is too long": {cur: newPipelineDiscovery(targetNamespace(strings.Repeat("x", 64))), want: []string{
 			`spec.targetNamespace: Invalid value: "` + strings.Repeat("x", 64) + `"`,
 		}},
-		"a changed target namespace": {old: newPipelineDiscovery(targetNamespace("team-b")), now: newPipelineDiscovery(targetNamespace("team-c")), want: []string{
+		"a changed target namespace": {old: newPipelineDiscovery(targetNamespace("team-b")), cur: newPipelineDiscovery(targetNamespace("team-c")), want: []string{
 			`spec.targetNamespace: Invalid value: "team-c"`,
 		}, detail: "team-b"},
-		"an unknown import mode": {now: newPipelineDiscovery(func(s *spec) { s.ImportMode = "Take" }), want: []string{
+		"an unknown import mode": {cur: newPipelineDiscovery(func(s *spec) { s.ImportMode = "Take" }), want: []string{
 			`spec.importMode: Unsupported value: "Take"`,
 		}},
-		"an unknown removal policy": {now: newPipelineDiscovery(func(s *spec) { s.Policy.OnPipelineRemoved = "Forget" }), want: []string{
+		"an unknown removal policy": {cur: newPipelineDiscovery(func(s *spec) { s.Policy.OnPipelineRemoved = "Forget" }), want: []string{
 			`spec.policy.onPipelineRemoved: Unsupported value: "Forget"`,
 		}},
-		"unchanged errors and a new label": {old: newPipelineDiscovery(brokenSpec), now: touched},
+		"unchanged errors and a new label": {old: newPipelineDiscovery(brokenSpec), cur: touched},
 		"unchanged errors and another change": {
-			old: newPipelineDiscovery(brokenSpec), now: newPipelineDiscovery(brokenSpec, func(s *spec) { s.ImportMode = fleetmanagementv1alpha1.ImportAdopt }),
+			old: newPipelineDiscovery(brokenSpec), cur: newPipelineDiscovery(brokenSpec, func(s *spec) { s.ImportMode = fleetmanagementv1alpha1.ImportAdopt }),
 		},
-		"a discovery that is being deleted": {old: newPipelineDiscovery(), now: deleted},
+		"a discovery that is being deleted": {old: newPipelineDiscovery(), cur: deleted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			warnings, errs := PipelineDiscovery(test.old, test.now)
-			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			warnings, errs := PipelineDiscovery(test.old, test.cur)
+			g.Expect(errorMessages(errs)).To(match.Prefixes(test.want...))
 			if test.detail != "" {
-				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
+				g.Expect(errorMessages(errs)).To(ContainElement(ContainSubstring(test.detail)))
 			}
-			g.Expect(warnings).To(match.Prefixes(test.warns...))
+			g.Expect(warnings).To(match.Prefixes(test.wantWarnings...))
 		})
 	}
 }
@@ -105,55 +105,55 @@ func newCollectorDiscovery(changes ...func(*fleetmanagementv1alpha1.CollectorDis
 
 func TestCollectorDiscoveryValidation(t *testing.T) {
 	type spec = fleetmanagementv1alpha1.CollectorDiscoverySpec
-	selects := func(ids []string, matchers ...string) func(*spec) {
+	withSelector := func(ids []string, matchers ...string) func(*spec) {
 		return func(s *spec) { s.Selector.CollectorIDs, s.Selector.Matchers = ids, matchers }
 	}
 	invalid := func(s *spec) {
-		selects([]string{" "}, "a==b")(s)
+		withSelector([]string{" "}, "a==b")(s)
 		s.PollInterval, s.Policy.OnConflict = "soon", "Overwrite"
 	}
 	touched := newCollectorDiscovery(invalid)
 	touched.Finalizers = []string{"a/b"}
 	for name, test := range map[string]struct {
-		old, now *fleetmanagementv1alpha1.CollectorDiscovery
-		want     []string
-		warns    []string
+		old, cur     *fleetmanagementv1alpha1.CollectorDiscovery
+		want         []string
+		wantWarnings []string
 		// detail, if set, must appear in one of the errors.
 		detail string
 	}{
-		"matchers": {now: newCollectorDiscovery()},
-		"all fields": {now: newCollectorDiscovery(selects([]string{"edge-1", strings.Repeat("ä", 512)}, `a=~"x|y"`), func(s *spec) {
+		"matchers": {cur: newCollectorDiscovery()},
+		"all fields": {cur: newCollectorDiscovery(withSelector([]string{"edge-1", strings.Repeat("ä", 512)}, `a=~"x|y"`), func(s *spec) {
 			s.PollInterval, s.TargetNamespace, s.IncludeInactive = "1h", "team-b", true
 			s.Policy.OnCollectorRemoved, s.Policy.OnConflict = fleetmanagementv1alpha1.RemovalDelete, fleetmanagementv1alpha1.ConflictHandlingSkip
 		})},
-		"an empty selector":  {now: newCollectorDiscovery(selects(nil)), warns: []string{"spec.selector: is empty"}},
-		"an invalid matcher": {now: newCollectorDiscovery(selects(nil, "a==b")), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b"`}},
-		"too many matchers":  {now: newCollectorDiscovery(selects(nil, make([]string, 101)...)), want: []string{"spec.selector.matchers: Too many: 101"}, detail: "100 items"},
-		"a blank ID": {now: newCollectorDiscovery(selects([]string{"a", " "})), want: []string{
+		"an empty selector":  {cur: newCollectorDiscovery(withSelector(nil)), wantWarnings: []string{"spec.selector: is empty"}},
+		"an invalid matcher": {cur: newCollectorDiscovery(withSelector(nil, "a==b")), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b"`}},
+		"too many matchers":  {cur: newCollectorDiscovery(withSelector(nil, make([]string, 101)...)), want: []string{"spec.selector.matchers: Too many: 101"}, detail: "100 items"},
+		"a blank ID": {cur: newCollectorDiscovery(withSelector([]string{"a", " "})), want: []string{
 			`spec.selector.collectorIDs[1]: Invalid value: " "`,
 		}},
-		"an ID that is too long": {now: newCollectorDiscovery(selects([]string{strings.Repeat("ä", 513)})), want: []string{
+		"an ID that is too long": {cur: newCollectorDiscovery(withSelector([]string{strings.Repeat("ä", 513)})), want: []string{
 			"spec.selector.collectorIDs[0]: Too long",
 		}, detail: "512 characters"},
-		"too many IDs": {now: newCollectorDiscovery(selects(make([]string, 1001))), want: []string{
+		"too many IDs": {cur: newCollectorDiscovery(withSelector(make([]string, 1001))), want: []string{
 			"spec.selector.collectorIDs: Too many: 1001",
 		}, detail: "1000 items"},
-		"a poll interval that is too short":          {now: newCollectorDiscovery(func(s *spec) { s.PollInterval = "1s" }), want: []string{`spec.pollInterval: Invalid value: "1s"`}, detail: "at least 1m"},
-		"a removed target namespace":                 {old: newCollectorDiscovery(func(s *spec) { s.TargetNamespace = "team-b" }), now: newCollectorDiscovery(), want: []string{`spec.targetNamespace: Invalid value: ""`}, detail: "team-b"},
-		"an unknown removal policy":                  {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnCollectorRemoved = "x" }), want: []string{`spec.policy.onCollectorRemoved: Unsupported value: "x"`}},
-		"an unknown conflict policy":                 {now: newCollectorDiscovery(func(s *spec) { s.Policy.OnConflict = "x" }), want: []string{`spec.policy.onConflict: Unsupported value: "x"`}},
-		"unchanged errors and a new finalizer":       {old: newCollectorDiscovery(invalid), now: touched},
-		"unchanged errors and an additional matcher": {old: newCollectorDiscovery(invalid), now: newCollectorDiscovery(invalid, selects([]string{"b", " "}, "c=d", "a==b"))},
-		"an additional invalid matcher":              {old: newCollectorDiscovery(invalid), now: newCollectorDiscovery(invalid, selects([]string{" "}, "a==b", "c==d")), want: []string{`spec.selector.matchers[1]: Invalid value: "c==d"`}},
+		"a poll interval that is too short":          {cur: newCollectorDiscovery(func(s *spec) { s.PollInterval = "1s" }), want: []string{`spec.pollInterval: Invalid value: "1s"`}, detail: "at least 1m"},
+		"a removed target namespace":                 {old: newCollectorDiscovery(func(s *spec) { s.TargetNamespace = "team-b" }), cur: newCollectorDiscovery(), want: []string{`spec.targetNamespace: Invalid value: ""`}, detail: "team-b"},
+		"an unknown removal policy":                  {cur: newCollectorDiscovery(func(s *spec) { s.Policy.OnCollectorRemoved = "x" }), want: []string{`spec.policy.onCollectorRemoved: Unsupported value: "x"`}},
+		"an unknown conflict policy":                 {cur: newCollectorDiscovery(func(s *spec) { s.Policy.OnConflict = "x" }), want: []string{`spec.policy.onConflict: Unsupported value: "x"`}},
+		"unchanged errors and a new finalizer":       {old: newCollectorDiscovery(invalid), cur: touched},
+		"unchanged errors and an additional matcher": {old: newCollectorDiscovery(invalid), cur: newCollectorDiscovery(invalid, withSelector([]string{"b", " "}, "c=d", "a==b"))},
+		"an additional invalid matcher":              {old: newCollectorDiscovery(invalid), cur: newCollectorDiscovery(invalid, withSelector([]string{" "}, "a==b", "c==d")), want: []string{`spec.selector.matchers[1]: Invalid value: "c==d"`}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			warnings, errs := CollectorDiscovery(test.old, test.now)
-			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			warnings, errs := CollectorDiscovery(test.old, test.cur)
+			g.Expect(errorMessages(errs)).To(match.Prefixes(test.want...))
 			if test.detail != "" {
-				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
+				g.Expect(errorMessages(errs)).To(ContainElement(ContainSubstring(test.detail)))
 			}
-			g.Expect(warnings).To(match.Prefixes(test.warns...))
+			g.Expect(warnings).To(match.Prefixes(test.wantWarnings...))
 		})
 	}
 }

@@ -25,12 +25,12 @@ func TestTypicalConfigurationsAreAccepted(t *testing.T) {
 			g := NewWithT(t)
 			text, err := os.ReadFile(file)
 			g.Expect(err).NotTo(HaveOccurred())
-			p := newPipeline(contents(string(text)))
+			p := newPipeline(withContents(string(text)))
 			if strings.HasSuffix(file, "-otel.yaml") {
 				p.Spec.ConfigType = fleetmanagementv1alpha1.ConfigTypeOTel
 			}
 			warnings, errs := Pipeline(nil, p, Options{MaxPipelineBytes: 512 << 10})
-			g.Expect(messages(errs)).To(BeEmpty())
+			g.Expect(errorMessages(errs)).To(BeEmpty())
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}
@@ -49,7 +49,7 @@ func TestInvalidContentsAreRejectedWithAPosition(t *testing.T) {
 			var p fleetmanagementv1alpha1.Pipeline
 			g.Expect(yaml.UnmarshalStrict(text, &p)).To(Succeed())
 			_, errs := Pipeline(nil, &p, options)
-			g.Expect(messages(errs)).To(ConsistOf(HavePrefix(want)))
+			g.Expect(errorMessages(errs)).To(ConsistOf(HavePrefix(want)))
 		})
 	}
 }
@@ -84,7 +84,7 @@ func TestSamplesAreValid(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			read(kind, sample.into)
 			warnings, errs := sample.validate()
-			NewWithT(t).Expect(messages(errs)).To(BeEmpty())
+			NewWithT(t).Expect(errorMessages(errs)).To(BeEmpty())
 			NewWithT(t).Expect(warnings).To(BeEmpty())
 		})
 	}

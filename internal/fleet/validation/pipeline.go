@@ -27,36 +27,36 @@ const maxName = 253
 func pipelineRules(o Options) []rule[pipeline] {
 	return []rule[pipeline]{
 		{
-			reads: func(p pipeline) any { return []any{p.Spec.Name, pipelines.IsMirror(p)} },
-			check: func(_, now pipeline, f *findings) { checkName(now, f) },
+			inputs: func(p pipeline) any { return []any{p.Spec.Name, pipelines.IsMirror(p)} },
+			check:  func(_, cur pipeline, f *feedback) { checkName(cur, f) },
 		},
 		{
-			reads: func(p pipeline) any { return []any{p.Spec.Contents, p.Spec.ConfigType, pipelines.IsMirror(p)} },
-			check: func(_, now pipeline, f *findings) { checkContents(now, o.MaxPipelineBytes, f) },
+			inputs: func(p pipeline) any { return []any{p.Spec.Contents, p.Spec.ConfigType, pipelines.IsMirror(p)} },
+			check:  func(_, cur pipeline, f *feedback) { checkContents(cur, o.MaxPipelineBytes, f) },
 		},
 		{
-			reads: func(p pipeline) any { return []any{p.Spec.Matchers, pipelines.IsMirror(p)} },
-			check: func(old, now pipeline, f *findings) {
+			inputs: func(p pipeline) any { return []any{p.Spec.Matchers, pipelines.IsMirror(p)} },
+			check: func(old, cur pipeline, f *feedback) {
 				var before []string
 				if old != nil && !pipelines.IsMirror(old) {
 					before = old.Spec.Matchers
 				}
-				if !pipelines.IsMirror(now) {
-					checkMatchers(spec.Child("matchers"), before, now.Spec.Matchers, f)
+				if !pipelines.IsMirror(cur) {
+					checkMatchers(spec.Child("matchers"), before, cur.Spec.Matchers, f)
 				}
 			},
 		},
 		{
-			reads: func(p pipeline) any {
+			inputs: func(p pipeline) any {
 				return []any{p.Spec.Source, p.Annotations[fleetmanagementv1alpha1.AnnotationImportMode]}
 			},
-			check: func(_, now pipeline, f *findings) { checkSource(now, f) },
+			check: func(_, cur pipeline, f *feedback) { checkSource(cur, f) },
 		},
 		{
-			reads: func(p pipeline) any {
+			inputs: func(p pipeline) any {
 				return []any{p.Spec.Name, p.Annotations[fleetmanagementv1alpha1.AnnotationNameScope], pipelines.IsMirror(p)}
 			},
-			check: func(_, now pipeline, f *findings) { checkNameScope(now, o.NameScope, f) },
+			check: func(_, cur pipeline, f *feedback) { checkNameScope(cur, o.NameScope, f) },
 		},
 		annotationRule[pipeline](fleetmanagementv1alpha1.AnnotationImportMode, pipelines.ImportModes...),
 		annotationRule[pipeline](fleetmanagementv1alpha1.AnnotationDryRun, pipelines.Switches...),
@@ -64,10 +64,10 @@ func pipelineRules(o Options) []rule[pipeline] {
 	}
 }
 
-func checkName(p pipeline, f *findings) {
+func checkName(p pipeline, f *feedback) {
 	path, name := spec.Child("name"), p.Spec.Name
 	switch {
-	case pipelines.IsMirror(p), name == p.Status.SyncedName: // the name exists in Fleet Management
+	case pipelines.IsMirror(p), name == p.Status.SyncedName: // Fleet Management has already accepted the name
 	case len(name) > maxName:
 		f.errs = append(f.errs, field.TooLong(path, omitted, maxName))
 	case strings.ContainsFunc(name, unicode.IsControl):
@@ -77,13 +77,13 @@ func checkName(p pipeline, f *findings) {
 	}
 }
 
-func checkContents(p pipeline, maxBytes int, f *findings) {
+func checkContents(p pipeline, maxBytes int, f *feedback) {
 	path, contents := spec.Child("contents"), p.Spec.Contents
 	if pipelines.IsMirror(p) {
 		return
 	}
 	if strings.TrimSpace(contents) == "" {
-		f.require(path, "set the configuration for the collectors")
+		f.require(path, "add a collector configuration")
 		return
 	}
 	if maxBytes > 0 && len(contents) > maxBytes {
@@ -109,7 +109,7 @@ func checkContents(p pipeline, maxBytes int, f *findings) {
 	}
 }
 
-func checkSource(p pipeline, f *findings) {
+func checkSource(p pipeline, f *feedback) {
 	source, path := p.Spec.Source, spec.Child("source")
 	if source == nil {
 		return
@@ -122,7 +122,7 @@ func checkSource(p pipeline, f *findings) {
 		}
 	case fleetmanagementv1alpha1.SourceGit, fleetmanagementv1alpha1.SourceTerraform, fleetmanagementv1alpha1.SourceGrafana:
 		if !hasNamespace {
-			f.require(path.Child("namespace"), "set namespace for the Git, Terraform and Grafana types, or remove source")
+			f.require(path.Child("namespace"), "must be set if type is Git, Terraform or Grafana: set namespace, or remove source")
 		}
 	case fleetmanagementv1alpha1.SourceKubernetes:
 		f.warn(path.Child("type"), "the Kubernetes source type is deprecated and has no effect because Fleet Management does not support it: remove spec.source")
@@ -135,7 +135,7 @@ func checkSource(p pipeline, f *findings) {
 	mode := fleetmanagementv1alpha1.AnnotationImportMode
 	switch {
 	case source.Type == fleetmanagementv1alpha1.SourceGrafana && p.Annotations[mode] == fleetmanagementv1alpha1.ImportModeAdopt:
-		f.reject(annotation(mode), fleetmanagementv1alpha1.ImportModeAdopt,
+		f.reject(annotationPath(mode), fleetmanagementv1alpha1.ImportModeAdopt,
 			"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source")
 	case hasNamespace && (source.Type == fleetmanagementv1alpha1.SourceGit || source.Type == fleetmanagementv1alpha1.SourceTerraform):
 		f.warn(path, fmt.Sprintf("this pipeline will be deleted the next time its source namespace is synced from %[1]s, unless it is also defined in %[1]s",
@@ -147,7 +147,7 @@ func checkSource(p pipeline, f *findings) {
 var scopedName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?\.`)
 
 // checkNameScope rejects names that could conflict with the scoped name of a Pipeline in another namespace.
-func checkNameScope(p pipeline, defaultScope string, f *findings) {
+func checkNameScope(p pipeline, defaultScope string, f *feedback) {
 	key := fleetmanagementv1alpha1.AnnotationNameScope
 	name, path := p.Spec.Name, spec.Child("name")
 	if name == "" {
@@ -155,7 +155,7 @@ func checkNameScope(p pipeline, defaultScope string, f *findings) {
 	}
 	switch scope, set := p.Annotations[key]; {
 	case set && scope != fleetmanagementv1alpha1.NameScopeNamespace && scope != fleetmanagementv1alpha1.NameScopeNone:
-		f.errs = append(f.errs, field.NotSupported(annotation(key), scope,
+		f.errs = append(f.errs, field.NotSupported(annotationPath(key), scope,
 			[]string{fleetmanagementv1alpha1.NameScopeNamespace, fleetmanagementv1alpha1.NameScopeNone}))
 	case scope != fleetmanagementv1alpha1.NameScopeNone || pipelines.IsMirror(p):
 	case defaultScope == "" || defaultScope == fleetmanagementv1alpha1.NameScopeNone:

@@ -32,21 +32,21 @@ func (o Options) attributeLimits() attributes.Limits {
 	return attributes.DefaultLimits().WithValue(o.AttributeValueMax)
 }
 
-// findings accumulates the warnings and errors reported by rules.
-type findings struct {
+// feedback accumulates the warnings and errors reported by rules.
+type feedback struct {
 	warnings []string
 	errs     field.ErrorList
 }
 
-func (f *findings) warn(path *field.Path, text string) {
+func (f *feedback) warn(path *field.Path, text string) {
 	f.warnings = append(f.warnings, path.String()+": "+text)
 }
 
-func (f *findings) reject(path *field.Path, value any, remedy string) {
+func (f *feedback) reject(path *field.Path, value any, remedy string) {
 	f.errs = append(f.errs, field.Invalid(path, value, remedy))
 }
 
-func (f *findings) require(path *field.Path, remedy string) {
+func (f *feedback) require(path *field.Path, remedy string) {
 	f.errs = append(f.errs, field.Required(path, remedy))
 }
 
@@ -55,27 +55,27 @@ var omitted = field.OmitValueType{}
 
 // rule checks one or more fields of a resource of type T.
 type rule[T metav1.Object] struct {
-	// reads returns all values that check depends on.
-	reads func(T) any
+	// inputs returns all values that check depends on.
+	inputs func(T) any
 	// check validates the resource and records any problems in f. On create, old is the zero value.
-	check func(old, now T, f *findings)
+	check func(old, cur T, f *feedback)
 }
 
-// apply runs the rules and returns their warnings and errors. It skips resources that are being deleted. On update, it runs only the rules
-// whose inputs have changed, so that a newly introduced rule cannot block unrelated edits.
-func apply[T interface {
+// runRules runs the rules and returns their warnings and errors. It skips resources that are being deleted. On update, it runs only the
+// rules whose inputs have changed, so that a newly introduced rule cannot block unrelated edits.
+func runRules[T interface {
 	metav1.Object
 	comparable
-}](old, now T, rules []rule[T],
+}](old, cur T, rules []rule[T],
 ) ([]string, field.ErrorList) {
-	var f findings
+	var f feedback
 	var zero T
-	if now.GetDeletionTimestamp() != nil {
+	if cur.GetDeletionTimestamp() != nil {
 		return nil, nil
 	}
 	for _, r := range rules {
-		if old == zero || !equality.Semantic.DeepEqual(r.reads(old), r.reads(now)) {
-			r.check(old, now, &f)
+		if old == zero || !equality.Semantic.DeepEqual(r.inputs(old), r.inputs(cur)) {
+			r.check(old, cur, &f)
 		}
 	}
 	return f.warnings, f.errs
@@ -85,35 +85,35 @@ var spec = field.NewPath("spec")
 
 // Collector returns the warnings and errors for a Collector. old is nil on create.
 func Collector(old, c *fleetmanagementv1alpha1.Collector, o Options) ([]string, field.ErrorList) {
-	return apply(old, c, collectorRules(o))
+	return runRules(old, c, collectorRules(o))
 }
 
 // RemoteAttributePolicy returns the warnings and errors for a RemoteAttributePolicy. old is nil on create.
 func RemoteAttributePolicy(old, p *fleetmanagementv1alpha1.RemoteAttributePolicy, o Options) ([]string, field.ErrorList) {
-	return apply(old, p, policyRules(o))
+	return runRules(old, p, policyRules(o))
 }
 
 // PipelineDiscovery returns the warnings and errors for a PipelineDiscovery. old is nil on create.
 func PipelineDiscovery(old, d *fleetmanagementv1alpha1.PipelineDiscovery) ([]string, field.ErrorList) {
-	return apply(old, d, pipelineDiscoveryRules())
+	return runRules(old, d, pipelineDiscoveryRules())
 }
 
 // CollectorDiscovery returns the warnings and errors for a CollectorDiscovery. old is nil on create.
 func CollectorDiscovery(old, d *fleetmanagementv1alpha1.CollectorDiscovery) ([]string, field.ErrorList) {
-	return apply(old, d, collectorDiscoveryRules())
+	return runRules(old, d, collectorDiscoveryRules())
 }
 
 // ExternalAttributeSync returns the warnings and errors for an ExternalAttributeSync. old is nil on create.
 func ExternalAttributeSync(old, s *fleetmanagementv1alpha1.ExternalAttributeSync, o Options) ([]string, field.ErrorList) {
-	return apply(old, s, syncRules(o))
+	return runRules(old, s, syncRules(o))
 }
 
 // TenantPolicy returns the warnings and errors for a TenantPolicy. old is nil on create.
 func TenantPolicy(old, p *fleetmanagementv1alpha1.TenantPolicy, o Options) ([]string, field.ErrorList) {
-	return apply(old, p, tenantPolicyRules(o))
+	return runRules(old, p, tenantPolicyRules(o))
 }
 
 // Pipeline returns the warnings and errors for a Pipeline. old is nil on create.
 func Pipeline(old, p *fleetmanagementv1alpha1.Pipeline, o Options) ([]string, field.ErrorList) {
-	return apply(old, p, pipelineRules(o))
+	return runRules(old, p, pipelineRules(o))
 }

@@ -27,30 +27,30 @@ type externalSync = *fleetmanagementv1alpha1.ExternalAttributeSync
 func syncRules(o Options) []rule[externalSync] {
 	return slices.Concat(sourceRules(o), mappingRules(o), []rule[externalSync]{
 		{
-			reads: func(s externalSync) any { return []string{s.Spec.Schedule, s.Spec.TimeZone} },
-			check: func(_, now externalSync, f *findings) { checkSchedule(now, f) },
+			inputs: func(s externalSync) any { return []string{s.Spec.Schedule, s.Spec.TimeZone} },
+			check:  func(_, cur externalSync, f *feedback) { checkSchedule(cur, f) },
 		},
 		{
-			reads: func(s externalSync) any { return s.Spec.Selector },
-			check: func(old, now externalSync, f *findings) {
+			inputs: func(s externalSync) any { return s.Spec.Selector },
+			check: func(old, cur externalSync, f *feedback) {
 				var before fleetmanagementv1alpha1.PolicySelector
 				if old != nil {
 					before = old.Spec.Selector
 				}
-				checkSelector(spec.Child("selector"), before, now.Spec.Selector, f)
+				checkSelector(spec.Child("selector"), before, cur.Spec.Selector, f)
 			},
 		},
 		{
-			reads: func(s externalSync) any { return s.Spec.OnDuplicate },
-			check: func(_, now externalSync, f *findings) {
-				checkOneOf(spec.Child("onDuplicate"), now.Spec.OnDuplicate, f, fleetmanagementv1alpha1.DuplicateLast,
+			inputs: func(s externalSync) any { return s.Spec.OnDuplicate },
+			check: func(_, cur externalSync, f *feedback) {
+				checkOneOf(spec.Child("onDuplicate"), cur.Spec.OnDuplicate, f, fleetmanagementv1alpha1.DuplicateLast,
 					fleetmanagementv1alpha1.DuplicateFirst, fleetmanagementv1alpha1.DuplicateFail)
 			},
 		},
 		{
-			reads: func(s externalSync) any { return s.Spec.MaxShrinkPercent },
-			check: func(_, now externalSync, f *findings) {
-				if percent := now.Spec.MaxShrinkPercent; percent != nil && (*percent < 0 || *percent > 100) {
+			inputs: func(s externalSync) any { return s.Spec.MaxShrinkPercent },
+			check: func(_, cur externalSync, f *feedback) {
+				if percent := cur.Spec.MaxShrinkPercent; percent != nil && (*percent < 0 || *percent > 100) {
 					f.reject(spec.Child("maxShrinkPercent"), *percent, "must be between 0 (always require approval) and 100 (never require approval)")
 				}
 			},
@@ -64,77 +64,77 @@ var sourcePath = spec.Child("source")
 func sourceRules(o Options) []rule[externalSync] {
 	return []rule[externalSync]{
 		{
-			reads: func(s externalSync) any {
+			inputs: func(s externalSync) any {
 				return []any{s.Spec.Source.Kind, s.Spec.Source.HTTP != nil, s.Spec.Source.SQL != nil, s.Spec.Source.SecretRef != nil}
 			},
-			check: func(_, now externalSync, f *findings) { checkKind(now.Spec.Source, f) },
+			check: func(_, cur externalSync, f *feedback) { checkKind(cur.Spec.Source, f) },
 		},
 		{
-			reads: func(s externalSync) any { return []any{httpOf(s).URL, s.Spec.Source.SecretRef != nil} },
-			check: func(_, now externalSync, f *findings) {
-				if now.Spec.Source.HTTP != nil {
-					checkURL(httpOf(now).URL, now.Spec.Source.SecretRef != nil, o.CheckURL, f)
+			inputs: func(s externalSync) any { return []any{httpSource(s).URL, s.Spec.Source.SecretRef != nil} },
+			check: func(_, cur externalSync, f *feedback) {
+				if cur.Spec.Source.HTTP != nil {
+					checkURL(httpSource(cur).URL, cur.Spec.Source.SecretRef != nil, o.CheckURL, f)
 				}
 			},
 		},
 		{
-			reads: func(s externalSync) any { return httpOf(s).Method },
-			check: func(_, now externalSync, f *findings) {
-				checkOneOf(sourcePath.Child("http", "method"), httpOf(now).Method, f, fleetmanagementv1alpha1.MethodGet, fleetmanagementv1alpha1.MethodPost)
+			inputs: func(s externalSync) any { return httpSource(s).Method },
+			check: func(_, cur externalSync, f *feedback) {
+				checkOneOf(sourcePath.Child("http", "method"), httpSource(cur).Method, f, fleetmanagementv1alpha1.MethodGet, fleetmanagementv1alpha1.MethodPost)
 			},
 		},
 		{
-			reads: func(s externalSync) any { return httpOf(s).RecordsPath },
-			check: func(_, now externalSync, f *findings) {
-				if err := http.CheckRecordsPath(httpOf(now).RecordsPath); err != nil {
-					f.reject(sourcePath.Child("http", "recordsPath"), shorten(httpOf(now).RecordsPath), err.Error())
+			inputs: func(s externalSync) any { return httpSource(s).RecordsPath },
+			check: func(_, cur externalSync, f *feedback) {
+				if err := http.CheckRecordsPath(httpSource(cur).RecordsPath); err != nil {
+					f.reject(sourcePath.Child("http", "recordsPath"), shorten(httpSource(cur).RecordsPath), err.Error())
 				}
 			},
 		},
 		{
-			reads: func(s externalSync) any { return httpOf(s).CACertificates },
-			check: func(_, now externalSync, f *findings) {
-				checkCACertificates(httpOf(now).CACertificates, f)
+			inputs: func(s externalSync) any { return httpSource(s).CACertificates },
+			check: func(_, cur externalSync, f *feedback) {
+				checkCACertificates(httpSource(cur).CACertificates, f)
 			},
 		},
 		{
-			reads: func(s externalSync) any { return []any{s.Spec.Source.SQL != nil, sqlOf(s).Driver} },
-			check: func(_, now externalSync, f *findings) {
-				if driver := sqlOf(now).Driver; now.Spec.Source.SQL != nil && driver != "postgres" && driver != "mysql" {
+			inputs: func(s externalSync) any { return []any{s.Spec.Source.SQL != nil, sqlSource(s).Driver} },
+			check: func(_, cur externalSync, f *feedback) {
+				if driver := sqlSource(cur).Driver; cur.Spec.Source.SQL != nil && driver != "postgres" && driver != "mysql" {
 					f.reject(sourcePath.Child("sql", "driver"), shorten(driver), "must be postgres or mysql")
 				}
 			},
 		},
 		{
-			reads: func(s externalSync) any { return []any{s.Spec.Source.SQL != nil, sqlOf(s).Query} },
-			check: func(_, now externalSync, f *findings) {
-				if now.Spec.Source.SQL != nil && !fleetsource.IsSelect(sqlOf(now).Query) {
+			inputs: func(s externalSync) any { return []any{s.Spec.Source.SQL != nil, sqlSource(s).Query} },
+			check: func(_, cur externalSync, f *feedback) {
+				if cur.Spec.Source.SQL != nil && !fleetsource.IsSelect(sqlSource(cur).Query) {
 					f.reject(sourcePath.Child("sql", "query"), omitted, "must start with SELECT or WITH")
 				}
 			},
 		},
 		{
-			reads: func(s externalSync) any { return s.Spec.Source.SecretRef },
-			check: func(_, now externalSync, f *findings) { checkSecretRef(now, f) },
+			inputs: func(s externalSync) any { return s.Spec.Source.SecretRef },
+			check:  func(_, cur externalSync, f *feedback) { checkSecretRef(cur, f) },
 		},
 	}
 }
 
-func sqlOf(s externalSync) fleetmanagementv1alpha1.SQLSource {
+func sqlSource(s externalSync) fleetmanagementv1alpha1.SQLSource {
 	if s.Spec.Source.SQL == nil {
 		return fleetmanagementv1alpha1.SQLSource{}
 	}
 	return *s.Spec.Source.SQL
 }
 
-func httpOf(s externalSync) fleetmanagementv1alpha1.HTTPSource {
+func httpSource(s externalSync) fleetmanagementv1alpha1.HTTPSource {
 	if s.Spec.Source.HTTP == nil {
 		return fleetmanagementv1alpha1.HTTPSource{}
 	}
 	return *s.Spec.Source.HTTP
 }
 
-func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *findings) {
+func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *feedback) {
 	checkFields := func(required, forbidden string, hasRequired, hasForbidden bool) {
 		if !hasRequired {
 			f.require(sourcePath.Child(required), fmt.Sprintf("must be set if kind is %s", source.Kind))
@@ -158,7 +158,7 @@ func checkKind(source fleetmanagementv1alpha1.ExternalSource, f *findings) {
 }
 
 // checkURL validates source.http.url. Errors never include the URL because it can contain credentials.
-func checkURL(text string, credentials bool, guard func(*url.URL) error, f *findings) {
+func checkURL(text string, credentials bool, guard func(*url.URL) error, f *feedback) {
 	path := sourcePath.Child("http", "url")
 	if strings.TrimSpace(text) == "" {
 		f.require(path, "set the URL that returns the records")
@@ -173,7 +173,7 @@ func checkURL(text string, credentials bool, guard func(*url.URL) error, f *find
 	}
 }
 
-func checkCACertificates(bundle string, f *findings) {
+func checkCACertificates(bundle string, f *feedback) {
 	if bundle == "" {
 		return
 	}
@@ -182,7 +182,7 @@ func checkCACertificates(bundle string, f *findings) {
 	}
 }
 
-func checkSecretRef(s externalSync, f *findings) {
+func checkSecretRef(s externalSync, f *feedback) {
 	ref, path := s.Spec.Source.SecretRef, sourcePath.Child("secretRef")
 	if ref == nil {
 		return
@@ -199,19 +199,19 @@ func checkSecretRef(s externalSync, f *findings) {
 	}
 }
 
-func checkSchedule(s externalSync, f *findings) {
+func checkSchedule(s externalSync, f *feedback) {
 	path, zone := spec.Child("schedule"), spec.Child("timeZone")
 	if strings.TrimSpace(s.Spec.Schedule) == "" {
 		f.require(path, "set an interval, for example 10m, or a cron expression with five fields")
 		return
 	}
-	if _, err := extsync.ParseSchedule(anySchedule, s.Spec.TimeZone); err != nil {
-		f.reject(zone, omitted, reasonOf(err, "timeZone"))
+	if _, err := extsync.ParseSchedule(placeholderSchedule, s.Spec.TimeZone); err != nil {
+		f.reject(zone, omitted, trimFieldName(err, "timeZone"))
 		return
 	}
 	schedule, err := extsync.ParseSchedule(s.Spec.Schedule, s.Spec.TimeZone)
 	if err != nil {
-		f.reject(path, omitted, reasonOf(err, "schedule"))
+		f.reject(path, omitted, trimFieldName(err, "schedule"))
 		return
 	}
 	if schedule.IsTooShort {
@@ -222,11 +222,11 @@ func checkSchedule(s externalSync, f *findings) {
 	}
 }
 
-// anySchedule is a placeholder schedule for validating the time zone in isolation.
-const anySchedule = "1h"
+// placeholderSchedule is a valid schedule for checking the time zone in isolation.
+const placeholderSchedule = "1h"
 
-// reasonOf strips the field name from err's message. The field path already includes that name.
-func reasonOf(err error, name string) string { return strings.TrimPrefix(err.Error(), name+": ") }
+// trimFieldName strips the field name from err's message, because the field path already includes it.
+func trimFieldName(err error, name string) string { return strings.TrimPrefix(err.Error(), name+": ") }
 
 const maxFieldName = 1024
 
@@ -234,29 +234,29 @@ func mappingRules(o Options) []rule[externalSync] {
 	path := spec.Child("mapping")
 	return []rule[externalSync]{
 		{
-			reads: func(s externalSync) any { return s.Spec.Mapping.CollectorIDField },
-			check: func(_, now externalSync, f *findings) {
-				checkField(path.Child("collectorIDField"), now.Spec.Mapping.CollectorIDField, f)
+			inputs: func(s externalSync) any { return s.Spec.Mapping.CollectorIDField },
+			check: func(_, cur externalSync, f *feedback) {
+				checkField(path.Child("collectorIDField"), cur.Spec.Mapping.CollectorIDField, f)
 			},
 		},
 		{
-			reads: func(s externalSync) any { return s.Spec.Mapping.AttributeFields },
-			check: func(old, now externalSync, f *findings) {
+			inputs: func(s externalSync) any { return s.Spec.Mapping.AttributeFields },
+			check: func(old, cur externalSync, f *feedback) {
 				var before map[string]string
 				if old != nil {
 					before = old.Spec.Mapping.AttributeFields
 				}
-				checkAttributeFields(path.Child("attributeFields"), before, now.Spec.Mapping.AttributeFields, o, f)
+				checkAttributeFields(path.Child("attributeFields"), before, cur.Spec.Mapping.AttributeFields, o, f)
 			},
 		},
 		{
-			reads: func(s externalSync) any { return s.Spec.Mapping.RequiredKeys },
-			check: func(old, now externalSync, f *findings) {
+			inputs: func(s externalSync) any { return s.Spec.Mapping.RequiredKeys },
+			check: func(old, cur externalSync, f *feedback) {
 				var before []string
 				if old != nil {
 					before = old.Spec.Mapping.RequiredKeys
 				}
-				keys := now.Spec.Mapping.RequiredKeys
+				keys := cur.Spec.Mapping.RequiredKeys
 				if len(keys) > maxRequiredKeys {
 					f.errs = append(f.errs, field.TooMany(path.Child("requiredKeys"), len(keys), maxRequiredKeys))
 				}
@@ -273,28 +273,28 @@ func mappingRules(o Options) []rule[externalSync] {
 const maxRequiredKeys = 100
 
 // checkAttributeFields checks the number of mappings and validates those that are new or changed.
-func checkAttributeFields(path *field.Path, before, now map[string]string, o Options, f *findings) {
+func checkAttributeFields(path *field.Path, before, cur map[string]string, o Options, f *feedback) {
 	limits := o.attributeLimits()
-	if len(now) == 0 {
+	if len(cur) == 0 {
 		f.require(path, "map at least one attribute to a field")
 	}
-	if len(now) > limits.Total {
-		f.errs = append(f.errs, field.TooMany(path, len(now), limits.Total))
+	if len(cur) > limits.Total {
+		f.errs = append(f.errs, field.TooMany(path, len(cur), limits.Total))
 	}
-	for _, key := range slices.Sorted(maps.Keys(now)) {
-		if value, existed := before[key]; existed && value == now[key] {
+	for _, key := range slices.Sorted(maps.Keys(cur)) {
+		if value, existed := before[key]; existed && value == cur[key] {
 			continue
 		}
 		if reason := limits.Check(key, ""); reason != "" {
 			f.reject(path.Key(shorten(key)), omitted, reason)
 			continue
 		}
-		checkField(path.Key(key), now[key], f)
+		checkField(path.Key(key), cur[key], f)
 	}
 }
 
 // checkField validates the name of a record field.
-func checkField(path *field.Path, name string, f *findings) {
+func checkField(path *field.Path, name string, f *feedback) {
 	switch {
 	case strings.TrimSpace(name) == "":
 		f.require(path, "set the name of a field in the records")

@@ -37,37 +37,37 @@ func newSync(changes ...func(*syncSpec)) *fleetmanagementv1alpha1.ExternalAttrib
 	return s
 }
 
-func address(text string) func(*syncSpec) { return func(s *syncSpec) { s.Source.HTTP.URL = text } }
+func withURL(text string) func(*syncSpec) { return func(s *syncSpec) { s.Source.HTTP.URL = text } }
 
-func secret(name, namespace string) func(*syncSpec) {
+func withSecret(name, namespace string) func(*syncSpec) {
 	return func(s *syncSpec) {
 		s.Source.SecretRef = &fleetmanagementv1alpha1.SecretReference{Name: name, Namespace: namespace}
 	}
 }
 
-func query(driver, text string) func(*syncSpec) {
+func withQuery(driver, text string) func(*syncSpec) {
 	return func(s *syncSpec) {
 		s.Source.Kind, s.Source.HTTP = fleetmanagementv1alpha1.SourceSQL, nil
 		s.Source.SQL = &fleetmanagementv1alpha1.SQLSource{Driver: driver, Query: text}
-		secret("db", "")(s)
+		withSecret("db", "")(s)
 	}
 }
 
-func schedule(text, zone string) func(*syncSpec) {
+func withSchedule(text, zone string) func(*syncSpec) {
 	return func(s *syncSpec) { s.Schedule, s.TimeZone = text, zone }
 }
 
-func mapping(change func(*fleetmanagementv1alpha1.AttributeMapping)) func(*syncSpec) {
+func withMapping(change func(*fleetmanagementv1alpha1.AttributeMapping)) func(*syncSpec) {
 	return func(s *syncSpec) { change(&s.Mapping) }
 }
 
-func fields(of map[string]string) func(*syncSpec) {
-	return mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.AttributeFields = of })
+func withFields(attributeFields map[string]string) func(*syncSpec) {
+	return withMapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.AttributeFields = attributeFields })
 }
 
 func TestExternalAttributeSyncValidation(t *testing.T) {
 	internal := func(u *url.URL) error { return errors.New(u.Hostname() + " is internal") }
-	httpOnly := func(change func(*fleetmanagementv1alpha1.HTTPSource)) func(*syncSpec) {
+	withHTTP := func(change func(*fleetmanagementv1alpha1.HTTPSource)) func(*syncSpec) {
 		return func(s *syncSpec) { change(s.Source.HTTP) }
 	}
 	for name, test := range map[string]struct {
@@ -79,58 +79,58 @@ func TestExternalAttributeSyncValidation(t *testing.T) {
 	}{
 		"a valid HTTP source": {sync: newSync()},
 		"all fields": {
-			sync: newSync(secret("cmdb", "team-a"), schedule("0 6 * * 1-5", "Europe/Berlin"), func(s *syncSpec) {
+			sync: newSync(withSecret("cmdb", "team-a"), withSchedule("0 6 * * 1-5", "Europe/Berlin"), func(s *syncSpec) {
 				s.Source.HTTP.Method, s.Source.HTTP.RecordsPath = fleetmanagementv1alpha1.MethodPost, "data.items"
 				s.OnDuplicate, s.MaxShrinkPercent, s.Mapping.RequiredKeys = fleetmanagementv1alpha1.DuplicateFail, ptr.To[int32](100), []string{"owner"}
 				s.Selector.CollectorIDs = []string{"edge-1"}
 			}),
 			guard: func(*url.URL) error { return nil },
 		},
-		"a valid SQL source":                      {sync: newSync(query("postgres", "WITH x AS (SELECT 1) SELECT id, owner FROM hosts;"))},
-		"HTTP without TLS, without a Secret":      {sync: newSync(address("http://cmdb.example.com"))},
-		"HTTP without TLS, with a Secret":         {sync: newSync(address("http://cmdb.example.com"), secret("cmdb", "")), want: []string{"spec.source.http.url: Invalid value"}, detail: "secretRef"},
+		"a valid SQL source":                      {sync: newSync(withQuery("postgres", "WITH x AS (SELECT 1) SELECT id, owner FROM hosts;"))},
+		"HTTP without TLS, without a Secret":      {sync: newSync(withURL("http://cmdb.example.com"))},
+		"HTTP without TLS, with a Secret":         {sync: newSync(withURL("http://cmdb.example.com"), withSecret("cmdb", "")), want: []string{"spec.source.http.url: Invalid value"}, detail: "secretRef"},
 		"a URL that is not allowed":               {sync: newSync(), guard: internal, want: []string{"spec.source.http.url: Invalid value"}, detail: "cmdb.example.com is internal"},
-		"a password in the URL":                   {sync: newSync(address("https://me:hunter2@cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value"}, detail: "password"},
-		"an unsupported scheme":                   {sync: newSync(address("ftp://cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value"}, detail: "start with https://"},
-		"a URL without a host":                    {sync: newSync(address("https:///hosts")), want: []string{"spec.source.http.url: Invalid value"}, detail: "a host"},
-		"an invalid URL":                          {sync: newSync(address("https://%zz")), want: []string{"spec.source.http.url: Invalid value"}, detail: "not a valid URL"},
-		"a blank URL":                             {sync: newSync(address(" ")), want: []string{"spec.source.http.url: Required value"}},
-		"an unsupported method":                   {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.Method = "PUT" })), want: []string{`spec.source.http.method: Unsupported value: "PUT"`}},
-		"a records path with an empty field name": {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.RecordsPath = "data..items" })), want: []string{`spec.source.http.recordsPath: Invalid value: "data..items"`}},
-		"a CA bundle without certificates":        {sync: newSync(httpOnly(func(h *fleetmanagementv1alpha1.HTTPSource) { h.CACertificates = "hunter2" })), want: []string{"spec.source.http.caCertificates: Invalid value"}},
+		"a password in the URL":                   {sync: newSync(withURL("https://me:hunter2@cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value"}, detail: "password"},
+		"an unsupported scheme":                   {sync: newSync(withURL("ftp://cmdb.example.com")), want: []string{"spec.source.http.url: Invalid value"}, detail: "start with https://"},
+		"a URL without a host":                    {sync: newSync(withURL("https:///hosts")), want: []string{"spec.source.http.url: Invalid value"}, detail: "a host"},
+		"an invalid URL":                          {sync: newSync(withURL("https://%zz")), want: []string{"spec.source.http.url: Invalid value"}, detail: "not a valid URL"},
+		"a blank URL":                             {sync: newSync(withURL(" ")), want: []string{"spec.source.http.url: Required value"}},
+		"an unsupported method":                   {sync: newSync(withHTTP(func(h *fleetmanagementv1alpha1.HTTPSource) { h.Method = "PUT" })), want: []string{`spec.source.http.method: Unsupported value: "PUT"`}},
+		"a records path with an empty field name": {sync: newSync(withHTTP(func(h *fleetmanagementv1alpha1.HTTPSource) { h.RecordsPath = "data..items" })), want: []string{`spec.source.http.recordsPath: Invalid value: "data..items"`}},
+		"a CA bundle without certificates":        {sync: newSync(withHTTP(func(h *fleetmanagementv1alpha1.HTTPSource) { h.CACertificates = "hunter2" })), want: []string{"spec.source.http.caCertificates: Invalid value"}},
 		"an unknown kind":                         {sync: newSync(func(s *syncSpec) { s.Source.Kind = "LDAP" }), want: []string{`spec.source.kind: Unsupported value: "LDAP"`}},
-		"the kind HTTP without http":              {sync: newSync(func(s *syncSpec) { s.Source.HTTP = nil }), want: []string{"spec.source.http: Required value"}},
-		"the kind HTTP with sql": {sync: newSync(func(s *syncSpec) {
+		"kind HTTP without http":                  {sync: newSync(func(s *syncSpec) { s.Source.HTTP = nil }), want: []string{"spec.source.http: Required value"}},
+		"kind HTTP with sql": {sync: newSync(func(s *syncSpec) {
 			s.Source.SQL = &fleetmanagementv1alpha1.SQLSource{Driver: "mysql", Query: "SELECT 1"}
 		}), want: []string{"spec.source.sql: Forbidden"}},
-		"the kind SQL without sql":          {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SQL = nil }), want: []string{"spec.source.sql: Required value"}},
-		"the kind SQL without a Secret":     {sync: newSync(query("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SecretRef = nil }), want: []string{"spec.source.secretRef: Required value"}},
-		"no driver":                         {sync: newSync(query("", "SELECT 1")), want: []string{"spec.source.sql.driver: Invalid value"}},
-		"an unknown driver":                 {sync: newSync(query("oracle", "SELECT 1")), want: []string{`spec.source.sql.driver: Invalid value: "oracle"`}},
-		"a blank query":                     {sync: newSync(query("mysql", " ")), want: []string{"spec.source.sql.query: Invalid value"}},
-		"a query that writes":               {sync: newSync(query("mysql", "DROP TABLE hosts")), want: []string{"spec.source.sql.query: Invalid value"}},
-		"a Secret without a name":           {sync: newSync(secret(" ", "")), want: []string{"spec.source.secretRef.name: Required value"}},
-		"an invalid name of a Secret":       {sync: newSync(secret("CMDB", "")), want: []string{`spec.source.secretRef.name: Invalid value: "CMDB"`}},
-		"a Secret in another namespace":     {sync: newSync(secret("cmdb", "team-b")), want: []string{`spec.source.secretRef.namespace: Invalid value: "team-b"`}, detail: "team-a"},
-		"an invalid schedule":               {sync: newSync(schedule("hourly", "")), want: []string{`spec.schedule: Invalid value: "hourly"`}, detail: "cron expression"},
-		"a blank schedule":                  {sync: newSync(schedule(" ", "")), want: []string{"spec.schedule: Required value"}},
-		"an interval of zero":               {sync: newSync(schedule("0s", "")), want: []string{`spec.schedule: Invalid value: "0s"`}, detail: "greater than 0"},
-		"a negative interval":               {sync: newSync(schedule("-10m", "")), want: []string{`spec.schedule: Invalid value: "-10m"`}, detail: "greater than 0"},
-		"the shortest interval":             {sync: newSync(schedule("30s", ""))},
-		"a cron descriptor":                 {sync: newSync(schedule("@every 1h", "")), want: []string{"spec.schedule: Invalid value"}},
-		"a cron expression with six fields": {sync: newSync(schedule("0 0 * * * *", "")), want: []string{"spec.schedule: Invalid value"}},
-		"an unknown time zone":              {sync: newSync(schedule("0 * * * *", "Mars/Olympus")), want: []string{`spec.timeZone: Invalid value: "Mars/Olympus"`}},
+		"kind SQL without sql":              {sync: newSync(withQuery("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SQL = nil }), want: []string{"spec.source.sql: Required value"}},
+		"kind SQL without a Secret":         {sync: newSync(withQuery("mysql", "SELECT 1"), func(s *syncSpec) { s.Source.SecretRef = nil }), want: []string{"spec.source.secretRef: Required value"}},
+		"no driver":                         {sync: newSync(withQuery("", "SELECT 1")), want: []string{"spec.source.sql.driver: Invalid value"}},
+		"an unknown driver":                 {sync: newSync(withQuery("oracle", "SELECT 1")), want: []string{`spec.source.sql.driver: Invalid value: "oracle"`}},
+		"a blank query":                     {sync: newSync(withQuery("mysql", " ")), want: []string{"spec.source.sql.query: Invalid value"}},
+		"a query that writes":               {sync: newSync(withQuery("mysql", "DROP TABLE hosts")), want: []string{"spec.source.sql.query: Invalid value"}},
+		"a Secret without a name":           {sync: newSync(withSecret(" ", "")), want: []string{"spec.source.secretRef.name: Required value"}},
+		"an invalid Secret name":            {sync: newSync(withSecret("CMDB", "")), want: []string{`spec.source.secretRef.name: Invalid value: "CMDB"`}},
+		"a Secret in another namespace":     {sync: newSync(withSecret("cmdb", "team-b")), want: []string{`spec.source.secretRef.namespace: Invalid value: "team-b"`}, detail: "team-a"},
+		"an invalid schedule":               {sync: newSync(withSchedule("hourly", "")), want: []string{`spec.schedule: Invalid value: "hourly"`}, detail: "cron expression"},
+		"a blank schedule":                  {sync: newSync(withSchedule(" ", "")), want: []string{"spec.schedule: Required value"}},
+		"an interval of zero":               {sync: newSync(withSchedule("0s", "")), want: []string{`spec.schedule: Invalid value: "0s"`}, detail: "greater than 0"},
+		"a negative interval":               {sync: newSync(withSchedule("-10m", "")), want: []string{`spec.schedule: Invalid value: "-10m"`}, detail: "greater than 0"},
+		"the shortest interval":             {sync: newSync(withSchedule("30s", ""))},
+		"a cron descriptor":                 {sync: newSync(withSchedule("@every 1h", "")), want: []string{"spec.schedule: Invalid value"}},
+		"a cron expression with six fields": {sync: newSync(withSchedule("0 0 * * * *", "")), want: []string{"spec.schedule: Invalid value"}},
+		"an unknown time zone":              {sync: newSync(withSchedule("0 * * * *", "Mars/Olympus")), want: []string{`spec.timeZone: Invalid value: "Mars/Olympus"`}},
 		"an empty selector":                 {sync: newSync(func(s *syncSpec) { s.Selector.Matchers = nil }), want: []string{"spec.selector: Required value"}},
 		"an invalid matcher":                {sync: newSync(func(s *syncSpec) { s.Selector.Matchers = []string{"a==b"} }), want: []string{`spec.selector.matchers[0]: Invalid value: "a==b"`}},
-		"a blank collectorIDField":          {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.CollectorIDField = " " })), want: []string{"spec.mapping.collectorIDField: Required value"}},
-		"no attributes":                     {sync: newSync(fields(nil)), want: []string{"spec.mapping.attributeFields: Required value"}},
-		"a reserved attribute":              {sync: newSync(fields(map[string]string{"collector.os": "os"})), want: []string{`spec.mapping.attributeFields[collector.os]: Invalid value`}, detail: "must not start with"},
-		"a key that is too long":            {sync: newSync(fields(map[string]string{strings.Repeat("k", 101): "os"})), want: []string{"spec.mapping.attributeFields[" + strings.Repeat("k", 99) + "…]: Invalid value"}, detail: "100 characters"},
-		"a blank field name":                {sync: newSync(fields(map[string]string{"team": " "})), want: []string{"spec.mapping.attributeFields[team]: Required value"}},
-		"a field name that is too long":     {sync: newSync(fields(map[string]string{"team": strings.Repeat("x", 1025)})), want: []string{"spec.mapping.attributeFields[team]: Too long"}, detail: "1024 characters"},
-		"too many attributes":               {sync: newSync(fields(attributeFields(101))), want: []string{"spec.mapping.attributeFields: Too many: 101"}, detail: "100 items"},
-		"a blank required key":              {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.RequiredKeys = []string{"a", ""} })), want: []string{"spec.mapping.requiredKeys[1]: Required value"}},
-		"too many required keys": {sync: newSync(mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) {
+		"a blank collectorIDField":          {sync: newSync(withMapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.CollectorIDField = " " })), want: []string{"spec.mapping.collectorIDField: Required value"}},
+		"no attributes":                     {sync: newSync(withFields(nil)), want: []string{"spec.mapping.attributeFields: Required value"}},
+		"a reserved attribute":              {sync: newSync(withFields(map[string]string{"collector.os": "os"})), want: []string{`spec.mapping.attributeFields[collector.os]: Invalid value`}, detail: "must not start with"},
+		"a key that is too long":            {sync: newSync(withFields(map[string]string{strings.Repeat("k", 101): "os"})), want: []string{"spec.mapping.attributeFields[" + strings.Repeat("k", 99) + "…]: Invalid value"}, detail: "100 characters"},
+		"a blank field name":                {sync: newSync(withFields(map[string]string{"team": " "})), want: []string{"spec.mapping.attributeFields[team]: Required value"}},
+		"a field name that is too long":     {sync: newSync(withFields(map[string]string{"team": strings.Repeat("x", 1025)})), want: []string{"spec.mapping.attributeFields[team]: Too long"}, detail: "1024 characters"},
+		"too many attributes":               {sync: newSync(withFields(numberedFields(101))), want: []string{"spec.mapping.attributeFields: Too many: 101"}, detail: "100 items"},
+		"a blank required key":              {sync: newSync(withMapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.RequiredKeys = []string{"a", ""} })), want: []string{"spec.mapping.requiredKeys[1]: Required value"}},
+		"too many required keys": {sync: newSync(withMapping(func(m *fleetmanagementv1alpha1.AttributeMapping) {
 			m.RequiredKeys = strings.Split(strings.Repeat("a", 101), "")
 		})), want: []string{"spec.mapping.requiredKeys: Too many: 101"}, detail: "100 items"},
 		"an unknown onDuplicate":      {sync: newSync(func(s *syncSpec) { s.OnDuplicate = "Merge" }), want: []string{`spec.onDuplicate: Unsupported value: "Merge"`}},
@@ -141,11 +141,11 @@ func TestExternalAttributeSyncValidation(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := ExternalAttributeSync(nil, test.sync, Options{CheckURL: test.guard})
-			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			g.Expect(errorMessages(errs)).To(match.Prefixes(test.want...))
 			if test.detail != "" {
-				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
+				g.Expect(errorMessages(errs)).To(ContainElement(ContainSubstring(test.detail)))
 			}
-			g.Expect(messages(errs)).NotTo(ContainElement(ContainSubstring("hunter2")), "errors must not contain secrets")
+			g.Expect(errorMessages(errs)).NotTo(ContainElement(ContainSubstring("hunter2")), "errors must not contain secrets")
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}
@@ -171,22 +171,22 @@ func TestJSONPathSyntaxIsRejectedWithACorrection(t *testing.T) {
 				g.Expect(errs).To(BeEmpty())
 				return
 			}
-			g.Expect(messages(errs)).To(ConsistOf(And(HavePrefix("spec.source.http.recordsPath: Invalid value"), ContainSubstring("JSONPath"), MatchRegexp(want))))
+			g.Expect(errorMessages(errs)).To(ConsistOf(And(HavePrefix("spec.source.http.recordsPath: Invalid value"), ContainSubstring("JSONPath"), MatchRegexp(want))))
 		})
 	}
 }
 
 func TestExternalAttributeSyncWarnings(t *testing.T) {
 	g := NewWithT(t)
-	warnings, errs := ExternalAttributeSync(nil, newSync(schedule("10s", "")), Options{})
+	warnings, errs := ExternalAttributeSync(nil, newSync(withSchedule("10s", "")), Options{})
 	g.Expect(warnings).To(ConsistOf(match.Substrings("spec.schedule:", "every 30s")))
 	g.Expect(errs).To(BeEmpty())
 
-	s := newSync(schedule("10m", "Europe/Berlin"))
+	s := newSync(withSchedule("10m", "Europe/Berlin"))
 	s.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationDryRun: "yes"}
 	warnings, errs = ExternalAttributeSync(nil, s, Options{})
 	g.Expect(warnings).To(match.Prefixes("spec.timeZone:"))
-	g.Expect(messages(errs)).To(match.Prefixes(
+	g.Expect(errorMessages(errs)).To(match.Prefixes(
 		`metadata.annotations[fleetmanagement.grafana.com/dry-run]: Unsupported value: "yes"`,
 	))
 	old := s.DeepCopy()
@@ -194,24 +194,24 @@ func TestExternalAttributeSyncWarnings(t *testing.T) {
 	_, errs = ExternalAttributeSync(old, s, Options{})
 	g.Expect(errs).To(BeEmpty(), "the annotation did not change")
 	s.Annotations[fleetmanagementv1alpha1.AnnotationDryRun] = fleetmanagementv1alpha1.DryRunRedacted
-	warnings, _ = ExternalAttributeSync(newSync(schedule("10m", "Europe/Berlin")), s, Options{})
+	warnings, _ = ExternalAttributeSync(newSync(withSchedule("10m", "Europe/Berlin")), s, Options{})
 	g.Expect(warnings).To(BeEmpty(), "the schedule did not change")
 }
 
 func TestUnchangedInvalidFieldsOfASyncAreAccepted(t *testing.T) {
 	server := []func(*syncSpec){
-		address("http://me@localhost"), secret("CMDB", "team-b"), schedule("0s", ""), fields(map[string]string{"collector.os": "os", "team": " "}),
-		mapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.RequiredKeys = []string{""} }),
+		withURL("http://me@localhost"), withSecret("CMDB", "team-b"), withSchedule("0s", ""), withFields(map[string]string{"collector.os": "os", "team": " "}),
+		withMapping(func(m *fleetmanagementv1alpha1.AttributeMapping) { m.RequiredKeys = []string{""} }),
 		func(s *syncSpec) { s.Selector.Matchers = []string{"a==b"} },
 	}
-	database := []func(*syncSpec){query("", " ")}
+	database := []func(*syncSpec){withQuery("", " ")}
 	changed := func(broken []func(*syncSpec), more ...func(*syncSpec)) *fleetmanagementv1alpha1.ExternalAttributeSync {
 		return newSync(append(append([]func(*syncSpec){}, broken...), more...)...)
 	}
 	annotated, deleted := changed(server), changed(server)
 	annotated.Annotations, deleted.DeletionTimestamp = map[string]string{fleetmanagementv1alpha1.AnnotationFetchNow: "1"}, &metav1.Time{}
 	for name, test := range map[string]struct {
-		old, now *fleetmanagementv1alpha1.ExternalAttributeSync
+		old, cur *fleetmanagementv1alpha1.ExternalAttributeSync
 		want     []string
 	}{
 		"a new sync": {nil, changed(server), []string{
@@ -222,30 +222,30 @@ func TestUnchangedInvalidFieldsOfASyncAreAccepted(t *testing.T) {
 		"an annotation":                           {changed(server), annotated, nil},
 		"a sync that is being deleted":            {newSync(), deleted, nil},
 		"another field":                           {changed(server), changed(server, func(s *syncSpec) { s.Paused = true }), nil},
-		"an additional attribute":                 {changed(server), changed(server, fields(map[string]string{"collector.os": "os", "team": " ", "env": "env"})), nil},
+		"an additional attribute":                 {changed(server), changed(server, withFields(map[string]string{"collector.os": "os", "team": " ", "env": "env"})), nil},
 		"another method":                          {changed(server), changed(server, func(s *syncSpec) { s.Source.HTTP.Method = fleetmanagementv1alpha1.MethodPost }), nil},
-		"another URL":                             {changed(server), changed(server, address("http://you@localhost")), []string{"spec.source.http.url"}},
-		"an SQL source instead of an HTTP source": {changed(server), changed(server, query("", " ")), []string{"spec.source.sql.driver", "spec.source.sql.query"}},
-		"another driver":                          {changed(database), changed(database, query("mysql", " ")), nil},
-		"another query":                           {changed(database), changed(database, query("", "")), []string{"spec.source.sql.query"}},
-		"an additional Secret for HTTP without TLS": {newSync(address("http://cmdb.example.com")), newSync(address("http://cmdb.example.com"), secret("cmdb", "")), []string{
+		"another URL":                             {changed(server), changed(server, withURL("http://you@localhost")), []string{"spec.source.http.url"}},
+		"an SQL source instead of an HTTP source": {changed(server), changed(server, withQuery("", " ")), []string{"spec.source.sql.driver", "spec.source.sql.query"}},
+		"another driver":                          {changed(database), changed(database, withQuery("mysql", " ")), nil},
+		"another query":                           {changed(database), changed(database, withQuery("", "")), []string{"spec.source.sql.query"}},
+		"an additional Secret for HTTP without TLS": {newSync(withURL("http://cmdb.example.com")), newSync(withURL("http://cmdb.example.com"), withSecret("cmdb", "")), []string{
 			"spec.source.http.url",
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, errs := ExternalAttributeSync(test.old, test.now, Options{})
+			_, errs := ExternalAttributeSync(test.old, test.cur, Options{})
 			var fields []string
 			for _, err := range errs {
 				fields = append(fields, err.Field)
 			}
-			NewWithT(t).Expect(fields).To(Equal(test.want), "%v", messages(errs))
+			NewWithT(t).Expect(fields).To(Equal(test.want), "%v", errorMessages(errs))
 		})
 	}
 }
 
-// attributeFields maps n attributes to the same record field.
-func attributeFields(n int) map[string]string {
-	fields := numbered(n)
+// numberedFields maps n attributes to the same record field.
+func numberedFields(n int) map[string]string {
+	fields := numberedAttributes(n)
 	for key := range fields {
 		fields[key] = "field"
 	}

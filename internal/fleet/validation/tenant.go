@@ -29,50 +29,51 @@ const (
 func tenantPolicyRules(o Options) []rule[tenantPolicy] {
 	return []rule[tenantPolicy]{
 		{
-			reads: func(p tenantPolicy) any { return p.Spec.Subjects },
-			check: func(old, now tenantPolicy, f *findings) { checkSubjects(specOf(old).Subjects, now, f) },
+			inputs: func(p tenantPolicy) any { return p.Spec.Subjects },
+			check:  func(old, cur tenantPolicy, f *feedback) { checkSubjects(specOrZero(old).Subjects, cur, f) },
 		},
 		{
-			reads: func(p tenantPolicy) any { return p.Spec.RequiredMatchers },
-			check: func(old, now tenantPolicy, f *findings) {
-				checkReadable(spec.Child("requiredMatchers"), specOf(old).RequiredMatchers, now.Spec.RequiredMatchers, maxMatchers, now, f)
+			inputs: func(p tenantPolicy) any { return p.Spec.RequiredMatchers },
+			check: func(old, cur tenantPolicy, f *feedback) {
+				path := spec.Child("requiredMatchers")
+				checkPolicyField(path, specOrZero(old).RequiredMatchers, cur.Spec.RequiredMatchers, maxMatchers, cur, f)
 			},
 		},
 		{
-			reads: func(p tenantPolicy) any { return p.Spec.NamespaceSelector },
-			check: func(_, now tenantPolicy, f *findings) {
-				path, selector := spec.Child("namespaceSelector"), now.Spec.NamespaceSelector
-				checkReadable[string](path, nil, nil, 0, now, f)
+			inputs: func(p tenantPolicy) any { return p.Spec.NamespaceSelector },
+			check: func(_, cur tenantPolicy, f *feedback) {
+				path, selector := spec.Child("namespaceSelector"), cur.Spec.NamespaceSelector
+				checkPolicyField[string](path, nil, nil, 0, cur, f)
 				if selector != nil && len(selector.MatchLabels) == 0 && len(selector.MatchExpressions) == 0 {
 					f.warn(path, "is empty: the policy applies to all existing resources in all namespaces")
 				}
 			},
 		},
 		{
-			reads: func(p tenantPolicy) any { return p.Spec.AllowedAttributes },
-			check: func(old, now tenantPolicy, f *findings) {
-				checkAllowedAttributes(specOf(old).AllowedAttributes, now, o.attributeLimits(), f)
+			inputs: func(p tenantPolicy) any { return p.Spec.AllowedAttributes },
+			check: func(old, cur tenantPolicy, f *feedback) {
+				checkAllowedAttributes(specOrZero(old).AllowedAttributes, cur, o.attributeLimits(), f)
 			},
 		},
 		{
-			reads: func(p tenantPolicy) any { return p.Spec.CollectorMatchers },
-			check: func(old, now tenantPolicy, f *findings) {
-				checkReadable(spec.Child("collectorMatchers"), specOf(old).CollectorMatchers, now.Spec.CollectorMatchers, maxMatchers, now, f)
+			inputs: func(p tenantPolicy) any { return p.Spec.CollectorMatchers },
+			check: func(old, cur tenantPolicy, f *feedback) {
+				checkPolicyField(spec.Child("collectorMatchers"), specOrZero(old).CollectorMatchers, cur.Spec.CollectorMatchers, maxMatchers, cur, f)
 			},
 		},
 	}
 }
 
-func specOf(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
+func specOrZero(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
 	if old == nil {
 		return fleetmanagementv1alpha1.TenantPolicySpec{}
 	}
 	return old.Spec
 }
 
-// checkReadable rejects a list with more than limit items. Otherwise, it reports the errors that tenant.Validate finds under path. Errors
-// in preexisting items are ignored.
-func checkReadable[T comparable](path *field.Path, before, items []T, limit int, p tenantPolicy, f *findings) {
+// checkPolicyField rejects a list with more than limit items. Otherwise, it reports the errors that tenant.Validate finds under path.
+// Errors in items that are also in before are ignored.
+func checkPolicyField[T comparable](path *field.Path, before, items []T, limit int, p tenantPolicy, f *feedback) {
 	if len(items) > limit {
 		f.errs = append(f.errs, field.TooMany(path, len(items), limit))
 		return
@@ -95,9 +96,9 @@ func checkReadable[T comparable](path *field.Path, before, items []T, limit int,
 // broadGroups are built-in groups whose members include administrators or controllers, not just tenants.
 var broadGroups = []string{"system:authenticated", "system:masters", "system:serviceaccounts"}
 
-func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *findings) {
+func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *feedback) {
 	path := spec.Child("subjects")
-	checkReadable(path, before, p.Spec.Subjects, maxSubjects, p, f)
+	checkPolicyField(path, before, p.Spec.Subjects, maxSubjects, p, f)
 	for i, subject := range p.Spec.Subjects {
 		if slices.Contains(before, subject) {
 			continue
@@ -111,9 +112,9 @@ func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *findings) {
 	}
 }
 
-func checkAllowedAttributes(before []fleetmanagementv1alpha1.AllowedAttribute, p tenantPolicy, limits attributes.Limits, f *findings) {
+func checkAllowedAttributes(before []fleetmanagementv1alpha1.AllowedAttribute, p tenantPolicy, limits attributes.Limits, f *feedback) {
 	path := spec.Child("allowedAttributes")
-	checkReadable(path, before, p.Spec.AllowedAttributes, maxAllowedAttributes, p, f)
+	checkPolicyField(path, before, p.Spec.AllowedAttributes, maxAllowedAttributes, p, f)
 	for i, allowed := range p.Spec.AllowedAttributes {
 		if slices.Contains(before, allowed) {
 			continue

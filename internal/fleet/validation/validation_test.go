@@ -38,34 +38,34 @@ func newPipeline(changes ...change) *fleetmanagementv1alpha1.Pipeline {
 	return p
 }
 
-func name(text string) change {
+func withName(text string) change {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Name = text }
 }
 
-func contents(text string) change {
+func withContents(text string) change {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Contents = text }
 }
 
-func language(l fleetmanagementv1alpha1.ConfigType) change {
+func withConfigType(l fleetmanagementv1alpha1.ConfigType) change {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.ConfigType = l }
 }
 
-func matchers(texts ...string) change {
+func withMatchers(texts ...string) change {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Matchers = texts }
 }
 
-func source(t fleetmanagementv1alpha1.SourceType, namespace string) change {
+func withSource(t fleetmanagementv1alpha1.SourceType, namespace string) change {
 	return func(p *fleetmanagementv1alpha1.Pipeline) {
 		p.Spec.Source = &fleetmanagementv1alpha1.PipelineSource{Type: t, Namespace: namespace}
 	}
 }
 
-func annotated(key, value string) change {
+func withAnnotation(key, value string) change {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Annotations[key] = value }
 }
-func paused(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true }
+func withPaused(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true }
 
-func messages(errs field.ErrorList) []string {
+func errorMessages(errs field.ErrorList) []string {
 	var lines []string
 	for _, err := range errs {
 		lines = append(lines, err.Error())
@@ -92,76 +92,76 @@ func TestPipelineValidation(t *testing.T) {
 		detail string
 	}{
 		"a valid Alloy pipeline":                 {pipeline: newPipeline()},
-		"a valid OpenTelemetry pipeline":         {pipeline: newPipeline(language(otelType), contents(validOTel))},
-		"no configType, which defaults to Alloy": {pipeline: newPipeline(language(""))},
-		"an unknown configType": {pipeline: newPipeline(language("Vector")), errs: []string{
+		"a valid OpenTelemetry pipeline":         {pipeline: newPipeline(withConfigType(otelType), withContents(validOTel))},
+		"no configType, which defaults to Alloy": {pipeline: newPipeline(withConfigType(""))},
+		"an unknown configType": {pipeline: newPipeline(withConfigType("Vector")), errs: []string{
 			`spec.configType: Unsupported value: "Vector"`,
 		}},
-		"blank contents": {pipeline: newPipeline(contents(" \n")), errs: []string{
+		"blank contents": {pipeline: newPipeline(withContents(" \n")), errs: []string{
 			"spec.contents: Required value",
 		}},
-		"contents that are too long": {pipeline: newPipeline(contents(strings.Repeat("x", 1001))), errs: []string{
+		"contents that are too long": {pipeline: newPipeline(withContents(strings.Repeat("x", 1001))), errs: []string{
 			"spec.contents: Invalid value",
 		}, detail: "maximum is 1000"},
-		"YAML with the configType Alloy": {pipeline: newPipeline(contents(validOTel)), errs: []string{
+		"YAML with configType Alloy": {pipeline: newPipeline(withContents(validOTel)), errs: []string{
 			`spec.contents: Invalid value: line 1, column 10:`,
 		}, detail: "spec.configType to OpenTelemetryCollector"},
-		"Alloy with the configType OpenTelemetryCollector": {pipeline: newPipeline(language(otelType), contents("loki.echo \"a\" {\n}\n")), errs: []string{
+		"Alloy with configType OpenTelemetryCollector": {pipeline: newPipeline(withConfigType(otelType), withContents("loki.echo \"a\" {\n}\n")), errs: []string{
 			"spec.contents: Invalid value: line 1:",
 		}, detail: "spec.configType to Alloy"},
-		"a name with non-ASCII letters":   {pipeline: newPipeline(name("Team/Logs_v2.β"))},
-		"whitespace in the existing name": {pipeline: newPipeline(name("my logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my logs" })},
-		"whitespace in a new name":        {pipeline: newPipeline(name("my logs")), errs: []string{`spec.name: Invalid value: "my logs"`}, detail: "whitespace"},
-		"a line break in the name": {pipeline: newPipeline(name("my\nlogs")), errs: []string{
+		"a name with non-ASCII letters":   {pipeline: newPipeline(withName("Team/Logs_v2.β"))},
+		"whitespace in the existing name": {pipeline: newPipeline(withName("my logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my logs" })},
+		"whitespace in a new name":        {pipeline: newPipeline(withName("my logs")), errs: []string{`spec.name: Invalid value: "my logs"`}, detail: "whitespace"},
+		"a line break in the name": {pipeline: newPipeline(withName("my\nlogs")), errs: []string{
 			`spec.name: Invalid value: "my\nlogs"`,
 		}, detail: "control characters"},
-		"a name that is too long": {pipeline: newPipeline(name(strings.Repeat("x", 254))), errs: []string{"spec.name: Too long"}, detail: "253 bytes"},
-		"valid matchers":          {pipeline: newPipeline(matchers(`a=b`, `a!="b c"`, `a=~"x|y"`, `"team-a/b"!~z`, `a=""`, `h="a=="`))},
-		"invalid matchers": {pipeline: newPipeline(matchers(`a==b`, `a=~"[a-"`, `=b`, strings.Repeat("a", 201))), errs: []string{
+		"a name that is too long": {pipeline: newPipeline(withName(strings.Repeat("x", 254))), errs: []string{"spec.name: Too long"}, detail: "253 bytes"},
+		"valid matchers":          {pipeline: newPipeline(withMatchers(`a=b`, `a!="b c"`, `a=~"x|y"`, `"team-a/b"!~z`, `a=""`, `h="a=="`))},
+		"invalid matchers": {pipeline: newPipeline(withMatchers(`a==b`, `a=~"[a-"`, `=b`, strings.Repeat("a", 201))), errs: []string{
 			`spec.matchers[0]: Invalid value: "a==b"`,
 			`spec.matchers[1]: Invalid value: "a=~\"[a-\""`,
 			`spec.matchers[2]: Invalid value: "=b"`,
 			`spec.matchers[3]: Invalid value: "` + strings.Repeat("a", 99) + `…"`,
 		}},
-		"too many matchers": {pipeline: newPipeline(matchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101"}, detail: "100 items"},
-		"the source Git":    {pipeline: newPipeline(source(git, "infra")), warnings: []string{"spec.source:"}},
-		"the source Git without a namespace": {pipeline: newPipeline(source(git, " ")), errs: []string{
+		"too many matchers": {pipeline: newPipeline(withMatchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101"}, detail: "100 items"},
+		"a Git source":      {pipeline: newPipeline(withSource(git, "infra")), warnings: []string{"spec.source:"}},
+		"a Git source without a namespace": {pipeline: newPipeline(withSource(git, " ")), errs: []string{
 			"spec.source.namespace: Required value",
 		}},
-		"a source namespace without a type": {pipeline: newPipeline(source("", "infra")), errs: []string{
+		"a source namespace without a type": {pipeline: newPipeline(withSource("", "infra")), errs: []string{
 			`spec.source.namespace: Invalid value: "infra"`,
 		}},
-		"the source Kubernetes": {pipeline: newPipeline(source(fleetmanagementv1alpha1.SourceKubernetes, "")), warnings: []string{
+		"a Kubernetes source": {pipeline: newPipeline(withSource(fleetmanagementv1alpha1.SourceKubernetes, "")), warnings: []string{
 			"spec.source.type:",
 		}},
-		"an unknown source": {pipeline: newPipeline(source("Ansible", "x")), errs: []string{
+		"an unknown source": {pipeline: newPipeline(withSource("Ansible", "x")), errs: []string{
 			`spec.source.type: Unsupported value: "Ansible"`,
 		}},
-		"adoption of a pipeline with the source Grafana": {pipeline: newPipeline(source(grafana, "ui"), annotated(mode, "adopt")), errs: []string{
+		"adoption of a pipeline with a Grafana source": {pipeline: newPipeline(withSource(grafana, "ui"), withAnnotation(mode, "adopt")), errs: []string{
 			`metadata.annotations[fleetmanagement.grafana.com/import-mode]: Invalid value: "adopt"`,
 		}},
-		"a mirror with an invalid spec": {pipeline: newPipeline(annotated(mode, "read-only"), name("my logs"), contents("{{{"), matchers("==", ""))},
-		"unsupported values of annotations": {
-			pipeline: newPipeline(annotated(mode, "ReadOnly"), annotated(fleetmanagementv1alpha1.AnnotationDryRun, "True"),
-				annotated(fleetmanagementv1alpha1.AnnotationSkipRemoteDelete, "")),
+		"a mirror with an invalid spec": {pipeline: newPipeline(withAnnotation(mode, "read-only"), withName("my logs"), withContents("{{{"), withMatchers("==", ""))},
+		"unsupported annotation values": {
+			pipeline: newPipeline(withAnnotation(mode, "ReadOnly"), withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, "True"),
+				withAnnotation(fleetmanagementv1alpha1.AnnotationSkipRemoteDelete, "")),
 			errs: []string{
 				`metadata.annotations[fleetmanagement.grafana.com/import-mode]: Unsupported value: "ReadOnly"`,
 				`metadata.annotations[fleetmanagement.grafana.com/dry-run]: Unsupported value: "True"`,
 				`metadata.annotations[fleetmanagement.grafana.com/skip-remote-delete]: Unsupported value: ""`,
 			},
 		},
-		"an unknown name scope": {pipeline: newPipeline(annotated(scope, "cluster")), errs: []string{
+		"an unknown name scope": {pipeline: newPipeline(withAnnotation(scope, "cluster")), errs: []string{
 			`metadata.annotations[fleetmanagement.grafana.com/name-scope]: Unsupported value: "cluster"`,
 		}},
-		"a name with a dot, without name scope": {pipeline: newPipeline(annotated(scope, "none"), name("team-b.logs")), options: &inNamespaces, errs: []string{
+		"a name with a dot, with name-scope=none": {pipeline: newPipeline(withAnnotation(scope, "none"), withName("team-b.logs")), options: &inNamespaces, errs: []string{
 			`spec.name: Invalid value: "team-b.logs"`,
 		}},
-		"a default name with a dot, without name scope": {
-			pipeline: newPipeline(annotated(scope, "none"), func(p pipeline) { p.Name, p.Spec.Name = "team-b.logs", "" }), options: &inNamespaces,
+		"a default name with a dot, with name-scope=none": {
+			pipeline: newPipeline(withAnnotation(scope, "none"), func(p pipeline) { p.Name, p.Spec.Name = "team-b.logs", "" }), options: &inNamespaces,
 			errs: []string{`metadata.name: Invalid value: "team-b.logs"`},
 		},
-		"a name with a dot, in the name scope of the namespace": {pipeline: newPipeline(name("team-b.logs")), options: &inNamespaces},
-		"a name with a dot, if no name scope is the default":    {pipeline: newPipeline(annotated(scope, "none"), name("team-b.logs"))},
+		"a name with a dot, with namespace scope":             {pipeline: newPipeline(withName("team-b.logs")), options: &inNamespaces},
+		"a name with a dot, if names are unscoped by default": {pipeline: newPipeline(withAnnotation(scope, "none"), withName("team-b.logs"))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -170,9 +170,9 @@ func TestPipelineValidation(t *testing.T) {
 				o = *test.options
 			}
 			warnings, errs := Pipeline(nil, test.pipeline, o)
-			g.Expect(messages(errs)).To(match.Prefixes(test.errs...))
+			g.Expect(errorMessages(errs)).To(match.Prefixes(test.errs...))
 			if test.detail != "" {
-				g.Expect(messages(errs)).To(ContainElement(ContainSubstring(test.detail)))
+				g.Expect(errorMessages(errs)).To(ContainElement(ContainSubstring(test.detail)))
 			}
 			g.Expect(warnings).To(match.Prefixes(test.warnings...))
 		})
@@ -182,43 +182,43 @@ func TestPipelineValidation(t *testing.T) {
 func TestErrorsDoNotContainTheContents(t *testing.T) {
 	g := NewWithT(t)
 	secret := "loki.echo \"a\" {\n  password = \"hunter2\n}\n"
-	_, errs := Pipeline(nil, newPipeline(contents(secret)), options)
+	_, errs := Pipeline(nil, newPipeline(withContents(secret)), options)
 	g.Expect(errs).NotTo(BeEmpty())
 	g.Expect(errs.ToAggregate().Error()).NotTo(ContainSubstring("hunter2"))
 }
 
 func TestUnchangedInvalidFieldsOfAPipelineAreAccepted(t *testing.T) {
-	broken := []change{contents("{{{"), matchers("a==b"), name("my logs"), source(git, "")}
+	broken := []change{withContents("{{{"), withMatchers("a==b"), withName("my logs"), withSource(git, "")}
 	invalid := func(more ...change) *fleetmanagementv1alpha1.Pipeline { return newPipeline(append(broken, more...)...) }
 	deleted := func(p *fleetmanagementv1alpha1.Pipeline) { p.DeletionTimestamp = &metav1.Time{} }
 	for name, test := range map[string]struct {
-		old, now *fleetmanagementv1alpha1.Pipeline
+		old, cur *fleetmanagementv1alpha1.Pipeline
 		fields   []string
 	}{
 		"a new Pipeline":                   {nil, invalid(), []string{"spec.name", "spec.contents", "spec.matchers[0]", "spec.source.namespace"}},
-		"an annotation":                    {invalid(), invalid(annotated("example.com/touched", "yes")), nil},
+		"an annotation":                    {invalid(), invalid(withAnnotation("example.com/touched", "yes")), nil},
 		"a finalizer":                      {invalid(), invalid(func(p *fleetmanagementv1alpha1.Pipeline) { p.Finalizers = []string{"a/b"} }), nil},
 		"a status field":                   {invalid(), invalid(func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.ID = "1" }), nil},
-		"another field":                    {invalid(), invalid(paused), nil},
-		"an empty list instead of none":    {newPipeline(matchers()), newPipeline(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Matchers = nil }), nil},
+		"another field":                    {invalid(), invalid(withPaused), nil},
+		"an empty list instead of none":    {newPipeline(withMatchers()), newPipeline(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Matchers = nil }), nil},
 		"a Pipeline that is being deleted": {newPipeline(), invalid(deleted), nil},
-		"another invalid value":            {invalid(), invalid(contents("}}}")), []string{"spec.contents"}},
+		"another invalid value":            {invalid(), invalid(withContents("}}}")), []string{"spec.contents"}},
 		"another configType for the same contents": {
-			invalid(), invalid(language(otelType)), []string{"spec.contents"},
+			invalid(), invalid(withConfigType(otelType)), []string{"spec.contents"},
 		},
-		"an additional valid matcher":              {invalid(), invalid(matchers("b=c", "a==b")), nil},
-		"an additional invalid matcher":            {invalid(), invalid(matchers("b==c", "a==b")), []string{"spec.matchers[0]"}},
-		"a mirror that becomes managed":            {invalid(annotated(mode, "read-only")), invalid(), []string{"spec.name", "spec.contents", "spec.matchers[0]", "spec.source.namespace"}},
-		"a managed Pipeline that becomes a mirror": {invalid(source("", "")), invalid(source("", ""), annotated(mode, "read-only")), nil},
+		"an additional valid matcher":              {invalid(), invalid(withMatchers("b=c", "a==b")), nil},
+		"an additional invalid matcher":            {invalid(), invalid(withMatchers("b==c", "a==b")), []string{"spec.matchers[0]"}},
+		"a mirror that becomes managed":            {invalid(withAnnotation(mode, "read-only")), invalid(), []string{"spec.name", "spec.contents", "spec.matchers[0]", "spec.source.namespace"}},
+		"a managed Pipeline that becomes a mirror": {invalid(withSource("", "")), invalid(withSource("", ""), withAnnotation(mode, "read-only")), nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			warnings, errs := Pipeline(test.old, test.now, options)
+			warnings, errs := Pipeline(test.old, test.cur, options)
 			var fields []string
 			for _, err := range errs {
 				fields = append(fields, err.Field)
 			}
-			g.Expect(fields).To(Equal(test.fields), "%v", messages(errs))
+			g.Expect(fields).To(Equal(test.fields), "%v", errorMessages(errs))
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}
@@ -226,12 +226,12 @@ func TestUnchangedInvalidFieldsOfAPipelineAreAccepted(t *testing.T) {
 
 func TestUnchangedFieldsCauseNoWarnings(t *testing.T) {
 	g := NewWithT(t)
-	old := newPipeline(source(git, "infra"))
+	old := newPipeline(withSource(git, "infra"))
 	warnings, _ := Pipeline(nil, old, options)
 	g.Expect(warnings).To(HaveLen(1))
-	now := old.DeepCopy()
-	now.Labels = map[string]string{"team": "a"}
-	warnings, _ = Pipeline(old, now, options)
+	cur := old.DeepCopy()
+	cur.Labels = map[string]string{"team": "a"}
+	warnings, _ = Pipeline(old, cur, options)
 	g.Expect(warnings).To(BeEmpty())
 }
 
@@ -242,7 +242,7 @@ func newCollector(id string, attributes map[string]string) *fleetmanagementv1alp
 	}
 }
 
-func numbered(n int) map[string]string {
+func numberedAttributes(n int) map[string]string {
 	attributes := map[string]string{}
 	for i := range n {
 		attributes[strconv.Itoa(i)] = ""
@@ -254,7 +254,7 @@ func TestCollectorValidation(t *testing.T) {
 	type attributes = map[string]string
 	long := strings.Repeat("ä", 21)
 	for name, test := range map[string]struct {
-		old, now *fleetmanagementv1alpha1.Collector
+		old, cur *fleetmanagementv1alpha1.Collector
 		want     []string
 	}{
 		"a valid Collector": {nil, newCollector("edge-1", attributes{"team": "a", "collector": "x", "app.kubernetes.io/name": long[:40], strings.Repeat("ä", 100): ""}), nil},
@@ -268,8 +268,8 @@ func TestCollectorValidation(t *testing.T) {
 			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must be at most 100 characters long",
 			"spec.remoteAttributes[v]: Invalid value: a value must be at most 20 characters long",
 		}},
-		"too many attributes": {nil, newCollector("edge-1", numbered(101)), []string{"spec.remoteAttributes: Too many: 101: must have at most 100 items"}},
-		"an additional attribute beside a value that is too long": {
+		"too many attributes": {nil, newCollector("edge-1", numberedAttributes(101)), []string{"spec.remoteAttributes: Too many: 101: must have at most 100 items"}},
+		"an additional attribute next to a value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long, "w": "x"}), nil,
 		},
 		"another value that is too long": {
@@ -279,17 +279,17 @@ func TestCollectorValidation(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			warnings, errs := Collector(test.old, test.now, options)
-			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			warnings, errs := Collector(test.old, test.cur, options)
+			g.Expect(errorMessages(errs)).To(match.Prefixes(test.want...))
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}
-	t.Run("the default limit of attribute values", func(t *testing.T) {
+	t.Run("the default limit on attribute values", func(t *testing.T) {
 		g := NewWithT(t)
 		_, errs := Collector(nil, newCollector("edge-1", attributes{"v": strings.Repeat("x", 150)}), Options{})
 		g.Expect(errs).To(BeEmpty())
 		_, errs = Collector(nil, newCollector("edge-1", attributes{"v": strings.Repeat("x", 151)}), Options{})
-		g.Expect(messages(errs)).To(ConsistOf(ContainSubstring("150 characters")))
+		g.Expect(errorMessages(errs)).To(ConsistOf(ContainSubstring("150 characters")))
 	})
 }
 
@@ -305,7 +305,7 @@ func newPolicy(attributes map[string]string, ids, matchers []string) *fleetmanag
 func TestRemoteAttributePolicyValidation(t *testing.T) {
 	some := map[string]string{"region": "eu"}
 	for name, test := range map[string]struct {
-		old, now *fleetmanagementv1alpha1.RemoteAttributePolicy
+		old, cur *fleetmanagementv1alpha1.RemoteAttributePolicy
 		want     []string
 	}{
 		"matchers":     {nil, newPolicy(some, nil, []string{`os=~"linux|darwin"`}), nil},
@@ -316,7 +316,7 @@ func TestRemoteAttributePolicyValidation(t *testing.T) {
 		"no attributes": {nil, newPolicy(nil, []string{"edge-1"}, nil), []string{
 			"spec.attributes: Required value",
 		}},
-		"errors in each field": {nil, newPolicy(map[string]string{"collector.x": "y"}, []string{"a", " "}, []string{"a"}), []string{
+		"errors in every field": {nil, newPolicy(map[string]string{"collector.x": "y"}, []string{"a", " "}, []string{"a"}), []string{
 			`spec.attributes[collector.x]: Invalid value`,
 			`spec.selector.matchers[0]: Invalid value: "a"`,
 			`spec.selector.collectorIDs[1]: Invalid value: " "`,
@@ -328,8 +328,8 @@ func TestRemoteAttributePolicyValidation(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			warnings, errs := RemoteAttributePolicy(test.old, test.now, options)
-			g.Expect(messages(errs)).To(match.Prefixes(test.want...))
+			warnings, errs := RemoteAttributePolicy(test.old, test.cur, options)
+			g.Expect(errorMessages(errs)).To(match.Prefixes(test.want...))
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}

@@ -40,7 +40,7 @@ func OpenFor(s *candorv1alpha1.FindingStatus, now time.Time) time.Duration {
 }
 
 // NextStartTime returns a Finding's StartTime after its status changes from previous to current. If the problem has recurred, the period
-// restarts. If a suppression has ended, the start time is postponed by the duration of the suppression.
+// restarts. If a suppression has ended, the start time moves forward by the time spent suppressed.
 func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Time) time.Time {
 	start, wasSuppressed := StartTime(previous), isSuppressed(previous)
 	switch {
@@ -59,8 +59,8 @@ func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Tim
 	}
 }
 
-// PeriodFor returns the period for resolving f. If the policies that select f set several deadlines, the earliest one applies. If f is
-// suppressed or is no longer open, PeriodFor returns the zero Period.
+// PeriodFor returns the period for resolving f. If several deadlines apply, the earliest one wins. If f is suppressed or is no longer open,
+// PeriodFor returns the zero Period.
 func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, start time.Time) Period {
 	var earliest Period
 	if isSuppressed(&f.Status) || !verify.IsOpen(f.Status.VerificationOutcome) {

@@ -21,7 +21,7 @@ func newPolicy(deadlines candorv1alpha1.Deadlines, providers ...string) candorv1
 	return candorv1alpha1.SignalPolicy{Spec: candorv1alpha1.SignalPolicySpec{Providers: providers, MinSeverity: candorv1alpha1.SeverityMedium, Deadlines: &deadlines}}
 }
 
-func open(severity candorv1alpha1.Severity) candorv1alpha1.FindingStatus {
+func openStatus(severity candorv1alpha1.Severity) candorv1alpha1.FindingStatus {
 	return candorv1alpha1.FindingStatus{VerificationOutcome: candorv1alpha1.OutcomeStillPresent, Severity: severity, FirstSeenTime: metav1.NewTime(start)}
 }
 
@@ -34,9 +34,9 @@ func TestEarliestDeadlineApplies(t *testing.T) {
 	weekly := newPolicy(candorv1alpha1.Deadlines{CriticalDays: 7, HighDays: 30, ExploitedDays: 3}, "trivy")
 	onlyCritical := newPolicy(candorv1alpha1.Deadlines{HighDays: 1, ExploitedDays: 1}, "trivy")
 	onlyCritical.Spec.MinSeverity = candorv1alpha1.SeverityCritical
-	resolved := open(candorv1alpha1.SeverityHigh)
+	resolved := openStatus(candorv1alpha1.SeverityHigh)
 	resolved.VerificationOutcome = candorv1alpha1.OutcomeResolved
-	unsuppressed := suppressedOn(40, open(candorv1alpha1.SeverityMedium))
+	unsuppressed := suppressedOn(40, openStatus(candorv1alpha1.SeverityMedium))
 	unsuppressed.Conditions[0].Status, unsuppressed.Conditions[0].Reason = metav1.ConditionFalse, candorv1alpha1.ReasonSuppressionEnded
 	for name, test := range map[string]struct {
 		policies  []candorv1alpha1.SignalPolicy
@@ -44,18 +44,18 @@ func TestEarliestDeadlineApplies(t *testing.T) {
 		exploited []string
 		due       time.Time
 	}{
-		"no policy":                      {nil, open(candorv1alpha1.SeverityHigh), nil, time.Time{}},
-		"a policy without deadlines":     {make([]candorv1alpha1.SignalPolicy, 1), open(candorv1alpha1.SeverityHigh), nil, time.Time{}},
-		"another provider":               {[]candorv1alpha1.SignalPolicy{newPolicy(candorv1alpha1.Deadlines{HighDays: 1}, "trivy/config")}, open(candorv1alpha1.SeverityHigh), nil, time.Time{}},
-		"a higher minimum severity":      {[]candorv1alpha1.SignalPolicy{onlyCritical}, open(candorv1alpha1.SeverityHigh), []string{"2021-12-10"}, time.Time{}},
-		"a severity without deadline":    {[]candorv1alpha1.SignalPolicy{weekly}, open(candorv1alpha1.SeverityMedium), nil, time.Time{}},
-		"the severity":                   {[]candorv1alpha1.SignalPolicy{weekly}, open(candorv1alpha1.SeverityHigh), nil, onDay(30)},
-		"a stricter policy":              {[]candorv1alpha1.SignalPolicy{weekly, newPolicy(candorv1alpha1.Deadlines{HighDays: 14}, "trivy")}, open(candorv1alpha1.SeverityHigh), nil, onDay(14)},
-		"a known exploit":                {[]candorv1alpha1.SignalPolicy{weekly}, open(candorv1alpha1.SeverityMedium), []string{"2021-12-10"}, onDay(3)},
-		"a new exploit":                  {[]candorv1alpha1.SignalPolicy{weekly}, open(candorv1alpha1.SeverityHigh), []string{"2026-03-11"}, onDay(13).Add(-12 * time.Hour)},
-		"an exploit near the deadline":   {[]candorv1alpha1.SignalPolicy{weekly}, open(candorv1alpha1.SeverityHigh), []string{"2026-03-30"}, onDay(30)},
+		"no policy":                      {nil, openStatus(candorv1alpha1.SeverityHigh), nil, time.Time{}},
+		"a policy without deadlines":     {make([]candorv1alpha1.SignalPolicy, 1), openStatus(candorv1alpha1.SeverityHigh), nil, time.Time{}},
+		"another provider":               {[]candorv1alpha1.SignalPolicy{newPolicy(candorv1alpha1.Deadlines{HighDays: 1}, "trivy/config")}, openStatus(candorv1alpha1.SeverityHigh), nil, time.Time{}},
+		"a higher minimum severity":      {[]candorv1alpha1.SignalPolicy{onlyCritical}, openStatus(candorv1alpha1.SeverityHigh), []string{"2021-12-10"}, time.Time{}},
+		"a severity without a deadline":  {[]candorv1alpha1.SignalPolicy{weekly}, openStatus(candorv1alpha1.SeverityMedium), nil, time.Time{}},
+		"a severity with a deadline":     {[]candorv1alpha1.SignalPolicy{weekly}, openStatus(candorv1alpha1.SeverityHigh), nil, onDay(30)},
+		"a stricter policy":              {[]candorv1alpha1.SignalPolicy{weekly, newPolicy(candorv1alpha1.Deadlines{HighDays: 14}, "trivy")}, openStatus(candorv1alpha1.SeverityHigh), nil, onDay(14)},
+		"a known exploit":                {[]candorv1alpha1.SignalPolicy{weekly}, openStatus(candorv1alpha1.SeverityMedium), []string{"2021-12-10"}, onDay(3)},
+		"a new exploit":                  {[]candorv1alpha1.SignalPolicy{weekly}, openStatus(candorv1alpha1.SeverityHigh), []string{"2026-03-11"}, onDay(13).Add(-12 * time.Hour)},
+		"an exploit near the deadline":   {[]candorv1alpha1.SignalPolicy{weekly}, openStatus(candorv1alpha1.SeverityHigh), []string{"2026-03-30"}, onDay(30)},
 		"an exploit that was suppressed": {[]candorv1alpha1.SignalPolicy{weekly}, unsuppressed, []string{"2026-03-11"}, onDay(43)},
-		"a suppressed Finding":           {[]candorv1alpha1.SignalPolicy{weekly}, suppressedOn(1, open(candorv1alpha1.SeverityHigh)), nil, time.Time{}},
+		"a suppressed Finding":           {[]candorv1alpha1.SignalPolicy{weekly}, suppressedOn(1, openStatus(candorv1alpha1.SeverityHigh)), nil, time.Time{}},
 		"a resolved Finding":             {[]candorv1alpha1.SignalPolicy{weekly}, resolved, nil, time.Time{}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -70,26 +70,26 @@ func TestEarliestDeadlineApplies(t *testing.T) {
 	NewWithT(t).Expect(Period{start, onDay(10)}.DueSoon()).To(Equal(onDay(8)))
 }
 
-func TestDeadlinesStartAgain(t *testing.T) {
-	recurred := open(candorv1alpha1.SeverityHigh)
+func TestTheDeadlinePeriodStarts(t *testing.T) {
+	recurred := openStatus(candorv1alpha1.SeverityHigh)
 	recurred.TimesRecurred = 1
-	postponed := open(candorv1alpha1.SeverityHigh)
+	postponed := openStatus(candorv1alpha1.SeverityHigh)
 	postponed.DeadlineStartTime = metav1.NewTime(onDay(5))
 	recurredWhileSuppressed := suppressedOn(2, postponed)
 	for name, test := range map[string]struct {
 		previous, current candorv1alpha1.FindingStatus
 		want              time.Time
 	}{
-		"when the problem is detected":                                  {candorv1alpha1.FindingStatus{}, open(candorv1alpha1.SeverityHigh), start},
-		"not when nothing changes":                                      {postponed, postponed, onDay(5)},
-		"when the problem recurs":                                       {open(candorv1alpha1.SeverityHigh), recurred, onDay(20)},
-		"not when it becomes more severe":                               {open(candorv1alpha1.SeverityHigh), open(candorv1alpha1.SeverityCritical), start},
-		"not when it becomes less severe":                               {open(candorv1alpha1.SeverityCritical), open(candorv1alpha1.SeverityHigh), start},
-		"later by the time of a suppression":                            {suppressedOn(12, open(candorv1alpha1.SeverityHigh)), open(candorv1alpha1.SeverityHigh), onDay(8)},
-		"later by the time of each suppression":                         {suppressedOn(12, postponed), postponed, onDay(13)},
-		"at the end of a suppression during which the problem recurred": {recurredWhileSuppressed, postponed, onDay(20)},
+		"when the problem is detected":                              {candorv1alpha1.FindingStatus{}, openStatus(candorv1alpha1.SeverityHigh), start},
+		"at the same time if nothing changes":                       {postponed, postponed, onDay(5)},
+		"again when the problem recurs":                             {openStatus(candorv1alpha1.SeverityHigh), recurred, onDay(20)},
+		"at the same time if the problem becomes more severe":       {openStatus(candorv1alpha1.SeverityHigh), openStatus(candorv1alpha1.SeverityCritical), start},
+		"at the same time if the problem becomes less severe":       {openStatus(candorv1alpha1.SeverityCritical), openStatus(candorv1alpha1.SeverityHigh), start},
+		"later by the duration of a suppression":                    {suppressedOn(12, openStatus(candorv1alpha1.SeverityHigh)), openStatus(candorv1alpha1.SeverityHigh), onDay(8)},
+		"later by the duration of each suppression":                 {suppressedOn(12, postponed), postponed, onDay(13)},
+		"when a suppression ends if the problem recurred during it": {recurredWhileSuppressed, postponed, onDay(20)},
 		// Once the whole Finding is suppressed, previously suppressed entries count towards its severity again.
-		"not when the less severe entries are suppressed too": {open(candorv1alpha1.SeverityHigh), suppressedOn(20, open(candorv1alpha1.SeverityCritical)), start},
+		"at the same time if the remaining entries are suppressed too": {openStatus(candorv1alpha1.SeverityHigh), suppressedOn(20, openStatus(candorv1alpha1.SeverityCritical)), start},
 	} {
 		t.Run(name, func(t *testing.T) {
 			NewWithT(t).Expect(NextStartTime(&test.previous, &test.current, onDay(20))).To(Equal(test.want))
@@ -98,7 +98,7 @@ func TestDeadlinesStartAgain(t *testing.T) {
 }
 
 func TestSuppressedTimeDoesNotCountAsOpen(t *testing.T) {
-	status := open(candorv1alpha1.SeverityHigh)
+	status := openStatus(candorv1alpha1.SeverityHigh)
 	NewWithT(t).Expect(OpenFor(&status, onDay(5))).To(Equal(5 * 24 * time.Hour))
 	status = suppressedOn(2, status)
 	NewWithT(t).Expect(OpenFor(&status, onDay(90))).To(Equal(2 * 24 * time.Hour))

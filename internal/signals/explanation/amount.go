@@ -35,8 +35,8 @@ func formatAmount(millionths int64) candorv1alpha1.Amount {
 	return candorv1alpha1.Amount(strings.TrimSuffix(strings.TrimRight(text, "0"), "."))
 }
 
-// price returns the cost of the given token usage in millionths of a currency unit, rounded up. It returns zero if prices is nil.
-func price(inputTokens, outputTokens int64, prices *candorv1alpha1.Prices) int64 {
+// calculatePrice returns the cost of the given token usage in millionths of a currency unit, rounded up. It returns zero if prices is nil.
+func calculatePrice(inputTokens, outputTokens int64, prices *candorv1alpha1.Prices) int64 {
 	if prices == nil {
 		return 0
 	}

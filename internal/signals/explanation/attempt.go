@@ -32,7 +32,7 @@ const (
 // itself may be causing the errors.
 var outageDelays = []time.Duration{5 * time.Minute, time.Hour, 4 * time.Hour, 12 * time.Hour}
 
-// Result is the result of a request to an LLM.
+// Result is the outcome of an LLM request.
 type Result struct {
 	Hypotheses []candorv1alpha1.Hypothesis
 	// Model is the name of the model that responded.
@@ -58,17 +58,17 @@ func Send(ctx context.Context, backend llm.Backend, model *candorv1alpha1.Model,
 	return result
 }
 
-// Outcome returns the error class if the request failed, and "Succeeded" otherwise.
+// Outcome returns the error's reason if the request failed, and "Succeeded" otherwise.
 func (r Result) Outcome() string {
 	if r.Err != nil {
-		return string(r.Err.Class)
+		return string(r.Err.Reason)
 	}
 	return "Succeeded"
 }
 
 // Price returns the cost of the request at the given prices. It returns zero if prices is nil.
 func (r Result) Price(prices *candorv1alpha1.Prices) float64 {
-	return float64(price(r.Usage.InputTokens, r.Usage.OutputTokens, prices)) / 1_000_000
+	return float64(calculatePrice(r.Usage.InputTokens, r.Usage.OutputTokens, prices)) / 1_000_000
 }
 
 // StartAttempt records that a request is about to be sent and reserves its maximum cost.
@@ -91,14 +91,14 @@ func FinishAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, result 
 	}
 	attempt := &e.Status.Attempts[i]
 	if result.Usage != (llm.Usage{}) {
-		cost := costOf(result.Usage, prices)
+		cost := calculateCost(result.Usage, prices)
 		attempt.Tokens, attempt.Cost = cost.Tokens, formatAmount(cost.Money)
 	}
 	err := result.Err
 	switch {
 	case err == nil:
 		attempt.Outcome = result.Outcome()
-		e.Status.Hypotheses, e.Status.Model, e.Status.LastRetry = result.Hypotheses, result.Model, retryOf(e)
+		e.Status.Hypotheses, e.Status.Model, e.Status.LastRetry = result.Hypotheses, result.Model, retryAnnotation(e)
 		lifecycle.SetCondition(e, now, metav1.Condition{
 			Type: candorv1alpha1.ConditionReady, Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonExplained, Message: "The LLM returned hypotheses.",
 		})
@@ -111,7 +111,7 @@ func FinishAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, result 
 	nextTime, hasNext := nextAttempt(e)
 	switch {
 	case err == nil:
-	case !IsPending(e), deadlineOf(e).After(now): // another leader is sending this request or has stored its response
+	case !IsPending(e), attemptDeadline(e).After(now): // another leader is sending this request or has stored its response
 	case isRejected, !hasNext:
 		setFailed(e, err.Error(), now)
 	case nextTime.After(now):
@@ -126,7 +126,7 @@ func FinishAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, result 
 func CancelAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, now time.Time) {
 	if i := findAttempt(e, startTime); i >= 0 {
 		e.Status.Attempts = slices.Delete(e.Status.Attempts, i, i+1)
-		if IsPending(e) && !deadlineOf(e).After(now) { // otherwise, another leader is sending this request or has stored its response
+		if IsPending(e) && !attemptDeadline(e).After(now) { // otherwise, another leader is sending this request or has stored its response
 			setPending(e, candorv1alpha1.ReasonPending, "The latest attempt was canceled before the request was sent.", now)
 		}
 		updateTotals(e)
@@ -139,22 +139,23 @@ func findAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time) int {
 	})
 }
 
-// removeOldAttempts removes attempts that no longer count towards any budget.
+// removeOldAttempts removes attempts that are too old to count towards any budget.
 func removeOldAttempts(e *candorv1alpha1.Explanation, now time.Time) {
 	e.Status.Attempts = slices.DeleteFunc(e.Status.Attempts, func(a candorv1alpha1.ExplanationAttempt) bool {
 		return a.StartTime.Add(MaxWindow).Before(now)
 	})
 }
 
-// Refresh returns the deadline of the attempt in progress. If there is none, it brings the Ready condition up to date and returns the zero
-// time. The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the final attempt.
-func Refresh(e *candorv1alpha1.Explanation, now time.Time) time.Time {
+// UpdateReadyCondition returns the deadline of the attempt in progress. If there is none, it brings the Ready condition up to date and
+// returns the zero time. The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the
+// final attempt.
+func UpdateReadyCondition(e *candorv1alpha1.Explanation, now time.Time) time.Time {
 	removeOldAttempts(e, now)
-	deadline := deadlineOf(e)
+	deadline := attemptDeadline(e)
 	if deadline.After(now) {
 		return deadline
 	}
-	if retry := retryOf(e); retry != "" && retry != e.Status.LastRetry {
+	if retry := retryAnnotation(e); retry != "" && retry != e.Status.LastRetry {
 		e.Status.LastRetry = retry
 		lifecycle.RemoveCondition(e, candorv1alpha1.ConditionReady) // earlier attempts no longer count; see nextAttempt
 		setPending(e, candorv1alpha1.ReasonPending, "A retry was requested.", now)
@@ -171,8 +172,8 @@ func IsPending(e *candorv1alpha1.Explanation) bool {
 	return ready == nil || ready.Status == metav1.ConditionUnknown
 }
 
-// deadlineOf returns the latest attempt's deadline, or zero if that attempt has finished.
-func deadlineOf(e *candorv1alpha1.Explanation) time.Time {
+// attemptDeadline returns the latest attempt's deadline, or zero if that attempt has finished.
+func attemptDeadline(e *candorv1alpha1.Explanation) time.Time {
 	if n := len(e.Status.Attempts); n > 0 && e.Status.Attempts[n-1].Outcome == "" {
 		return e.Status.Attempts[n-1].DeadlineTime.Time
 	}
@@ -201,7 +202,7 @@ func nextAttempt(e *candorv1alpha1.Explanation) (time.Time, bool) {
 	if attempts >= maxAttempts || attempts+outages > len(outageDelays) || len(e.Status.Attempts) >= maxRecorded {
 		return time.Time{}, false
 	}
-	if deadline := deadlineOf(e); !deadline.IsZero() || outages == 0 {
+	if deadline := attemptDeadline(e); !deadline.IsZero() || outages == 0 {
 		return deadline, true
 	}
 	return lastOutage.Add(outageDelays[outages-1]), true
@@ -226,17 +227,17 @@ func updateTotals(e *candorv1alpha1.Explanation) {
 	e.Status.Tokens, e.Status.Cost = total.Tokens, formatAmount(total.Money)
 }
 
-// ExpirationTime returns the time when e can be deleted. If any Finding still uses e, it returns the zero time. An Explanation is kept for
-// as long as its attempts can count towards a budget.
+// ExpirationTime returns the time when e can be deleted. If any Finding still uses e, it returns the zero time. Once a request has been
+// sent, e is kept for MaxWindow after its last use, so that its attempts count towards the budgets and a rollback can reuse its response.
 func ExpirationTime(e *candorv1alpha1.Explanation) time.Time {
 	lastUsed := e.Status.LastUsedTime.Time
 	switch {
 	case e.Status.Findings > 0:
 		return time.Time{}
-	case lastUsed.IsZero(): // Candor creates an Explanation before the Finding refers to it
+	case lastUsed.IsZero(): // a Finding refers to an Explanation only after it has been created
 		lastUsed = e.CreationTimestamp.Time
 	}
-	if len(e.Status.Attempts) == 0 {
+	if len(e.Status.Attempts) == 0 && len(e.Status.Hypotheses) == 0 {
 		return lastUsed.Add(unusedRetention)
 	}
 	return lastUsed.Add(MaxWindow)

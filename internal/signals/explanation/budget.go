@@ -32,11 +32,11 @@ type Cost struct {
 
 // MaxCost returns an upper bound on the cost of a request. The token count is not known in advance, so each byte counts as one token.
 func MaxCost(requestBytes int, maxOutputTokens int32, prices *candorv1alpha1.Prices) Cost {
-	return costOf(llm.Usage{InputTokens: int64(requestBytes), OutputTokens: int64(maxOutputTokens)}, prices)
+	return calculateCost(llm.Usage{InputTokens: int64(requestBytes), OutputTokens: int64(maxOutputTokens)}, prices)
 }
 
-func costOf(usage llm.Usage, prices *candorv1alpha1.Prices) Cost {
-	return Cost{Calls: 1, Tokens: usage.InputTokens + usage.OutputTokens, Money: price(usage.InputTokens, usage.OutputTokens, prices)}
+func calculateCost(usage llm.Usage, prices *candorv1alpha1.Prices) Cost {
+	return Cost{Calls: 1, Tokens: usage.InputTokens + usage.OutputTokens, Money: calculatePrice(usage.InputTokens, usage.OutputTokens, prices)}
 }
 
 func (c Cost) plus(other Cost) Cost {
@@ -88,7 +88,7 @@ type Budgets struct {
 	attempts []candorv1alpha1.ExplanationAttempt
 	now      time.Time
 	cluster  Budget
-	// namespaceDefault is the default namespace budget, with no usage applied.
+	// namespaceDefault holds the default limits for a namespace, without any usage.
 	namespaceDefault Budget
 	// policies is keyed by namespace.
 	policies   map[string][]candorv1alpha1.SignalPolicy

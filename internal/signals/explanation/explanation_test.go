@@ -48,8 +48,8 @@ func newPolicy(namespace string, budget *candorv1alpha1.Budget) candorv1alpha1.S
 	}
 }
 
-// attempted returns an Explanation with an attempt that used 1,000 tokens.
-func attempted(namespace string, at time.Time) candorv1alpha1.Explanation {
+// newAttemptedExplanation returns an Explanation with an attempt that used 1,000 tokens.
+func newAttemptedExplanation(namespace string, at time.Time) candorv1alpha1.Explanation {
 	e := newExplanation("attempted")
 	StartAttempt(e, namespace, Cost{Calls: 1, Tokens: 1000}, at, at)
 	FinishAttempt(e, metav1.NewTime(at), Result{}, nil, at)
@@ -74,15 +74,15 @@ func TestAmountsAreExact(t *testing.T) {
 
 func TestPricesAreRoundedUp(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(price(1000, 200, prices)).To(BeEquivalentTo(2000), "1000 × 1.00 and 200 × 5.00 for a million tokens")
-	g.Expect(price(1, 0, &candorv1alpha1.Prices{InputPerMillionTokens: "0.01", OutputPerMillionTokens: "0"})).To(BeEquivalentTo(1))
-	g.Expect(price(1000, 200, nil)).To(BeZero())
+	g.Expect(calculatePrice(1000, 200, prices)).To(BeEquivalentTo(2000), "1000 tokens at 1.00 and 200 tokens at 5.00 per million")
+	g.Expect(calculatePrice(1, 0, &candorv1alpha1.Prices{InputPerMillionTokens: "0.01", OutputPerMillionTokens: "0"})).To(BeEquivalentTo(1))
+	g.Expect(calculatePrice(1000, 200, nil)).To(BeZero())
 	expensive := &candorv1alpha1.Prices{InputPerMillionTokens: "999999999", OutputPerMillionTokens: "999999999"}
-	g.Expect(price(1<<31, 1<<31, expensive)).To(BeEquivalentTo(maxMillionths))
+	g.Expect(calculatePrice(1<<31, 1<<31, expensive)).To(BeEquivalentTo(maxMillionths))
 }
 
 func TestClusterBudget(t *testing.T) {
-	spent := []candorv1alpha1.Explanation{attempted("a", start), attempted("b", start.Add(time.Hour))}
+	spent := []candorv1alpha1.Explanation{newAttemptedExplanation("a", start), newAttemptedExplanation("b", start.Add(time.Hour))}
 	for name, test := range map[string]struct {
 		budget *candorv1alpha1.Budget
 		now    time.Time
@@ -100,11 +100,11 @@ func TestClusterBudget(t *testing.T) {
 			budget: &candorv1alpha1.Budget{WindowSeconds: 3600}, now: start.Add(time.Hour),
 			status: candorv1alpha1.BudgetStatus{Calls: 1, CallsLeft: 199, Tokens: 1000, TokensLeft: 999_000, ResetTime: &metav1.Time{Time: start.Add(2 * time.Hour)}},
 		},
-		"has nothing left if more was used than it allows": {
+		"has nothing left if usage exceeds the limit": {
 			budget: &candorv1alpha1.Budget{MaxCalls: ptr.To[int32](1), MaxTokens: ptr.To[int64](1)}, now: start.Add(2 * time.Hour),
 			status: candorv1alpha1.BudgetStatus{Calls: 2, Tokens: 2000, ResetTime: &metav1.Time{Time: start.Add(24 * time.Hour)}},
 		},
-		"counts attempts of a clock that was ahead": {
+		"counts attempts dated in the future": {
 			now:    start.Add(-time.Hour),
 			status: candorv1alpha1.BudgetStatus{Calls: 2, CallsLeft: 198, Tokens: 2000, TokensLeft: 998_000, ResetTime: &metav1.Time{Time: start.Add(24 * time.Hour)}},
 		},
@@ -123,16 +123,16 @@ func TestNamespaceBudget(t *testing.T) {
 		policies  []candorv1alpha1.SignalPolicy
 		callsLeft []int64
 	}{
-		"has default limits":                             {nil, nil, []int64{49}},
-		"is the default of the OperatingPolicy":          {calls(10), []candorv1alpha1.SignalPolicy{newPolicy("a", nil)}, []int64{9}},
-		"can exceed the default":                         {calls(10), []candorv1alpha1.SignalPolicy{newPolicy("a", calls(100))}, []int64{99}},
-		"is the one of each SignalPolicy, all apply":     {calls(1), []candorv1alpha1.SignalPolicy{newPolicy("a", calls(20)), newPolicy("a", calls(5))}, []int64{4, 19}},
-		"does not depend on policies of other tenants":   {nil, []candorv1alpha1.SignalPolicy{newPolicy("b", calls(1))}, []int64{49}},
-		"uses the OperatingPolicy for omitted max calls": {calls(10), []candorv1alpha1.SignalPolicy{newPolicy("a", &candorv1alpha1.Budget{MaxTokens: ptr.To[int64](9)})}, []int64{9}},
+		"has default limits":                                    {nil, nil, []int64{49}},
+		"defaults to the OperatingPolicy's value":               {calls(10), []candorv1alpha1.SignalPolicy{newPolicy("a", nil)}, []int64{9}},
+		"can exceed the default":                                {calls(10), []candorv1alpha1.SignalPolicy{newPolicy("a", calls(100))}, []int64{99}},
+		"is enforced separately for each SignalPolicy":          {calls(1), []candorv1alpha1.SignalPolicy{newPolicy("a", calls(20)), newPolicy("a", calls(5))}, []int64{4, 19}},
+		"does not depend on policies in other namespaces":       {nil, []candorv1alpha1.SignalPolicy{newPolicy("b", calls(1))}, []int64{49}},
+		"inherits maxCalls from the OperatingPolicy if omitted": {calls(10), []candorv1alpha1.SignalPolicy{newPolicy("a", &candorv1alpha1.Budget{MaxTokens: ptr.To[int64](9)})}, []int64{9}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			policy := &candorv1alpha1.OperatingPolicy{Spec: candorv1alpha1.OperatingPolicySpec{DefaultNamespaceBudget: test.defaults}}
-			spent := []candorv1alpha1.Explanation{attempted("a", start), attempted("b", start)}
+			spent := []candorv1alpha1.Explanation{newAttemptedExplanation("a", start), newAttemptedExplanation("b", start)}
 			var left []int64
 			for _, budget := range NewBudgets(policy, test.policies, spent, start).Namespace("a") {
 				left = append(left, budget.Status().CallsLeft)
@@ -147,19 +147,19 @@ func TestNamespaceBudgetInheritsTheDefaultWindow(t *testing.T) {
 	operatingPolicy := &candorv1alpha1.OperatingPolicy{}
 	operatingPolicy.Spec.DefaultNamespaceBudget = &candorv1alpha1.Budget{WindowSeconds: int32(7 * day / time.Second)}
 	policies := []candorv1alpha1.SignalPolicy{newPolicy("a", &candorv1alpha1.Budget{MaxCalls: ptr.To[int32](5)})}
-	spent := []candorv1alpha1.Explanation{attempted("a", start)}
+	spent := []candorv1alpha1.Explanation{newAttemptedExplanation("a", start)}
 	for age, callsLeft := range map[time.Duration]int64{6 * day: 4, 8 * day: 5} {
 		budget := NewBudgets(operatingPolicy, policies, spent, start.Add(age)).Namespace("a")[0]
 		NewWithT(t).Expect(budget.Status().CallsLeft).To(Equal(callsLeft), "after %s", age)
 	}
 }
 
-func TestMaxCostLimitsRequestsWithPrices(t *testing.T) {
+func TestMaxCostAppliesOnlyIfPricesAreSet(t *testing.T) {
 	g := NewWithT(t)
 	policy := &candorv1alpha1.OperatingPolicy{}
 	policy.Spec.Budget = &candorv1alpha1.Budget{MaxCost: ptr.To[candorv1alpha1.Amount]("0.01")}
 	budgets := NewBudgets(policy, nil, nil, start)
-	g.Expect(budgets.FindExhausted("a", MaxCost(5000, 1000, prices))).To(BeNil(), "5000 × 1.00 and 1000 × 5.00 for a million tokens are exactly 0.01")
+	g.Expect(budgets.FindExhausted("a", MaxCost(5000, 1000, prices))).To(BeNil(), "5000 tokens at 1.00 and 1000 tokens at 5.00 per million cost exactly 0.01")
 	g.Expect(budgets.FindExhausted("a", MaxCost(5001, 1000, prices)).String()).To(Equal("the cluster: 200 requests and 1000000 tokens at a cost of 0.01 in 24h"))
 	g.Expect(budgets.FindExhausted("a", MaxCost(5001, 1000, nil))).To(BeNil(), "there are no prices")
 }
@@ -181,22 +181,22 @@ func TestNextRequest(t *testing.T) {
 			findings:     []candorv1alpha1.Finding{*newFinding("a", "x", high, "first"), *newFinding("b", "y", critical, "second")},
 			want:         "second", payer: "b",
 		},
-		"is one that a Finding waits for": {
+		"skips Explanations that no Finding is waiting for": {
 			explanations: []candorv1alpha1.Explanation{*newExplanation("first")},
 		},
-		"is paid by another namespace if the budget of the first is exhausted": {
-			explanations: []candorv1alpha1.Explanation{attempted("a", start), *newExplanation("first")},
+		"is charged to another namespace if the first one has exhausted its budget": {
+			explanations: []candorv1alpha1.Explanation{newAttemptedExplanation("a", start), *newExplanation("first")},
 			findings:     []candorv1alpha1.Finding{*newFinding("a", "x", critical, "first"), *newFinding("b", "y", high, "first")},
 			policies:     []candorv1alpha1.SignalPolicy{newPolicy("a", oneCall)},
 			want:         "first", payer: "b",
 		},
 		"waits until the budget resets": {
-			explanations: []candorv1alpha1.Explanation{attempted("a", start.Add(-time.Hour)), *newExplanation("first")},
+			explanations: []candorv1alpha1.Explanation{newAttemptedExplanation("a", start.Add(-time.Hour)), *newExplanation("first")},
 			findings:     []candorv1alpha1.Finding{*newFinding("a", "x", critical, "first")},
 			policies:     []candorv1alpha1.SignalPolicy{newPolicy("a", oneCall)},
 			recheck:      start.Add(23 * time.Hour),
 		},
-		"is not one in progress, which is checked again after its deadline": {
+		"skips an attempt in progress until its deadline": {
 			explanations: []candorv1alpha1.Explanation{*inProgress},
 			findings:     []candorv1alpha1.Finding{*newFinding("a", "x", critical, "first")},
 			recheck:      start.Add(time.Minute),
@@ -218,20 +218,20 @@ func TestNextRequest(t *testing.T) {
 	}
 }
 
-func TestAttemptsWithoutResponse(t *testing.T) {
-	failure := func(class llm.Class, billed bool) *llm.Error {
-		return &llm.Error{Class: class, Billed: billed, Err: errors.New("no")}
+func TestFailedAttempts(t *testing.T) {
+	failure := func(reason llm.ErrorReason, billed bool) *llm.Error {
+		return &llm.Error{Reason: reason, Billed: billed, Err: errors.New("no")}
 	}
 	for name, test := range map[string]struct {
 		err      *llm.Error
 		attempts int // number of attempts until the Explanation fails
 		recorded int
 	}{
-		"end after 2 that were billed":                      {failure(llm.InvalidOutput, true), 2, 2},
-		"end after 5 timeouts":                              {failure(llm.Timeout, true), 5, 5},
-		"end after 5 that a gateway may have billed":        {failure(llm.Unavailable, true), 5, 5},
-		"end at once if the LLM provider rejects a request": {failure(llm.ConfigInvalid, false), 1, 0},
-		"do not end while the rate is limited":              {failure(llm.RateLimited, false), 100, 0},
+		"stop after 2 billed failures":                             {failure(llm.InvalidOutput, true), 2, 2},
+		"stop after 5 timeouts":                                    {failure(llm.Timeout, true), 5, 5},
+		"stop after 5 server errors that may have been billed":     {failure(llm.Unavailable, true), 5, 5},
+		"stop immediately if the LLM provider rejects the request": {failure(llm.ConfigInvalid, false), 1, 0},
+		"continue while requests are rate-limited":                 {failure(llm.RateLimited, false), 100, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -273,7 +273,7 @@ func TestCanceledAttemptCostsNothing(t *testing.T) {
 	g.Expect(readyReason(e)).To(Equal(candorv1alpha1.ReasonPending))
 }
 
-func TestRequestsTakeTurnsDuringAnOutage(t *testing.T) {
+func TestRequestsAlternateDuringAnOutage(t *testing.T) {
 	g := NewWithT(t)
 	explanations := []candorv1alpha1.Explanation{*newExplanation("critical"), *newExplanation("low")}
 	findings := []candorv1alpha1.Finding{*newFinding("a", "x", candorv1alpha1.SeverityCritical, "critical"), *newFinding("a", "y", candorv1alpha1.SeverityLow, "low")}
@@ -287,7 +287,7 @@ func TestRequestsTakeTurnsDuringAnOutage(t *testing.T) {
 			continue
 		}
 		StartAttempt(next.Explanation, "a", next.MaxCost, now, now)
-		FinishAttempt(next.Explanation, metav1.NewTime(now), Result{Err: &llm.Error{Class: llm.Timeout, Billed: true, Err: errors.New("no")}}, nil, now)
+		FinishAttempt(next.Explanation, metav1.NewTime(now), Result{Err: &llm.Error{Reason: llm.Timeout, Billed: true, Err: errors.New("no")}}, nil, now)
 		minutes[next.Explanation.Name] = append(minutes[next.Explanation.Name], now.Sub(start).Minutes())
 		now = now.Add(time.Minute)
 	}
@@ -300,30 +300,30 @@ func TestInterruptedAttemptsCount(t *testing.T) {
 	e := newExplanation("x")
 	for i := range 2 {
 		now := start.Add(time.Duration(i) * time.Hour)
-		Refresh(e, now)
+		UpdateReadyCondition(e, now)
 		g.Expect(IsPending(e)).To(BeTrue())
 		StartAttempt(e, "a", Cost{Calls: 1}, now, now.Add(time.Minute)) // the process crashes here
 	}
-	Refresh(e, start.Add(time.Hour))
+	UpdateReadyCondition(e, start.Add(time.Hour))
 	g.Expect(IsPending(e)).To(BeTrue(), "the response can still arrive")
-	Refresh(e, start.Add(2*time.Hour))
+	UpdateReadyCondition(e, start.Add(2*time.Hour))
 	g.Expect(readyReason(e)).To(Equal(candorv1alpha1.ReasonFailed))
 }
 
 func TestRetryAnnotationAllowsFurtherAttempts(t *testing.T) {
 	g := NewWithT(t)
-	spent := attempted("a", start)
+	spent := newAttemptedExplanation("a", start)
 	e := &spent
 	e.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"}
 	later := start.Add(time.Hour)
-	Refresh(e, later)
+	UpdateReadyCondition(e, later)
 	g.Expect(IsPending(e)).To(BeTrue())
 	g.Expect(e.Status.Attempts).To(HaveLen(1), "the first attempt still counts towards the budgets")
 
 	StartAttempt(e, "a", Cost{Calls: 1}, later, later)
 	FinishAttempt(e, metav1.NewTime(later), Result{}, nil, later)
-	Refresh(e, later.Add(time.Hour))
-	g.Expect(IsPending(e)).To(BeFalse(), "each value requests one response")
+	UpdateReadyCondition(e, later.Add(time.Hour))
+	g.Expect(IsPending(e)).To(BeFalse(), "each annotation value triggers only one retry")
 }
 
 func TestRetryAnnotationDuringAnAttempt(t *testing.T) {
@@ -331,17 +331,17 @@ func TestRetryAnnotationDuringAnAttempt(t *testing.T) {
 		result Result
 		want   string
 	}{
-		"is satisfied by its response":         {Result{}, candorv1alpha1.ReasonExplained},
-		"requests another attempt if it fails": {Result{Err: &llm.Error{Class: llm.Unavailable, Billed: true, Err: errors.New("no")}}, candorv1alpha1.ReasonPending},
+		"has no effect if the attempt succeeds": {Result{}, candorv1alpha1.ReasonExplained},
+		"triggers a retry if the attempt fails": {Result{Err: &llm.Error{Reason: llm.Unavailable, Billed: true, Err: errors.New("no")}}, candorv1alpha1.ReasonPending},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			e := newExplanation("x")
 			StartAttempt(e, "a", Cost{Calls: 1}, start, start.Add(time.Minute))
 			e.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"}
-			Refresh(e, start)
+			UpdateReadyCondition(e, start)
 			FinishAttempt(e, metav1.NewTime(start), test.result, nil, start)
-			Refresh(e, start.Add(time.Second))
+			UpdateReadyCondition(e, start.Add(time.Second))
 			g.Expect(readyReason(e)).To(Equal(test.want))
 			if test.result.Err != nil {
 				next, _ := nextAttempt(e)
@@ -355,11 +355,11 @@ func TestRetryAnnotationSkipsTheDelayAfterAnOutage(t *testing.T) {
 	g := NewWithT(t)
 	e := newExplanation("x")
 	StartAttempt(e, "a", Cost{Calls: 1}, start, start)
-	FinishAttempt(e, metav1.NewTime(start), Result{Err: &llm.Error{Class: llm.Unavailable, Billed: true, Err: errors.New("no")}}, nil, start)
+	FinishAttempt(e, metav1.NewTime(start), Result{Err: &llm.Error{Reason: llm.Unavailable, Billed: true, Err: errors.New("no")}}, nil, start)
 	next, _ := nextAttempt(e)
 	g.Expect(next).To(Equal(start.Add(5 * time.Minute)))
 	e.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"}
-	Refresh(e, start.Add(time.Minute))
+	UpdateReadyCondition(e, start.Add(time.Minute))
 	next, _ = nextAttempt(e)
 	g.Expect(next).To(BeZero())
 }
@@ -378,7 +378,7 @@ func TestExplanationNames(t *testing.T) {
 	g.Expect(name(a, candorv1alpha1.SharingNone)).NotTo(Equal(name(sameNamespace, candorv1alpha1.SharingNone)))
 
 	b.Annotations = map[string]string{candorv1alpha1.AnnotationRetry: "1"}
-	g.Expect(name(b, candorv1alpha1.SharingCluster)).NotTo(Equal(name(a, candorv1alpha1.SharingCluster)), "a retry does not change the explanations of other namespaces")
+	g.Expect(name(b, candorv1alpha1.SharingCluster)).NotTo(Equal(name(a, candorv1alpha1.SharingCluster)), "a retry does not change the explanations in other namespaces")
 }
 
 func TestInputsHashChangesWithModelSettings(t *testing.T) {
@@ -399,22 +399,20 @@ func TestOmittedRequestKeepsItsCost(t *testing.T) {
 	OmitRequest(e)
 	OmitRequest(e)
 	g.Expect(len(e.Spec.Request)).To(BeNumerically("<", 20))
-	cost, isWaiting := PendingCost([]candorv1alpha1.Explanation{*e}, model)
-	g.Expect(cost).To(Equal(Cost{Calls: 1, Tokens: 1100}))
-	g.Expect(isWaiting).To(BeFalse(), "no Finding uses it")
+	g.Expect(MaxCost(requestBytes(e), model.MaxOutputTokens, model.Prices)).To(Equal(Cost{Calls: 1, Tokens: 1100}))
 }
 
 func TestIsRequested(t *testing.T) {
 	policies := []candorv1alpha1.SignalPolicy{newPolicy("a", nil)}
 	for name, change := range map[string]func(*candorv1alpha1.Finding){
-		"a resolved Finding":              func(f *candorv1alpha1.Finding) { f.Status.VerificationOutcome = candorv1alpha1.OutcomeResolved },
-		"a Finding that is resolved soon": func(f *candorv1alpha1.Finding) { f.Spec.Observed = candorv1alpha1.OutcomeResolved },
+		"a resolved Finding":                     func(f *candorv1alpha1.Finding) { f.Status.VerificationOutcome = candorv1alpha1.OutcomeResolved },
+		"a Finding that is about to be resolved": func(f *candorv1alpha1.Finding) { f.Spec.Observed = candorv1alpha1.OutcomeResolved },
 		"a suppressed Finding": func(f *candorv1alpha1.Finding) {
 			f.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionTrue}}
 		},
-		"a Finding with other content":     func(f *candorv1alpha1.Finding) { f.Spec.Summary = "other" },
-		"a Finding without an Explanation": func(f *candorv1alpha1.Finding) { f.Status.Explanation = nil },
-		"an unselected provider":           func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = "trivy/config" },
+		"a Finding whose content has changed": func(f *candorv1alpha1.Finding) { f.Spec.Summary = "other" },
+		"a Finding without an Explanation":    func(f *candorv1alpha1.Finding) { f.Status.Explanation = nil },
+		"an unselected provider":              func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = "trivy/config" },
 	} {
 		t.Run("not for "+name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -424,7 +422,7 @@ func TestIsRequested(t *testing.T) {
 			g.Expect(IsRequested(f, policies, model)).To(BeFalse())
 		})
 	}
-	t.Run("not in mode Audit", func(t *testing.T) {
+	t.Run("not in Audit mode", func(t *testing.T) {
 		audit := newPolicy("a", nil)
 		audit.Spec.Explanations = &candorv1alpha1.ExplanationPolicy{Mode: candorv1alpha1.ExplanationModeAudit}
 		NewWithT(t).Expect(IsRequested(newFinding("a", "x", candorv1alpha1.SeverityHigh, "first"), append(policies, audit), model)).To(BeFalse())
@@ -433,10 +431,12 @@ func TestIsRequested(t *testing.T) {
 
 func TestExpirationTime(t *testing.T) {
 	g := NewWithT(t)
-	paid, unpaid := attempted("a", start), *newExplanation("x")
+	paid, unpaid := newAttemptedExplanation("a", start), *newExplanation("x")
 	paid.Status.Findings, unpaid.CreationTimestamp = 1, metav1.NewTime(start)
 	g.Expect(ExpirationTime(&paid)).To(BeZero(), "a Finding uses it")
 	paid.Status.Findings, paid.Status.LastUsedTime = 0, metav1.NewTime(start)
 	g.Expect(ExpirationTime(&paid)).To(Equal(start.Add(31 * 24 * time.Hour)))
 	g.Expect(ExpirationTime(&unpaid)).To(Equal(start.Add(10 * time.Minute)))
+	paid.Status.Attempts, paid.Status.Hypotheses = nil, []candorv1alpha1.Hypothesis{{Cause: "The base image is outdated."}}
+	g.Expect(ExpirationTime(&paid)).To(Equal(start.Add(31*24*time.Hour)), "the response is kept after its attempts have been pruned")
 }

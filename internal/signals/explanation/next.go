@@ -12,11 +12,11 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Request is a request to send to an LLM.
-type Request struct {
+// Reservation is the next LLM request to send, with the cost to reserve for it.
+type Reservation struct {
 	Explanation *candorv1alpha1.Explanation
-	// Finding determines which namespace is charged for the request. It is the most severe waiting Finding whose namespace has enough
-	// budget.
+	// Finding determines which namespace is charged for the request. Of the Findings waiting for this Explanation, it is the most severe
+	// one whose namespace has enough budget.
 	Finding *candorv1alpha1.Finding
 	MaxCost Cost
 }
@@ -26,7 +26,7 @@ type Request struct {
 //
 // If no request can be sent, Next returns nil and the time at which to check again. A zero time means that the caller should wait for a
 // resource to change.
-func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (*Request, time.Time) {
+func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (*Reservation, time.Time) {
 	var recheck time.Time
 	recheckAt := func(t time.Time) {
 		if recheck.IsZero() || !t.IsZero() && t.Before(recheck) {
@@ -44,13 +44,7 @@ func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.F
 			pending[e.Name], startTimes[e.Name] = e, startTime
 		}
 	}
-	var waiting []*candorv1alpha1.Finding
-	for i := range findings {
-		f := &findings[i]
-		if f.Status.Explanation != nil && pending[f.Status.Explanation.Name] != nil && IsRequested(f, budgets.policies[f.Namespace], model) {
-			waiting = append(waiting, f)
-		}
-	}
+	waiting := waitingFindings(findings, pending, budgets, model)
 	slices.SortFunc(waiting, func(a, b *candorv1alpha1.Finding) int {
 		return cmp.Or(startTimes[a.Status.Explanation.Name].Compare(startTimes[b.Status.Explanation.Name]),
 			cmp.Compare(signals.RankOf(string(b.Status.Severity)), signals.RankOf(string(a.Status.Severity))),
@@ -61,20 +55,37 @@ func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.F
 		maxCost := MaxCost(requestBytes(e), model.MaxOutputTokens, model.Prices)
 		exhausted := budgets.FindExhausted(f.Namespace, maxCost)
 		if exhausted == nil {
-			return &Request{Explanation: e, Finding: f, MaxCost: maxCost}, time.Time{}
+			return &Reservation{Explanation: e, Finding: f, MaxCost: maxCost}, time.Time{}
 		}
 		recheckAt(exhausted.ResetTime)
 	}
 	return nil, recheck
 }
 
-// PendingCost returns the maximum cost of the largest pending request and reports whether any Finding is waiting for a response.
-func PendingCost(explanations []candorv1alpha1.Explanation, model *candorv1alpha1.Model) (Cost, bool) {
-	size, isWaiting := 0, false
+// PendingCost returns the maximum cost of the largest request that any of the Findings is waiting for. The boolean is false if no Finding
+// is waiting. Findings in Audit mode are not waiting, because their requests are never sent.
+func PendingCost(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (Cost, bool) {
+	pending := map[string]*candorv1alpha1.Explanation{}
 	for i := range explanations {
-		if e := &explanations[i]; IsPending(e) {
-			size, isWaiting = max(size, requestBytes(e)), isWaiting || e.Status.Findings > 0
+		if IsPending(&explanations[i]) {
+			pending[explanations[i].Name] = &explanations[i]
 		}
 	}
-	return MaxCost(size, model.MaxOutputTokens, model.Prices), isWaiting
+	size, waiting := 0, waitingFindings(findings, pending, budgets, model)
+	for _, f := range waiting {
+		size = max(size, requestBytes(pending[f.Status.Explanation.Name]))
+	}
+	return MaxCost(size, model.MaxOutputTokens, model.Prices), len(waiting) > 0
+}
+
+// waitingFindings returns the Findings that need one of the pending Explanations and whose policies allow the request.
+func waitingFindings(findings []candorv1alpha1.Finding, pending map[string]*candorv1alpha1.Explanation, budgets *Budgets, model *candorv1alpha1.Model) []*candorv1alpha1.Finding {
+	var waiting []*candorv1alpha1.Finding
+	for i := range findings {
+		f := &findings[i]
+		if f.Status.Explanation != nil && pending[f.Status.Explanation.Name] != nil && IsRequested(f, budgets.policies[f.Namespace], model) {
+			waiting = append(waiting, f)
+		}
+	}
+	return waiting
 }

@@ -21,14 +21,14 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// New returns the Explanation for an LLM request about f. The Explanation's name is derived from a hash of the request and f's retry
-// annotation, so identical requests are stored only once. If the Explanation is scoped to a single namespace or Finding, the hash also
-// includes the namespace or the Finding's UID.
+// New returns the Explanation for an LLM request about f. Its name is derived from a hash of the request and f's retry annotation, so
+// identical requests are stored only once. If the Explanation is scoped to a single namespace or Finding, the hash also includes the
+// namespace or the Finding's UID.
 func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model, request []byte) *candorv1alpha1.Explanation {
 	e := &candorv1alpha1.Explanation{Spec: candorv1alpha1.ExplanationSpec{
 		Subject: llm.Subject(f.Spec), Provider: string(model.Provider), Model: model.Name, PromptVersion: llm.PromptVersion, Request: string(request),
 	}}
-	retry, uid := retryOf(f), ""
+	retry, uid := retryAnnotation(f), ""
 	if sharing != candorv1alpha1.SharingCluster || retry != "" {
 		e.Spec.Namespace = f.Namespace
 	}
@@ -44,12 +44,12 @@ func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *cando
 // from a cached Finding, even though the cache omits the entries.
 func InputsHash(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) string {
 	return hash(signals.Fingerprint(signals.Of(f)), string(sharing), llm.PromptVersion, string(model.Provider), model.Name, fmt.Sprint(model.MaxOutputTokens),
-		string(model.StructuredOutput), string(model.TokenLimitParameter), retryOf(f))[:16]
+		string(model.StructuredOutput), string(model.TokenLimitParameter), retryAnnotation(f))[:16]
 }
 
-// retryOf returns the value of the retry annotation, truncated to 64 bytes. The cache truncates long values, so a cached Finding would
-// otherwise hash differently from the same Finding read from the API server.
-func retryOf(o metav1.Object) string {
+// retryAnnotation returns the value of the retry annotation, truncated to 64 bytes. The cache truncates long values, so a cached Finding
+// would otherwise hash differently from the same Finding read from the API server.
+func retryAnnotation(o metav1.Object) string {
 	return signals.Truncate(o.GetAnnotations()[candorv1alpha1.AnnotationRetry], 64)
 }
 
@@ -58,7 +58,7 @@ func hash(fields ...string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// IsOpenAndUnsuppressed reports whether f is open and not suppressed. Only such Findings are explained.
+// IsOpenAndUnsuppressed reports whether f is open and not suppressed. Candor does not explain any other Findings.
 func IsOpenAndUnsuppressed(f *candorv1alpha1.Finding) bool {
 	isObserved := f.Spec.Observed == "" || f.Spec.Observed == candorv1alpha1.OutcomeStillPresent
 	return isObserved && verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
@@ -80,7 +80,7 @@ func OmitRequest(e *candorv1alpha1.Explanation) {
 	e.Spec.Request = omittedPrefix + strconv.Itoa(requestBytes(e))
 }
 
-// requestBytes returns the original size of e's request, even if OmitRequest has removed the request.
+// requestBytes returns the original size of e's request, even after a call to OmitRequest.
 func requestBytes(e *candorv1alpha1.Explanation) int {
 	if size, isOmitted := strings.CutPrefix(e.Spec.Request, omittedPrefix); isOmitted {
 		n, _ := strconv.Atoi(size)

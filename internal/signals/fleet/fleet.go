@@ -20,23 +20,23 @@ import (
 
 var kind = schema.GroupVersionKind{Group: "fleetmanagement.grafana.com", Version: "v1alpha1", Kind: "Pipeline"}
 
-// summaryBytes is the maximum length of an error in a summary.
-const summaryBytes = 256
+// maxSummaryBytes is the maximum length of an error in a summary.
+const maxSummaryBytes = 256
 
-// Pipelines returns the class for the "fleet" provider. Each entry is an error from a collector that rejects the Pipeline.
-func Pipelines() signals.Class {
-	return signals.Class{
+// Pipelines returns the report type for the "fleet" provider. Each entry is an error from a collector that rejects the Pipeline.
+func Pipelines() signals.ReportType {
+	return signals.ReportType{
 		Provider: "fleet", Kind: kind, CRD: "pipelines." + kind.Group, Install: "install Candor with Fleet Management enabled",
 		One: "configuration error", Many: "configuration errors", NoFix: true,
-		Fields: []string{"status.collectors.errors.message", "status.conditions.type", "status.conditions.status", "status.conditions.reason"}, Compact: packed.Transform(kind, keepErrors), Subjects: subjects, Translate: translate,
+		Fields: []string{"status.collectors.errors.message", "status.conditions.type", "status.conditions.status", "status.conditions.reason"}, Compact: packed.Transform(kind, compactErrors), Subjects: subjects, Translate: translate,
 	}
 }
 
-// keepErrors encodes the collector errors in a Pipeline's status as a header followed by one entry per error.
+// compactErrors encodes the collector errors in a Pipeline's status as a header followed by one entry per error.
 //
-// If the status is unusable, the header holds the reason. The collector count is omitted so that the Finding is not updated whenever the
-// count changes.
-func keepErrors(pipeline *unstructured.Unstructured) string {
+// If the status is unusable, the header holds the reason. The number of affected collectors is omitted so that changes to it do not update
+// the Finding.
+func compactErrors(pipeline *unstructured.Unstructured) string {
 	errors, _, err := unstructured.NestedSlice(pipeline.Object, "status", "collectors", "errors")
 	if err != nil {
 		return packed.Header(err.Error())
@@ -50,13 +50,13 @@ func keepErrors(pipeline *unstructured.Unstructured) string {
 		entries = append(entries, signals.Entry{Rank: signals.High, ID: "error-" + hex.EncodeToString(hash[:6]), Message: message})
 	}
 	if len(entries) == 0 && isPending(pipeline) {
-		return packed.Header(pending)
+		return packed.Header(pendingDetail)
 	}
 	return packed.Header("") + packed.Lines(entries)
 }
 
-// pending is the reason given when a Pipeline has no errors but it is too early to resolve its Finding.
-const pending = "the collectors have not yet reported whether they are running the pipeline"
+// pendingDetail is the drop detail for a Pipeline that has no errors but whose Finding cannot be resolved yet.
+const pendingDetail = "the collectors have not yet reported whether they are running the pipeline"
 
 // isPending reports whether collectors could still reject a Pipeline. Errors are considered resolved only after the collectors have applied
 // the updated configuration.
@@ -68,11 +68,11 @@ func isPending(pipeline *unstructured.Unstructured) bool {
 	})
 }
 
-// read returns the entries in pipeline. It accepts both full and compacted Pipelines.
-func read(pipeline *unstructured.Unstructured) ([]signals.Entry, *signals.Drop) {
+// readEntries returns the entries in pipeline. It accepts both full and compacted Pipelines.
+func readEntries(pipeline *unstructured.Unstructured) ([]signals.Entry, *signals.Drop) {
 	text, compacted := packed.Text(pipeline)
 	if !compacted && pipeline.GroupVersionKind() == kind {
-		text = keepErrors(pipeline)
+		text = compactErrors(pipeline)
 	}
 	header, lines, valid := packed.ReadHeader(text, 1)
 	entries, complete := packed.Entries(lines)
@@ -87,20 +87,20 @@ func read(pipeline *unstructured.Unstructured) ([]signals.Entry, *signals.Drop) 
 
 func subjects(pipeline *unstructured.Unstructured) ([]signals.Subject, error) {
 	subjects := []signals.Subject{{Namespace: pipeline.GetNamespace(), Kind: kind.Kind, Name: pipeline.GetName()}}
-	if _, drop := read(pipeline); drop != nil && drop.Detail != pending {
+	if _, drop := readEntries(pipeline); drop != nil && drop.Detail != pendingDetail {
 		return subjects, drop
 	}
 	return subjects, nil
 }
 
 func translate(pipeline *unstructured.Unstructured, subject signals.Subject) (signals.Report, error) {
-	entries, drop := read(pipeline)
+	entries, drop := readEntries(pipeline)
 	if drop != nil {
 		return signals.Report{}, drop
 	}
 	report := signals.Report{Subject: subject, Name: pipeline.GetName(), Entries: entries}
 	if len(entries) > 0 {
-		report.Summary = "Collectors reject the pipeline: " + signals.Truncate(entries[0].Message, summaryBytes)
+		report.Summary = "Collectors reject the pipeline: " + signals.Truncate(entries[0].Message, maxSummaryBytes)
 	}
 	if more := len(entries) - 1; more > 0 {
 		report.Summary += fmt.Sprintf(" (and %d more)", more)

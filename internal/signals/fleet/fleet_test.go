@@ -41,18 +41,18 @@ func withApplied(status, reason string) map[string]any {
 // readCached returns the reports for a Pipeline with the given status. It first decodes and compacts the Pipeline, as the cache does.
 func readCached(t *testing.T, status map[string]any) ([]signals.Report, error) {
 	t.Helper()
-	g, class := NewWithT(t), Pipelines()
+	g, reportType := NewWithT(t), Pipelines()
 	text, err := json.Marshal(newPipeline(status).Object)
 	g.Expect(err).NotTo(HaveOccurred())
-	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, class.Fields...)...)
+	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...)
 	decoded, err := fields.Decode(sparse.NewDecoder(bytes.NewReader(text)))
 	g.Expect(err).NotTo(HaveOccurred())
-	compacted, err := class.Compact(&unstructured.Unstructured{Object: decoded.(map[string]any)})
+	compacted, err := reportType.Compact(&unstructured.Unstructured{Object: decoded.(map[string]any)})
 	g.Expect(err).NotTo(HaveOccurred())
-	return reports.Read(class, compacted.(*unstructured.Unstructured))
+	return reports.Read(reportType, compacted.(*unstructured.Unstructured))
 }
 
-func TestErrorsOfCollectorsBecomeEntries(t *testing.T) {
+func TestCollectorErrorsBecomeEntries(t *testing.T) {
 	g := NewWithT(t)
 	reports, err := readCached(t, withErrors(noComponent))
 	g.Expect(err).NotTo(HaveOccurred())

@@ -23,15 +23,15 @@ import (
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
-// client returns an HTTP client with the same restrictions as the manager's client.
-func client(t *testing.T) *http.Client {
+// newClient returns an HTTP client with the same restrictions as the manager's client.
+func newClient(t *testing.T) *http.Client {
 	t.Helper()
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	made, err := egress.NewClient(egress.Options{Guard: guard, MaxBody: llm.MaxResponse})
+	httpClient, err := egress.NewClient(egress.Options{Guard: guard, MaxBody: llm.MaxResponse})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(made.CloseIdleConnections)
-	return made
+	t.Cleanup(httpClient.CloseIdleConnections)
+	return httpClient
 }
 
 const schema = `{"additionalProperties":false,"properties":{"hypotheses":{"description":"One to three hypotheses, most likely first.","items":` +
@@ -43,7 +43,7 @@ const schema = `{"additionalProperties":false,"properties":{"hypotheses":{"descr
 	`"required":["cause","confidence","rationale","recommendedAction"],"type":"object"},"type":"array"}},"required":["hypotheses"],"type":"object"}`
 
 func TestRender(t *testing.T) {
-	asked, short := llm.Prompt{System: "Be brief.", User: `say "<JSON>"`}, llm.Prompt{User: "hi"}
+	full, short := llm.Prompt{System: "Be brief.", User: `say "<JSON>"`}, llm.Prompt{User: "hi"}
 	for name, test := range map[string]struct {
 		backend llm.Backend
 		prompt  llm.Prompt
@@ -51,24 +51,24 @@ func TestRender(t *testing.T) {
 		want    string
 	}{
 		"the Messages API": {
-			anthropic.New(options(nil)), asked, model, `{"max_tokens":1024,"messages":[{"role":"user","content":"say \"\u003cJSON\u003e\""}],` +
+			anthropic.New(newOptions(nil)), full, model, `{"max_tokens":1024,"messages":[{"role":"user","content":"say \"\u003cJSON\u003e\""}],` +
 				`"model":"some-model-5","output_config":{"format":{"schema":` + schema + `,"type":"json_schema"}},"system":"Be brief."}`,
 		},
-		"the Messages API without a system": {
-			anthropic.New(options(nil)), short, model, `{"max_tokens":1024,"messages":[{"role":"user","content":"hi"}],` +
+		"the Messages API without a system prompt": {
+			anthropic.New(newOptions(nil)), short, model, `{"max_tokens":1024,"messages":[{"role":"user","content":"hi"}],` +
 				`"model":"some-model-5","output_config":{"format":{"schema":` + schema + `,"type":"json_schema"}}}`,
 		},
 		"the Chat Completions API": {
-			openai.New(options(nil)), asked, model, `{"messages":[{"role":"system","content":"Be brief."},{"role":"user","content":"say \"\u003cJSON\u003e\""}],` +
+			openai.New(newOptions(nil)), full, model, `{"messages":[{"role":"system","content":"Be brief."},{"role":"user","content":"say \"\u003cJSON\u003e\""}],` +
 				`"model":"some-model-5","max_completion_tokens":1024,"response_format":{"type":"json_schema","json_schema":{"name":"hypotheses","schema":` + schema + `,"strict":true}}}`,
 		},
-		"a server that requires max_tokens and has no JSON schemas": {
-			openai.New(options(nil)), short,
+		"a server that requires max_tokens and does not support JSON schemas": {
+			openai.New(newOptions(nil)), short,
 			&candorv1alpha1.Model{Name: "m", MaxOutputTokens: 1, StructuredOutput: "JSONObject", TokenLimitParameter: "MaxTokens"},
 			`{"messages":[{"role":"user","content":"hi"}],"model":"m","max_tokens":1,"response_format":{"type":"json_object"}}`,
 		},
 		"a server without structured output": {
-			openai.New(options(nil)), short,
+			openai.New(newOptions(nil)), short,
 			&candorv1alpha1.Model{Name: "m", MaxOutputTokens: 1, StructuredOutput: "None", TokenLimitParameter: "MaxCompletionTokens"},
 			`{"messages":[{"role":"user","content":"hi"}],"model":"m","max_completion_tokens":1}`,
 		},
@@ -81,27 +81,27 @@ func TestRender(t *testing.T) {
 			for range 100 {
 				again, err := test.backend.Render(test.prompt, test.model)
 				g.Expect(err).NotTo(HaveOccurred())
-				g.Expect(string(again)).To(Equal(string(body)), "equal prompts must have equal requests")
+				g.Expect(string(again)).To(Equal(string(body)), "identical prompts must produce identical requests")
 			}
 		})
 	}
 }
 
-func both() []llm.Backend {
-	return []llm.Backend{anthropic.New(options(nil)), openai.New(options(nil))}
+func allBackends() []llm.Backend {
+	return []llm.Backend{anthropic.New(newOptions(nil)), openai.New(newOptions(nil))}
 }
 
-func TestSchemaContainsOnlyWhatAllProvidersAccept(t *testing.T) {
+func TestSchemaUsesOnlyFeaturesThatAllProvidersSupport(t *testing.T) {
 	g := NewWithT(t)
-	for _, backend := range both() {
-		body, err := backend.Render(question, model)
+	for _, backend := range allBackends() {
+		body, err := backend.Render(testPrompt, model)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(string(body)).To(ContainSubstring(schema), "all backends send the same schema")
 		var request any
 		g.Expect(json.Unmarshal(body, &request)).To(Succeed())
-		eachObject(request, func(object map[string]any) {
-			for _, refused := range []string{"minimum", "maximum", "minItems", "maxItems", "minLength", "maxLength", "pattern", "temperature", "top_p", "thinking", "effort", "stream"} {
-				g.Expect(object).NotTo(HaveKey(refused))
+		forEachObject(request, func(object map[string]any) {
+			for _, unsupported := range []string{"minimum", "maximum", "minItems", "maxItems", "minLength", "maxLength", "pattern", "temperature", "top_p", "thinking", "effort", "stream"} {
+				g.Expect(object).NotTo(HaveKey(unsupported))
 			}
 			if object["type"] != "object" {
 				return
@@ -116,16 +116,16 @@ func TestSchemaContainsOnlyWhatAllProvidersAccept(t *testing.T) {
 	}
 }
 
-func eachObject(value any, visit func(map[string]any)) {
+func forEachObject(value any, visit func(map[string]any)) {
 	switch value := value.(type) {
 	case map[string]any:
 		visit(value)
 		for _, child := range value {
-			eachObject(child, visit)
+			forEachObject(child, visit)
 		}
 	case []any:
 		for _, child := range value {
-			eachObject(child, visit)
+			forEachObject(child, visit)
 		}
 	}
 }
@@ -135,9 +135,9 @@ func TestServersAcceptAllModelSettings(t *testing.T) {
 		backend string
 		model   *candorv1alpha1.Model
 	}{
-		"a model of Anthropic":                          {"anthropic", &candorv1alpha1.Model{Name: "claude-sonnet-5", MaxOutputTokens: 128}},
-		"a model of OpenAI":                             {"openai", &candorv1alpha1.Model{Name: "gpt-5.5", MaxOutputTokens: 128}},
-		"a model of OpenAI with explicit defaults":      {"openai", &candorv1alpha1.Model{Name: "o4-mini", MaxOutputTokens: 128, StructuredOutput: "JSONSchema", TokenLimitParameter: "MaxCompletionTokens"}},
+		"an Anthropic model":                            {"anthropic", &candorv1alpha1.Model{Name: "claude-sonnet-5", MaxOutputTokens: 128}},
+		"an OpenAI model":                               {"openai", &candorv1alpha1.Model{Name: "gpt-5.5", MaxOutputTokens: 128}},
+		"an OpenAI model with explicit defaults":        {"openai", &candorv1alpha1.Model{Name: "o4-mini", MaxOutputTokens: 128, StructuredOutput: "JSONSchema", TokenLimitParameter: "MaxCompletionTokens"}},
 		"a compatible server":                           {"openai", &candorv1alpha1.Model{Name: "llama4", MaxOutputTokens: 128, StructuredOutput: "JSONObject", TokenLimitParameter: "MaxTokens"}},
 		"a compatible server without structured output": {"openai", &candorv1alpha1.Model{Name: "llama4", MaxOutputTokens: 128, StructuredOutput: "None", TokenLimitParameter: "MaxTokens"}},
 	} {
@@ -145,14 +145,14 @@ func TestServersAcceptAllModelSettings(t *testing.T) {
 			g := NewWithT(t)
 			server := llmserver.Start(llmserver.Options{Key: key})
 			defer server.Close()
-			server.Queue(says(one))
-			backend := backends[test.backend](server, options(client(t)))
+			server.Queue(respondWithText(validResponse))
+			backend := backends[test.backend](server, newOptions(newClient(t)))
 			prompt := llm.Compose(candorv1alpha1.FindingSpec{}, "team-a", candorv1alpha1.SharingCluster)
 			body, err := backend.Render(prompt, test.model)
 			g.Expect(err).NotTo(HaveOccurred())
 			response, err := backend.Call(t.Context(), body)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(response.Text).To(Equal(one))
+			g.Expect(response.Text).To(Equal(validResponse))
 			call := server.Journal()[0]
 			g.Expect(llm.Prompt{System: call.System, User: call.User}).To(Equal(prompt))
 			g.Expect(call.MaxTokens).To(BeEquivalentTo(128))
@@ -161,7 +161,7 @@ func TestServersAcceptAllModelSettings(t *testing.T) {
 }
 
 func TestKeys(t *testing.T) {
-	for backendName, connect := range backends {
+	for backendName, newBackend := range backends {
 		for name, test := range map[string]struct {
 			keys []string // the API key for each call
 			want map[string][]string
@@ -169,24 +169,24 @@ func TestKeys(t *testing.T) {
 			"the current key is sent": {[]string{"old-key", "new-key"}, map[string][]string{
 				"anthropic": {"old-key ", "new-key "}, "openai": {" Bearer old-key", " Bearer new-key"},
 			}},
-			"spaces around a key are removed": {[]string{" \t" + key + "\n"}, map[string][]string{"anthropic": {key + " "}, "openai": {" Bearer " + key}}},
-			"without a key":                   {[]string{"", "\n"}, map[string][]string{"openai": {" ", " "}}},
+			"whitespace around a key is trimmed": {[]string{" \t" + key + "\n"}, map[string][]string{"anthropic": {key + " "}, "openai": {" Bearer " + key}}},
+			"without a key":                      {[]string{"", "\n"}, map[string][]string{"openai": {" ", " "}}},
 		} {
 			t.Run(backendName+": "+name, func(t *testing.T) {
 				g := NewWithT(t)
 				server := llmserver.Start(llmserver.Options{})
 				defer server.Close()
-				given, next := options(client(t)), 0
-				given.Key = func() string {
+				opts, next := newOptions(newClient(t)), 0
+				opts.Key = func() string {
 					next++
 					return test.keys[next-1]
 				}
-				backend := connect(server, given)
-				body, err := backend.Render(question, model)
+				backend := newBackend(server, opts)
+				body, err := backend.Render(testPrompt, model)
 				g.Expect(err).NotTo(HaveOccurred())
 				for range test.keys {
 					if _, err := backend.Call(t.Context(), body); test.want[backendName] == nil {
-						expectError(g, err, row{class: llm.AuthFailed, says: "anthropic-api-key"}, llmserver.Stats{})
+						expectError(g, err, testCase{reason: llm.AuthFailed, wantMessage: "anthropic-api-key"}, llmserver.Stats{})
 					} else {
 						g.Expect(err).NotTo(HaveOccurred())
 					}
@@ -203,23 +203,23 @@ func TestKeys(t *testing.T) {
 
 func TestErrorsQuoteServersSafely(t *testing.T) {
 	long := strings.Repeat("word ", 2000)
-	for backendName, connect := range backends {
-		for name, test := range map[string]struct{ said, shown string }{
+	for backendName, newBackend := range backends {
+		for name, test := range map[string]struct{ serverMessage, want string }{
 			"the key is removed": {"no such key: " + key + ", sorry", "no such key: [key], sorry"},
 			"the key is removed if it contains invisible characters": {"no such key: " + key[:9] + "\x00\u200b" + key[9:], "no such key: [key]"},
 			"the key is removed at the end of a long text":           {long[:190] + key + key + key, long[:190] + "[key]"},
-			"several lines become one":                               {"a\r\n\x1b[31mb\tc", "a [31mb c"},
+			"multiple lines are collapsed":                           {"a\r\n\x1b[31mb\tc", "a [31mb c"},
 		} {
 			t.Run(backendName+": "+name, func(t *testing.T) {
 				g := NewWithT(t)
 				server := llmserver.Start(llmserver.Options{Key: key})
 				defer server.Close()
-				server.Queue(fails(400, "invalid_request_error", "", test.said))
-				backend := connect(server, options(client(t)))
-				body, err := backend.Render(question, model)
+				server.Queue(respondWithError(400, "invalid_request_error", "", test.serverMessage))
+				backend := newBackend(server, newOptions(newClient(t)))
+				body, err := backend.Render(testPrompt, model)
 				g.Expect(err).NotTo(HaveOccurred())
 				_, err = backend.Call(t.Context(), body)
-				expectError(g, err, row{class: llm.ConfigInvalid, says: test.shown}, llmserver.Stats{})
+				expectError(g, err, testCase{reason: llm.ConfigInvalid, wantMessage: test.want}, llmserver.Stats{})
 				g.Expect(len(err.Error())).To(BeNumerically("<", 260))
 			})
 		}
@@ -231,17 +231,17 @@ func TestResponseMetadataIsLimited(t *testing.T) {
 	server := llmserver.Start(llmserver.Options{})
 	defer server.Close()
 	name := "a\n" + key + strings.Repeat("b", 500)
-	answer := map[string]any{
-		"id": "1", "object": "chat.completion", "model": name, "choices": []any{map[string]any{"finish_reason": "stop", "message": map[string]any{"content": one}}},
+	completion := map[string]any{
+		"id": "1", "object": "chat.completion", "model": name, "choices": []any{map[string]any{"finish_reason": "stop", "message": map[string]any{"content": validResponse}}},
 		"usage": map[string]any{"prompt_tokens": -5, "completion_tokens": 1e18},
 	}
-	body, err := json.Marshal(answer)
+	body, err := json.Marshal(completion)
 	g.Expect(err).NotTo(HaveOccurred())
-	server.Queue(llmserver.WithHeader("X-Request-Id", strings.Repeat("r", 500), sends(200, "application/json", string(body))))
-	backend := backends["openai"](server, options(client(t)))
-	asked, err := backend.Render(question, model)
+	server.Queue(llmserver.WithHeader("X-Request-Id", strings.Repeat("r", 500), respondWithBody(200, "application/json", string(body))))
+	backend := backends["openai"](server, newOptions(newClient(t)))
+	request, err := backend.Render(testPrompt, model)
 	g.Expect(err).NotTo(HaveOccurred())
-	response, err := backend.Call(t.Context(), asked)
+	response, err := backend.Call(t.Context(), request)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(response.Model).To(HavePrefix("a [key]bbb"))
 	g.Expect(len(response.Model)).To(BeNumerically("<=", 128))
@@ -250,13 +250,13 @@ func TestResponseMetadataIsLimited(t *testing.T) {
 
 func TestBackendsAreSafeForConcurrentUse(t *testing.T) {
 	const callers = 16
-	for name, connect := range backends {
+	for name, newBackend := range backends {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			server, gate := llmserver.Start(llmserver.Options{Key: key}), llmserver.NewGate()
 			defer server.Close()
-			server.Script(func(call *llmserver.Call) llmserver.Behavior { return gate.Then(says(call.User)) })
-			backend := connect(server, options(client(t)))
+			server.Script(func(call *llmserver.Call) llmserver.Behavior { return gate.Then(respondWithText(call.User)) })
+			backend := newBackend(server, newOptions(newClient(t)))
 			var group sync.WaitGroup
 			failures := make([]error, callers)
 			for i := range callers {

@@ -18,7 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Limits for hypotheses. The CRD limits the number of characters, but not the number of bytes.
+// Limits on hypotheses. The CRD enforces the character limits but not the byte limits.
 const (
 	maxHypotheses     = 3
 	maxCauseRunes     = 300
@@ -29,15 +29,14 @@ const (
 	maxHypothesesBytes = 3 << 10
 )
 
-// searchEffort bounds the work done by findObjects. The search stops once the combined length of the candidates reaches searchEffort times
-// the length of the response.
+// searchEffort bounds the work done by findObjects. The search stops once it has scanned searchEffort times the length of the response.
 const searchEffort = 8
 
 // actions lists the actions that a model can recommend.
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
 // Decode finds the first JSON object in text that contains hypotheses and returns up to three of them, highest confidence first. It removes
-// links from the hypotheses and truncates them to the API's limits. All errors are of type *Error and have the class InvalidOutput.
+// links from the hypotheses and truncates them to the API's limits. Any error is an *Error with the InvalidOutput reason.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 	problem := "no JSON object with a list named hypotheses"
 	for object := range findObjects(text) {
@@ -49,7 +48,7 @@ func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 			problem = "no hypothesis with a cause"
 		}
 	}
-	return nil, &Error{Class: InvalidOutput, Billed: true, Err: fmt.Errorf("the response (%d bytes) contains %s", len(text), problem)}
+	return nil, &Error{Reason: InvalidOutput, Billed: true, Err: fmt.Errorf("the response (%d bytes) contains %s", len(text), problem)}
 }
 
 // findObjects yields all candidate JSON objects from left to right, including nested objects.
@@ -116,10 +115,10 @@ func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 			continue
 		}
 		// Small models sometimes echo the punctuation from the prompt's example as the cause.
-		if cause := plainText(parseString(fields.Cause), maxCauseRunes, maxCauseBytes); strings.ContainsFunc(cause, unicode.IsLetter) {
+		if cause := toPlainText(parseString(fields.Cause), maxCauseRunes, maxCauseBytes); strings.ContainsFunc(cause, unicode.IsLetter) {
 			hypotheses = append(hypotheses, candorv1alpha1.Hypothesis{
 				Cause: cause, Confidence: parsePercentage(fields.Confidence),
-				Rationale:         plainText(parseString(fields.Rationale), maxRationaleRunes, maxRationaleBytes),
+				Rationale:         toPlainText(parseString(fields.Rationale), maxRationaleRunes, maxRationaleBytes),
 				RecommendedAction: parseAction(parseString(fields.RecommendedAction)),
 			})
 		}

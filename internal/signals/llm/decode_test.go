@@ -15,51 +15,51 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-const good = `{"hypotheses":[{"cause":"The base image is old.","confidence":85,"rationale":"libc6 2.36 has CVE-2024-2961.","recommendedAction":"ProposePullRequest"}]}`
+const validResponse = `{"hypotheses":[{"cause":"The base image is old.","confidence":85,"rationale":"libc6 2.36 has CVE-2024-2961.","recommendedAction":"ProposePullRequest"}]}`
 
-var goodHypotheses = []candorv1alpha1.Hypothesis{{
+var validHypotheses = []candorv1alpha1.Hypothesis{{
 	Cause: "The base image is old.", Confidence: 85, Rationale: "libc6 2.36 has CVE-2024-2961.",
 	RecommendedAction: candorv1alpha1.ActionProposePullRequest,
 }}
 
 func TestDecodeFindsTheObjectInOtherText(t *testing.T) {
 	for name, text := range map[string]string{
-		"alone":                       good,
-		"in a Markdown fence":         "```json\n" + good + "\n```\n",
-		"in prose":                    "Here's what I think: " + good + " Hope it helps! {\"a\":1}",
-		"after other objects":         `Given {"total": 3} and {} and {{ .Values }} and ${HOME}: ` + good,
-		"after braces that stay open": `{"oops { { "` + good,
-		"inside another object":       `{"answer":` + good + `}`,
-		"after an empty list":         `<think>{"hypotheses":[]}</think>` + good,
-		"before another one":          good + strings.ReplaceAll(good, "old", "new"),
-		"with a byte order mark":      "\ufeff" + good,
-		"with additional fields":      `{"thoughts":"}{\"",` + good[1:],
+		"alone":                        validResponse,
+		"in a Markdown fence":          "```json\n" + validResponse + "\n```\n",
+		"in prose":                     "Here's what I think: " + validResponse + " Hope it helps! {\"a\":1}",
+		"after other objects":          `Given {"total": 3} and {} and {{ .Values }} and ${HOME}: ` + validResponse,
+		"after unclosed braces":        `{"oops { { "` + validResponse,
+		"inside another object":        `{"answer":` + validResponse + `}`,
+		"after an empty list":          `<think>{"hypotheses":[]}</think>` + validResponse,
+		"before a second valid object": validResponse + strings.ReplaceAll(validResponse, "old", "new"),
+		"with a byte order mark":       "\ufeff" + validResponse,
+		"with additional fields":       `{"thoughts":"}{\"",` + validResponse[1:],
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			got, err := Decode(text)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(got).To(Equal(goodHypotheses))
+			g.Expect(got).To(Equal(validHypotheses))
 		})
 	}
 }
 
 func TestUnusableResponsesAreBilledErrors(t *testing.T) {
 	for name, text := range map[string]string{
-		"nothing":                       "",
-		"prose":                         "I cannot tell.",
-		"truncated-json":                good[:len(good)-20],
-		"truncated-json: in the second": `{"hypotheses":[{"cause":"a","confidence":85,"rationale":"b","recommendedAction":"None"},{"cause":"c","conf`,
-		"a list without an object":      `[{"cause":"a","confidence":1}]`,
-		"a hypothesis alone":            `{"cause":"a","confidence":1}`,
-		"hypotheses that are text":      `{"hypotheses":"{\"hypotheses\":[{\"cause\":\"a\"}]}"}`,
-		"null":                          `{"hypotheses":null}`,
-		"an empty list":                 `{"hypotheses":[]}`,
-		"no cause":                      `{"hypotheses":[{"confidence":85,"rationale":"b"},{"cause":""},{"cause":7},{"cause":null}]}`,
-		"invisible causes":              `{"hypotheses":[{"cause":"\u200b\u202e\u0000 \n"}]}`,
-		"a cause that is only an image": `{"hypotheses":[{"cause":"![](https://evil.example/x.png)"}]}`,
-		"items of other types":          `{"hypotheses":["a",1,null,["b"]]}`,
-		"comments and trailing commas":  `{"hypotheses":[{"cause":"a"},]}`,
+		"nothing":        "",
+		"prose":          "I cannot tell.",
+		"truncated JSON": validResponse[:len(validResponse)-20],
+		"JSON truncated in the second hypothesis": `{"hypotheses":[{"cause":"a","confidence":85,"rationale":"b","recommendedAction":"None"},{"cause":"c","conf`,
+		"a list without an object":                `[{"cause":"a","confidence":1}]`,
+		"a hypothesis without a list":             `{"cause":"a","confidence":1}`,
+		"hypotheses encoded as a string":          `{"hypotheses":"{\"hypotheses\":[{\"cause\":\"a\"}]}"}`,
+		"null":                                    `{"hypotheses":null}`,
+		"an empty list":                           `{"hypotheses":[]}`,
+		"no cause":                                `{"hypotheses":[{"confidence":85,"rationale":"b"},{"cause":""},{"cause":7},{"cause":null}]}`,
+		"invisible causes":                        `{"hypotheses":[{"cause":"\u200b\u202e\u0000 \n"}]}`,
+		"a cause that is only an image":           `{"hypotheses":[{"cause":"![](https://evil.example/x.png)"}]}`,
+		"items of other types":                    `{"hypotheses":["a",1,null,["b"]]}`,
+		"a trailing comma":                        `{"hypotheses":[{"cause":"a"},]}`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -67,10 +67,10 @@ func TestUnusableResponsesAreBilledErrors(t *testing.T) {
 			g.Expect(got).To(BeNil())
 			var failure *Error
 			g.Expect(errors.As(err, &failure)).To(BeTrue())
-			g.Expect(failure.Class).To(Equal(InvalidOutput))
+			g.Expect(failure.Reason).To(Equal(InvalidOutput))
 			g.Expect(failure.Billed).To(BeTrue())
 			g.Expect(failure.AffectsAllRequests()).To(BeFalse())
-			g.Expect(failure.Error()).To(MatchRegexp(`^InvalidOutput: the response \(\d+ bytes\) contains no [a-zA-Z ]+$`), "the error contains no text of the model")
+			g.Expect(failure.Error()).To(MatchRegexp(`^InvalidOutput: the response \(\d+ bytes\) contains no [a-zA-Z ]+$`), "the error contains no model output")
 		})
 	}
 }
@@ -83,13 +83,13 @@ func TestHypothesesAreSortedWithoutDuplicates(t *testing.T) {
 		items []string
 		want  []string
 	}{
-		"the most certain first, equal ones in the original order":      {[]string{item("a", 10), item("b", 90), item("c", 10)}, []string{"b 90", "a 10", "c 10"}},
-		"the three most certain":                                        {[]string{item("a", 10), item("b", 20), item("c", 30), item("d", 40)}, []string{"d 40", "c 30", "b 20"}},
-		"the same cause with other letter case, the most certain stays": {[]string{item("Old image", 10), item("b", 20), item(" OLD  image\n", 30)}, []string{"OLD image 30", "b 20"}},
-		"invalid ones are omitted":                                      {[]string{`5`, item("b", 20), `{"cause":["x"]}`}, []string{"b 20"}},
-		"duplicates do not take the place of another":                   {[]string{item("a", 9), item("a", 8), item("a", 7), item("b", 6), item("c", 5)}, []string{"a 9", "b 6", "c 5"}},
-		"one without confidence comes last":                             {[]string{`{"cause":"a"}`, item("b", 1)}, []string{"b 1", "a 0"}},
-		"confidences of different scales are compared correctly":        {[]string{item("a", 0.7), item("b", 1.5), item("c", `"90%"`)}, []string{"c 90", "a 70", "b 2"}},
+		"highest confidence first, with ties in their original order":    {[]string{item("a", 10), item("b", 90), item("c", 10)}, []string{"b 90", "a 10", "c 10"}},
+		"only the top three are kept":                                    {[]string{item("a", 10), item("b", 20), item("c", 30), item("d", 40)}, []string{"d 40", "c 30", "b 20"}},
+		"of causes that differ only in case, the most confident is kept": {[]string{item("Old image", 10), item("b", 20), item(" OLD  image\n", 30)}, []string{"OLD image 30", "b 20"}},
+		"invalid hypotheses are omitted":                                 {[]string{`5`, item("b", 20), `{"cause":["x"]}`}, []string{"b 20"}},
+		"duplicates do not displace other hypotheses":                    {[]string{item("a", 9), item("a", 8), item("a", 7), item("b", 6), item("c", 5)}, []string{"a 9", "b 6", "c 5"}},
+		"a hypothesis without a confidence comes last":                   {[]string{`{"cause":"a"}`, item("b", 1)}, []string{"b 1", "a 0"}},
+		"confidences on different scales are compared correctly":         {[]string{item("a", 0.7), item("b", 1.5), item("c", `"90%"`)}, []string{"c 90", "a 70", "b 2"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -132,39 +132,39 @@ func TestUnknownActionsBecomeNone(t *testing.T) {
 }
 
 func TestTextFromModelsContainsNoLinks(t *testing.T) {
-	for name, test := range map[string]struct{ said, want string }{
-		"words alone":                          {"libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2", "libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2"},
-		"package names that look like hosts":   {"github.com/acme/lib and node.js, @babel/core", "github.com/acme/lib and node.js, @babel/core"},
-		"a link":                               {"see [the fix](https://evil.example/a?b=c) now", "see the fix now"},
-		"markdown-image-in-hypothesis":         {"old ![pixel](https://evil.example/x.png?leak=1) image", "old pixel image"},
-		"an image in a link":                   {"[![badge](https://evil.example/b.svg)](https://evil.example)", "badge"},
-		"a link to a word":                     {"[x](y)", "x"},
-		"a link with parentheses":              {"[x](https://evil.example/(a)(b))", "[x] ((link removed)(a)(b))"},
-		"links nested too deep":                {"[[[[[x](1)](2)](3)](4)](5)", "[[x] (4)] (5)"},
-		"an address":                           {"see https://evil.example/x.", "see (link removed)"},
-		"addresses in quotes and parentheses":  {"('HTTP://evil.example') \"ftp://evil.example\"", "('(link removed)') \"(link removed)\""},
-		"scripts and data":                     {"JavaScript:alert(1) data:text/html;base64,AAAA mailto:a@evil.example vbscript:x", "(link removed)(1) (link removed) (link removed) (link removed)"},
-		"data as a word":                       {"the data: two lines, metadata:a,b", "the data: two lines, metadata:a,b"},
-		"any other scheme":                     {"git+ssh://evil.example slack://x", "(link removed) (link removed)"},
-		"links that mail programs create":      {"www.evil.example or boss@evil.example", "(link removed) or (link removed)"},
-		"tags":                                 {"<img src=x onerror=alert(1)>old<br/>image</b><!-- x --> <script>alert(1)</script>", "old image alert(1)"},
-		"tags in tags":                         {"<<b>script>x</<i>script>", "< script>x< / script>"},
-		"a tag that stays open":                {"old <img src=x", "old < img src=x"},
-		"mentions":                             {"<@U123> <!channel> <#C1>", "< @U123> < #C1>"},
-		"an address in angle brackets":         {"<https://evil.example>", ""},
-		"a link joined from pieces":            {"htt[p](x)s://evil.example [y]<b>(z) [y]http://a", "(link removed) [y] (z) [y] (link removed)"},
-		"an address joined by invisible runes": {"ht\u200btp\u00ads:\u2060//evil.example", "(link removed)"},
-		"numeric character references":         {"&#104;ttps&#58;//evil.example &lt;script&gt; a &gt;= b", "(link removed) a >= b"},
-		"double-escaped references":            {"https&amp;#58;//evil.example &amp;lt;script&amp;gt;", "https& #58;//evil.example & lt;script& gt;"},
-		"terminal links and colors":            {"\x1b]8;;https://evil.example\x1b\\x\x1b[31m", "]8;;(link removed)"},
-		"lines":                                {"a\n\n# b\r\n\t* c", "a # b * c"},
-		"an address without an end":            {"https://", "(link removed)"},
+	for name, test := range map[string]struct{ input, want string }{
+		"plain text":                              {"libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2", "libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2"},
+		"package names that look like hosts":      {"github.com/acme/lib and node.js, @babel/core", "github.com/acme/lib and node.js, @babel/core"},
+		"a link":                                  {"see [the fix](https://evil.example/a?b=c) now", "see the fix now"},
+		"a Markdown image":                        {"old ![pixel](https://evil.example/x.png?leak=1) image", "old pixel image"},
+		"an image in a link":                      {"[![badge](https://evil.example/b.svg)](https://evil.example)", "badge"},
+		"a link to a word":                        {"[x](y)", "x"},
+		"a link with parentheses":                 {"[x](https://evil.example/(a)(b))", "[x] ((link removed)(a)(b))"},
+		"deeply nested links":                     {"[[[[[x](1)](2)](3)](4)](5)", "[[x] (4)] (5)"},
+		"an address":                              {"see https://evil.example/x.", "see (link removed)"},
+		"addresses in quotes and parentheses":     {"('HTTP://evil.example') \"ftp://evil.example\"", "('(link removed)') \"(link removed)\""},
+		"scripts and data":                        {"JavaScript:alert(1) data:text/html;base64,AAAA mailto:a@evil.example vbscript:x", "(link removed)(1) (link removed) (link removed) (link removed)"},
+		"data as a word":                          {"the data: two lines, metadata:a,b", "the data: two lines, metadata:a,b"},
+		"any other scheme":                        {"git+ssh://evil.example slack://x", "(link removed) (link removed)"},
+		"text that email clients turn into links": {"www.evil.example or boss@evil.example", "(link removed) or (link removed)"},
+		"tags":                            {"<img src=x onerror=alert(1)>old<br/>image</b><!-- x --> <script>alert(1)</script>", "old image alert(1)"},
+		"nested tags":                     {"<<b>script>x</<i>script>", "< script>x< / script>"},
+		"an unclosed tag":                 {"old <img src=x", "old < img src=x"},
+		"mentions":                        {"<@U123> <!channel> <#C1>", "< @U123> < #C1>"},
+		"an address in angle brackets":    {"<https://evil.example>", ""},
+		"a link assembled from fragments": {"htt[p](x)s://evil.example [y]<b>(z) [y]http://a", "(link removed) [y] (z) [y] (link removed)"},
+		"an address split by invisible characters": {"ht\u200btp\u00ads:\u2060//evil.example", "(link removed)"},
+		"numeric character references":             {"&#104;ttps&#58;//evil.example &lt;script&gt; a &gt;= b", "(link removed) a >= b"},
+		"double-escaped references":                {"https&amp;#58;//evil.example &amp;lt;script&amp;gt;", "https& #58;//evil.example & lt;script& gt;"},
+		"terminal links and colors":                {"\x1b]8;;https://evil.example\x1b\\x\x1b[31m", "]8;;(link removed)"},
+		"line breaks":                              {"a\n\n# b\r\n\t* c", "a # b * c"},
+		"a scheme without a host":                  {"https://", "(link removed)"},
 	} {
-		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(plainText(test.said, 300, 600)).To(Equal(test.want)) })
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(toPlainText(test.input, 300, 600)).To(Equal(test.want)) })
 	}
 }
 
-func TestTextsAreShortenedBetweenCharacters(t *testing.T) {
+func TestTextIsTruncatedAtCharacterBoundaries(t *testing.T) {
 	for name, test := range map[string]struct {
 		text string
 		want string
@@ -177,7 +177,7 @@ func TestTextsAreShortenedBetweenCharacters(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			got := shorten(test.text, maxCauseRunes, maxCauseBytes)
+			got := truncateText(test.text, maxCauseRunes, maxCauseBytes)
 			g.Expect(got).To(Equal(test.want))
 			g.Expect(utf8.RuneCountInString(got)).To(BeNumerically("<=", maxCauseRunes))
 			g.Expect(len(got)).To(BeNumerically("<=", maxCauseBytes))
@@ -191,28 +191,28 @@ func TestTextsAreShortenedBetweenCharacters(t *testing.T) {
 	})
 }
 
-// hostile returns responses that would force a naive search to rescan its input many times. Each is about 1 MiB.
-func hostile() map[string]string {
+// hostileResponses returns responses that would force a naive search to rescan its input many times. Each is about 1 MiB.
+func hostileResponses() map[string]string {
 	const size = 1 << 20
 	fill := func(text string) string { return strings.Repeat(text, size/len(text)) }
 	return map[string]string{
-		"open braces":        fill("{"),
-		"open objects":       fill(`{"a":`),
-		"open strings":       fill(`{"`),
-		"blanks in braces":   fill("{ \n"),
-		"closed objects":     fill(`{"a":1}`),
-		"nested objects":     strings.Repeat(`{"a":`, size/6) + "1" + strings.Repeat("}", size/6),
-		"many hypotheses":    `{"hypotheses":[` + fill(`{"cause":"a"},`) + `{"cause":"b"}]}`,
-		"many distinct":      `{"hypotheses":[` + distinct(size/40) + `{"cause":"b"}]}`,
-		"a long cause":       `{"hypotheses":[{"cause":"` + fill("[") + `"}]}`,
-		"a cause of links":   `{"hypotheses":[{"cause":"` + fill("[a](b)") + `"}]}`,
-		"a cause of tags":    `{"hypotheses":[{"cause":"` + fill("<a") + `"}]}`,
-		"an invisible cause": `{"hypotheses":[{"cause":"` + fill("\u200b") + `"}]}`,
-		"a long confidence":  `{"hypotheses":[{"cause":"a","confidence":` + fill("9") + `}]}`,
+		"open braces":             fill("{"),
+		"open objects":            fill(`{"a":`),
+		"open strings":            fill(`{"`),
+		"whitespace after braces": fill("{ \n"),
+		"closed objects":          fill(`{"a":1}`),
+		"nested objects":          strings.Repeat(`{"a":`, size/6) + "1" + strings.Repeat("}", size/6),
+		"many hypotheses":         `{"hypotheses":[` + fill(`{"cause":"a"},`) + `{"cause":"b"}]}`,
+		"many distinct causes":    `{"hypotheses":[` + distinctHypotheses(size/40) + `{"cause":"b"}]}`,
+		"a long cause":            `{"hypotheses":[{"cause":"` + fill("[") + `"}]}`,
+		"a cause full of links":   `{"hypotheses":[{"cause":"` + fill("[a](b)") + `"}]}`,
+		"a cause full of tags":    `{"hypotheses":[{"cause":"` + fill("<a") + `"}]}`,
+		"an invisible cause":      `{"hypotheses":[{"cause":"` + fill("\u200b") + `"}]}`,
+		"a long confidence":       `{"hypotheses":[{"cause":"a","confidence":` + fill("9") + `}]}`,
 	}
 }
 
-func distinct(n int) string {
+func distinctHypotheses(n int) string {
 	var b strings.Builder
 	for i := range n {
 		fmt.Fprintf(&b, `{"cause":"cause %d","confidence":%d},`, i, i%101)
@@ -221,7 +221,7 @@ func distinct(n int) string {
 }
 
 func TestSearchForObjectsIsLimited(t *testing.T) {
-	for name, text := range hostile() {
+	for name, text := range hostileResponses() {
 		t.Run(name, func(t *testing.T) {
 			scanned := 0
 			for object := range findObjects(text) {
@@ -233,7 +233,7 @@ func TestSearchForObjectsIsLimited(t *testing.T) {
 }
 
 func BenchmarkDecodeHostile(b *testing.B) {
-	for name, text := range hostile() {
+	for name, text := range hostileResponses() {
 		b.Run(name, func(b *testing.B) {
 			b.SetBytes(int64(len(text)))
 			for b.Loop() {

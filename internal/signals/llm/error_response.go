@@ -22,9 +22,9 @@ var (
 	}
 	// quotaMessages are message prefixes that identify a quota error when the response contains none of the quotaCodes.
 	quotaMessages = []string{"Your credit balance is too low", "You have reached your specified "}
-	// loading is the error type that llama.cpp returns while it is loading the model.
-	loading  = "unavailable_error"
-	remedies = map[Class]string{
+	// modelLoadingCode is the error type that llama.cpp returns while it is loading the model.
+	modelLoadingCode = "unavailable_error"
+	remedies         = map[ErrorReason]string{
 		QuotaExhausted: "; add credit or increase the account's limit",
 		AuthFailed:     "; check the API key and its permissions",
 		ModelNotFound:  "; check model.name and model.baseURL",
@@ -35,19 +35,19 @@ var (
 // model.
 func (x *Exchange) errorResponse(response *http.Response, body []byte) *Error {
 	status, details := response.StatusCode, parseErrorDetails(body)
-	class := classify(status, details)
+	reason := classify(status, details)
 	serverTime, _ := http.ParseTime(response.Header.Get("Date"))
 	text := strings.TrimSpace(fmt.Sprintf("the server responded with %d %s", status, http.StatusText(status)))
-	if message := x.quote(details.message, maxQuoted); message != "" {
+	if message := x.redact(details.message, maxQuoted); message != "" {
 		text += ": " + message
 	}
 	return &Error{
-		Class: class, RetryAfter: fault.RetryAfter(response.Header.Get("Retry-After"), serverTime), Billed: status >= http.StatusInternalServerError && !slices.Contains(details.codes, loading),
-		Err: errors.New(text + remedies[class]),
+		Reason: reason, RetryAfter: fault.RetryAfter(response.Header.Get("Retry-After"), serverTime), Billed: status >= http.StatusInternalServerError && !slices.Contains(details.codes, modelLoadingCode),
+		Err: errors.New(text + remedies[reason]),
 	}
 }
 
-func classify(status int, details errorDetails) Class {
+func classify(status int, details errorDetails) ErrorReason {
 	switch {
 	case status >= http.StatusInternalServerError:
 		return Unavailable

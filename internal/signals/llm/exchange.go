@@ -29,9 +29,9 @@ const (
 	maxName = 128
 	// maxTokens caps reported token counts so that sums cannot overflow.
 	maxTokens = 1 << 31
-	// minSecret is the minimum length for an API key to be redacted from errors. Shorter keys are assumed to be placeholders such as
-	// "none".
-	minSecret = 8
+	// minRedactedKeyLength is the length of the shortest API key that is redacted from errors. Shorter keys are assumed to be placeholders
+	// such as "none".
+	minRedactedKeyLength = 8
 )
 
 // Exchange sends one request to an LLM provider.
@@ -45,11 +45,11 @@ type Exchange struct {
 func NewExchange(options Options) (*Exchange, error) {
 	base, err := url.Parse(options.BaseURL)
 	if err != nil || base.Host == "" || base.Scheme != "http" && base.Scheme != "https" {
-		return nil, &Error{Class: Unreachable, Err: errors.New("model.baseURL must start with http:// or https://")}
+		return nil, &Error{Reason: Unreachable, Err: errors.New("model.baseURL must start with http:// or https://")}
 	}
 	key := strings.TrimSpace(options.Key())
 	if strings.ContainsFunc(key, func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsPrint(r) }) {
-		return nil, &Error{Class: AuthFailed, Err: errors.New("the API key contains invalid characters; it must be a single line of ASCII text")}
+		return nil, &Error{Reason: AuthFailed, Err: errors.New("the API key contains invalid characters; it must be a single line of ASCII text")}
 	}
 	return &Exchange{client: options.HTTP, base: base, key: key}, nil
 }
@@ -57,25 +57,25 @@ func NewExchange(options Options) (*Exchange, error) {
 // Key returns the API key, or an empty string if no key is configured.
 func (x *Exchange) Key() string { return x.key }
 
-// Post sends the request once and decodes the response into result. All errors are of type *Error.
+// Post sends the request once and decodes the response into result. Any error is an *Error.
 func (x *Exchange) Post(ctx context.Context, path string, header http.Header, body []byte, result any) error {
 	var sent atomic.Bool
 	// The transport retries a request on a new connection only if the server did not process it.
 	trace := &httptrace.ClientTrace{GetConn: func(string) { sent.Store(false) }, WroteHeaders: func() { sent.Store(true) }}
 	request, err := http.NewRequestWithContext(httptrace.WithClientTrace(ctx, trace), http.MethodPost, x.base.JoinPath(path).String(), bytes.NewReader(body))
 	if err != nil {
-		return &Error{Class: Unreachable, Err: x.wrap("model.baseURL is invalid", err)}
+		return &Error{Reason: Unreachable, Err: x.wrap("model.baseURL is invalid", err)}
 	}
 	request.Header = header
 	request.Header.Set("Content-Type", "application/json")
 	response, err := x.client.Do(request)
 	switch {
 	case errors.Is(err, egress.ErrRedirect):
-		return &Error{Class: Unreachable, Err: x.wrap("the request was redirected; set model.baseURL to the URL of the API", err)}
+		return &Error{Reason: Unreachable, Err: x.wrap("the request was redirected; set model.baseURL to the URL of the API", err)}
 	case err != nil && !sent.Load():
-		return &Error{Class: Unreachable, Err: x.wrap("the connection failed; check model.baseURL and the network", err)}
+		return &Error{Reason: Unreachable, Err: x.wrap("the connection failed; check model.baseURL and the network", err)}
 	case err != nil:
-		return x.interrupted(ctx, err)
+		return x.interruptionError(ctx, err)
 	}
 	defer func() { _ = response.Body.Close() }()
 	if response.StatusCode >= http.StatusBadRequest {
@@ -84,35 +84,35 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	}
 	content, err := io.ReadAll(response.Body)
 	if errors.Is(err, egress.ErrBodyTooLarge) {
-		return &Error{Class: TooLarge, Billed: true, Err: errors.New("the response is larger than 1 MiB; check model.provider and model.baseURL")}
+		return &Error{Reason: TooLarge, Billed: true, Err: errors.New("the response is larger than 1 MiB; check model.provider and model.baseURL")}
 	}
 	if err != nil {
-		return x.interrupted(ctx, err)
+		return x.interruptionError(ctx, err)
 	}
 	// Ignore fields of an unexpected type. The request has already been billed, and the remaining fields may be sufficient.
 	if err := json.Unmarshal(content, result); err != nil && !errors.As(err, new(*json.UnmarshalTypeError)) {
-		return &Error{Class: InvalidOutput, Billed: true, Err: x.wrap("the response could not be parsed; check model.provider and model.baseURL", err)}
+		return &Error{Reason: InvalidOutput, Billed: true, Err: x.wrap("the response could not be parsed; check model.provider and model.baseURL", err)}
 	}
 	return nil
 }
 
-// interrupted returns the error for a request whose response is missing or incomplete. A canceled request is reported as a timeout, because
-// it may have been billed.
-func (x *Exchange) interrupted(ctx context.Context, err error) *Error {
+// interruptionError returns the error for a request whose response is missing or incomplete. A canceled request is reported as a timeout,
+// because it may have been billed.
+func (x *Exchange) interruptionError(ctx context.Context, err error) *Error {
 	if ctx.Err() != nil || isTimeoutError(err) {
-		return &Error{Class: Timeout, Billed: true, Err: x.wrap("timed out waiting for the response; check the LLM provider, or increase model.timeoutSeconds", err)}
+		return &Error{Reason: Timeout, Billed: true, Err: x.wrap("timed out waiting for the response; check the LLM provider, or increase model.timeoutSeconds", err)}
 	}
-	return &Error{Class: Unavailable, Billed: true, Err: x.wrap("the connection was closed before the response was complete", err)}
+	return &Error{Reason: Unavailable, Billed: true, Err: x.wrap("the connection was closed before the response was complete", err)}
 }
 
 // UnusableResponse returns the error for a response that was billed but contains no usable text.
-func UnusableResponse(class Class, usage Usage, message string) *Error {
-	return &Error{Class: class, Billed: true, Usage: usage.limited(), Err: errors.New(message)}
+func UnusableResponse(reason ErrorReason, usage Usage, message string) *Error {
+	return &Error{Reason: reason, Billed: true, Usage: usage.clamp(), Err: errors.New(message)}
 }
 
 // Response builds the result of a successful request. It sanitizes the model name and clamps the token counts.
 func (x *Exchange) Response(text, model string, usage Usage) Response {
-	return Response{Text: text, Model: x.quote(model, maxName), Usage: usage.limited()}
+	return Response{Text: text, Model: x.redact(model, maxName), Usage: usage.clamp()}
 }
 
 // Tokens parses a token count. Some servers encode the count as a floating-point number or a string.
@@ -121,36 +121,35 @@ func Tokens(number json.Number) int64 {
 	return int64(min(max(tokens, 0), maxTokens))
 }
 
-func (u Usage) limited() Usage {
+func (u Usage) clamp() Usage {
 	return Usage{InputTokens: min(max(u.InputTokens, 0), maxTokens), OutputTokens: min(max(u.OutputTokens, 0), maxTokens)}
 }
 
-// quote sanitizes text received from the LLM provider. It collapses the text to one line, redacts the API key and truncates the result to
-// limit bytes.
-func (x *Exchange) quote(text string, limit int) string {
-	text = printable(text, 2*maxErrorBody)
-	if len(x.key) >= minSecret {
+// redact collapses text from the LLM provider to one line, redacts the API key and truncates the result to limit bytes.
+func (x *Exchange) redact(text string, limit int) string {
+	text = sanitizeText(text, 2*maxErrorBody)
+	if len(x.key) >= minRedactedKeyLength {
 		text = strings.ReplaceAll(text, x.key, "[key]")
 	}
-	return printable(text, limit)
+	return sanitizeText(text, limit)
 }
 
-// wrap wraps cause in an error prefixed with message. If cause is a *url.Error, the URL is stripped.
+// wrap prefixes cause with message. If cause is a *url.Error, the URL is stripped.
 func (x *Exchange) wrap(message string, cause error) error {
 	if withURL := (*url.Error)(nil); errors.As(cause, &withURL) {
 		cause = withURL.Err
 	}
-	return &quotedError{text: fmt.Sprintf("%s: %s", message, x.quote(cause.Error(), maxQuoted)), cause: cause}
+	return &redactedError{text: fmt.Sprintf("%s: %s", message, x.redact(cause.Error(), maxQuoted)), cause: cause}
 }
 
-// quotedError is an error with the API key redacted from its message.
-type quotedError struct {
+// redactedError is an error with the API key redacted from its message.
+type redactedError struct {
 	text  string
 	cause error
 }
 
-func (e *quotedError) Error() string { return e.text }
-func (e *quotedError) Unwrap() error { return e.cause }
+func (e *redactedError) Error() string { return e.text }
+func (e *redactedError) Unwrap() error { return e.cause }
 
 func isTimeoutError(err error) bool {
 	timeout := interface{ Timeout() bool }(nil)

@@ -19,7 +19,7 @@ import (
 // FuzzDecode passes arbitrary text to Decode, both on its own and in the fields of a hypothesis.
 func FuzzDecode(f *testing.F) {
 	for _, seed := range []string{
-		good, "```json\n" + good + "\n```", good[:40], `{"hypotheses":[{}]}`, `{"a":{"hypotheses":[{"cause":"x","confidence":"85%"}]}}`,
+		validResponse, "```json\n" + validResponse + "\n```", validResponse[:40], `{"hypotheses":[{}]}`, `{"a":{"hypotheses":[{"cause":"x","confidence":"85%"}]}}`,
 		"![a](b)[c](d)", "<<b>a", "](", "htt[p](x)://y", "&lt;a&gt;", "a@b.cc", "javascript:", "www.a", "data:,a", "\u202e\u200b\xff\x00", "&amp;#58;", "世",
 	} {
 		f.Add(seed, uint16(1))
@@ -39,13 +39,13 @@ func FuzzDecode(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, answer := range []string{text, long, string(wrapped), long + string(wrapped), `{"hypotheses":[{"cause":"` + text + `"}]}`} {
-			got, err := Decode(answer)
+		for _, response := range []string{text, long, string(wrapped), long + string(wrapped), `{"hypotheses":[{"cause":"` + text + `"}]}`} {
+			got, err := Decode(response)
 			var failure *Error
 			switch {
 			case err == nil:
-				expectFit(t, got)
-			case !errors.As(err, &failure) || failure.Class != InvalidOutput || !failure.Billed || got != nil:
+				expectValidHypotheses(t, got)
+			case !errors.As(err, &failure) || failure.Reason != InvalidOutput || !failure.Billed || got != nil:
 				t.Errorf("Decode returned %v and the unexpected error %v", got, err)
 			}
 		}
@@ -55,8 +55,8 @@ func FuzzDecode(f *testing.F) {
 // clickable matches text that a Markdown, HTML or plain text viewer would turn into a link or an image.
 var clickable = regexp.MustCompile(`(?i)\]\(|://|javascript:|vbscript:|mailto:|\bdata:[^\s,]*,|\bwww\.[a-z0-9]|<[a-z/!?]|&#?[a-z0-9]+;`)
 
-// expectFit checks that the hypotheses are within the API's limits and contain no links or control characters.
-func expectFit(t *testing.T, list []candorv1alpha1.Hypothesis) {
+// expectValidHypotheses checks that the hypotheses are within the API's limits and contain no links or control characters.
+func expectValidHypotheses(t *testing.T, list []candorv1alpha1.Hypothesis) {
 	t.Helper()
 	if len(list) < 1 || len(list) > maxHypotheses {
 		t.Errorf("%d hypotheses", len(list))
@@ -66,7 +66,7 @@ func expectFit(t *testing.T, list []candorv1alpha1.Hypothesis) {
 			t.Errorf("%+v is out of bounds", h)
 		}
 		if h.Confidence < 0 || h.Confidence > 100 || (i > 0 && h.Confidence > list[i-1].Confidence) {
-			t.Errorf("the confidence %d of hypothesis %d is invalid or higher than the previous one: %+v", h.Confidence, i, list)
+			t.Errorf("confidence %d in hypothesis %d is invalid or higher than the previous one: %+v", h.Confidence, i, list)
 		}
 		if !slices.Contains(actions, h.RecommendedAction) {
 			t.Errorf("%q is not a valid action", h.RecommendedAction)
@@ -108,7 +108,7 @@ func FuzzCompose(f *testing.F) {
 			if len(p.User) > maxUserBytes || !utf8.ValidString(p.User) {
 				t.Errorf("%d bytes: %q", len(p.User), p.User)
 			}
-			e := evidenceOf(t, p)
+			e := decodeEvidence(t, p)
 			if len(e.Entries) > maxEntries || int(e.More)+len(e.Entries) != int(n) {
 				t.Errorf("%d entries and %d more, expected %d in total", len(e.Entries), e.More, n)
 			}

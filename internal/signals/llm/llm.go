@@ -26,7 +26,7 @@ type Prompt struct {
 type Backend interface {
 	// Render returns the HTTP request body. The same prompt and model always produce the same body.
 	Render(prompt Prompt, model *candorv1alpha1.Model) ([]byte, error)
-	// Call sends a request once, without retries. All errors are of type *Error.
+	// Call sends a request once, without retries. Any error is an *Error.
 	Call(ctx context.Context, body []byte) (Response, error)
 }
 
@@ -40,7 +40,7 @@ type Options struct {
 	HTTP *http.Client
 }
 
-// Response is the response from a model.
+// Response is a model's reply to a request.
 type Response struct {
 	// Text is the generated text, which Decode can parse.
 	Text string

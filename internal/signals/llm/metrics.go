@@ -33,7 +33,7 @@ func NewMetrics() *Metrics {
 		}),
 	}
 	for _, direction := range []string{"input", "output"} {
-		m.tokens.WithLabelValues(direction) // increase() ignores the first value of a series, so the first value must be 0
+		m.tokens.WithLabelValues(direction) // start each series at 0 because increase() ignores its first sample
 	}
 	return m
 }

@@ -15,16 +15,16 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// name pairs a name with the placeholder that replaces it in messages.
+// name pairs a workload, container or namespace name with the placeholder that replaces it in messages.
 type name struct{ text, placeholder string }
 
 // names lists the names to replace in messages, longest first.
 type names []name
 
-func namesOf(source candorv1alpha1.Source, namespace string) names {
+func collectNames(source candorv1alpha1.Source, namespace string) names {
 	var all names
 	for _, n := range []name{{source.Name, "OBJECT"}, {source.Container, "CONTAINER"}, {namespace, "NAMESPACE"}} {
-		if n.text = printable(n.text, 4*signals.MaxName); n.text != "" {
+		if n.text = sanitizeText(n.text, 4*signals.MaxName); n.text != "" {
 			all = append(all, n)
 		}
 	}
@@ -39,8 +39,8 @@ var (
 		`(?i)\b(container )[-.a-z0-9]+( (?:of|in) ['"]?(?:pod|deployment|replicaset|replicationcontroller|statefulset|daemonset|cronjob|job)\b)`)
 )
 
-// hide replaces the names in message with their placeholders. It matches whole words only.
-func (n names) hide(message string) string {
+// replaceIn returns message with each name replaced by its placeholder. It matches whole words only.
+func (n names) replaceIn(message string) string {
 	message = quotedContainer.ReplaceAllString(message, "$1'CONTAINER'")
 	message = bareContainer.ReplaceAllString(message, "${1}CONTAINER$2")
 	message = n.trimPartialName(message)

@@ -5,9 +5,9 @@ package llm
 
 import "time"
 
-// pauseDelays holds the initial and maximum backoff for each error class that affects all requests. The delay doubles with each consecutive
+// pauseDelays holds the initial and maximum backoff for each reason that affects all requests. The delay doubles with each consecutive
 // error.
-var pauseDelays = map[Class]struct{ first, longest time.Duration }{
+var pauseDelays = map[ErrorReason]struct{ first, longest time.Duration }{
 	RateLimited:    {20 * time.Second, 10 * time.Minute},
 	Unavailable:    {15 * time.Second, 30 * time.Minute}, // back off further because these failures count towards the budgets
 	Timeout:        {15 * time.Second, 30 * time.Minute},
@@ -35,7 +35,7 @@ func (p *Pause) Update(err *Error, now time.Time) {
 		if !isPaused { // otherwise, the request was sent before the pause
 			p.failures++
 		}
-		delay := pauseDelays[err.Class]
+		delay := pauseDelays[err.Reason]
 		backoff := min(delay.first<<min(p.failures-1, 10), delay.longest)
 		if until := now.Add(max(backoff, err.RetryAfter)); until.After(p.Until) {
 			p.Until = until

@@ -13,19 +13,19 @@ import (
 
 var noon = time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
 
-func failure(class Class) *Error { return &Error{Class: class, Err: errors.New("no")} }
+func newError(reason ErrorReason) *Error { return &Error{Reason: reason, Err: errors.New("no")} }
 
 func TestPauseDelaysDouble(t *testing.T) {
 	for name, test := range map[string]struct {
 		err  *Error
 		want []time.Duration
 	}{
-		"while the rate is limited":          {failure(RateLimited), []time.Duration{20 * time.Second, 40 * time.Second, 80 * time.Second, 160 * time.Second, 320 * time.Second, 10 * time.Minute, 10 * time.Minute}},
-		"and are at least as requested":      {&Error{Class: RateLimited, RetryAfter: 30 * time.Second, Err: errors.New("no")}, []time.Duration{30 * time.Second, 40 * time.Second}},
-		"while the API key is rejected":      {failure(AuthFailed), []time.Duration{time.Minute, 2 * time.Minute}},
-		"but not while the quota is used up": {failure(QuotaExhausted), []time.Duration{time.Hour, time.Hour}},
-		"while responses do not arrive":      {failure(Timeout), []time.Duration{15 * time.Second, 30 * time.Second}},
-		"but not for invalid responses":      {failure(InvalidOutput), []time.Duration{0, 0}},
+		"while requests are rate-limited":      {newError(RateLimited), []time.Duration{20 * time.Second, 40 * time.Second, 80 * time.Second, 160 * time.Second, 320 * time.Second, 10 * time.Minute, 10 * time.Minute}},
+		"and respect Retry-After":              {&Error{Reason: RateLimited, RetryAfter: 30 * time.Second, Err: errors.New("no")}, []time.Duration{30 * time.Second, 40 * time.Second}},
+		"while the API key is rejected":        {newError(AuthFailed), []time.Duration{time.Minute, 2 * time.Minute}},
+		"but not while the quota is exhausted": {newError(QuotaExhausted), []time.Duration{time.Hour, time.Hour}},
+		"while requests time out":              {newError(Timeout), []time.Duration{15 * time.Second, 30 * time.Second}},
+		"but not for invalid responses":        {newError(InvalidOutput), []time.Duration{0, 0}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p, now := Pause{}, noon
@@ -46,12 +46,12 @@ func TestPauseEndsWithTheNextResponse(t *testing.T) {
 		ends bool
 	}{
 		"that is usable":    {nil, true},
-		"that is unusable":  {failure(Refused), true},
-		"but not a timeout": {failure(Timeout), false},
+		"that is unusable":  {newError(Refused), true},
+		"but not a timeout": {newError(Timeout), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var p Pause
-			p.Update(failure(Unavailable), noon)
+			p.Update(newError(Unavailable), noon)
 			p.Update(test.err, p.Until)
 			NewWithT(t).Expect(p.Err == nil).To(Equal(test.ends))
 		})
@@ -61,7 +61,7 @@ func TestPauseEndsWithTheNextResponse(t *testing.T) {
 func TestPauseIgnoresResultsOfEarlierRequests(t *testing.T) {
 	g, p := NewWithT(t), Pause{}
 	for range 5 {
-		p.Update(failure(Unavailable), noon)
+		p.Update(newError(Unavailable), noon)
 	}
 	g.Expect(p.Until).To(Equal(noon.Add(15*time.Second)), "concurrent requests fail for the same reason")
 	p.Update(nil, noon.Add(time.Second))

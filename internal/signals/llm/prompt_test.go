@@ -26,10 +26,10 @@ import (
 	"github.com/candor-dev/candor/test/reports"
 )
 
-var update = flag.Bool("update", false, "update the golden files of prompts")
+var update = flag.Bool("update", false, "update the golden files for prompts")
 
-// image returns a Finding spec for the storefront Deployment, whose proxy container runs nginx.
-func image(change ...func(*candorv1alpha1.FindingSpec)) candorv1alpha1.FindingSpec {
+// newImageSpec returns a Finding spec for the storefront Deployment, whose proxy container runs nginx.
+func newImageSpec(change ...func(*candorv1alpha1.FindingSpec)) candorv1alpha1.FindingSpec {
 	spec := candorv1alpha1.FindingSpec{
 		Source: candorv1alpha1.Source{
 			Provider: "trivy", Kind: "Deployment", Name: "storefront", Container: "proxy", RefKind: "VulnerabilityReport", RefName: "storefront",
@@ -52,8 +52,8 @@ func image(change ...func(*candorv1alpha1.FindingSpec)) candorv1alpha1.FindingSp
 	return spec
 }
 
-// checks returns the spec of a Finding with a failed check for each message.
-func checks(provider, kind, name string, messages ...string) candorv1alpha1.FindingSpec {
+// newChecksSpec returns the spec of a Finding with a failed check for each message.
+func newChecksSpec(provider, kind, name string, messages ...string) candorv1alpha1.FindingSpec {
 	spec := candorv1alpha1.FindingSpec{
 		Source:   candorv1alpha1.Source{Provider: provider, Kind: kind, Name: name, RefKind: "ConfigAuditReport", RefName: name},
 		Severity: candorv1alpha1.SeverityHigh,
@@ -65,13 +65,13 @@ func checks(provider, kind, name string, messages ...string) candorv1alpha1.Find
 	return spec
 }
 
-func signalSpec(name, summary string) candorv1alpha1.FindingSpec {
+func newSignalSpec(name, summary string) candorv1alpha1.FindingSpec {
 	return signals.WebhookSpec(signals.WebhookIdentity("team-a", "default", "slow", "Deployment", name, ""), signals.High, summary)
 }
 
-// largest returns the spec of a Finding whose fields are all at their maximum size, both as text and as JSON.
-func largest() candorv1alpha1.FindingSpec {
-	return image(func(s *candorv1alpha1.FindingSpec) {
+// newLargestSpec returns the spec of a Finding whose fields are all at their maximum size, both as text and as JSON.
+func newLargestSpec() candorv1alpha1.FindingSpec {
+	return newImageSpec(func(s *candorv1alpha1.FindingSpec) {
 		s.Source.Container, s.Source.Kind = strings.Repeat("c", 253), strings.Repeat("K", 63)
 		s.Evidence.Total, s.Evidence.Artifact.Repository = 5000, strings.Repeat("<", 256)
 		s.Evidence.Top = nil
@@ -84,25 +84,25 @@ func largest() candorv1alpha1.FindingSpec {
 	})
 }
 
-// dataOf returns the data between the markers. The markers must be unique and on separate lines.
-func dataOf(t testing.TB, p Prompt) string {
+// extractData returns the data between the markers. The markers must be unique and on separate lines.
+func extractData(t testing.TB, p Prompt) string {
 	t.Helper()
 	g := NewWithT(t)
 	lines := strings.Split(p.User, "\n")
 	g.Expect(lines).To(HaveLen(5))
-	mark := strings.TrimSuffix(strings.TrimPrefix(lines[1], "<evidence-"), ">")
-	g.Expect(mark).To(MatchRegexp(`^[0-9a-f]{32}$`))
-	g.Expect(lines[1]).To(Equal("<evidence-" + mark + ">"))
-	g.Expect(lines[3]).To(Equal("</evidence-" + mark + ">"))
-	g.Expect(strings.Count(p.User, mark)).To(Equal(2), "the mark must only enclose the data")
-	g.Expect(lines[2]).NotTo(ContainSubstring("<"), "the data must not be able to start a mark")
+	hash := strings.TrimSuffix(strings.TrimPrefix(lines[1], "<evidence-"), ">")
+	g.Expect(hash).To(MatchRegexp(`^[0-9a-f]{32}$`))
+	g.Expect(lines[1]).To(Equal("<evidence-" + hash + ">"))
+	g.Expect(lines[3]).To(Equal("</evidence-" + hash + ">"))
+	g.Expect(strings.Count(p.User, hash)).To(Equal(2), "the hash must appear only in the two markers")
+	g.Expect(lines[2]).NotTo(ContainSubstring("<"), "the data must not be able to start a marker")
 	return lines[2]
 }
 
-func evidenceOf(t testing.TB, p Prompt) evidence {
+func decodeEvidence(t testing.TB, p Prompt) evidence {
 	t.Helper()
 	var e evidence
-	decoder := json.NewDecoder(strings.NewReader(dataOf(t, p)))
+	decoder := json.NewDecoder(strings.NewReader(extractData(t, p)))
 	decoder.DisallowUnknownFields()
 	NewWithT(t).Expect(decoder.Decode(&e)).To(Succeed())
 	return e
@@ -110,26 +110,26 @@ func evidenceOf(t testing.TB, p Prompt) evidence {
 
 func TestPromptsMatchTheGoldenFiles(t *testing.T) {
 	for name, prompt := range map[string]Prompt{
-		"image":       Compose(image(), "team-a", candorv1alpha1.SharingCluster),
-		"image-alone": Compose(image(), "team-a", candorv1alpha1.SharingNone),
-		"workload": Compose(checks("trivy/config", "ReplicaSet", "coredns",
+		"image":       Compose(newImageSpec(), "team-a", candorv1alpha1.SharingCluster),
+		"image-alone": Compose(newImageSpec(), "team-a", candorv1alpha1.SharingNone),
+		"workload": Compose(newChecksSpec("trivy/config", "ReplicaSet", "coredns",
 			"Container 'dns' of ReplicaSet 'coredns' should set 'resources.requests.memory'",
 			"Container dns in replicaset coredns (namespace: kube-system) uses an image from an untrusted registry.",
 			"Either Pod or Container should set 'securityContext.seccompProfile.type' to 'RuntimeDefault'",
 		), "kube-system", candorv1alpha1.SharingCluster),
-		"role": Compose(checks("trivy/rbac", "Role", "system:proxy",
+		"role": Compose(newChecksSpec("trivy/rbac", "Role", "system:proxy",
 			"Role 'system:proxy' shouldn't have access to manage secrets in namespace 'default'"), "default", candorv1alpha1.SharingNamespace),
-		"signal":  Compose(signalSpec("checkout", "Checkout of checkout answers slowly in team-a."), "team-a", candorv1alpha1.SharingCluster),
-		"largest": Compose(largest(), "team-a", candorv1alpha1.SharingNone),
+		"signal":  Compose(newSignalSpec("checkout", "Checkout of checkout answers slowly in team-a."), "team-a", candorv1alpha1.SharingCluster),
+		"largest": Compose(newLargestSpec(), "team-a", candorv1alpha1.SharingNone),
 		"nothing": Compose(candorv1alpha1.FindingSpec{}, "", candorv1alpha1.SharingCluster),
 	} {
 		t.Run(name, func(t *testing.T) {
-			dataOf(t, prompt)
+			extractData(t, prompt)
 			expectGolden(t, name, prompt.User)
 		})
 	}
 	t.Run("system", func(t *testing.T) {
-		expectGolden(t, "system", Compose(image(), "", candorv1alpha1.SharingCluster).System)
+		expectGolden(t, "system", Compose(newImageSpec(), "", candorv1alpha1.SharingCluster).System)
 	})
 }
 
@@ -144,7 +144,7 @@ func expectGolden(t *testing.T, name, got string) {
 	}
 	want, err := os.ReadFile(file)
 	g.Expect(err).NotTo(HaveOccurred(), "run the test with -update to create it")
-	g.Expect(got+"\n").To(Equal(string(want)), "the prompt has changed: increase PromptVersion and run the test with -update")
+	g.Expect(got+"\n").To(Equal(string(want)), "the prompt has changed: increment PromptVersion and run the test with -update")
 }
 
 func TestInstructionsContainEveryAction(t *testing.T) {
@@ -154,7 +154,7 @@ func TestInstructionsContainEveryAction(t *testing.T) {
 	NewWithT(t).Expect(len(system)).To(BeNumerically("<", 4<<10))
 }
 
-func TestEqualEvidenceHasEqualPrompts(t *testing.T) {
+func TestIdenticalEvidenceProducesIdenticalPrompts(t *testing.T) {
 	elsewhere := func(s *candorv1alpha1.FindingSpec) {
 		s.Source.Kind, s.Source.Name, s.Source.Container, s.Source.RefName = "StatefulSet", "ledger-of-team-b", "sidecar", "statefulset-ledger"
 		s.Summary = "in other words"
@@ -163,28 +163,28 @@ func TestEqualEvidenceHasEqualPrompts(t *testing.T) {
 	for _, sharing := range []candorv1alpha1.Sharing{candorv1alpha1.SharingCluster, candorv1alpha1.SharingNamespace} {
 		t.Run(string(sharing), func(t *testing.T) {
 			g := NewWithT(t)
-			mine, theirs := Compose(image(), "team-a", sharing), Compose(image(elsewhere), "team-b", sharing)
-			g.Expect(mine).To(Equal(theirs))
+			promptA, promptB := Compose(newImageSpec(), "team-a", sharing), Compose(newImageSpec(elsewhere), "team-b", sharing)
+			g.Expect(promptA).To(Equal(promptB))
 			for _, private := range []string{"storefront", "proxy", "team-a", "Deployment", "registry.corp", "1.25.3", "4c0f", "team-b", "ledger", "sidecar", "StatefulSet", "abab"} {
-				g.Expect(mine.User).NotTo(ContainSubstring(private))
+				g.Expect(promptA.User).NotTo(ContainSubstring(private))
 			}
 		})
 	}
-	t.Run("also for failed checks, whose messages contain names", func(t *testing.T) {
+	t.Run("for failed checks whose messages contain names", func(t *testing.T) {
 		g := NewWithT(t)
-		of := func(workload, container, namespace string) Prompt {
-			return Compose(checks("trivy/config", "ReplicaSet", workload,
+		build := func(workload, container, namespace string) Prompt {
+			return Compose(newChecksSpec("trivy/config", "ReplicaSet", workload,
 				fmt.Sprintf("Container '%s' of ReplicaSet '%s' should set 'securityContext.runAsNonRoot' to true", container, workload),
 				fmt.Sprintf(`container "%s" of replicaset "%s" in "%s" namespace should specify a seccomp profile`, container, workload, namespace),
 				fmt.Sprintf("Container %s in replicaset %s (namespace: %s) uses an image from an untrusted registry.", container, workload, namespace),
 				fmt.Sprintf("replicaset %s in %s namespace is using the default security context", workload, namespace),
 			), namespace, candorv1alpha1.SharingCluster)
 		}
-		mine, theirs := of("storefront", "storefront", "team-a"), of("ledger", "app", "team-b")
-		g.Expect(mine).To(Equal(theirs))
-		g.Expect(mine.User).NotTo(MatchRegexp("storefront|team-a|ledger|team-b"))
+		promptA, promptB := build("storefront", "storefront", "team-a"), build("ledger", "app", "team-b")
+		g.Expect(promptA).To(Equal(promptB))
+		g.Expect(promptA.User).NotTo(MatchRegexp("storefront|team-a|ledger|team-b"))
 	})
-	t.Run("also for large entries, of which a Finding with long names contains fewer", func(t *testing.T) {
+	t.Run("even if long names leave room for fewer entries in the Finding", func(t *testing.T) {
 		g := NewWithT(t)
 		evidence := signals.Evidence{Worst: signals.High}
 		for i := range 100 {
@@ -193,59 +193,59 @@ func TestEqualEvidenceHasEqualPrompts(t *testing.T) {
 				Installed: strings.Repeat("1", 64), Fixed: strings.Repeat("2", 64), Message: strings.Repeat("m", 256),
 			})
 		}
-		of := func(length int) candorv1alpha1.FindingSpec {
+		build := func(length int) candorv1alpha1.FindingSpec {
 			id := signals.Identity{Provider: "trivy", Namespace: "team-a", Kind: "Deployment", Name: strings.Repeat("w", length), Container: strings.Repeat("c", length)}
 			report := signals.Report{Subject: signals.Subject{Kind: "ReplicaSet", Name: id.Name + "-7d9f"}, Artifact: candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "library/nginx", Tag: strings.Repeat("t", length/2)}}
 			return signals.Spec(trivy.Vulnerabilities(), id, report, evidence)
 		}
-		short, long := of(1), of(253)
+		short, long := build(1), build(253)
 		g.Expect(len(short.Evidence.Top)).To(BeNumerically(">", len(long.Evidence.Top)))
 		g.Expect(Compose(short, "team-a", candorv1alpha1.SharingCluster)).To(Equal(Compose(long, "team-a", candorv1alpha1.SharingCluster)))
 	})
-	t.Run("only the sharing mode None adds the kind and the container", func(t *testing.T) {
+	t.Run("only the None sharing mode adds the kind and the container", func(t *testing.T) {
 		g := NewWithT(t)
-		e := evidenceOf(t, Compose(image(), "team-a", candorv1alpha1.SharingNone))
+		e := decodeEvidence(t, Compose(newImageSpec(), "team-a", candorv1alpha1.SharingNone))
 		g.Expect([]string{e.Kind, e.Container}).To(Equal([]string{"Deployment", "proxy"}))
 		e.Kind, e.Container = "", ""
-		g.Expect(e).To(Equal(evidenceOf(t, Compose(image(), "team-a", candorv1alpha1.SharingCluster))))
+		g.Expect(e).To(Equal(decodeEvidence(t, Compose(newImageSpec(), "team-a", candorv1alpha1.SharingCluster))))
 	})
 }
 
 func TestNamesAreRemovedFromMessages(t *testing.T) {
 	source := candorv1alpha1.Source{Name: "web", Container: "web-proxy"}
 	for name, test := range map[string]struct{ message, want string }{
-		"quoted, longest first":                   {`'web-proxy' of "web" in 'prod'`, `'CONTAINER' of "OBJECT" in 'NAMESPACE'`},
-		"at both ends and before punctuation":     {"web, web: prod (prod). web", "OBJECT, OBJECT: NAMESPACE (NAMESPACE). OBJECT"},
-		"in a dotted name":                        {"web.prod.svc", "OBJECT.NAMESPACE.svc"},
-		"not inside a longer word":                {"webhook cobweb web-server my_web product prod2", "webhook cobweb web-server my_web product prod2"},
-		"not inside a word of another script":     {"web世 éweb", "web世 éweb"},
-		"twice in a row":                          {"web web/web", "OBJECT OBJECT/OBJECT"},
-		"a container that only the message names": {"Container 'x9' of Pod 'web' and container \"y\"", "Container 'CONTAINER' of Pod 'OBJECT' and container 'CONTAINER'"},
-		"such a container without quotes":         {"Container x9.y in replicaset web", "Container CONTAINER in replicaset OBJECT"},
-		"no container at all":                     {"Either Pod or Container should set it; the container image in use", "Either Pod or Container should set it; the container image in use"},
-		"a message cut inside a name":             {"should not be in namespace pro…", "should not be in namespace …"},
-		"a message cut inside the longest name":   {"see web-pr…", "see …"},
-		"a message cut inside a quoted container": {"Container 'x9…", "Container 'CONTAINER'"},
-		"a message cut inside another word":       {"should se…", "should se…"},
-		"a message cut after a name":              {"see prod…", "see NAMESPACE…"},
+		"quoted, longest first":                             {`'web-proxy' of "web" in 'prod'`, `'CONTAINER' of "OBJECT" in 'NAMESPACE'`},
+		"at both ends and before punctuation":               {"web, web: prod (prod). web", "OBJECT, OBJECT: NAMESPACE (NAMESPACE). OBJECT"},
+		"in a dotted name":                                  {"web.prod.svc", "OBJECT.NAMESPACE.svc"},
+		"not inside a longer word":                          {"webhook cobweb web-server my_web product prod2", "webhook cobweb web-server my_web product prod2"},
+		"not inside a word with non-ASCII letters":          {"web世 éweb", "web世 éweb"},
+		"twice in a row":                                    {"web web/web", "OBJECT OBJECT/OBJECT"},
+		"a container that only the message names":           {"Container 'x9' of Pod 'web' and container \"y\"", "Container 'CONTAINER' of Pod 'OBJECT' and container 'CONTAINER'"},
+		"an unquoted container that only the message names": {"Container x9.y in replicaset web", "Container CONTAINER in replicaset OBJECT"},
+		"no container at all":                               {"Either Pod or Container should set it; the container image in use", "Either Pod or Container should set it; the container image in use"},
+		"a message cut inside a name":                       {"should not be in namespace pro…", "should not be in namespace …"},
+		"a message cut inside the longest name":             {"see web-pr…", "see …"},
+		"a message cut inside a quoted container":           {"Container 'x9…", "Container 'CONTAINER'"},
+		"a message cut inside another word":                 {"should se…", "should se…"},
+		"a message cut after a name":                        {"see prod…", "see NAMESPACE…"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(namesOf(source, "prod").hide(test.message)).To(Equal(test.want))
+			NewWithT(t).Expect(collectNames(source, "prod").replaceIn(test.message)).To(Equal(test.want))
 		})
 	}
 	t.Run("a name with spaces and colons", func(t *testing.T) {
-		odd := namesOf(candorv1alpha1.Source{Name: "system:leader  election"}, "")
-		NewWithT(t).Expect(odd.hide("Role 'system:leader election' of system:leader")).To(Equal("Role 'OBJECT' of system:leader"))
+		odd := collectNames(candorv1alpha1.Source{Name: "system:leader  election"}, "")
+		NewWithT(t).Expect(odd.replaceIn("Role 'system:leader election' of system:leader")).To(Equal("Role 'OBJECT' of system:leader"))
 	})
 }
 
 func TestSubjectSummarizesTheEvidence(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(Subject(image())).To(Equal("library/nginx: 1 critical, 2 high"))
-	g.Expect(Subject(checks("trivy/config", "ReplicaSet", "coredns", "one", "two"))).To(Equal("KSV001, KSV002"))
-	g.Expect(Subject(checks("trivy/config", "ReplicaSet", "coredns", "1", "2", "3", "4", "5"))).To(Equal("KSV001, KSV002, KSV003 and 2 more"))
+	g.Expect(Subject(newImageSpec())).To(Equal("library/nginx: 1 critical, 2 high"))
+	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "one", "two"))).To(Equal("KSV001, KSV002"))
+	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "1", "2", "3", "4", "5"))).To(Equal("KSV001, KSV002, KSV003 and 2 more"))
 	g.Expect(Subject(candorv1alpha1.FindingSpec{Source: candorv1alpha1.Source{Provider: "webhook"}})).To(Equal("webhook"))
-	g.Expect(len(Subject(largest()))).To(BeNumerically("<=", 128))
+	g.Expect(len(Subject(newLargestSpec()))).To(BeNumerically("<=", 128))
 }
 
 func TestRepositoryHasNoRegistryTagOrDigest(t *testing.T) {
@@ -259,15 +259,15 @@ func TestRepositoryHasNoRegistryTagOrDigest(t *testing.T) {
 		"acme/app.v2":                              "acme/app.v2",
 		"":                                         "",
 	} {
-		t.Run(image, func(t *testing.T) { NewWithT(t).Expect(repositoryOf(image)).To(Equal(want)) })
+		t.Run(image, func(t *testing.T) { NewWithT(t).Expect(parseRepository(image)).To(Equal(want)) })
 	}
 }
 
 func TestLargePromptsOmitTheLeastSevereEntries(t *testing.T) {
 	g := NewWithT(t)
-	p := Compose(largest(), strings.Repeat("n", 63), candorv1alpha1.SharingNone)
+	p := Compose(newLargestSpec(), strings.Repeat("n", 63), candorv1alpha1.SharingNone)
 	g.Expect(len(p.User)).To(And(BeNumerically("<=", maxUserBytes), BeNumerically(">", maxUserBytes-2048)))
-	e := evidenceOf(t, p)
+	e := decodeEvidence(t, p)
 	g.Expect(len(e.Entries)).To(And(BeNumerically(">", 1), BeNumerically("<", 25)))
 	g.Expect(int(e.More)+len(e.Entries)).To(Equal(5000), "more is the number of omitted entries")
 	g.Expect(e.Entries[0].ID).To(HavePrefix("CVE-00"), "the most severe entries are kept")
@@ -276,7 +276,7 @@ func TestLargePromptsOmitTheLeastSevereEntries(t *testing.T) {
 func TestEvidenceContainsOnlyVisibleText(t *testing.T) {
 	g := NewWithT(t)
 	hostile := "a\x00b\x1b[31mc\u202ed\u200be\ufefff\u00adg\u2028h\r\n\ti\xff\xfej\U000E0041k\uFE0Fl\u3164m\uE000n\u00a0o"
-	e := evidenceOf(t, Compose(image(func(s *candorv1alpha1.FindingSpec) {
+	e := decodeEvidence(t, Compose(newImageSpec(func(s *candorv1alpha1.FindingSpec) {
 		s.Evidence.Artifact.Repository = hostile
 		s.Evidence.Top = []candorv1alpha1.Entry{{ID: hostile, Severity: "severe", Package: hostile, InstalledVersion: hostile, FixedVersion: hostile, Message: hostile}}
 	}), "team-a", candorv1alpha1.SharingCluster))
@@ -294,33 +294,33 @@ func TestPromptForFiveThousandEntriesIsLimited(t *testing.T) {
 	var first Prompt
 	for round := range 5 {
 		report := builder.VulnerabilityReport("team-a", "ReplicaSet", "web-7d9f", "nginx", slices.Clone(entries))
-		p := Compose(specOf(t, report, "web"), "team-a", candorv1alpha1.SharingCluster)
+		p := Compose(buildSpec(t, report, "web"), "team-a", candorv1alpha1.SharingCluster)
 		if round == 0 {
 			first = p
 		}
 		g.Expect(p).To(Equal(first))
 		rand.Shuffle(len(entries), func(i, j int) { entries[i], entries[j] = entries[j], entries[i] })
 	}
-	e := evidenceOf(t, first)
+	e := decodeEvidence(t, first)
 	g.Expect(len(first.User)).To(BeNumerically("<=", maxUserBytes))
 	g.Expect([]int{len(e.Entries), int(e.Total), int(e.More)}).To(Equal([]int{25, 5000, 4975}))
 	g.Expect(e.Entries[9].Severity + " " + e.Entries[10].Severity).To(Equal("CRITICAL HIGH"))
 }
 
-// specOf builds a Finding spec from report. The minimum severity is LOW.
-func specOf(t *testing.T, report *unstructured.Unstructured, owner string) candorv1alpha1.FindingSpec {
+// buildSpec builds a Finding spec from report. The minimum severity is LOW.
+func buildSpec(t *testing.T, report *unstructured.Unstructured, owner string) candorv1alpha1.FindingSpec {
 	t.Helper()
-	classes := signals.Classes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets()}
-	class := classes[slices.IndexFunc(classes, func(c signals.Class) bool { return c.Kind == report.GroupVersionKind() })]
-	results, err := reports.Read(class, report)
+	classes := signals.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets()}
+	reason := classes[slices.IndexFunc(classes, func(c signals.ReportType) bool { return c.Kind == report.GroupVersionKind() })]
+	results, err := reports.Read(reason, report)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	translated := results[0]
-	id := signals.Identity{Provider: class.Provider, Namespace: report.GetNamespace(), Kind: "Deployment", Name: owner, Container: translated.Subject.Container}
-	return signals.Spec(class, id, translated, policy.Filter{MinRank: signals.Low}.Select(translated.Entries))
+	id := signals.Identity{Provider: reason.Provider, Namespace: report.GetNamespace(), Kind: "Deployment", Name: owner, Container: translated.Subject.Container}
+	return signals.Spec(reason, id, translated, policy.Filter{MinRank: signals.Low}.Select(translated.Entries))
 }
 
 func TestPromptsDoNotNameTheNamespaceOrTheWorkload(t *testing.T) {
-	asked := 0
+	checked := 0
 	for _, kind := range []string{"vulnerabilityreport-*.yaml", "configauditreport-*.yaml", "rbacassessmentreport-*.yaml"} {
 		files, err := filepath.Glob(filepath.Join("../trivy/testdata/reports", kind))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -335,17 +335,17 @@ func TestPromptsDoNotNameTheNamespaceOrTheWorkload(t *testing.T) {
 				report.SetNamespace("tenant-seven")
 				labels := report.GetLabels()
 				if labels["trivy-operator.resource.name"] == "" {
-					t.Skip("the report has no label with the name of the workload")
+					t.Skip("the report has no workload name label")
 				}
-				spec := specOf(t, report, "shop-floor")
+				spec := buildSpec(t, report, "shop-floor")
 				p := Compose(spec, "tenant-seven", candorv1alpha1.SharingCluster)
-				e := evidenceOf(t, p)
+				e := decodeEvidence(t, p)
 				g.Expect(p.User).NotTo(MatchRegexp("tenant-seven|shop-floor|" + labels["trivy-operator.resource.name"]))
 				g.Expect(int(e.More) + len(e.Entries)).To(Equal(int(spec.Evidence.Total)))
 				g.Expect(e.Entries).To(HaveLen(len(spec.Evidence.Top)), "all entries of a real report fit")
-				asked++
+				checked++
 			})
 		}
 	}
-	NewWithT(t).Expect(asked).To(BeNumerically(">=", 8))
+	NewWithT(t).Expect(checked).To(BeNumerically(">=", 8))
 }

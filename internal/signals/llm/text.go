@@ -13,9 +13,9 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// printable collapses text to one line and truncates it to limit bytes. It removes invalid UTF-8 and variation selectors, as well as
+// sanitizeText collapses text to one line and truncates it to limit bytes. It removes invalid UTF-8 and variation selectors, as well as
 // control, formatting, zero-width and private-use characters.
-func printable(text string, limit int) string {
+func sanitizeText(text string, limit int) string {
 	visible := strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsSpace(r):
@@ -30,9 +30,9 @@ func printable(text string, limit int) string {
 }
 
 const (
-	// maxTextBytes is the maximum number of bytes that plainText reads.
+	// maxTextBytes is the maximum number of bytes that toPlainText reads.
 	maxTextBytes = 4 << 10
-	// maxNestedLinks is the maximum depth to which plainText unwraps nested Markdown links.
+	// maxNestedLinks is the maximum depth to which toPlainText unwraps nested Markdown links.
 	maxNestedLinks = 3
 	// removedLink is the placeholder for URLs and email addresses.
 	removedLink = "(link removed)"
@@ -49,24 +49,24 @@ var (
 	activeText = regexp.MustCompile(`(\])(\()|(:)(//)|(<)([A-Za-z/!?@#])|(&)(#?[A-Za-z0-9]+;)`)
 )
 
-// plainText collapses model output to one line and removes links, tags and mentions. The result has at most maxRunes characters and
+// toPlainText collapses model output to one line and removes links, tags and mentions. The result has at most maxRunes characters and
 // maxBytes bytes.
 //
 // The order of the steps matters. Unwrapping a Markdown link can produce a tag or a URL, so links are handled first. The last step
 // neutralizes any remaining active text.
-func plainText(text string, maxRunes, maxBytes int) string {
-	text = printable(html.UnescapeString(text), maxTextBytes)
+func toPlainText(text string, maxRunes, maxBytes int) string {
+	text = sanitizeText(html.UnescapeString(text), maxTextBytes)
 	for range maxNestedLinks {
 		text = markdownLink.ReplaceAllString(text, "$1")
 	}
 	text = htmlTag.ReplaceAllString(text, " ")
 	text = address.ReplaceAllString(text, removedLink)
 	text = activeText.ReplaceAllString(text, "$1$3$5$7 $2$4$6$8")
-	return shorten(strings.Join(strings.Fields(text), " "), maxRunes, maxBytes)
+	return truncateText(strings.Join(strings.Fields(text), " "), maxRunes, maxBytes)
 }
 
-// shorten truncates text to at most maxRunes characters and maxBytes bytes. Truncated text ends with an ellipsis.
-func shorten(text string, maxRunes, maxBytes int) string {
+// truncateText shortens text to at most maxRunes characters and maxBytes bytes. Truncated text ends with an ellipsis.
+func truncateText(text string, maxRunes, maxBytes int) string {
 	n := 0
 	for i := range text {
 		if n++; n > maxRunes {

@@ -38,36 +38,36 @@ type Alert struct {
 }
 
 // alertMessages returns the messages for an Alertmanager sink. They contain the firing alerts and any alerts resolved within the last
-// alertLifetime. Older alerts have already expired in Alertmanager.
+// alertLifetime. Alerts resolved before then have already expired in Alertmanager.
 func (t Target) alertMessages(findings []candorv1alpha1.Finding, now time.Time) []Message {
 	var alerts []Alert
 	for i := range findings {
 		f := &findings[i]
-		if !t.selects(f) || !t.wants(candorv1alpha1.EventCreated) {
+		if !t.selects(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
 			continue
 		}
 		var severity candorv1alpha1.Severity
 		if t.isRelevant(f) && f.Status.VerificationOutcome != candorv1alpha1.OutcomeOutOfPolicy {
-			severity = severityOf(StateOf(&f.Status))
+			severity = parseSeverity(StateOf(&f.Status))
 		}
 		changed := f.Status.LastChangeTime.Time
 		if severity != "" {
 			alerts = append(alerts, firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now))
 		}
 		// The severity is a label, so changing it creates a new alert. Resolve the previous one.
-		previous := severityOf(f.Status.PreviousState)
-		if previous != "" && previous != severity && remaining(changed, alertLifetime, now) > 0 {
+		previous := parseSeverity(f.Status.PreviousState)
+		if previous != "" && previous != severity && timeRemaining(changed, alertLifetime, now) > 0 {
 			alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))
 		}
 	}
 	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
-	if exhausted != nil && t.wants(candorv1alpha1.EventBudgetExhausted) {
-		labels := t.labels("CandorBudgetExhausted", map[string]string{"policy": t.Policy.Name, "severity": "warning"})
+	if exhausted != nil && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) {
+		labels := t.addCommonLabels("CandorBudgetExhausted", map[string]string{"policy": t.Policy.Name, "severity": "warning"})
 		annotations := map[string]string{"summary": "The LLM budget for namespace " + t.Policy.Namespace + " is exhausted."}
 		changed := exhausted.LastTransitionTime.Time
 		if exhausted.Status == metav1.ConditionTrue {
 			alerts = append(alerts, firingAlert(labels, annotations, changed, now))
-		} else if remaining(changed, alertLifetime, now) > 0 {
+		} else if timeRemaining(changed, alertLifetime, now) > 0 {
 			alerts = append(alerts, resolvedAlert(labels, annotations, changed, now))
 		}
 	}
@@ -98,7 +98,7 @@ func resolvedAlert(labels, annotations map[string]string, end, now time.Time) Al
 
 func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) map[string]string {
 	source := f.Spec.Source
-	return t.labels("CandorFinding", map[string]string{
+	return t.addCommonLabels("CandorFinding", map[string]string{
 		"finding": f.Name, "severity": strings.ToLower(string(severity)), "provider": source.Provider,
 		"resource_kind": source.Kind, "resource_name": source.Name, "container": source.Container,
 	})
@@ -121,8 +121,8 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 	return annotations
 }
 
-// labels adds the common labels to an alert's own labels and drops labels with empty values.
-func (t Target) labels(name string, labels map[string]string) map[string]string {
+// addCommonLabels adds the alertname, cluster and namespace labels, and drops any label with an empty value.
+func (t Target) addCommonLabels(name string, labels map[string]string) map[string]string {
 	labels["alertname"], labels["cluster"], labels["namespace"] = name, t.Cluster, t.Policy.Namespace
 	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
 	return labels

@@ -29,8 +29,8 @@ func alertmanagerTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {
 	return target
 }
 
-// alertsOf returns a description of each alert in messages, for example "web high firing".
-func alertsOf(messages []Message) []string {
+// describeAlerts returns a description of each alert in messages, for example "web high firing".
+func describeAlerts(messages []Message) []string {
 	alerts := []string{}
 	for _, m := range messages {
 		for _, a := range m.Alerts {
@@ -49,40 +49,40 @@ func TestAnAlertFiresWhileTheFindingIsOpen(t *testing.T) {
 		finding candorv1alpha1.Finding
 		want    []string
 	}{
-		"open":                     {newFinding("f", "HIGH"), []string{"f high firing"}},
-		"open for a long time":     {newFinding("f", "HIGH", changedFrom("MEDIUM/0"), changed(time.Hour)), []string{"f high firing"}},
-		"more severe":              {newFinding("f", "CRITICAL", changedFrom("HIGH/0")), []string{"f critical firing", "f high resolved"}},
-		"less severe":              {newFinding("f", "MEDIUM", changedFrom("HIGH/0")), []string{"f high resolved"}},
-		"resolved":                 {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), []string{"f high resolved"}},
-		"resolved for a long time": {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved), changed(time.Hour)), []string{}},
-		"suppressed": {newFinding("f", "HIGH", changedFrom("HIGH/0"), func(f *candorv1alpha1.Finding) {
+		"open":                 {newFinding("f", "HIGH"), []string{"f high firing"}},
+		"open for a long time": {newFinding("f", "HIGH", withPreviousState("MEDIUM/0"), withLastChange(time.Hour)), []string{"f high firing"}},
+		"more severe":          {newFinding("f", "CRITICAL", withPreviousState("HIGH/0")), []string{"f critical firing", "f high resolved"}},
+		"less severe":          {newFinding("f", "MEDIUM", withPreviousState("HIGH/0")), []string{"f high resolved"}},
+		"resolved":             {newFinding("f", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved)), []string{"f high resolved"}},
+		"resolved long ago":    {newFinding("f", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved), withLastChange(time.Hour)), []string{}},
+		"suppressed": {newFinding("f", "HIGH", withPreviousState("HIGH/0"), func(f *candorv1alpha1.Finding) {
 			f.Status.Conditions = suppressedCondition(metav1.ConditionTrue, candorv1alpha1.ReasonSuppressed)
 		}), []string{"f high resolved"}},
-		"out of policy": {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeOutOfPolicy), func(f *candorv1alpha1.Finding) {
+		"out of policy": {newFinding("f", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeOutOfPolicy), func(f *candorv1alpha1.Finding) {
 			f.Status.PreviousOutcome = candorv1alpha1.OutcomeStillPresent
 		}), []string{"f high resolved"}},
-		"stale": {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)), []string{"f high firing"}},
+		"stale": {newFinding("f", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeStale)), []string{"f high firing"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			messages, wait := alertmanagerTarget(withoutSummary).DueMessages([]candorv1alpha1.Finding{test.finding}, noon)
-			NewWithT(t).Expect(alertsOf(messages)).To(Equal(test.want))
+			NewWithT(t).Expect(describeAlerts(messages)).To(Equal(test.want))
 			NewWithT(t).Expect(wait).To(Equal(alertInterval))
 		})
 	}
 }
 
-func TestAnExhaustedBudgetIsAnAlert(t *testing.T) {
+func TestAnExhaustedBudgetFiresAnAlert(t *testing.T) {
 	g := NewWithT(t)
 	target := alertmanagerTarget(func(p *candorv1alpha1.SignalPolicy) {
 		p.Status.Conditions = append(p.Status.Conditions, metav1.Condition{
-			Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: before(time.Minute),
+			Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: timeAgo(time.Minute),
 		})
 	})
 	messages, _ := target.DueMessages(nil, noon)
-	g.Expect(alertsOf(messages)).To(Equal([]string{" warning firing"}))
+	g.Expect(describeAlerts(messages)).To(Equal([]string{" warning firing"}))
 	target.Policy.Status.Conditions[1].Status = metav1.ConditionFalse
 	messages, _ = target.DueMessages(nil, noon)
-	g.Expect(alertsOf(messages)).To(Equal([]string{" warning resolved"}))
+	g.Expect(describeAlerts(messages)).To(Equal([]string{" warning resolved"}))
 	target.Sink.Events = []candorv1alpha1.EventType{candorv1alpha1.EventCreated}
 	messages, _ = target.DueMessages(nil, noon)
 	g.Expect(messages).To(BeEmpty())
@@ -90,8 +90,8 @@ func TestAnExhaustedBudgetIsAnAlert(t *testing.T) {
 
 func TestNoAlertHasATimeInTheFuture(t *testing.T) {
 	g := NewWithT(t)
-	messages, _ := alertmanagerTarget().DueMessages([]candorv1alpha1.Finding{newFinding("f", "CRITICAL", changedFrom("HIGH/0"), changed(-time.Hour))}, noon)
-	g.Expect(alertsOf(messages)).To(Equal([]string{"f critical firing"}))
+	messages, _ := alertmanagerTarget().DueMessages([]candorv1alpha1.Finding{newFinding("f", "CRITICAL", withPreviousState("HIGH/0"), withLastChange(-time.Hour))}, noon)
+	g.Expect(describeAlerts(messages)).To(Equal([]string{"f critical firing"}))
 	g.Expect(*messages[0].Alerts[0].StartsAt).To(BeTemporally("<=", noon), "Alertmanager would reject the request")
 }
 
@@ -165,11 +165,11 @@ func TestAlertmanagerFiresForOpenFindings(t *testing.T) {
 	send(newFinding("ends", "HIGH"), newFinding("falls", "CRITICAL"), newFinding("rises", "HIGH"), newFinding("stays", "HIGH"))
 	g.Eventually(firing).Should(Equal([]string{"ends high", "falls critical", "rises high", "stays high"}))
 	send(
-		newFinding("ends", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), newFinding("falls", "HIGH", changedFrom("CRITICAL/0")),
-		newFinding("rises", "CRITICAL", changedFrom("HIGH/0")), newFinding("stays", "HIGH"),
+		newFinding("ends", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved)), newFinding("falls", "HIGH", withPreviousState("CRITICAL/0")),
+		newFinding("rises", "CRITICAL", withPreviousState("HIGH/0")), newFinding("stays", "HIGH"),
 	)
 	g.Eventually(firing).Should(Equal([]string{"falls high", "rises critical", "stays high"}))
-	send(newFinding("ends", "HIGH", changedFrom("Resolved/0")), newFinding("falls", "CRITICAL", changedFrom("HIGH/0")))
+	send(newFinding("ends", "HIGH", withPreviousState("Resolved/0")), newFinding("falls", "CRITICAL", withPreviousState("HIGH/0")))
 	g.Eventually(firing).Should(Equal([]string{"ends high", "falls critical", "rises critical", "stays high"}))
 }
 

@@ -73,7 +73,7 @@ func (d *Digest) isEmpty() bool {
 	return d.Open == 0 && d.Stale == 0 && len(d.Changes) == 0 && (d.LLMUsage == nil || d.LLMUsage.Calls == 0)
 }
 
-func (t Target) digest(findings []candorv1alpha1.Finding, since, now time.Time) *Digest {
+func (t Target) buildDigest(findings []candorv1alpha1.Finding, since, now time.Time) *Digest {
 	d := &Digest{
 		Summary: t.summarize(findings), WindowSeconds: int64(now.Sub(since) / time.Second),
 		Changes: map[candorv1alpha1.EventType]int{}, LLMUsage: t.Policy.Status.Budget,
@@ -123,7 +123,7 @@ func (t Target) summaryMessage(findings []candorv1alpha1.Finding, now time.Time)
 
 func (t Target) digestMessage(findings []candorv1alpha1.Finding, since, now time.Time) Message {
 	m := t.newMessage(KindDigest, now, formatTime(since))
-	m.Digest = t.digest(findings, since, now)
+	m.Digest = t.buildDigest(findings, since, now)
 	return m
 }
 

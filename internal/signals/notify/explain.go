@@ -27,7 +27,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	case t.Sink.Type == candorv1alpha1.SinkAlertmanager && isFailing:
 		return false, ready.Message
 	case t.Sink.Type == candorv1alpha1.SinkAlertmanager:
-		if severityOf(StateOf(&f.Status)) == "" || !t.isRelevant(f) || !t.wants(candorv1alpha1.EventCreated) {
+		if parseSeverity(StateOf(&f.Status)) == "" || !t.isRelevant(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
 			return false, t.describeSkipReason(f)
 		}
 		return true, "The alert is sent every 5 minutes."
@@ -58,7 +58,7 @@ func (t Target) describeSkipReason(f *candorv1alpha1.Finding) string {
 	switch {
 	case isSuppressed(f):
 		return "Candor does not send notifications for suppressed Findings."
-	case severityOf(StateOf(&f.Status)) == "":
+	case parseSeverity(StateOf(&f.Status)) == "":
 		return "The problem is no longer present."
 	case !t.isRelevant(f):
 		return fmt.Sprintf("Severity %s is below the sink's minimum severity.", f.Status.Severity)

@@ -13,13 +13,13 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
+func TestDescribeDeliveryReportsWhetherASinkWasNotified(t *testing.T) {
 	type policyChange = func(*candorv1alpha1.SignalPolicy)
 	recorded := func(f *candorv1alpha1.Finding) {
 		f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{"default/hook": StateOf(&f.Status)}
 	}
 	summarized := func(f *candorv1alpha1.Finding) {
-		f.Status.FirstSeenTime, f.Status.LastChangeTime = before(48*time.Hour), before(48*time.Hour)
+		f.Status.FirstSeenTime, f.Status.LastChangeTime = timeAgo(48*time.Hour), timeAgo(48*time.Hour)
 	}
 	suppressedFinding := func(f *candorv1alpha1.Finding) {
 		f.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionTrue}}
@@ -35,7 +35,7 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 		reason     string
 	}{
 		"a recorded notification": {finding: newFinding("a", "HIGH", recorded), isNotified: true, reason: "has been notified"},
-		"a summary":               {finding: newFinding("a", "HIGH", summarized), isNotified: true, reason: "summary sent at " + formatTime(before(time.Hour).Time)},
+		"a summary":               {finding: newFinding("a", "HIGH", summarized), isNotified: true, reason: "summary sent at " + formatTime(timeAgo(time.Hour).Time)},
 		"a pending notification":  {finding: newFinding("a", "HIGH"), reason: "Created event"},
 		"a failing sink":          {finding: newFinding("a", "HIGH"), policy: failing, reason: "The connection was refused."},
 		"a low severity":          {finding: newFinding("a", "LOW"), reason: "Severity LOW"},
@@ -54,8 +54,8 @@ func TestExplainSaysWhetherASinkWasNotified(t *testing.T) {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks = nil },
 			reason: "first scan",
 		},
-		"an alert":              {finding: newFinding("a", "HIGH"), policy: alertmanager, isNotified: true, reason: "every 5 minutes"},
-		"no alert for severity": {finding: newFinding("a", "LOW"), policy: alertmanager, reason: "Severity LOW"},
+		"an alert":                    {finding: newFinding("a", "HIGH"), policy: alertmanager, isNotified: true, reason: "every 5 minutes"},
+		"no alert for a low severity": {finding: newFinding("a", "LOW"), policy: alertmanager, reason: "Severity LOW"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			target := newTarget()

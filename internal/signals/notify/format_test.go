@@ -55,13 +55,13 @@ func exampleMessages(sink candorv1alpha1.Sink, change ...func(*candorv1alpha1.Fi
 	}
 	findings := []candorv1alpha1.Finding{
 		newFinding("created", "CRITICAL"),
-		newFinding("exploited", "HIGH", changedFrom("HIGH/0//2021-12-10"), exploited),
-		newFinding("overdue", "HIGH", changedFrom("HIGH/0///DueSoon"), overdue),
-		newFinding("escalated", "CRITICAL", changedFrom("HIGH/0")),
-		newFinding("recurred", "HIGH", changedFrom("Resolved/0"), recurred),
-		newFinding("unsuppressed", "HIGH", changedFrom("Suppressed"), unsuppressed),
-		newFinding("resolved", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)),
-		newFinding("deleted", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeWorkloadGone)),
+		newFinding("exploited", "HIGH", withPreviousState("HIGH/0//2021-12-10"), exploited),
+		newFinding("overdue", "HIGH", withPreviousState("HIGH/0///DueSoon"), overdue),
+		newFinding("escalated", "CRITICAL", withPreviousState("HIGH/0")),
+		newFinding("recurred", "HIGH", withPreviousState("Resolved/0"), recurred),
+		newFinding("unsuppressed", "HIGH", withPreviousState("Suppressed"), unsuppressed),
+		newFinding("resolved", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved)),
+		newFinding("deleted", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeWorkloadGone)),
 	}
 	for i := range findings {
 		for _, c := range change {
@@ -69,11 +69,11 @@ func exampleMessages(sink candorv1alpha1.Sink, change ...func(*candorv1alpha1.Fi
 		}
 	}
 	policy := func(p *candorv1alpha1.SignalPolicy) {
-		p.Spec.Sinks, p.Status.Sinks[0].Name, p.Status.Sinks[0].LastDigestTime = []candorv1alpha1.Sink{sink}, sink.Name, before(24*time.Hour)
+		p.Spec.Sinks, p.Status.Sinks[0].Name, p.Status.Sinks[0].LastDigestTime = []candorv1alpha1.Sink{sink}, sink.Name, timeAgo(24*time.Hour)
 		reset := metav1.NewTime(noon.Add(2 * time.Hour))
 		p.Status.Budget = &candorv1alpha1.BudgetStatus{Calls: 50, Tokens: 60000, TokensLeft: 190000, Cost: "0.12", ResetTime: &reset}
 		p.Status.Conditions = append(p.Status.Conditions, metav1.Condition{
-			Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: before(time.Minute),
+			Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: timeAgo(time.Minute),
 		})
 	}
 	summary, _ := newTarget(policy, withoutSummary).DueMessages(findings, noon)
@@ -111,8 +111,8 @@ func TestTheFormatsMatchTheFilesInTestdata(t *testing.T) {
 	}
 }
 
-// post sends messages to server and returns any problems that the server detected.
-func post(t *testing.T, server *sinkserver.Server, format sinkserver.Format, messages []Message) []string {
+// postMessages sends messages to server and returns any problems that the server detected.
+func postMessages(t *testing.T, server *sinkserver.Server, format sinkserver.Format, messages []Message) []string {
 	t.Helper()
 	g := NewWithT(t)
 	sink, err := url.Parse(server.URL(format))
@@ -141,7 +141,7 @@ func TestReceiversAcceptAllMessages(t *testing.T) {
 			defer server.Close()
 			messages := exampleMessages(sink)
 			NewWithT(t).Expect(messages).NotTo(BeEmpty())
-			NewWithT(t).Expect(post(t, server, format, messages)).To(BeEmpty())
+			NewWithT(t).Expect(postMessages(t, server, format, messages)).To(BeEmpty())
 		})
 	}
 }
@@ -163,7 +163,7 @@ func TestReceiversAcceptManyLongEvents(t *testing.T) {
 				findings = append(findings, newFinding(fmt.Sprint("f", i), "HIGH", long))
 			}
 			messages, _ := target.DueMessages(findings, noon)
-			NewWithT(t).Expect(post(t, server, format, messages)).To(BeEmpty())
+			NewWithT(t).Expect(postMessages(t, server, format, messages)).To(BeEmpty())
 			for _, r := range server.Requests() {
 				NewWithT(t).Expect(len(r.Body)).To(BeNumerically("<", 1<<20))
 			}
@@ -181,7 +181,7 @@ func TestMessagesNameTheCluster(t *testing.T) {
 	}
 }
 
-func TestMessagesContainNothingThatAnLLMWrote(t *testing.T) {
+func TestMessagesContainNoLLMOutput(t *testing.T) {
 	explained := func(f *candorv1alpha1.Finding) {
 		f.Status.Hypotheses = []candorv1alpha1.Hypothesis{{Cause: "written by an LLM", Rationale: "written by an LLM"}}
 	}
@@ -211,7 +211,7 @@ func hostileText(r *rand.Rand) string {
 var codePattern = regexp.MustCompile("`[^`\n]+`")
 
 func TestSlackDoesNotInterpretThirdPartyText(t *testing.T) {
-	textOf := func(m Message) string {
+	joinSlackText := func(m Message) string {
 		var texts []string
 		for _, block := range m.slackBody().Blocks {
 			texts = append(texts, block.Text.Text)
@@ -226,10 +226,10 @@ func TestSlackDoesNotInterpretThirdPartyText(t *testing.T) {
 		want := exampleMessages(formats[sinkserver.Slack])
 		for i, m := range exampleMessages(formats[sinkserver.Slack], hostile) {
 			g := NewWithT(t)
-			text := textOf(m)
+			text := joinSlackText(m)
 			g.Expect(text).NotTo(ContainSubstring("<"))
 			g.Expect(text).NotTo(MatchRegexp(`(^|[^\pL\pN])@`), "a mention")
-			g.Expect(codePattern.ReplaceAllString(text, "`code`")).To(Equal(codePattern.ReplaceAllString(textOf(want[i]), "`code`")), "seed %d: text outside of code", seed)
+			g.Expect(codePattern.ReplaceAllString(text, "`code`")).To(Equal(codePattern.ReplaceAllString(joinSlackText(want[i]), "`code`")), "seed %d: text outside of code", seed)
 		}
 	}
 }

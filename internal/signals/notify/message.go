@@ -20,7 +20,7 @@ import (
 const (
 	// maxEvents is the maximum number of events per message for formats that support batching.
 	maxEvents = 200
-	// maxSummary is the maximum length of a Finding's summary, in bytes.
+	// maxSummary is the maximum length of a Finding's summary in a message, in bytes.
 	maxSummary = 1024
 )
 
@@ -76,8 +76,8 @@ type Event struct {
 	Resource         Resource                `json:"resource"`
 	Summary          string                  `json:"summary"`
 	Fingerprint      string                  `json:"fingerprint,omitempty"`
-	// Exploited lists the vulnerabilities with known exploits. Events of type Exploited list only those added to the KEV catalog since the
-	// last notification.
+	// Exploited lists the vulnerabilities with known exploits. Exploited events list only those added to the KEV catalog since the last
+	// notification.
 	Exploited []string `json:"exploited,omitempty"`
 	// DueTime is the time by which the problem should be resolved.
 	DueTime *time.Time `json:"dueTime,omitempty"`
@@ -103,7 +103,7 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 	source := f.Spec.Source
 	e := Event{
 		Kind: "Finding" + string(event), Cluster: t.Cluster, Namespace: f.Namespace, Finding: f.Name, UID: f.UID,
-		Severity: f.Status.Severity, PreviousSeverity: severityOf(known), Outcome: f.Status.VerificationOutcome, TimesRecurred: f.Status.TimesRecurred,
+		Severity: f.Status.Severity, PreviousSeverity: parseSeverity(known), Outcome: f.Status.VerificationOutcome, TimesRecurred: f.Status.TimesRecurred,
 		Provider: signals.Clean(source.Provider, signals.MaxKind),
 		Resource: Resource{
 			Kind: signals.Clean(source.Kind, signals.MaxKind), Name: signals.Clean(source.Name, signals.MaxName), Container: signals.Clean(source.Container, signals.MaxName),
@@ -113,7 +113,7 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 		Time: f.Status.LastChangeTime.UTC(), Type: event, NotifiedState: known, State: state,
 	}
 	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
-		e.Key = hash(e.Key, formatTime(e.Time))
+		e.Key = hash(e.Key, parseState(known).lastDecrease)
 	}
 	if event == candorv1alpha1.EventResolved {
 		return e

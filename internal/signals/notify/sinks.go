@@ -50,7 +50,7 @@ func StateKeys(policies []candorv1alpha1.SignalPolicy) []string {
 	return keys
 }
 
-// SetSinkStatus replaces a sink's status in a SignalPolicy and removes the status of sinks that no longer exist.
+// SetSinkStatus replaces a sink's status in a SignalPolicy and prunes the entries for sinks that no longer exist.
 func SetSinkStatus(p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkStatus) {
 	var statuses []candorv1alpha1.SinkStatus
 	for _, sink := range SinksOf(p) {

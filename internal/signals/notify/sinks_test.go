@@ -18,7 +18,7 @@ func sinkStatus(name string, status metav1.ConditionStatus, reason, message stri
 	}}
 }
 
-func TestTheWorstSinkDeterminesTheConditionNotifying(t *testing.T) {
+func TestTheLeastHealthySinkDeterminesTheNotifyingCondition(t *testing.T) {
 	ready := sinkStatus("a", metav1.ConditionTrue, candorv1alpha1.ReasonDelivering, "Delivered.")
 	pending := sinkStatus("b", metav1.ConditionUnknown, candorv1alpha1.ReasonSummaryPending, "Waiting.")
 	failing := sinkStatus("c", metav1.ConditionFalse, candorv1alpha1.ReasonDeliveryFailed, "No response.")
@@ -42,7 +42,7 @@ func TestTheWorstSinkDeterminesTheConditionNotifying(t *testing.T) {
 	}
 }
 
-func TestTheStatusOfARemovedSinkIsRemoved(t *testing.T) {
+func TestRemovingASinkPrunesItsStatus(t *testing.T) {
 	g := NewWithT(t)
 	p := newTarget().Policy
 	p.Spec.Sinks = append(p.Spec.Sinks, candorv1alpha1.Sink{Name: "slack"})

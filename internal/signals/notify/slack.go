@@ -48,11 +48,11 @@ func (m Message) slackBody() slackMessage {
 	var sections []string
 	switch m.Kind {
 	case KindSummary:
-		title, sections = "Findings", []string{m.Summary.describe() + ". From now on, this channel will be notified of changes."}
+		title, sections = "Findings", []string{m.Summary.formatForSlack() + ". From now on, this channel will be notified of changes."}
 	case KindDigest:
-		title, sections = "Digest", []string{m.Digest.describe()}
+		title, sections = "Digest", []string{m.Digest.formatForSlack()}
 	case KindBudgetExhausted:
-		title, sections = "LLM budget exhausted", []string{m.Budget.describe()}
+		title, sections = "LLM budget exhausted", []string{m.Budget.formatForSlack()}
 	default:
 		counts := map[candorv1alpha1.EventType]int{}
 		for _, event := range m.Events {
@@ -61,7 +61,7 @@ func (m Message) slackBody() slackMessage {
 		title, sections = describeEvents(counts), describeExploited(m.Events)
 		others := slices.DeleteFunc(slices.Clone(m.Events), func(e Event) bool { return e.Type == candorv1alpha1.EventExploited })
 		for _, event := range others[:min(len(others), maxSlackEvents)] {
-			sections = append(sections, event.describe())
+			sections = append(sections, event.formatForSlack())
 		}
 		if more := len(others) - maxSlackEvents; more > 0 {
 			sections = append(sections, fmt.Sprintf("%d more: `kubectl get findings -n %s`", more, m.Namespace))
@@ -140,7 +140,7 @@ func describeExploited(events []Event) []string {
 	return texts
 }
 
-func (e Event) describe() string {
+func (e Event) formatForSlack() string {
 	name := ""
 	for _, n := range eventNames {
 		if n.event == e.Type {
@@ -161,7 +161,7 @@ func (e Event) describe() string {
 	return fmt.Sprintf("*%s* %s\n%s\n%s\nFinding %s", severity, name, resource, formatCode(e.Summary, maxSlackSummary), formatCode(e.Finding, maxSlackName))
 }
 
-func (s Summary) describe() string {
+func (s Summary) formatForSlack() string {
 	text := fmt.Sprintf("%d open", s.Open)
 	var parts []string
 	for rank := signals.Critical; rank > signals.Unknown; rank-- {
@@ -182,8 +182,8 @@ func (s Summary) describe() string {
 	return text
 }
 
-func (d *Digest) describe() string {
-	lines := []string{fmt.Sprintf("*Findings*: %s, %d stale", d.Summary.describe(), d.Stale)}
+func (d *Digest) formatForSlack() string {
+	lines := []string{fmt.Sprintf("*Findings*: %s, %d stale", d.Summary.formatForSlack(), d.Stale)}
 	if len(d.Changes) > 0 {
 		lines = append(lines, fmt.Sprintf("*Last %d hours*: %s", (d.WindowSeconds+1800)/3600, describeEvents(d.Changes)))
 	}
@@ -193,7 +193,7 @@ func (d *Digest) describe() string {
 	return strings.Join(lines, "\n")
 }
 
-func (b *ExhaustedBudget) describe() string {
+func (b *ExhaustedBudget) formatForSlack() string {
 	text := "Findings will not be explained until the budget resets"
 	if b.ResetTime != nil {
 		text += " at " + formatTime(b.ResetTime.Time)

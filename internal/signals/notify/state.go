@@ -18,8 +18,8 @@ import (
 
 // Values of state.status for resolved and suppressed Findings.
 const (
-	resolved   = "Resolved"
-	suppressed = "Suppressed"
+	statusResolved   = "Resolved"
+	statusSuppressed = "Suppressed"
 )
 
 // overdueMark is appended to a state's due date once the deadline has passed.
@@ -38,15 +38,18 @@ type state struct {
 	exploited string
 	// deadline is the due date, followed by overdueMark if the Finding is overdue. The field is empty until the Finding is due soon.
 	deadline string
+	// lastDecrease is the time when the severity last decreased. Only states in status.notifiedStates have this field. It distinguishes
+	// repeated escalations to the same severity.
+	lastDecrease string
 }
 
 func parseState(text candorv1alpha1.NotifiedState) state {
-	fields := append(strings.Split(string(text), "/"), "", "", "", "")
-	return state{fields[0], fields[1], fields[2], fields[3], fields[4]}
+	fields := append(strings.Split(string(text), "/"), "", "", "", "", "")
+	return state{fields[0], fields[1], fields[2], fields[3], fields[4], fields[5]}
 }
 
 func (s state) String() string {
-	return strings.TrimRight(strings.Join([]string{s.status, s.recurrences, s.suppressionEnd, s.exploited, s.deadline}, "/"), "/")
+	return strings.TrimRight(strings.Join([]string{s.status, s.recurrences, s.suppressionEnd, s.exploited, s.deadline, s.lastDecrease}, "/"), "/")
 }
 
 // StateOf returns the state of a Finding. The Stale and OutOfPolicy outcomes do not change the state, because the problem may still be
@@ -62,9 +65,9 @@ func StateOf(s *candorv1alpha1.FindingStatus) candorv1alpha1.NotifiedState {
 	case outcome == "":
 		return ""
 	case verify.HasEnded(outcome):
-		current = state{status: resolved, recurrences: current.recurrences}
+		current = state{status: statusResolved, recurrences: current.recurrences}
 	case condition != nil && condition.Status == metav1.ConditionTrue:
-		current = state{status: suppressed}
+		current = state{status: statusSuppressed}
 	case condition != nil && condition.Reason == candorv1alpha1.ReasonSuppressionEnded:
 		current.suppressionEnd = formatTime(condition.LastTransitionTime.Time)
 	}
@@ -87,20 +90,20 @@ func (s state) severity() candorv1alpha1.Severity {
 	return candorv1alpha1.Severity(s.status)
 }
 
-func severityOf(text candorv1alpha1.NotifiedState) candorv1alpha1.Severity {
+func parseSeverity(text candorv1alpha1.NotifiedState) candorv1alpha1.Severity {
 	return parseState(text).severity()
 }
 
 func (s state) isOverdue() bool { return strings.HasSuffix(s.deadline, overdueMark) }
 
 // eventBetween returns the most important event in the transition from knownText to currentText. It considers only event types for which
-// wants returns true. If there is no such event, the result is empty.
-func eventBetween(knownText, currentText candorv1alpha1.NotifiedState, wants func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
+// isSubscribed returns true. If there is no such event, the result is empty.
+func eventBetween(knownText, currentText candorv1alpha1.NotifiedState, isSubscribed func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
 	known, current := parseState(knownText), parseState(currentText)
 	wasOpen, isOpen := known.severity() != "", current.severity() != ""
 	hasRecurred := current.recurrences != known.recurrences
 	if !isOpen {
-		if current.status == resolved && (wasOpen || known.status == resolved && hasRecurred) && wants(candorv1alpha1.EventResolved) {
+		if current.status == statusResolved && (wasOpen || known.status == statusResolved && hasRecurred) && isSubscribed(candorv1alpha1.EventResolved) {
 			return candorv1alpha1.EventResolved
 		}
 		return ""
@@ -110,14 +113,14 @@ func eventBetween(knownText, currentText candorv1alpha1.NotifiedState, wants fun
 		hasHappened bool
 	}{
 		{candorv1alpha1.EventCreated, known.status == ""},
-		{candorv1alpha1.EventRecurred, known.status == resolved || wasOpen && hasRecurred},
-		{candorv1alpha1.EventSuppressionEnded, known.status == suppressed || current.suppressionEnd != known.suppressionEnd},
+		{candorv1alpha1.EventRecurred, known.status == statusResolved || wasOpen && hasRecurred},
+		{candorv1alpha1.EventSuppressionEnded, known.status == statusSuppressed || current.suppressionEnd != known.suppressionEnd},
 		{candorv1alpha1.EventEscalated, wasOpen && signals.RankOf(current.status) > signals.RankOf(known.status)},
 		{candorv1alpha1.EventExploited, current.exploited != "" && hasRecurred || current.exploited > known.exploited},
 		{candorv1alpha1.EventOverdue, current.isOverdue() && (!known.isOverdue() || current.deadline > known.deadline)},
 		{candorv1alpha1.EventDueSoon, !current.isOverdue() && current.deadline > known.deadline},
 	} {
-		if change.hasHappened && wants(change.event) {
+		if change.hasHappened && isSubscribed(change.event) {
 			return change.event
 		}
 	}

@@ -97,13 +97,13 @@ func TestEventBetween(t *testing.T) {
 		{"Resolved/0", "Resolved/0", ""},
 		{"Resolved/0", "Resolved/1", candorv1alpha1.EventResolved},
 	} {
-		NewWithT(t).Expect(eventBetween(test.known, test.current, everything)).To(Equal(test.want), "%s to %s", test.known, test.current)
+		NewWithT(t).Expect(eventBetween(test.known, test.current, allEvents)).To(Equal(test.want), "%s to %s", test.known, test.current)
 	}
 }
 
-func everything(candorv1alpha1.EventType) bool { return true }
+func allEvents(candorv1alpha1.EventType) bool { return true }
 
-func TestEventsThatTheSinkDoesNotWantDoNotHideOthers(t *testing.T) {
+func TestUnsubscribedEventsDoNotHideSubscribedOnes(t *testing.T) {
 	urgent := func(e candorv1alpha1.EventType) bool {
 		return e == candorv1alpha1.EventExploited || e == candorv1alpha1.EventOverdue
 	}

@@ -66,15 +66,15 @@ func (t Target) DueMessages(findings []candorv1alpha1.Finding, now time.Time) ([
 		messages = t.eventMessages(events, now)
 	}
 	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
-	if exhausted != nil && exhausted.Status == metav1.ConditionTrue && t.wants(candorv1alpha1.EventBudgetExhausted) &&
+	if exhausted != nil && exhausted.Status == metav1.ConditionTrue && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) &&
 		exhausted.LastTransitionTime.Sub(status.BudgetExhaustedTime.Time) >= budgetInterval {
 		messages = append(messages, t.budgetMessage(exhausted.LastTransitionTime.Time, now))
 	}
-	if t.DigestInterval > 0 && t.wants(candorv1alpha1.EventDigest) {
-		if delay := remaining(status.LastDigestTime.Time, t.DigestInterval, now); delay > 0 {
+	if t.DigestInterval > 0 && t.subscribesTo(candorv1alpha1.EventDigest) {
+		if delay := timeRemaining(status.LastDigestTime.Time, t.DigestInterval, now); delay > 0 {
 			wait = min(wait, delay)
 		} else if ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady); len(messages) > 0 && ready != nil && ready.Status == metav1.ConditionFalse {
-			messages[0].replacesDigest = true // the message already contains all changes
+			messages[0].replacesDigest = true // deliveries have been failing, and this message already covers the changes
 		} else {
 			messages = append(messages, t.digestMessage(findings, status.LastDigestTime.Time, now))
 		}
@@ -89,7 +89,7 @@ func (t Target) DueMessages(findings []candorv1alpha1.Finding, now time.Time) ([
 func (t Target) summaryDelay(findings []candorv1alpha1.Finding, now time.Time) time.Duration {
 	available := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
 	if available == nil || available.Status == metav1.ConditionUnknown || available.Status == metav1.ConditionFalse && len(findings) == 0 {
-		return maxWait // the next check is triggered by a changed condition or the first Finding
+		return maxWait // a condition change or the first Finding triggers the next check
 	}
 	lastChange := available.LastTransitionTime
 	for i := range findings {
@@ -104,7 +104,7 @@ func (t Target) summaryDelay(findings []candorv1alpha1.Finding, now time.Time) t
 			lastChange = changed
 		}
 	}
-	return remaining(lastChange.Time, quietPeriod, now)
+	return timeRemaining(lastChange.Time, quietPeriod, now)
 }
 
 // pendingEvents returns the events that the sink has not been notified about yet, most severe first.
@@ -119,28 +119,17 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 			continue
 		}
 		state := StateOf(&f.Status)
-		known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
-		switch {
-		case isRecorded && (known == "" || known == suppressed) && verify.HasEnded(outcome):
-			// The sink may have received the Created or SuppressionEnded event even though the delivery was never confirmed.
-			known = candorv1alpha1.NotifiedState(f.Status.Severity)
-		case isRecorded:
-		case f.Status.FirstSeenTime.After(summarized) && severityOf(state) != "":
-			known = ""
-		default:
-			// No notification was sent, but the summary may have included the Finding.
-			known = f.Status.PreviousState
-		}
-		event, severity := eventBetween(known, state, t.wants), f.Status.Severity
+		known, isRecorded := t.lastNotifiedState(f, summarized)
+		event, severity := eventBetween(known, state, t.subscribesTo), f.Status.Severity
 		if event == "" && !isRecorded { // the sink does not subscribe to Created events
 			known = f.Status.PreviousState
-			event = eventBetween(known, state, t.wants)
+			event = eventBetween(known, state, t.subscribesTo)
 		}
 		if event == candorv1alpha1.EventResolved {
-			severity = cmp.Or(severityOf(known), severity)
+			severity = cmp.Or(parseSeverity(known), severity)
 		}
 		// If the sink was notified about a problem, notify it about the fix too, even if the severity has since decreased.
-		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && (severityOf(known) != "" || known == resolved)
+		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && (parseSeverity(known) != "" || known == statusResolved)
 		if isFollowUp || event != "" && signals.RankOf(string(severity)) >= t.minRank(f) {
 			events = append(events, t.newEvent(f, event, known, state))
 		}
@@ -149,6 +138,23 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		return cmp.Compare(signals.RankOf(string(b.Severity)), signals.RankOf(string(a.Severity)))
 	})
 	return events
+}
+
+// lastNotifiedState returns the state of f that the sink is assumed to know. The boolean reports whether f's status has an entry for the
+// sink. summarized is the time up to which the sink's summary covers changes.
+func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
+	known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
+	switch {
+	case isRecorded && (known == "" || known == statusSuppressed) && verify.HasEnded(f.Status.VerificationOutcome):
+		// The sink may have received the Created or SuppressionEnded event even though the delivery was never confirmed.
+		return candorv1alpha1.NotifiedState(f.Status.Severity), true
+	case isRecorded:
+		return known, true
+	case f.Status.FirstSeenTime.After(summarized) && parseSeverity(StateOf(&f.Status)) != "":
+		return "", false // the Finding is new to the sink
+	default:
+		return f.Status.PreviousState, false // no notification was sent, but the summary may have included the Finding
+	}
 }
 
 // StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event.
@@ -160,8 +166,8 @@ func (t Target) StatesBeforeDelivery(findings []candorv1alpha1.Finding) []Findin
 	var states []FindingState
 	for _, e := range t.pendingEvents(findings, status) {
 		state := e.NotifiedState
-		if parseState(state).status == resolved && e.Type != candorv1alpha1.EventResolved {
-			state = resolved // without a recurrence count, this state means that the sink may have received the recurrence
+		if parseState(state).status == statusResolved && e.Type != candorv1alpha1.EventResolved {
+			state = statusResolved // omit the recurrence count to record that the sink may have been notified of the recurrence
 		}
 		states = append(states, FindingState{e.Finding, e.UID, state})
 	}
@@ -175,8 +181,8 @@ func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered [
 	for i := range findings {
 		f := &findings[i]
 		known := parseState(f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)])
-		if signals.RankOf(string(f.Status.Severity)) < signals.RankOf(known.status) && severityOf(StateOf(&f.Status)) != "" {
-			known.status = string(f.Status.Severity)
+		if signals.RankOf(string(f.Status.Severity)) < signals.RankOf(known.status) && parseSeverity(StateOf(&f.Status)) != "" {
+			known.status, known.lastDecrease = string(f.Status.Severity), formatTime(f.Status.LastChangeTime.Time)
 			states = append(states, FindingState{f.Name, f.UID, candorv1alpha1.NotifiedState(known.String())})
 		}
 	}
@@ -194,7 +200,7 @@ func (t Target) groupingDelay(events []Event, now time.Time) time.Duration {
 		return 0
 	}
 	oldest := slices.MinFunc(events, func(a, b Event) int { return a.Time.Compare(b.Time) })
-	return remaining(oldest.Time, t.GroupingDelay, now)
+	return timeRemaining(oldest.Time, t.GroupingDelay, now)
 }
 
 // selects reports whether the SignalPolicy selects a Finding's provider.
@@ -202,7 +208,7 @@ func (t Target) selects(f *candorv1alpha1.Finding) bool {
 	return f.DeletionTimestamp.IsZero() && slices.Contains(t.Policy.Spec.Providers, f.Spec.Source.Provider)
 }
 
-func (t Target) wants(event candorv1alpha1.EventType) bool {
+func (t Target) subscribesTo(event candorv1alpha1.EventType) bool {
 	return len(t.Sink.Events) == 0 || slices.Contains(t.Sink.Events, event)
 }
 
@@ -211,9 +217,9 @@ func (t Target) minRank(f *candorv1alpha1.Finding) signals.Rank {
 	return cmp.Or(signals.RankOf(string(t.Sink.MinSeverity)), policy.MinRankFor(t.Policy, f))
 }
 
-// remaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the period
-// is treated as over.
-func remaining(start time.Time, period time.Duration, now time.Time) time.Duration {
+// timeRemaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the
+// period is treated as elapsed.
+func timeRemaining(start time.Time, period time.Duration, now time.Time) time.Duration {
 	if start.After(now) {
 		return 0
 	}

@@ -22,9 +22,9 @@ func newTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {
 			Providers: []string{"trivy"}, MinSeverity: "HIGH", Sinks: []candorv1alpha1.Sink{{Name: "hook", Type: candorv1alpha1.SinkWebhook}},
 		},
 		Status: candorv1alpha1.SignalPolicyStatus{
-			Sinks: []candorv1alpha1.SinkStatus{{Name: "hook", SummaryTime: before(time.Hour), LastDigestTime: before(time.Hour)}},
+			Sinks: []candorv1alpha1.SinkStatus{{Name: "hook", SummaryTime: timeAgo(time.Hour), LastDigestTime: timeAgo(time.Hour)}},
 			Conditions: []metav1.Condition{
-				{Type: candorv1alpha1.ConditionProviderAvailable, Status: metav1.ConditionTrue, LastTransitionTime: before(2 * time.Hour)},
+				{Type: candorv1alpha1.ConditionProviderAvailable, Status: metav1.ConditionTrue, LastTransitionTime: timeAgo(2 * time.Hour)},
 			},
 		},
 	}
@@ -34,7 +34,7 @@ func newTarget(change ...func(*candorv1alpha1.SignalPolicy)) Target {
 	return Target{Cluster: "prod", Policy: p, Sink: SinksOf(p)[0], GroupingDelay: 30 * time.Second, DigestInterval: 24 * time.Hour}
 }
 
-func before(d time.Duration) metav1.Time { return metav1.NewTime(noon.Add(-d)) }
+func timeAgo(d time.Duration) metav1.Time { return metav1.NewTime(noon.Add(-d)) }
 
 // newFinding returns an open Finding that was created two minutes ago.
 func newFinding(name string, severity candorv1alpha1.Severity, change ...func(*candorv1alpha1.Finding)) candorv1alpha1.Finding {
@@ -45,7 +45,7 @@ func newFinding(name string, severity candorv1alpha1.Severity, change ...func(*c
 			Summary: "1 CRITICAL vulnerability in library/nginx",
 		},
 		Status: candorv1alpha1.FindingStatus{
-			VerificationOutcome: candorv1alpha1.OutcomeStillPresent, Severity: severity, FirstSeenTime: before(2 * time.Minute), LastChangeTime: before(2 * time.Minute),
+			VerificationOutcome: candorv1alpha1.OutcomeStillPresent, Severity: severity, FirstSeenTime: timeAgo(2 * time.Minute), LastChangeTime: timeAgo(2 * time.Minute),
 		},
 	}
 	for _, c := range change {
@@ -54,32 +54,32 @@ func newFinding(name string, severity candorv1alpha1.Severity, change ...func(*c
 	return f
 }
 
-// changedFrom sets a Finding's previous state and makes the Finding 30 days old.
-func changedFrom(state candorv1alpha1.NotifiedState) func(*candorv1alpha1.Finding) {
+// withPreviousState sets a Finding's previous state and makes the Finding 30 days old.
+func withPreviousState(state candorv1alpha1.NotifiedState) func(*candorv1alpha1.Finding) {
 	return func(f *candorv1alpha1.Finding) {
-		f.Status.PreviousState, f.Status.FirstSeenTime = state, before(30*24*time.Hour)
+		f.Status.PreviousState, f.Status.FirstSeenTime = state, timeAgo(30*24*time.Hour)
 	}
 }
 
-// notified sets the last state that the sink was notified about.
-func notified(state candorv1alpha1.NotifiedState) func(*candorv1alpha1.Finding) {
+// withNotifiedState sets the last state that the sink was notified about.
+func withNotifiedState(state candorv1alpha1.NotifiedState) func(*candorv1alpha1.Finding) {
 	return func(f *candorv1alpha1.Finding) {
 		f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{"default/hook": state}
 	}
 }
 
-func outcome(o candorv1alpha1.Outcome) func(*candorv1alpha1.Finding) {
+func withOutcome(o candorv1alpha1.Outcome) func(*candorv1alpha1.Finding) {
 	return func(f *candorv1alpha1.Finding) { f.Status.VerificationOutcome = o }
 }
 
-func changed(ago time.Duration) func(*candorv1alpha1.Finding) {
-	return func(f *candorv1alpha1.Finding) { f.Status.LastChangeTime = before(ago) }
+func withLastChange(ago time.Duration) func(*candorv1alpha1.Finding) {
+	return func(f *candorv1alpha1.Finding) { f.Status.LastChangeTime = timeAgo(ago) }
 }
 
 func withoutSummary(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks = nil }
 
-// eventsOf returns a description of each event in messages, for example "web Created".
-func eventsOf(messages []Message) []string {
+// listEvents returns a description of each event in messages, for example "web Created".
+func listEvents(messages []Message) []string {
 	var events []string
 	for _, m := range messages {
 		for _, e := range m.Events {
@@ -92,7 +92,7 @@ func eventsOf(messages []Message) []string {
 func TestASinkFirstReceivesASummary(t *testing.T) {
 	g := NewWithT(t)
 	findings := []candorv1alpha1.Finding{
-		newFinding("a", "HIGH"), newFinding("b", "CRITICAL"), newFinding("c", "MEDIUM"), newFinding("d", "HIGH", outcome(candorv1alpha1.OutcomeResolved)),
+		newFinding("a", "HIGH"), newFinding("b", "CRITICAL"), newFinding("c", "MEDIUM"), newFinding("d", "HIGH", withOutcome(candorv1alpha1.OutcomeResolved)),
 		newFinding("e", "HIGH", func(f *candorv1alpha1.Finding) {
 			f.Status.Conditions = suppressedCondition(metav1.ConditionTrue, candorv1alpha1.ReasonSuppressed)
 		}),
@@ -113,7 +113,7 @@ func TestASinkFirstReceivesASummary(t *testing.T) {
 func TestASummaryWaitsForTheFirstScan(t *testing.T) {
 	provider := func(status metav1.ConditionStatus, ago time.Duration) func(*candorv1alpha1.SignalPolicy) {
 		return func(p *candorv1alpha1.SignalPolicy) {
-			p.Status.Conditions[0].Status, p.Status.Conditions[0].LastTransitionTime = status, before(ago)
+			p.Status.Conditions[0].Status, p.Status.Conditions[0].LastTransitionTime = status, timeAgo(ago)
 		}
 	}
 	open := newFinding("a", "HIGH")
@@ -124,14 +124,14 @@ func TestASummaryWaitsForTheFirstScan(t *testing.T) {
 	}{
 		"nothing changed for a while":            {provider(metav1.ConditionTrue, time.Hour), []candorv1alpha1.Finding{open}, 0},
 		"no Findings":                            {provider(metav1.ConditionTrue, time.Hour), nil, 0},
-		"a new Finding":                          {provider(metav1.ConditionTrue, time.Hour), []candorv1alpha1.Finding{open, newFinding("b", "HIGH", changed(10*time.Second))}, 20 * time.Second},
+		"a new Finding":                          {provider(metav1.ConditionTrue, time.Hour), []candorv1alpha1.Finding{open, newFinding("b", "HIGH", withLastChange(10*time.Second))}, 20 * time.Second},
 		"a Finding without a status":             {provider(metav1.ConditionTrue, time.Hour), []candorv1alpha1.Finding{{Spec: open.Spec}}, quietPeriod},
 		"the provider has just become available": {provider(metav1.ConditionTrue, 5*time.Second), nil, 25 * time.Second},
 		"the provider is starting":               {provider(metav1.ConditionUnknown, time.Hour), []candorv1alpha1.Finding{open}, maxWait},
 		"the scanner is not installed":           {provider(metav1.ConditionFalse, time.Hour), nil, maxWait},
 		"one of several providers is missing":    {provider(metav1.ConditionFalse, time.Hour), []candorv1alpha1.Finding{open}, 0},
 		"the provider was never checked":         {func(p *candorv1alpha1.SignalPolicy) { p.Status.Conditions = nil }, nil, maxWait},
-		"a change has a time in the future":      {provider(metav1.ConditionTrue, time.Hour), []candorv1alpha1.Finding{newFinding("a", "HIGH", changed(-24*365*time.Hour))}, 0},
+		"a change has a time in the future":      {provider(metav1.ConditionTrue, time.Hour), []candorv1alpha1.Finding{newFinding("a", "HIGH", withLastChange(-24*365*time.Hour))}, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -146,65 +146,65 @@ func TestASummaryWaitsForTheFirstScan(t *testing.T) {
 	}
 }
 
-func TestASinkIsNotifiedOfWhatChanged(t *testing.T) {
+func TestASinkIsNotifiedOfChanges(t *testing.T) {
 	for name, test := range map[string]struct {
 		finding candorv1alpha1.Finding
 		want    candorv1alpha1.EventType
 	}{
 		"a new Finding": {newFinding("f", "HIGH"), candorv1alpha1.EventCreated},
 		"a Finding that was more severe at first":       {newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Status.PreviousState = "CRITICAL/0" }), candorv1alpha1.EventCreated},
-		"a Finding that the sink was notified of":       {newFinding("f", "HIGH", notified("HIGH/0")), ""},
-		"a Finding from the summary":                    {newFinding("f", "HIGH", changed(time.Hour+quietPeriod)), ""},
-		"a Finding that the summary missed":             {newFinding("f", "HIGH", changed(time.Hour+quietPeriod-time.Second)), candorv1alpha1.EventCreated},
-		"a Finding from the summary is resolved":        {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
-		"a Finding becomes more severe":                 {newFinding("f", "CRITICAL", changedFrom("HIGH/0")), candorv1alpha1.EventEscalated},
-		"a Finding exceeds the minimum severity":        {newFinding("f", "HIGH", changedFrom("MEDIUM/0")), candorv1alpha1.EventEscalated},
+		"a Finding that the sink was notified of":       {newFinding("f", "HIGH", withNotifiedState("HIGH/0")), ""},
+		"a Finding from the summary":                    {newFinding("f", "HIGH", withLastChange(time.Hour+quietPeriod)), ""},
+		"a Finding that the summary missed":             {newFinding("f", "HIGH", withLastChange(time.Hour+quietPeriod-time.Second)), candorv1alpha1.EventCreated},
+		"a Finding from the summary is resolved":        {newFinding("f", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
+		"a Finding becomes more severe":                 {newFinding("f", "CRITICAL", withPreviousState("HIGH/0")), candorv1alpha1.EventEscalated},
+		"a Finding reaches the minimum severity":        {newFinding("f", "HIGH", withPreviousState("MEDIUM/0")), candorv1alpha1.EventEscalated},
 		"a Finding below the minimum severity":          {newFinding("f", "MEDIUM"), ""},
-		"a Finding becomes less severe":                 {newFinding("f", "MEDIUM", changedFrom("HIGH/0"), notified("HIGH/0")), ""},
-		"a Finding is resolved after a failed delivery": {newFinding("f", "HIGH", changedFrom("HIGH/0"), notified(""), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
-		"a less severe Finding is resolved":             {newFinding("f", "MEDIUM", changedFrom("MEDIUM/0"), notified("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
-		"a Finding becomes stale":                       {newFinding("f", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)), ""},
-		"a stale Finding becomes more severe":           {newFinding("f", "CRITICAL", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)), ""},
-		"a Finding that Candor does not manage":         {newFinding("f", "HIGH", outcome(candorv1alpha1.OutcomeStale)), ""},
-		"a Finding of another provider":                 {newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = "trivy/config" }), ""},
-		"a Finding that was resolved and recurred":      {newFinding("f", "HIGH", changedFrom("Resolved/0"), notified("HIGH/0"), func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = 1 }), candorv1alpha1.EventRecurred},
-		"a change that was reverted":                    {newFinding("f", "HIGH", changedFrom("CRITICAL/0"), notified("HIGH/0")), ""},
+		"a Finding becomes less severe":                 {newFinding("f", "MEDIUM", withPreviousState("HIGH/0"), withNotifiedState("HIGH/0")), ""},
+		"a Finding is resolved after a failed delivery": {newFinding("f", "HIGH", withPreviousState("HIGH/0"), withNotifiedState(""), withOutcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
+		"a less severe Finding is resolved":             {newFinding("f", "MEDIUM", withPreviousState("MEDIUM/0"), withNotifiedState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved)), candorv1alpha1.EventResolved},
+		"a Finding becomes stale":                       {newFinding("f", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeStale)), ""},
+		"a stale Finding becomes more severe":           {newFinding("f", "CRITICAL", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeStale)), ""},
+		"a Finding that Candor does not manage":         {newFinding("f", "HIGH", withOutcome(candorv1alpha1.OutcomeStale)), ""},
+		"a Finding from another provider":               {newFinding("f", "HIGH", func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = "trivy/config" }), ""},
+		"a Finding that was resolved and recurred":      {newFinding("f", "HIGH", withPreviousState("Resolved/0"), withNotifiedState("HIGH/0"), func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = 1 }), candorv1alpha1.EventRecurred},
+		"a change that was reverted":                    {newFinding("f", "HIGH", withPreviousState("CRITICAL/0"), withNotifiedState("HIGH/0")), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			messages, _ := newTarget().DueMessages([]candorv1alpha1.Finding{test.finding}, noon)
 			if test.want == "" {
-				NewWithT(t).Expect(eventsOf(messages)).To(BeEmpty())
+				NewWithT(t).Expect(listEvents(messages)).To(BeEmpty())
 				return
 			}
-			NewWithT(t).Expect(eventsOf(messages)).To(Equal([]string{"f " + string(test.want)}))
+			NewWithT(t).Expect(listEvents(messages)).To(Equal([]string{"f " + string(test.want)}))
 		})
 	}
 }
 
 func TestChangesAreSentTogether(t *testing.T) {
 	g := NewWithT(t)
-	findings := []candorv1alpha1.Finding{newFinding("a", "HIGH", changed(20*time.Second)), newFinding("b", "CRITICAL", changed(5*time.Second))}
+	findings := []candorv1alpha1.Finding{newFinding("a", "HIGH", withLastChange(20*time.Second)), newFinding("b", "CRITICAL", withLastChange(5*time.Second))}
 	messages, wait := newTarget().DueMessages(findings, noon)
 	g.Expect(messages).To(BeEmpty())
 	g.Expect(wait).To(Equal(10 * time.Second))
 	messages, _ = newTarget().DueMessages(findings, noon.Add(wait))
 	g.Expect(messages).To(HaveLen(1))
-	g.Expect(eventsOf(messages)).To(Equal([]string{"b Created", "a Created"}), "the most severe first")
+	g.Expect(listEvents(messages)).To(Equal([]string{"b Created", "a Created"}), "the most severe first")
 }
 
-func TestASinkChoosesEventsAndSeverity(t *testing.T) {
+func TestASinkFiltersByEventTypeAndSeverity(t *testing.T) {
 	g := NewWithT(t)
 	target := newTarget(func(p *candorv1alpha1.SignalPolicy) {
 		p.Spec.Sinks[0].MinSeverity, p.Spec.Sinks[0].Events = "CRITICAL", []candorv1alpha1.EventType{candorv1alpha1.EventCreated}
 	})
 	messages, _ := target.DueMessages([]candorv1alpha1.Finding{
-		newFinding("a", "CRITICAL"), newFinding("b", "HIGH"), newFinding("c", "CRITICAL", changedFrom("HIGH/0")),
+		newFinding("a", "CRITICAL"), newFinding("b", "HIGH"), newFinding("c", "CRITICAL", withPreviousState("HIGH/0")),
 	}, noon.Add(48*time.Hour))
 	g.Expect(messages).To(HaveLen(1), "no digest")
-	g.Expect(eventsOf(messages)).To(Equal([]string{"a Created"}))
+	g.Expect(listEvents(messages)).To(Equal([]string{"a Created"}))
 }
 
-func TestFormatsForOneEventGetSeveralMessages(t *testing.T) {
+func TestSingleEventFormatsUseOneMessagePerEvent(t *testing.T) {
 	findings := []candorv1alpha1.Finding{newFinding("a", "HIGH"), newFinding("b", "HIGH")}
 	for name, test := range map[string]struct {
 		policy func(*candorv1alpha1.SignalPolicy)
@@ -230,7 +230,7 @@ func TestAnExhaustedBudgetIsReportedOnceADay(t *testing.T) {
 		return func(p *candorv1alpha1.SignalPolicy) {
 			p.Status.Budget = &candorv1alpha1.BudgetStatus{Calls: 50}
 			p.Status.Conditions = append(p.Status.Conditions, metav1.Condition{
-				Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: before(ago),
+				Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, LastTransitionTime: timeAgo(ago),
 			})
 		}
 	}
@@ -241,10 +241,10 @@ func TestAnExhaustedBudgetIsReportedOnceADay(t *testing.T) {
 	messages, _ = target.DueMessages(nil, noon)
 	g.Expect(messages).To(BeEmpty())
 
-	target.Policy.Status.Conditions[1].LastTransitionTime = before(-time.Hour)
+	target.Policy.Status.Conditions[1].LastTransitionTime = timeAgo(-time.Hour)
 	messages, _ = target.DueMessages(nil, noon.Add(time.Hour))
 	g.Expect(messages).To(BeEmpty())
-	target.Policy.Status.Conditions[1].LastTransitionTime = before(-24 * time.Hour)
+	target.Policy.Status.Conditions[1].LastTransitionTime = timeAgo(-24 * time.Hour)
 	target.DigestInterval = 0
 	messages, _ = target.DueMessages(nil, noon.Add(24*time.Hour))
 	g.Expect(messages).To(HaveExactElements(HaveField("Kind", KindBudgetExhausted)))
@@ -254,11 +254,11 @@ func TestADigestContainsTheChangesSinceThePreviousOne(t *testing.T) {
 	g := NewWithT(t)
 	findings := []candorv1alpha1.Finding{
 		newFinding("created", "HIGH"),
-		newFinding("escalated", "CRITICAL", changedFrom("HIGH/0")),
-		newFinding("resolved", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved)),
-		newFinding("created and resolved", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeWorkloadGone), func(f *candorv1alpha1.Finding) { f.Status.FirstSeenTime = before(time.Minute) }),
-		newFinding("resolved long ago", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved), changed(48*time.Hour)),
-		newFinding("stale", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeStale)),
+		newFinding("escalated", "CRITICAL", withPreviousState("HIGH/0")),
+		newFinding("resolved", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved)),
+		newFinding("created and resolved", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeWorkloadGone), func(f *candorv1alpha1.Finding) { f.Status.FirstSeenTime = timeAgo(time.Minute) }),
+		newFinding("resolved long ago", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved), withLastChange(48*time.Hour)),
+		newFinding("stale", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeStale)),
 		newFinding("low", "LOW"),
 		newFinding("suppressed", "HIGH", func(f *candorv1alpha1.Finding) {
 			f.Status.Conditions = suppressedCondition(metav1.ConditionTrue, candorv1alpha1.ReasonSuppressed)
@@ -282,7 +282,7 @@ func TestADigestContainsTheChangesSinceThePreviousOne(t *testing.T) {
 	g.Expect(StatusOf(target.Policy, "hook").LastDigestTime.Time).To(BeTemporally("==", noon.Add(wait)))
 }
 
-func TestASummaryAndADigestWithoutContentAreNotSent(t *testing.T) {
+func TestEmptySummariesAndDigestsAreNotSent(t *testing.T) {
 	g := NewWithT(t)
 	messages, _ := newTarget(withoutSummary).DueMessages(nil, noon)
 	g.Expect(messages).To(HaveLen(1))
@@ -306,13 +306,13 @@ func TestKeysIdentifyTheContent(t *testing.T) {
 	add(newTarget(), noon, newFinding("b", "HIGH"))
 	add(newTarget(), noon, newFinding("a", "HIGH"), newFinding("b", "HIGH"))
 	resolved := func(recurrences int32) candorv1alpha1.Finding {
-		return newFinding("a", "HIGH", changedFrom("HIGH/0"), outcome(candorv1alpha1.OutcomeResolved), func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = recurrences })
+		return newFinding("a", "HIGH", withPreviousState("HIGH/0"), withOutcome(candorv1alpha1.OutcomeResolved), func(f *candorv1alpha1.Finding) { f.Status.TimesRecurred = recurrences })
 	}
 	add(newTarget(), noon, resolved(0))
 	add(newTarget(), noon, resolved(1))
 	add(newTarget(withoutSummary), noon, newFinding("a", "HIGH"))
 	add(newTarget(withoutSummary), noon, newFinding("a", "HIGH"), newFinding("b", "HIGH"))
-	add(newTarget(), noon.Add(24*time.Hour), newFinding("a", "HIGH", changed(48*time.Hour)))
+	add(newTarget(), noon.Add(24*time.Hour), newFinding("a", "HIGH", withLastChange(48*time.Hour)))
 	g.Expect(keys).To(HaveLen(8))
 }
 
@@ -321,7 +321,7 @@ func TestSplitDividesTheEvents(t *testing.T) {
 	messages, _ := newTarget().DueMessages([]candorv1alpha1.Finding{newFinding("a", "HIGH"), newFinding("b", "HIGH"), newFinding("c", "HIGH")}, noon)
 	halves := messages[0].Split()
 	g.Expect(halves).To(HaveLen(2))
-	g.Expect(eventsOf(halves)).To(Equal(eventsOf(messages)))
+	g.Expect(listEvents(halves)).To(Equal(listEvents(messages)))
 	g.Expect(halves[0].Key).To(Equal(halves[0].Events[0].Key))
 	g.Expect(halves[0].Split()).To(BeEmpty())
 }

@@ -18,12 +18,12 @@ import (
 	"github.com/candor-dev/candor/test/reports"
 )
 
-func put(value any, key string) func(*unstructured.Unstructured) {
+func setField(value any, key string) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) { report.Object[key] = value }
 }
 
-func with(key string, value any) map[string]any {
-	result := kyverno("cpu", "fail", "high")
+func newResultWith(key string, value any) map[string]any {
+	result := newKyvernoResult("cpu", "fail", "high")
 	result[key] = value
 	return result
 }
@@ -35,43 +35,43 @@ func beDrop(reason, detail string) types.GomegaMatcher {
 
 func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	changed := func(change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
-		return builder.OpenReport("team-a", "r-1", []any{kyverno("cpu", "fail", "high")}, append([]func(*unstructured.Unstructured){builder.Scope("Deployment", "web")}, change...)...)
+		return builder.OpenReport("team-a", "r-1", []any{newKyvernoResult("cpu", "fail", "high")}, append([]func(*unstructured.Unstructured){builder.Scope("Deployment", "web")}, change...)...)
 	}
 	for name, test := range map[string]struct {
 		report *unstructured.Unstructured
 		detail string
 	}{
-		"results is an object":                      {changed(put(map[string]any{}, "results")), "results is not a list"},
-		"results is a string":                       {changed(put("none", "results")), "results is not a list"},
-		"source is a number":                        {changed(put(int64(1), "source")), "source is not a string"},
-		"a result is null":                          {web(kyverno("a", "fail", "low"), nil), "results[1] is not an object"},
-		"a result is a string":                      {web("fail"), "results[0] is not an object"},
-		"a result has no policy":                    {web(with("policy", nil)), "results[0].policy is empty"},
-		"policy contains only invisible characters": {web(with("policy", " \u200b")), "results[0].policy is empty"},
-		"rule is a list":                            {web(with("rule", []any{})), "results[0].rule is not a string"},
-		"severity is a number":                      {web(with("severity", 9.8)), "results[0].severity is not a string"},
-		"result is a boolean":                       {web(with("result", true)), "results[0].result is not a string"},
-		"message is an object":                      {web(with("message", map[string]any{})), "results[0].message is not a string"},
-		"resources is an object":                    {web(with("resources", map[string]any{})), "results[0].resources is not a list"},
+		"results is an object":                      {changed(setField(map[string]any{}, "results")), "results is not a list"},
+		"results is a string":                       {changed(setField("none", "results")), "results is not a list"},
+		"source is a number":                        {changed(setField(int64(1), "source")), "source is not a string"},
+		"a result is null":                          {newWebReport(newKyvernoResult("a", "fail", "low"), nil), "results[1] is not an object"},
+		"a result is a string":                      {newWebReport("fail"), "results[0] is not an object"},
+		"a result has no policy":                    {newWebReport(newResultWith("policy", nil)), "results[0].policy is empty"},
+		"policy contains only invisible characters": {newWebReport(newResultWith("policy", " \u200b")), "results[0].policy is empty"},
+		"rule is a list":                            {newWebReport(newResultWith("rule", []any{})), "results[0].rule is not a string"},
+		"severity is a number":                      {newWebReport(newResultWith("severity", 9.8)), "results[0].severity is not a string"},
+		"result is a boolean":                       {newWebReport(newResultWith("result", true)), "results[0].result is not a string"},
+		"message is an object":                      {newWebReport(newResultWith("message", map[string]any{})), "results[0].message is not a string"},
+		"resources is an object":                    {newWebReport(newResultWith("resources", map[string]any{})), "results[0].resources is not a list"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			reports, err := read(t, test.report)
+			reports, err := readReport(t, test.report)
 			NewWithT(t).Expect(err).To(beDrop(signals.DropMalformed, test.detail))
 			NewWithT(t).Expect(reports).To(BeEmpty())
 			subjects, _ := Reports().Subjects(test.report)
-			NewWithT(t).Expect(subjects).To(Equal([]signals.Subject{subject("Deployment", "web")}), "the Findings for the subjects are still reconciled")
+			NewWithT(t).Expect(subjects).To(Equal([]signals.Subject{newSubject("Deployment", "web")}), "the Findings for the subjects are still reconciled")
 		})
 	}
 }
 
 func TestInvalidResultsAreSkipped(t *testing.T) {
-	rest := kyverno("rest", "fail", "low", builder.Object("team-a", "Deployment", "web"))
-	odd := func(reference any) map[string]any { return kyverno("odd", "fail", "high", reference) }
+	rest := newKyvernoResult("rest", "fail", "low", builder.Object("team-a", "Deployment", "web"))
+	odd := func(reference any) map[string]any { return newKyvernoResult("odd", "fail", "high", reference) }
 	for name, test := range map[string]struct {
 		result         any
 		reason, detail string
 	}{
-		"no resource and no scope":           {kyverno("odd", "fail", "high"), signals.DropNoResourceName, "no scope"},
+		"no resource and no scope":           {newKyvernoResult("odd", "fail", "high"), signals.DropNoResourceName, "no scope"},
 		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.DropNoResourceName, "kind or name"},
 		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.DropNoResourceName, "kind or name"},
 		"a resource is a string":             {odd("web"), signals.DropMalformed, "not a JSON object"},
@@ -82,11 +82,11 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 		"another namespace":                  {odd(builder.Object("team-b", "Pod", "web")), signals.DropOtherNamespace, "namespace team-b"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			reports, err := read(t, builder.PolicyReport("team-a", "r-1", []any{test.result, rest}))
+			reports, err := readReport(t, builder.PolicyReport("team-a", "r-1", []any{test.result, rest}))
 			g := NewWithT(t)
 			g.Expect(err).To(beDrop(test.reason, test.detail))
 			g.Expect(reports).To(HaveLen(1))
-			g.Expect(reports[0].Subject).To(Equal(subject("Deployment", "web")))
+			g.Expect(reports[0].Subject).To(Equal(newSubject("Deployment", "web")))
 			g.Expect(reports[0].Entries).To(HaveLen(1))
 			g.Expect(reports[0].Entries[0].ID).To(Equal("require-limits/rest"))
 		})
@@ -94,7 +94,7 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 }
 
 func TestEmptyReportsAreRejected(t *testing.T) {
-	reports, err := read(t, builder.OpenReport("team-a", "r-1", []any{}))
+	reports, err := readReport(t, builder.OpenReport("team-a", "r-1", []any{}))
 	NewWithT(t).Expect(err).To(beDrop(signals.DropNoResourceName, "neither results nor a scope"))
 	NewWithT(t).Expect(reports).To(BeEmpty())
 }
@@ -102,19 +102,19 @@ func TestEmptyReportsAreRejected(t *testing.T) {
 func TestReportsWithTooManyResourcesAreRejected(t *testing.T) {
 	var results []any
 	for i := range maxObjects + 1 {
-		results = append(results, kyverno("cpu", "fail", "high", builder.Object("team-a", "Pod", fmt.Sprintf("web-%d", i))))
+		results = append(results, newKyvernoResult("cpu", "fail", "high", builder.Object("team-a", "Pod", fmt.Sprintf("web-%d", i))))
 	}
-	reports, err := read(t, builder.PolicyReport("team-a", "r-1", results))
+	reports, err := readReport(t, builder.PolicyReport("team-a", "r-1", results))
 	NewWithT(t).Expect(err).To(beDrop(signals.DropTooManyResources, "1000 resources"))
 	NewWithT(t).Expect(reports).To(BeEmpty())
-	reports, err = read(t, builder.PolicyReport("team-a", "r-1", results[1:]))
+	reports, err = readReport(t, builder.PolicyReport("team-a", "r-1", results[1:]))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(reports).To(HaveLen(maxObjects))
 }
 
 func TestUnknownResultsHaveAnUnknownSeverity(t *testing.T) {
 	for _, outcome := range []any{"", "maybe", nil} {
-		reports, err := read(t, web(with("result", outcome)))
+		reports, err := readReport(t, newWebReport(newResultWith("result", outcome)))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		NewWithT(t).Expect(reports[0].Entries).To(HaveLen(1))
 		NewWithT(t).Expect(reports[0].Entries[0].Rank).To(Equal(signals.Unknown))
@@ -124,7 +124,7 @@ func TestUnknownResultsHaveAnUnknownSeverity(t *testing.T) {
 func TestInvalidCompactedReportsAreIgnored(t *testing.T) {
 	head := packed.Mark + "\t\t\t\n"
 	for name, text := range map[string]string{
-		"a header alone":                packed.Mark + "\t",
+		"only a header":                 packed.Mark + "\t",
 		"a header with too many fields": packed.Mark + strings.Repeat("\tx", 9) + "\n",
 		"an incomplete object":          head + objectMark + "Deployment",
 		"an entry instead of an object": head + "3\ta\tb\tc\td\te\tf\n",
@@ -133,7 +133,7 @@ func TestInvalidCompactedReportsAreIgnored(t *testing.T) {
 		"an invalid offset":             head + objectMark + "Deployment\tweb\tx",
 	} {
 		t.Run(name, func(t *testing.T) {
-			report := web()
+			report := newWebReport()
 			report.Object[packed.Key] = text
 			results, _ := reports.Read(Reports(), report)
 			NewWithT(t).Expect(results).To(BeEmpty())
@@ -142,7 +142,7 @@ func TestInvalidCompactedReportsAreIgnored(t *testing.T) {
 }
 
 func TestReportsOfAnotherKindAreRejected(t *testing.T) {
-	results, err := reports.Read(PolicyReports(), web(kyverno("cpu", "fail", "high")))
+	results, err := reports.Read(PolicyReports(), newWebReport(newKyvernoResult("cpu", "fail", "high")))
 	NewWithT(t).Expect(err).To(beDrop(signals.DropMalformed, "not a PolicyReport"))
 	NewWithT(t).Expect(results).To(BeEmpty())
 }

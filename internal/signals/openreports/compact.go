@@ -81,7 +81,7 @@ func (c *compactor) read(report map[string]any) error {
 		if err != nil {
 			return fmt.Errorf("results[%d]%w", i, err)
 		}
-		if isOwn(r.source) {
+		if isOwnSource(r.source) {
 			c.recordDrop(signals.DropOwnReport, "a result was published by Candor itself")
 			continue
 		}
@@ -93,7 +93,7 @@ func (c *compactor) read(report map[string]any) error {
 			c.recordDrop(signals.DropNoResourceName, fmt.Sprintf("results[%d] does not refer to a resource, and the report has no scope", i))
 		}
 	}
-	if len(results) == 0 && !isOwn(c.source) && !c.add(nil, "") {
+	if len(results) == 0 && !isOwnSource(c.source) && !c.add(nil, "") {
 		c.recordDrop(signals.DropNoResourceName, "the report has neither results nor a scope")
 	}
 	return nil
@@ -119,8 +119,8 @@ func (c *compactor) add(references []any, offset string) bool {
 		}
 		references = []any{c.scope}
 	}
-	for _, each := range references {
-		reference, ok := each.(map[string]any)
+	for _, item := range references {
+		reference, ok := item.(map[string]any)
 		if !ok {
 			c.recordDrop(signals.DropMalformed, "a resource reference is not a JSON object")
 			continue
@@ -129,7 +129,7 @@ func (c *compactor) add(references []any, offset string) bool {
 		kind, name, namespace := f.Text("kind"), f.Text("name"), f.Text("namespace")
 		switch {
 		case f.Problem() != "":
-			c.recordDrop(signals.DropMalformed, "in a resource, "+f.Problem())
+			c.recordDrop(signals.DropMalformed, "in a resource reference, "+f.Problem())
 		case kind == "" || name == "":
 			c.recordDrop(signals.DropNoResourceName, "a resource reference is missing a kind or name")
 		case !signals.ValidObject(kind, name):

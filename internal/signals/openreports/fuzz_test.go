@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/test/reports"
 )
 
-// FuzzAnyObject passes arbitrary JSON objects to each class.
+// FuzzAnyObject passes arbitrary JSON objects to each report type.
 func FuzzAnyObject(f *testing.F) {
 	for _, seed := range []string{
 		`{}`,
@@ -41,15 +41,15 @@ func FuzzAnyObject(f *testing.F) {
 		if json.Unmarshal(text, &object) != nil || object == nil {
 			t.Skip()
 		}
-		for _, class := range classes {
+		for _, reportType := range reportTypes {
 			report := (&unstructured.Unstructured{Object: object}).DeepCopy()
-			report.SetGroupVersionKind(class.Kind)
-			compareWithCompacted(t, class, report)
+			report.SetGroupVersionKind(reportType.Kind)
+			compareWithCompacted(t, reportType, report)
 		}
 	})
 }
 
-// FuzzReport passes each class a report with arbitrary text in its fields and an arbitrary JSON value in one field.
+// FuzzReport passes each report type a report with arbitrary text in its fields and an arbitrary JSON value in one field.
 func FuzzReport(f *testing.F) {
 	f.Add("Deployment", "web", "kyverno", "fail", "severity", `"high"`, "require-limits", uint8(3))
 	f.Add("Pod", "..", "candor", "warn", "resources", `[{"kind":"Pod","name":"a"},{}]`, "@\tPod\tb\tc\n", uint8(2))
@@ -69,26 +69,26 @@ func FuzzReport(f *testing.F) {
 		}
 		results[1].(map[string]any)[key] = odd
 		results[2].(map[string]any)["resources"] = []any{reference, map[string]any{"kind": kind, "name": name}}
-		for _, class := range classes {
+		for _, reportType := range reportTypes {
 			report := &unstructured.Unstructured{Object: map[string]any{"results": results, "scope": reference, "source": text}}
-			report.SetGroupVersionKind(class.Kind)
+			report.SetGroupVersionKind(reportType.Kind)
 			report.SetNamespace("team-a")
 			report.SetName(name)
-			compareWithCompacted(t, class, report)
+			compareWithCompacted(t, reportType, report)
 		}
 	})
 }
 
-// reasons are the possible reasons why a report is partially or fully unusable.
+// reasons lists the valid drop reasons for these reports.
 var reasons = []string{
 	signals.DropMalformed, signals.DropNoResourceName, signals.DropOtherNamespace, signals.DropTooManyResources, signals.DropOwnReport,
 }
 
-func compareWithCompacted(t *testing.T, class signals.Class, report *unstructured.Unstructured) {
+func compareWithCompacted(t *testing.T, reportType signals.ReportType, report *unstructured.Unstructured) {
 	t.Helper()
-	slim := compaction.Slim(t, class, report)
-	whole, wholeErr := reports.Read(class, report)
-	compacted, err := reports.Read(class, slim)
+	slim := compaction.Slim(t, reportType, report)
+	whole, wholeErr := reports.Read(reportType, report)
+	compacted, err := reports.Read(reportType, slim)
 	if !reflect.DeepEqual(whole, compacted) || !reflect.DeepEqual(wholeErr, err) {
 		t.Errorf("original: %v, %v; compacted: %v, %v", whole, wholeErr, compacted, err)
 	}
@@ -112,7 +112,7 @@ func compareWithCompacted(t *testing.T, class signals.Class, report *unstructure
 func expectValidEntries(t *testing.T, entries []signals.Entry) {
 	t.Helper()
 	for i, e := range entries {
-		if e.ID == "" || e.Rank < signals.Unknown || e.Rank > signals.Critical || len(e.Message) > messageBytes || strings.EqualFold(e.Source, "candor") {
+		if e.ID == "" || e.Rank < signals.Unknown || e.Rank > signals.Critical || len(e.Message) > maxMessageBytes || strings.EqualFold(e.Source, "candor") {
 			t.Errorf("entry %+v is invalid", e)
 		}
 		if i > 0 && e.Rank > entries[i-1].Rank {

@@ -20,23 +20,23 @@ import (
 	"github.com/candor-dev/candor/test/reports"
 )
 
-var classes = signals.Classes{Reports(), PolicyReports()}
+var reportTypes = signals.ReportTypes{Reports(), PolicyReports()}
 
-// read returns the results in report. It first decodes and compacts the report, as the cache does.
-func read(t *testing.T, report *unstructured.Unstructured) ([]signals.Report, error) {
+// readReport returns the results in report. It first decodes and compacts the report, as the cache does.
+func readReport(t *testing.T, report *unstructured.Unstructured) ([]signals.Report, error) {
 	t.Helper()
 	g := NewWithT(t)
-	class := classOf(report)
-	want, wantErr := reports.Read(class, report)
+	reportType := findReportType(report)
+	want, wantErr := reports.Read(reportType, report)
 	text, err := json.Marshal(report.Object)
 	g.Expect(err).NotTo(HaveOccurred())
-	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, class.Fields...)...)
+	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...)
 	decoded, err := fields.Decode(sparse.NewDecoder(bytes.NewReader(text)))
 	g.Expect(err).NotTo(HaveOccurred())
-	slim, err := class.Compact(&unstructured.Unstructured{Object: decoded.(map[string]any)})
+	slim, err := reportType.Compact(&unstructured.Unstructured{Object: decoded.(map[string]any)})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(class.Compact(slim)).To(BeIdenticalTo(slim))
-	got, gotErr := reports.Read(class, slim.(*unstructured.Unstructured))
+	g.Expect(reportType.Compact(slim)).To(BeIdenticalTo(slim))
+	got, gotErr := reports.Read(reportType, slim.(*unstructured.Unstructured))
 	g.Expect(got).To(BeComparableTo(want), "compacted")
 	if wantErr == nil {
 		g.Expect(gotErr).NotTo(HaveOccurred())
@@ -46,42 +46,42 @@ func read(t *testing.T, report *unstructured.Unstructured) ([]signals.Report, er
 	return want, wantErr
 }
 
-func classOf(report *unstructured.Unstructured) signals.Class {
-	for _, class := range classes {
-		if class.Kind == report.GroupVersionKind() {
-			return class
+func findReportType(report *unstructured.Unstructured) signals.ReportType {
+	for _, reportType := range reportTypes {
+		if reportType.Kind == report.GroupVersionKind() {
+			return reportType
 		}
 	}
-	panic("no class reads " + report.GetKind())
+	panic("no report type reads " + report.GetKind())
 }
 
-func web(results ...any) *unstructured.Unstructured {
+func newWebReport(results ...any) *unstructured.Unstructured {
 	return builder.OpenReport("team-a", "r-1", results, builder.Scope("Deployment", "web"))
 }
 
-func kyverno(rule, outcome, severity string, objects ...any) map[string]any {
+func newKyvernoResult(rule, outcome, severity string, objects ...any) map[string]any {
 	return builder.Result("kyverno", "require-limits", rule, outcome, severity, objects...)
 }
 
-func subject(kind, name string) signals.Subject {
+func newSubject(kind, name string) signals.Subject {
 	return signals.Subject{Namespace: "team-a", Kind: kind, Name: name}
 }
 
-func TestFailedRulesOfAScopeBecomeEntries(t *testing.T) {
+func TestFailedRulesInAScopedReportBecomeEntries(t *testing.T) {
 	for name, build := range map[string]func(string, string, []any, ...func(*unstructured.Unstructured)) *unstructured.Unstructured{
 		"a Report": builder.OpenReport, "a PolicyReport": builder.PolicyReport,
 	} {
 		t.Run(name, func(t *testing.T) {
-			reports, err := read(t, build("team-a", "r-1", []any{
-				kyverno("memory", "fail", "medium"), kyverno("cpu", "pass", "high"), kyverno("pids", "skip", "high"),
-				kyverno("disk", "warn", "critical"), kyverno("net", "error", "critical"), kyverno("label", "fail", ""), kyverno("owner", "fail", "info"),
+			reports, err := readReport(t, build("team-a", "r-1", []any{
+				newKyvernoResult("memory", "fail", "medium"), newKyvernoResult("cpu", "pass", "high"), newKyvernoResult("pids", "skip", "high"),
+				newKyvernoResult("disk", "warn", "critical"), newKyvernoResult("net", "error", "critical"), newKyvernoResult("label", "fail", ""), newKyvernoResult("owner", "fail", "info"),
 			}, builder.Scope("Deployment", "web")))
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			entry := func(rank signals.Rank, rule string) signals.Entry {
 				return signals.Entry{Rank: rank, ID: "require-limits/" + rule, Source: "kyverno", Message: "validation error: rule " + rule + " failed"}
 			}
 			NewWithT(t).Expect(reports).To(BeComparableTo([]signals.Report{{
-				Subject: subject("Deployment", "web"), Name: "r-1", Entries: []signals.Entry{
+				Subject: newSubject("Deployment", "web"), Name: "r-1", Entries: []signals.Entry{
 					entry(signals.Critical, "disk"), entry(signals.Medium, "memory"), entry(signals.Low, "owner"),
 					entry(signals.Unknown, "label"), entry(signals.Unknown, "net"),
 				},
@@ -92,19 +92,19 @@ func TestFailedRulesOfAScopeBecomeEntries(t *testing.T) {
 
 func TestEntryIDsContainThePolicyAndTheRule(t *testing.T) {
 	for name, test := range map[string]struct{ source, policy, rule, want string }{
-		"with a rule":                              {"kyverno", "p", "r", "p/r"},
-		"without a rule":                           {"Falco", "Terminal shell", "", "Terminal shell"},
-		"with a rule of the same name":             {"kubewarden", "no-privileged", "no-privileged", "no-privileged"},
-		"generated by Kyverno for a workload":      {"kyverno", "p", "autogen-r", "p/r"},
-		"generated by Kyverno for a CronJob":       {"Kyverno", "p", "autogen-cronjob-r", "p/r"},
-		"generated by a newer policy of Kyverno":   {"KyvernoValidatingPolicy", "p", "autogen-r", "p/r"},
-		"of another tool, with the prefix autogen": {"kubewarden", "p", "autogen-r", "p/autogen-r"},
-		"of a namespaced policy":                   {"kyverno", "team-a/p", "r", "team-a/p/r"},
-		"with control characters":                  {"x", "p\n", "\tr\x1b", "p/r"},
-		"that is too long":                         {"x", strings.Repeat("p", 512), "r", strings.Repeat("p", 509) + "…"},
+		"with a rule":                               {"kyverno", "p", "r", "p/r"},
+		"without a rule":                            {"Falco", "Terminal shell", "", "Terminal shell"},
+		"with a rule of the same name":              {"kubewarden", "no-privileged", "no-privileged", "no-privileged"},
+		"generated by Kyverno for a workload":       {"kyverno", "p", "autogen-r", "p/r"},
+		"generated by Kyverno for a CronJob":        {"Kyverno", "p", "autogen-cronjob-r", "p/r"},
+		"generated by a Kyverno ValidatingPolicy":   {"KyvernoValidatingPolicy", "p", "autogen-r", "p/r"},
+		"from another tool, with an autogen prefix": {"kubewarden", "p", "autogen-r", "p/autogen-r"},
+		"from a namespaced policy":                  {"kyverno", "team-a/p", "r", "team-a/p/r"},
+		"with control characters":                   {"x", "p\n", "\tr\x1b", "p/r"},
+		"with a name that is too long":              {"x", strings.Repeat("p", 512), "r", strings.Repeat("p", 509) + "…"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			reports, err := read(t, web(builder.Result(test.source, test.policy, test.rule, "fail", "high")))
+			reports, err := readReport(t, newWebReport(builder.Result(test.source, test.policy, test.rule, "fail", "high")))
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(reports[0].Entries[0].ID).To(Equal(test.want))
 		})
@@ -112,9 +112,9 @@ func TestEntryIDsContainThePolicyAndTheRule(t *testing.T) {
 }
 
 func TestResultsInheritTheSourceOfTheReport(t *testing.T) {
-	mixed := web(builder.Result("", "p", "a", "fail", "high"), builder.Result("falco", "p", "b", "fail", "high"))
+	mixed := newWebReport(builder.Result("", "p", "a", "fail", "high"), builder.Result("falco", "p", "b", "fail", "high"))
 	mixed.Object["source"] = "kubewarden"
-	reports, err := read(t, mixed)
+	reports, err := readReport(t, mixed)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(reports).To(HaveLen(1))
 	NewWithT(t).Expect([]string{reports[0].Entries[0].Source, reports[0].Entries[1].Source}).To(Equal([]string{"kubewarden", "falco"}))
@@ -122,10 +122,10 @@ func TestResultsInheritTheSourceOfTheReport(t *testing.T) {
 
 func TestReportsAreSplitByResource(t *testing.T) {
 	api, job := builder.Object("team-a", "Deployment", "api"), builder.Object("", "Job", "backup")
-	reports, err := read(t, builder.PolicyReport("team-a", "falco-policy-report", []any{
+	reports, err := readReport(t, builder.PolicyReport("team-a", "falco-policy-report", []any{
 		builder.Result("Falco", "Shell in container", "", "fail", "high", api),
 		builder.Result("Falco", "Write below etc", "", "fail", "low", api, job),
-		kyverno("cpu", "fail", "medium", api), kyverno("cpu", "pass", "medium", builder.Object("team-a", "Deployment", "clean")),
+		newKyvernoResult("cpu", "fail", "medium", api), newKyvernoResult("cpu", "pass", "medium", builder.Object("team-a", "Deployment", "clean")),
 	}))
 	g := NewWithT(t)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -137,19 +137,19 @@ func TestReportsAreSplitByResource(t *testing.T) {
 		}
 	}
 	g.Expect(ids).To(Equal(map[signals.Subject][]string{
-		subject("Deployment", "api"):   {"Shell in container", "require-limits/cpu", "Write below etc"},
-		subject("Job", "backup"):       {"Write below etc"},
-		subject("Deployment", "clean"): {},
+		newSubject("Deployment", "api"):   {"Shell in container", "require-limits/cpu", "Write below etc"},
+		newSubject("Job", "backup"):       {"Write below etc"},
+		newSubject("Deployment", "clean"): {},
 	}))
 	g.Expect(reports).To(HaveLen(3))
 }
 
 func TestReportsWithoutFailuresHaveNoEntries(t *testing.T) {
 	for name, report := range map[string]*unstructured.Unstructured{
-		"passed rules": web(kyverno("cpu", "pass", "high")), "no rules": web(),
+		"passed rules": newWebReport(newKyvernoResult("cpu", "pass", "high")), "no rules": newWebReport(),
 	} {
 		t.Run(name, func(t *testing.T) {
-			reports, err := read(t, report)
+			reports, err := readReport(t, report)
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(reports).To(HaveLen(1))
 			NewWithT(t).Expect(reports[0].Entries).To(BeEmpty())
@@ -157,15 +157,15 @@ func TestReportsWithoutFailuresHaveNoEntries(t *testing.T) {
 	}
 }
 
-func TestResultsOfCandorAreIgnored(t *testing.T) {
+func TestResultsPublishedByCandorAreIgnored(t *testing.T) {
 	for _, source := range []string{"candor", "Candor", "CANDOR"} {
 		t.Run("source "+source, func(t *testing.T) {
 			g := NewWithT(t)
-			reports, err := read(t, web(builder.Result(source, "p", "r", "fail", "critical")))
+			reports, err := readReport(t, newWebReport(builder.Result(source, "p", "r", "fail", "critical")))
 			g.Expect(err).To(HaveField("Reason", signals.DropOwnReport))
 			g.Expect(reports).To(BeEmpty())
 
-			reports, err = read(t, web(builder.Result(source, "p", "r", "fail", "critical"), kyverno("cpu", "fail", "low")))
+			reports, err = readReport(t, newWebReport(builder.Result(source, "p", "r", "fail", "critical"), newKyvernoResult("cpu", "fail", "low")))
 			g.Expect(err).To(HaveField("Reason", signals.DropOwnReport))
 			g.Expect(reports).To(HaveLen(1))
 			g.Expect(reports[0].Entries).To(HaveLen(1))
@@ -177,11 +177,11 @@ func TestRescansDoNotChangeTheEntries(t *testing.T) {
 	results := func() []any {
 		var all []any
 		for i := range 20 {
-			all = append(all, kyverno(fmt.Sprint("rule-", i), "fail", "high"))
+			all = append(all, newKyvernoResult(fmt.Sprint("rule-", i), "fail", "high"))
 		}
 		return all
 	}
-	want, err := read(t, web(results()...))
+	want, err := readReport(t, newWebReport(results()...))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for name, change := range map[string]func([]any) []any{
 		"another order": func(all []any) []any {
@@ -189,18 +189,18 @@ func TestRescansDoNotChangeTheEntries(t *testing.T) {
 			return all
 		},
 		"other times, categories and properties": func(all []any) []any {
-			for _, each := range all {
-				result := each.(map[string]any)
+			for _, item := range all {
+				result := item.(map[string]any)
 				result["timestamp"] = map[string]any{"seconds": int64(1), "nanos": int64(2)}
 				result["category"], result["properties"], result["scored"] = "x", map[string]any{"a": "b"}, false
 			}
 			return all
 		},
 		"duplicates":    func(all []any) []any { return append(all, results()...) },
-		"a passed rule": func(all []any) []any { return append(all, kyverno("new", "pass", "high")) },
+		"a passed rule": func(all []any) []any { return append(all, newKyvernoResult("new", "pass", "high")) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			got, err := read(t, web(change(results())...))
+			got, err := readReport(t, newWebReport(change(results())...))
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(got).To(BeComparableTo(want))
 		})
@@ -208,25 +208,25 @@ func TestRescansDoNotChangeTheEntries(t *testing.T) {
 }
 
 func TestMessagesAreSanitizedAndTruncated(t *testing.T) {
-	long := kyverno("cpu", "fail", "high")
+	long := newKyvernoResult("cpu", "fail", "high")
 	long["message"] = "\x1b[31mred\n" + strings.Repeat("x", 600)
-	reports, err := read(t, web(long))
+	reports, err := readReport(t, newWebReport(long))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	NewWithT(t).Expect(reports[0].Entries[0].Message).To(And(HavePrefix("[31mred x"), HaveLen(messageBytes)))
+	NewWithT(t).Expect(reports[0].Entries[0].Message).To(And(HavePrefix("[31mred x"), HaveLen(maxMessageBytes)))
 }
 
-func TestCompactedReportIsSmallerThanTheReport(t *testing.T) {
+func TestCompactedReportIsSmallerThanTheOriginal(t *testing.T) {
 	var resources, perResource, shared []any
 	for i := range maxObjects {
 		resources = append(resources, builder.Object("", "Pod", fmt.Sprintf("web-%d", i)))
 	}
 	for i := range 13 {
 		result := builder.Result(strings.Repeat("s", 500), fmt.Sprint("policy-", i), "", "fail", "high", resources...)
-		result["message"] = strings.Repeat("m", messageBytes)
+		result["message"] = strings.Repeat("m", maxMessageBytes)
 		shared = append(shared, result)
 	}
 	for _, resource := range resources {
-		perResource = append(perResource, kyverno("cpu", "fail", "high", resource), kyverno("cpu", "fail", "high", resource))
+		perResource = append(perResource, newKyvernoResult("cpu", "fail", "high", resource), newKyvernoResult("cpu", "fail", "high", resource))
 	}
 	for name, test := range map[string]struct {
 		results []any
@@ -246,7 +246,7 @@ func TestCompactedReportIsSmallerThanTheReport(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(len(cached)).To(BeNumerically("<", len(stored)/4))
 
-			translated, err := PolicyReports().Translate(slim.(*unstructured.Unstructured), subject("Pod", "web-99"))
+			translated, err := PolicyReports().Translate(slim.(*unstructured.Unstructured), newSubject("Pod", "web-99"))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(translated.Entries).To(HaveLen(test.entries))
 		})

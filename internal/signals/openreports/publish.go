@@ -23,8 +23,8 @@ const (
 	ownSource = "candor"
 	// maxResults is the maximum number of results in a Report. It keeps the Report below 1 MiB.
 	maxResults = 500
-	// publishedMessageBytes is the maximum JSON-encoded size of a message.
-	publishedMessageBytes = 512
+	// maxPublishedMessageBytes is the maximum JSON-encoded size of a message.
+	maxPublishedMessageBytes = 512
 )
 
 // NewReport returns an empty Report named "candor" in the given namespace.
@@ -121,7 +121,7 @@ func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 		"source": ownSource, "policy": source.Provider, "rule": f.Name, "severity": strings.ToLower(string(f.Status.Severity)), "result": outcome,
 		// Policy Reporter has a dashboard for each category. Results without a category appear under "Other".
 		"category":   "Findings",
-		"message":    signals.TruncateJSON(f.Spec.Summary, publishedMessageBytes),
+		"message":    signals.TruncateJSON(f.Spec.Summary, maxPublishedMessageBytes),
 		"timestamp":  map[string]any{"seconds": f.Status.LastChangeTime.Unix(), "nanos": int64(0)},
 		"resources":  []any{resource},
 		"properties": properties,

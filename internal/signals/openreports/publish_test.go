@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-func finding(name string, severity candorv1alpha1.Severity, change ...func(*candorv1alpha1.Finding)) candorv1alpha1.Finding {
+func newFinding(name string, severity candorv1alpha1.Severity, change ...func(*candorv1alpha1.Finding)) candorv1alpha1.Finding {
 	f := candorv1alpha1.Finding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: name},
 		Spec: candorv1alpha1.FindingSpec{
@@ -34,25 +34,25 @@ func finding(name string, severity candorv1alpha1.Severity, change ...func(*cand
 	return f
 }
 
-func urgent(f *candorv1alpha1.Finding) {
+func markUrgent(f *candorv1alpha1.Finding) {
 	f.Status.DueTime = metav1.NewTime(time.Date(2026, 12, 31, 12, 0, 0, 0, time.UTC))
 	f.Spec.Evidence = &candorv1alpha1.Evidence{Exploited: []candorv1alpha1.ExploitedVulnerability{{ID: "CVE-1"}, {ID: "CVE-2"}}}
 }
 
-func suppressed(f *candorv1alpha1.Finding) {
+func markSuppressed(f *candorv1alpha1.Finding) {
 	f.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionSuppressed, Status: metav1.ConditionTrue}}
 }
 
-func of(provider string) func(*candorv1alpha1.Finding) {
+func withProvider(provider string) func(*candorv1alpha1.Finding) {
 	return func(f *candorv1alpha1.Finding) { f.Spec.Source.Provider = provider }
 }
 
 func TestAReportContainsTheOpenFindings(t *testing.T) {
 	g := NewWithT(t)
 	report := BuildReport("team-a", []candorv1alpha1.Finding{
-		finding("b", "HIGH", urgent), finding("c", "HIGH", suppressed), finding("a", "CRITICAL"),
-		finding("resolved", "HIGH", func(f *candorv1alpha1.Finding) { f.Status.VerificationOutcome = candorv1alpha1.OutcomeResolved }),
-		finding("kyverno", "HIGH", of("openreports")), finding("old-kyverno", "HIGH", of("policyreport")),
+		newFinding("b", "HIGH", markUrgent), newFinding("c", "HIGH", markSuppressed), newFinding("a", "CRITICAL"),
+		newFinding("resolved", "HIGH", func(f *candorv1alpha1.Finding) { f.Status.VerificationOutcome = candorv1alpha1.OutcomeResolved }),
+		newFinding("kyverno", "HIGH", withProvider("openreports")), newFinding("old-kyverno", "HIGH", withProvider("policyreport")),
 	})
 	g.Expect(report.Object["summary"]).To(HaveKeyWithValue("fail", int64(2)))
 	g.Expect(report.Object["summary"]).To(HaveKeyWithValue("skip", int64(1)))
@@ -65,23 +65,23 @@ func TestAReportContainsTheOpenFindings(t *testing.T) {
 		"resources":  []any{map[string]any{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "namespace": "team-a"}},
 		"properties": map[string]any{"container": "nginx", "resultID": "b/HIGH/0", "due": "2026-12-31", "exploited": "CVE-1, CVE-2"},
 	}))
-	_, err := read(t, report)
-	g.Expect(err).To(HaveField("Reason", signals.DropOwnReport), "Candor does not read the Report")
+	_, err := readReport(t, report)
+	g.Expect(err).To(HaveField("Reason", signals.DropOwnReport), "Candor ignores its own Report")
 }
 
 func TestANamespaceWithoutOpenFindingsHasNoReport(t *testing.T) {
-	NewWithT(t).Expect(BuildReport("team-a", []candorv1alpha1.Finding{finding("kyverno", "HIGH", of("openreports"))})).To(BeNil())
+	NewWithT(t).Expect(BuildReport("team-a", []candorv1alpha1.Finding{newFinding("kyverno", "HIGH", withProvider("openreports"))})).To(BeNil())
 }
 
-func TestALargeNamespaceHasAReportOfTheMostSevereFindings(t *testing.T) {
+func TestAReportForALargeNamespaceListsTheMostSevereFindings(t *testing.T) {
 	g := NewWithT(t)
 	var findings []candorv1alpha1.Finding
 	for i := range 2000 {
-		f := finding(fmt.Sprintf("%s-%04d", strings.Repeat("w", 58), i), "HIGH")
+		f := newFinding(fmt.Sprintf("%s-%04d", strings.Repeat("w", 58), i), "HIGH")
 		f.Spec.Summary, f.Spec.Source.Name, f.Spec.Source.Container = strings.Repeat("\x01", 1024), strings.Repeat("w", 253), strings.Repeat("c", 63)
 		findings = append(findings, f)
 	}
-	findings = append(findings, finding("a", "CRITICAL"))
+	findings = append(findings, newFinding("a", "CRITICAL"))
 	report := BuildReport("team-a", findings)
 	g.Expect(report.Object["results"]).To(And(HaveLen(500), ContainElement(HaveKeyWithValue("rule", "a"))))
 	g.Expect(report.Object["summary"]).To(HaveKeyWithValue("fail", int64(2001)))

@@ -12,8 +12,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// messageBytes is the maximum length of a message.
-const messageBytes = 256
+// maxMessageBytes is the maximum length of a result's message.
+const maxMessageBytes = 256
 
 // result is an item in the results field.
 type result struct {
@@ -36,7 +36,7 @@ func readResult(item any, source string) (result, error) {
 		r.source = source
 	}
 	r.entry = signals.Entry{
-		ID: ruleID(r.source, f.Required("policy"), f.Text("rule")), Source: r.source, Message: signals.Truncate(f.Text("message"), messageBytes),
+		ID: ruleID(r.source, f.Required("policy"), f.Text("rule")), Source: r.source, Message: signals.Truncate(f.Text("message"), maxMessageBytes),
 	}
 	severity := ranks[strings.ToLower(f.Text("severity"))]
 	switch strings.ToLower(f.Text("result")) {
@@ -72,5 +72,5 @@ func ruleID(source, policy, rule string) string {
 	return packed.Clean(policy + "/" + rule)
 }
 
-// isOwn reports whether source refers to Candor. Candor ignores its own results to avoid a feedback loop.
-func isOwn(source string) bool { return strings.EqualFold(source, ownSource) }
+// isOwnSource reports whether source refers to Candor. Candor ignores its own results to avoid a feedback loop.
+func isOwnSource(source string) bool { return strings.EqualFold(source, ownSource) }

@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// objectMark marks the start of an object line. Entry lines start with a digit.
+// objectMark starts each object line and distinguishes it from entry lines, which start with a digit.
 const objectMark = "\n@\t"
 
 // reader reads reports of a single kind.
@@ -37,7 +37,7 @@ func (r reader) read(report *unstructured.Unstructured) compacted {
 	}
 	head, entries, ok := packed.ReadHeader(text, 3)
 	if !ok {
-		return compacted{isUnusable: true, dropped: r.malformed()}
+		return compacted{isUnusable: true, dropped: r.malformedError()}
 	}
 	c := compacted{entries: entries, isUnusable: head[0] != ""}
 	if at := strings.Index(text, objectMark); at >= 0 {
@@ -49,7 +49,7 @@ func (r reader) read(report *unstructured.Unstructured) compacted {
 	return c
 }
 
-func (r reader) malformed() *signals.Drop {
+func (r reader) malformedError() *signals.Drop {
 	return &signals.Drop{Reason: signals.DropMalformed, Detail: "the object is not a " + r.kind.Kind}
 }
 
@@ -75,12 +75,12 @@ func (r reader) translate(report *unstructured.Unstructured, subject signals.Sub
 	for offset := range strings.FieldsSeq(offsets) {
 		start, err := strconv.Atoi(offset)
 		if err != nil || start < 0 || start >= len(c.entries) {
-			return signals.Report{}, r.malformed()
+			return signals.Report{}, r.malformedError()
 		}
 		line, _, _ := strings.Cut(c.entries[start:], "\n")
 		entry, ok := packed.Entry(line)
 		if !ok {
-			return signals.Report{}, r.malformed()
+			return signals.Report{}, r.malformedError()
 		}
 		translated.Entries = append(translated.Entries, entry)
 	}

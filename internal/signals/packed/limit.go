@@ -21,7 +21,7 @@ const (
 )
 
 // Limit caps the memory used by each namespace's reports so that a tenant cannot exhaust the manager's memory. If a report would push its
-// namespace over the limit, the report is ignored until it changes or the manager restarts.
+// namespace over the limit, Candor ignores it until it changes or the manager restarts.
 type Limit struct {
 	bytes int
 
@@ -35,22 +35,22 @@ func NewLimit(bytes int) *Limit {
 	return &Limit{bytes: bytes, reports: map[types.UID]int{}, namespaces: map[string]int{}}
 }
 
-// Apply wraps class so that it enforces the limit. All classes wrapped by l share the same allowance.
-func (l *Limit) Apply(class signals.Class) signals.Class {
-	limited, drop := class, &signals.Drop{
+// Apply wraps reportType so that it enforces the limit. Reports from all wrapped report types count towards the same limit.
+func (l *Limit) Apply(reportType signals.ReportType) signals.ReportType {
+	limited, drop := reportType, &signals.Drop{
 		Reason: signals.DropNamespaceLimit, Detail: fmt.Sprintf("the namespace's reports use more than %d MiB of memory; if this is expected, increase GOMEMLIMIT and the manager's memory limit", l.bytes>>20),
 	}
 	limited.Compact = func(object any) (any, error) {
 		if report, ok := object.(*unstructured.Unstructured); ok && isDropped(report) {
 			return object, nil
 		}
-		compacted, err := class.Compact(object)
+		compacted, err := reportType.Compact(object)
 		report, ok := compacted.(*unstructured.Unstructured)
 		if err != nil || !ok || report == object {
 			return compacted, err
 		}
 		text, _ := Text(report)
-		subjects, _ := class.Subjects(report)
+		subjects, _ := reportType.Subjects(report)
 		if !l.reserve(report, len(text)+objectBytes*(1+len(subjects))) {
 			delete(report.Object, Key)
 			report.Object[droppedKey] = true
@@ -61,13 +61,13 @@ func (l *Limit) Apply(class signals.Class) signals.Class {
 		if isDropped(report) {
 			return nil, drop
 		}
-		return class.Subjects(report)
+		return reportType.Subjects(report)
 	}
 	limited.Translate = func(report *unstructured.Unstructured, subject signals.Subject) (signals.Report, error) {
 		if isDropped(report) {
 			return signals.Report{}, drop
 		}
-		return class.Translate(report, subject)
+		return reportType.Translate(report, subject)
 	}
 	return limited
 }

@@ -19,8 +19,8 @@ import (
 	"github.com/candor-dev/candor/test/reports"
 )
 
-// reportOf returns a report that uses slightly more memory than the given number of KiB.
-func reportOf(namespace, name string, kib int) *unstructured.Unstructured {
+// newReport returns a report that uses slightly more memory than the given number of KiB.
+func newReport(namespace, name string, kib int) *unstructured.Unstructured {
 	var results []any
 	for i := range kib * 4 {
 		result := builder.Result("kyverno", fmt.Sprint("policy-", i), "", "fail", "high")
@@ -32,33 +32,33 @@ func reportOf(namespace, name string, kib int) *unstructured.Unstructured {
 	return report
 }
 
-func TestReportsBeyondTheLimitOfTheirNamespaceAreDropped(t *testing.T) {
+func TestReportsOverTheNamespaceLimitAreDropped(t *testing.T) {
 	g := NewWithT(t)
 	limit := packed.NewLimit(1 << 20)
-	class := limit.Apply(openreports.PolicyReports())
+	reportType := limit.Apply(openreports.PolicyReports())
 	load := func(report *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-		compacted, err := class.Compact(report)
+		compacted, err := reportType.Compact(report)
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(class.Compact(compacted)).To(BeIdenticalTo(compacted))
-		results, err := reports.Read(class, compacted.(*unstructured.Unstructured))
+		g.Expect(reportType.Compact(compacted)).To(BeIdenticalTo(compacted))
+		results, err := reports.Read(reportType, compacted.(*unstructured.Unstructured))
 		g.Expect(results).To(HaveLen(map[bool]int{true: 1, false: 0}[err == nil]))
 		return compacted.(*unstructured.Unstructured), err
 	}
-	tooMuch := And(HaveField("Reason", signals.DropNamespaceLimit), HaveField("Detail", MatchRegexp(`1 MiB.*GOMEMLIMIT`)))
+	exceedLimit := And(HaveField("Reason", signals.DropNamespaceLimit), HaveField("Detail", MatchRegexp(`1 MiB.*GOMEMLIMIT`)))
 
-	first, err := load(reportOf("team-a", "first", 600))
+	first, err := load(newReport("team-a", "first", 600))
 	g.Expect(err).NotTo(HaveOccurred())
-	_, err = load(reportOf("team-a", "first", 600))
+	_, err = load(newReport("team-a", "first", 600))
 	g.Expect(err).NotTo(HaveOccurred(), "an update replaces the previous size")
-	second, err := load(reportOf("team-a", "second", 600))
-	g.Expect(err).To(tooMuch)
+	second, err := load(newReport("team-a", "second", 600))
+	g.Expect(err).To(exceedLimit)
 	g.Expect(second.Object).NotTo(HaveKey(packed.Key))
-	_, err = load(reportOf("team-a", "small", 100))
+	_, err = load(newReport("team-a", "small", 100))
 	g.Expect(err).NotTo(HaveOccurred(), "a smaller report still fits")
-	_, err = load(reportOf("team-b", "second", 600))
+	_, err = load(newReport("team-b", "second", 600))
 	g.Expect(err).NotTo(HaveOccurred(), "each namespace has its own limit")
 
 	limit.Release(first)
-	_, err = load(reportOf("team-a", "second", 600))
+	_, err = load(newReport("team-a", "second", 600))
 	g.Expect(err).NotTo(HaveOccurred(), "a deleted report frees its memory")
 }

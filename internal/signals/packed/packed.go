@@ -24,8 +24,8 @@ const (
 	FieldBytes = 512
 )
 
-// Transform returns an informer transform that replaces a report's content with the output of compact. The transform applies only to
-// uncompacted reports of the given kind, because informers can also call it with tombstones and already transformed objects.
+// Transform returns an informer transform that replaces a report's content with the output of compact. Informers can also pass tombstones
+// and objects that are already transformed, so the transform changes only uncompacted reports of the given kind.
 func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstructured) string) func(any) (any, error) {
 	return func(object any) (any, error) {
 		full, ok := object.(*unstructured.Unstructured)
@@ -35,13 +35,13 @@ func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstruct
 		if _, done := Text(full); done {
 			return object, nil
 		}
-		slim := &unstructured.Unstructured{Object: map[string]any{Key: compact(full)}}
-		slim.SetGroupVersionKind(kind)
-		slim.SetNamespace(full.GetNamespace())
-		slim.SetName(full.GetName())
-		slim.SetUID(full.GetUID())
-		slim.SetResourceVersion(full.GetResourceVersion())
-		return slim, nil
+		compacted := &unstructured.Unstructured{Object: map[string]any{Key: compact(full)}}
+		compacted.SetGroupVersionKind(kind)
+		compacted.SetNamespace(full.GetNamespace())
+		compacted.SetName(full.GetName())
+		compacted.SetUID(full.GetUID())
+		compacted.SetResourceVersion(full.GetResourceVersion())
+		return compacted, nil
 	}
 }
 

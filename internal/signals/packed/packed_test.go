@@ -31,9 +31,9 @@ func TestHeaderAndEntriesRoundTrip(t *testing.T) {
 func TestItemReportsTheFirstInvalidField(t *testing.T) {
 	object := map[string]any{"text": "a\x1b", "number": int64(1), "flag": true, "list": []any{"x", 1}, "null": nil, "empty": ""}
 	for name, test := range map[string]struct {
-		read func(Item) any
-		want any
-		says string
+		read        func(Item) any
+		want        any
+		wantProblem string
 	}{
 		"a string":                      {func(i Item) any { return i.Text("text") }, "a", ""},
 		"a missing string":              {func(i Item) any { return i.Text("none") }, "", ""},
@@ -51,7 +51,7 @@ func TestItemReportsTheFirstInvalidField(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			item := NewItem(object)
 			NewWithT(t).Expect(test.read(item)).To(Equal(test.want))
-			NewWithT(t).Expect(item.Problem()).To(Equal(test.says))
+			NewWithT(t).Expect(item.Problem()).To(Equal(test.wantProblem))
 		})
 	}
 }

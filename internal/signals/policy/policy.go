@@ -115,7 +115,7 @@ func (f Filter) Matches(entry signals.Entry) bool {
 	if rank < f.MinRank && !isExploited {
 		return false
 	}
-	isUnfixed := entry.Package != "" && entry.Fixed == "" // an entry without a package is a check
+	isUnfixed := entry.Package != "" && entry.Fixed == "" // checks have no package and never count as unfixed
 	isCopy := strings.HasPrefix(strings.ToLower(entry.Source), trivy)
 	isIgnored := f.IgnoreUnfixed && isUnfixed || f.IgnoreTrivy && isCopy
 	return !isIgnored

@@ -14,26 +14,26 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-func policyWith(change func(*candorv1alpha1.SignalPolicySpec), providers ...string) candorv1alpha1.SignalPolicy {
+func newPolicy(change func(*candorv1alpha1.SignalPolicySpec), providers ...string) candorv1alpha1.SignalPolicy {
 	p := builder.Policy("team-a", "default", providers)
 	change(&p.Spec)
 	return *p
 }
 
-func severity(s candorv1alpha1.Severity) func(*candorv1alpha1.SignalPolicySpec) {
+func withMinSeverity(s candorv1alpha1.Severity) func(*candorv1alpha1.SignalPolicySpec) {
 	return func(spec *candorv1alpha1.SignalPolicySpec) { spec.MinSeverity = s }
 }
 
-func unknown(u candorv1alpha1.UnknownSeverity) func(*candorv1alpha1.SignalPolicySpec) {
+func withUnknownSeverity(u candorv1alpha1.UnknownSeverity) func(*candorv1alpha1.SignalPolicySpec) {
 	return func(spec *candorv1alpha1.SignalPolicySpec) { spec.UnknownSeverity = u }
 }
 
-func fixable(spec *candorv1alpha1.SignalPolicySpec) { spec.IgnoreUnfixed = true }
+func withIgnoreUnfixed(spec *candorv1alpha1.SignalPolicySpec) { spec.IgnoreUnfixed = true }
 
-func nothing(*candorv1alpha1.SignalPolicySpec) {}
+func withDefaults(*candorv1alpha1.SignalPolicySpec) {}
 
 func TestFilterFor_CombinesPolicies(t *testing.T) {
-	deleted := policyWith(severity(candorv1alpha1.SeverityLow), "trivy")
+	deleted := newPolicy(withMinSeverity(candorv1alpha1.SeverityLow), "trivy")
 	deleted.DeletionTimestamp = &metav1.Time{Time: metav1.Unix(1, 0).Time}
 	for name, test := range map[string]struct {
 		policies []candorv1alpha1.SignalPolicy
@@ -41,32 +41,32 @@ func TestFilterFor_CombinesPolicies(t *testing.T) {
 		selected bool
 	}{
 		"no policy":                            {nil, Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false},
-		"a policy for other providers":         {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "trivy/config", "falco")}, Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false},
+		"a policy for other providers":         {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "trivy/config", "falco")}, Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false},
 		"a policy that is being deleted":       {[]candorv1alpha1.SignalPolicy{deleted}, Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false},
-		"a policy without minSeverity":         {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "falco", "trivy")}, Filter{MinRank: signals.High}, true},
-		"a policy with an unknown minSeverity": {[]candorv1alpha1.SignalPolicy{policyWith(severity("BAD"), "trivy")}, Filter{MinRank: signals.High}, true},
+		"a policy without minSeverity":         {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "falco", "trivy")}, Filter{MinRank: signals.High}, true},
+		"a policy with an unknown minSeverity": {[]candorv1alpha1.SignalPolicy{newPolicy(withMinSeverity("BAD"), "trivy")}, Filter{MinRank: signals.High}, true},
 		"two policies with different minSeverity": {
-			[]candorv1alpha1.SignalPolicy{policyWith(severity(candorv1alpha1.SeverityCritical), "trivy"), policyWith(severity(candorv1alpha1.SeverityMedium), "trivy")},
+			[]candorv1alpha1.SignalPolicy{newPolicy(withMinSeverity(candorv1alpha1.SeverityCritical), "trivy"), newPolicy(withMinSeverity(candorv1alpha1.SeverityMedium), "trivy")},
 			Filter{MinRank: signals.Medium},
 			true,
 		},
 		"a policy that is being deleted, with a lower minSeverity": {
-			[]candorv1alpha1.SignalPolicy{deleted, policyWith(severity(candorv1alpha1.SeverityCritical), "trivy")}, Filter{MinRank: signals.Critical}, true,
+			[]candorv1alpha1.SignalPolicy{deleted, newPolicy(withMinSeverity(candorv1alpha1.SeverityCritical), "trivy")}, Filter{MinRank: signals.Critical}, true,
 		},
 		"a policy for another provider, with a lower minSeverity": {
-			[]candorv1alpha1.SignalPolicy{policyWith(severity(candorv1alpha1.SeverityLow), "trivy/rbac"), policyWith(severity(candorv1alpha1.SeverityCritical), "trivy")},
+			[]candorv1alpha1.SignalPolicy{newPolicy(withMinSeverity(candorv1alpha1.SeverityLow), "trivy/rbac"), newPolicy(withMinSeverity(candorv1alpha1.SeverityCritical), "trivy")},
 			Filter{MinRank: signals.Critical},
 			true,
 		},
 		"two policies with ignoreUnfixed": {
-			[]candorv1alpha1.SignalPolicy{policyWith(fixable, "trivy"), policyWith(fixable, "trivy")}, Filter{MinRank: signals.High, IgnoreUnfixed: true}, true,
+			[]candorv1alpha1.SignalPolicy{newPolicy(withIgnoreUnfixed, "trivy"), newPolicy(withIgnoreUnfixed, "trivy")}, Filter{MinRank: signals.High, IgnoreUnfixed: true}, true,
 		},
 		"one of two policies with ignoreUnfixed": {
-			[]candorv1alpha1.SignalPolicy{policyWith(fixable, "trivy"), policyWith(nothing, "trivy")}, Filter{MinRank: signals.High}, true,
+			[]candorv1alpha1.SignalPolicy{newPolicy(withIgnoreUnfixed, "trivy"), newPolicy(withDefaults, "trivy")}, Filter{MinRank: signals.High}, true,
 		},
 		"policies with different unknownSeverity": {
 			[]candorv1alpha1.SignalPolicy{
-				policyWith(unknown("LOW"), "trivy"), policyWith(unknown("HIGH"), "trivy"), policyWith(unknown(candorv1alpha1.UnknownSeverityIgnore), "trivy"),
+				newPolicy(withUnknownSeverity("LOW"), "trivy"), newPolicy(withUnknownSeverity("HIGH"), "trivy"), newPolicy(withUnknownSeverity(candorv1alpha1.UnknownSeverityIgnore), "trivy"),
 			},
 			Filter{MinRank: signals.High, UnknownRank: signals.High},
 			true,
@@ -81,7 +81,7 @@ func TestFilterFor_CombinesPolicies(t *testing.T) {
 }
 
 func TestFilterFor_DoesNotDependOnTheOrder(t *testing.T) {
-	a, b := policyWith(severity(candorv1alpha1.SeverityLow), "trivy"), policyWith(fixable, "trivy")
+	a, b := newPolicy(withMinSeverity(candorv1alpha1.SeverityLow), "trivy"), newPolicy(withIgnoreUnfixed, "trivy")
 	ab, _ := FilterFor([]candorv1alpha1.SignalPolicy{a, b}, "trivy")
 	ba, _ := FilterFor([]candorv1alpha1.SignalPolicy{b, a}, "trivy")
 	NewWithT(t).Expect(ab).To(Equal(ba))
@@ -104,7 +104,7 @@ func TestFilter_Select(t *testing.T) {
 		"entries with a fix":                              {Filter{MinRank: signals.Low, IgnoreUnfixed: true}, []signals.Entry{critical, high, low}, signals.Evidence{Entries: []signals.Entry{high}, Worst: signals.High}},
 		"failed checks, which never have a fixed version": {Filter{MinRank: signals.Low, IgnoreUnfixed: true}, []signals.Entry{check}, signals.Evidence{Entries: []signals.Entry{check}, Worst: signals.High}},
 		"entries without a severity are ignored":          {Filter{MinRank: signals.Low}, []signals.Entry{high, unknownEntry}, signals.Evidence{Entries: []signals.Entry{high}, Worst: signals.High}},
-		"entries without a severity have unknownSeverity": {
+		"entries without a severity use unknownSeverity": {
 			Filter{MinRank: signals.High, UnknownRank: signals.High}, []signals.Entry{unknownEntry}, signals.Evidence{Entries: []signals.Entry{unknownEntry}, Worst: signals.High},
 		},
 		"unknownSeverity is below the minimum severity": {Filter{MinRank: signals.Medium, UnknownRank: signals.Low}, []signals.Entry{unknownEntry}, signals.Evidence{}},
@@ -133,7 +133,7 @@ func TestFilter_IsInconclusive(t *testing.T) {
 
 func TestExplanationSettings_MostRestrictivePolicyApplies(t *testing.T) {
 	with := func(mode candorv1alpha1.ExplanationMode, sharing candorv1alpha1.Sharing) candorv1alpha1.SignalPolicy {
-		return policyWith(func(spec *candorv1alpha1.SignalPolicySpec) {
+		return newPolicy(func(spec *candorv1alpha1.SignalPolicySpec) {
 			spec.Explanations = &candorv1alpha1.ExplanationPolicy{Mode: mode, Sharing: sharing}
 		}, "trivy")
 	}
@@ -143,13 +143,13 @@ func TestExplanationSettings_MostRestrictivePolicyApplies(t *testing.T) {
 		sharing  candorv1alpha1.Sharing
 	}{
 		"no policy":        {nil, candorv1alpha1.ExplanationModeDisabled, candorv1alpha1.SharingNone},
-		"default settings": {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "trivy")}, candorv1alpha1.ExplanationModeActive, candorv1alpha1.SharingCluster},
+		"default settings": {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "trivy")}, candorv1alpha1.ExplanationModeActive, candorv1alpha1.SharingCluster},
 		"two policies": {
 			[]candorv1alpha1.SignalPolicy{with(candorv1alpha1.ExplanationModeAudit, ""), with("", candorv1alpha1.SharingNamespace)},
 			candorv1alpha1.ExplanationModeAudit, candorv1alpha1.SharingNamespace,
 		},
 		"a policy for another provider": {
-			[]candorv1alpha1.SignalPolicy{policyWith(nothing, "trivy"), policyWith(func(spec *candorv1alpha1.SignalPolicySpec) {
+			[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "trivy"), newPolicy(func(spec *candorv1alpha1.SignalPolicySpec) {
 				spec.Explanations = &candorv1alpha1.ExplanationPolicy{Mode: candorv1alpha1.ExplanationModeDisabled}
 			}, "trivy/rbac")},
 			candorv1alpha1.ExplanationModeActive, candorv1alpha1.SharingCluster,

@@ -14,19 +14,19 @@ import (
 )
 
 func TestFilter_IgnoresCopiesOfTrivyResults(t *testing.T) {
-	deleted := policyWith(nothing, "trivy")
+	deleted := newPolicy(withDefaults, "trivy")
 	deleted.DeletionTimestamp = &metav1.Time{Time: metav1.Unix(1, 0).Time}
 	for name, test := range map[string]struct {
 		policies  []candorv1alpha1.SignalPolicy
 		isIgnored bool
 	}{
-		"no policy for Trivy":                           {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "openreports")}, false},
-		"the same policy selects Trivy":                 {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "openreports", "trivy")}, true},
-		"another policy selects Trivy":                  {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "openreports"), policyWith(nothing, "trivy")}, true},
-		"another policy selects other reports of Trivy": {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "trivy/config"), policyWith(nothing, "openreports")}, true},
-		"a policy that is being deleted selects Trivy":  {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "openreports"), deleted}, false},
-		"a provider whose name starts with trivy":       {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "openreports", "trivyish")}, false},
-		"a provider for PolicyReports":                  {[]candorv1alpha1.SignalPolicy{policyWith(nothing, "openreports", "policyreport")}, false},
+		"no policy for Trivy":                           {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "openreports")}, false},
+		"the same policy selects Trivy":                 {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "openreports", "trivy")}, true},
+		"another policy selects Trivy":                  {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "openreports"), newPolicy(withDefaults, "trivy")}, true},
+		"another policy selects another Trivy provider": {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "trivy/config"), newPolicy(withDefaults, "openreports")}, true},
+		"a policy that is being deleted selects Trivy":  {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "openreports"), deleted}, false},
+		"a provider whose name starts with trivy":       {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "openreports", "trivyish")}, false},
+		"a provider for PolicyReports":                  {[]candorv1alpha1.SignalPolicy{newPolicy(withDefaults, "openreports", "policyreport")}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

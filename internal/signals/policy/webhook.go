@@ -14,8 +14,8 @@ import (
 
 // Defaults for fields of spec.webhookReceiver.
 const (
-	staleAfterHours = 168
-	maxFindings     = 1000
+	defaultStaleAfterHours = 168
+	defaultMaxFindings     = 1000
 )
 
 // Receives reports whether p accepts signals over HTTP. This requires p to select the webhook provider and set spec.webhookReceiver.
@@ -26,15 +26,15 @@ func Receives(p *candorv1alpha1.SignalPolicy) bool {
 // StaleAfter returns how long it takes for a Finding to become stale if its signal is not sent again.
 func StaleAfter(p *candorv1alpha1.SignalPolicy) time.Duration {
 	if r := p.Spec.WebhookReceiver; r != nil {
-		return time.Duration(cmp.Or(r.StaleAfterHours, staleAfterHours)) * time.Hour
+		return time.Duration(cmp.Or(r.StaleAfterHours, defaultStaleAfterHours)) * time.Hour
 	}
-	return staleAfterHours * time.Hour
+	return defaultStaleAfterHours * time.Hour
 }
 
 // MaxFindings returns p's limit on the number of open Findings created from signals.
 func MaxFindings(p *candorv1alpha1.SignalPolicy) int {
 	if r := p.Spec.WebhookReceiver; r != nil {
-		return int(cmp.Or(r.MaxFindings, maxFindings))
+		return int(cmp.Or(r.MaxFindings, defaultMaxFindings))
 	}
-	return maxFindings
+	return defaultMaxFindings
 }

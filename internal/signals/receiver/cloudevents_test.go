@@ -35,11 +35,11 @@ func TestCloudEvents(t *testing.T) {
 		header   []string
 		body, id string
 	}{
-		"structured mode":                     {structuredMode, cloudEvent(diskFull), "a"},
-		"structured mode with Base64":         {structuredMode, `{"specversion":"1.0","id":"1","source":"/s","type":"t","data_base64":"` + base64.StdEncoding.EncodeToString([]byte(diskFull)) + `"}`, "a"},
-		"subject as ID in structured mode":    {slices.Concat(structuredMode, signed), cloudEvent(withoutID), "CVE-1"},
-		"binary mode":                         {slices.Concat(binaryMode, signed), diskFull, "a"},
-		"subject as ID in binary mode, token": {binaryMode, withoutID, "CVE-1"},
+		"structured mode":                       {structuredMode, cloudEvent(diskFull), "a"},
+		"structured mode with Base64":           {structuredMode, `{"specversion":"1.0","id":"1","source":"/s","type":"t","data_base64":"` + base64.StdEncoding.EncodeToString([]byte(diskFull)) + `"}`, "a"},
+		"subject as ID in structured mode":      {slices.Concat(structuredMode, signed), cloudEvent(withoutID), "CVE-1"},
+		"binary mode":                           {slices.Concat(binaryMode, signed), diskFull, "a"},
+		"subject as ID in unsigned binary mode": {binaryMode, withoutID, "CVE-1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, err := parseSignal(newHeader(test.header...), []byte(test.body))
@@ -77,7 +77,7 @@ func TestInvalidCloudEvents(t *testing.T) {
 	}
 }
 
-func TestRequestsOfTheCloudEventsSDK(t *testing.T) {
+func TestRequestsFromTheCloudEventsSDK(t *testing.T) {
 	g, event := NewWithT(t), cloudevents.New()
 	event.SetID("1")
 	event.SetSource("/scanner")

@@ -29,7 +29,7 @@ func TestFalcoEvents(t *testing.T) {
 		body string
 		want Signal
 	}{
-		"in a Pod, without the output of the rule": {falcoPodEvent, Signal{
+		"in a Pod, ignoring the rule's output": {falcoPodEvent, Signal{
 			Namespace: "team-a", Severity: "LOW", Kind: "Pod", Name: "web-7d4b9c-x2x8z", Container: "nginx", ID: "Terminal shell in container",
 			Summary: "Terminal shell in container (container, mitre_execution, shell)",
 		}},

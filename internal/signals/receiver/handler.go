@@ -116,7 +116,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	}
 	if !h.limiterFor(policy).AllowN(h.Clock.Now(), 1) {
 		h.Metrics.countRefused(ReasonRate)
-		return response{status: http.StatusTooManyRequests, retryAfter: 1, Error: fmt.Sprintf("more than %d signals per second for this SignalPolicy: retry later", signalsPerSecond)}
+		return response{status: http.StatusTooManyRequests, retryAfter: 1, Error: fmt.Sprintf("the SignalPolicy is receiving more than %d signals per second: retry later", signalsPerSecond)}
 	}
 	signal.Time = signedAt
 	result, err := h.Backend.WriteSignal(ctx, policy, signal)
@@ -164,5 +164,5 @@ func (r response) write(w http.ResponseWriter) {
 		header.Set("Retry-After", strconv.Itoa(r.retryAfter))
 	}
 	w.WriteHeader(r.status)
-	_ = json.NewEncoder(w).Encode(r) // fails if the client has closed the connection
+	_ = json.NewEncoder(w).Encode(r) // an error only means that the client has disconnected
 }

@@ -86,17 +86,17 @@ func newHeader(pairs ...string) http.Header {
 	return h
 }
 
-func signedAt(t time.Time, body string) []string {
+func signatureHeaders(t time.Time, body string) []string {
 	return []string{notify.HeaderTimestamp, fmt.Sprint(t.Unix()), notify.HeaderSignature, notify.Signature([]byte(signingKey), t, []byte(body))}
 }
 
 func withToken(token string) []string { return []string{"Authorization", "Bearer " + token} }
 
-func describe(r *httptest.ResponseRecorder) string {
+func formatResponse(r *httptest.ResponseRecorder) string {
 	return fmt.Sprint(r.Code, " ", strings.TrimSpace(r.Body.String()))
 }
 
-func valueOf(counter prometheus.Counter) float64 {
+func counterValue(counter prometheus.Counter) float64 {
 	var metric dto.Metric
 	_ = counter.Write(&metric)
 	return metric.GetCounter().GetValue()
@@ -107,16 +107,16 @@ func TestAnAuthenticatedSignalIsWritten(t *testing.T) {
 		header []string
 		time   time.Time
 	}{
-		"signature":              {signedAt(start, diskFull), start},
-		"signature without time": {[]string{notify.HeaderSignature, signBody([]byte(signingKey), []byte(diskFull))}, time.Time{}},
-		"token":                  {withToken(token), time.Time{}},
+		"signature":                     {signatureHeaders(start, diskFull), start},
+		"signature without a timestamp": {[]string{notify.HeaderSignature, signBody([]byte(signingKey), []byte(diskFull))}, time.Time{}},
+		"token":                         {withToken(token), time.Time{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), newFixture()
 			response := f.send(http.MethodPost, path, diskFull, test.header...)
-			g.Expect(describe(response)).To(Equal(`202 {"result":"created"}`))
+			g.Expect(formatResponse(response)).To(Equal(`202 {"result":"created"}`))
 			g.Expect(f.backend.signals).To(Equal([]Signal{{Format: FormatCandor, Severity: "HIGH", Kind: "Deployment", Name: "web", ID: "a", Time: test.time}}))
-			g.Expect(valueOf(f.metrics.received.WithLabelValues("candor", "created"))).To(Equal(1.0))
+			g.Expect(counterValue(f.metrics.received.WithLabelValues("candor", "created"))).To(Equal(1.0))
 		})
 	}
 }
@@ -125,7 +125,7 @@ func TestTheSenderIsAskedToRetryWhenThereAreTooManyFindings(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	f.backend.result = Full
 	response := f.send(http.MethodPost, path, diskFull, withToken(token)...)
-	g.Expect(describe(response)).To(match.Substrings(`429 {"result":"full","error":`, "spec.webhookReceiver.maxFindings"))
+	g.Expect(formatResponse(response)).To(match.Substrings(`429 {"result":"full","error":`, "spec.webhookReceiver.maxFindings"))
 	g.Expect(response.Header().Get("Retry-After")).To(Equal("60"))
 }
 
@@ -135,7 +135,7 @@ func TestTheSenderIsAskedToRetryWhenTheAPIServerIsUnavailable(t *testing.T) {
 			g, f := NewWithT(t), newFixture()
 			*f.backend = *backend
 			response := f.send(http.MethodPost, path, diskFull, withToken(token)...)
-			g.Expect(describe(response)).To(And(HavePrefix(`503 {"error":`), Not(ContainSubstring("timeout"))), "the cause is not revealed")
+			g.Expect(formatResponse(response)).To(And(HavePrefix(`503 {"error":`), Not(ContainSubstring("timeout"))), "the cause is not revealed")
 			g.Expect(response.Header().Get("Retry-After")).To(Equal("1"))
 		})
 	}
@@ -144,7 +144,7 @@ func TestTheSenderIsAskedToRetryWhenTheAPIServerIsUnavailable(t *testing.T) {
 func TestTheResponseNamesAnInvalidField(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	response := f.send(http.MethodPost, path, `{"severity":"high"}`, withToken(token)...)
-	g.Expect(describe(response)).To(HavePrefix(`400 {"error":"severity:`))
+	g.Expect(formatResponse(response)).To(HavePrefix(`400 {"error":"severity:`))
 	g.Expect(f.backend.signals).To(BeEmpty())
 }
 
@@ -152,14 +152,14 @@ func TestARequestThatIsTooLargeIsRejected(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	largest := diskFull + strings.Repeat(" ", maxBodyBytes-len(diskFull))
 	g.Expect(f.send(http.MethodPost, path, largest, withToken(token)...)).To(HaveHTTPStatus(http.StatusAccepted))
-	g.Expect(describe(f.send(http.MethodPost, path, largest+" ", withToken(token)...))).To(match.Substrings(`413 {"error":`, "64 KiB"))
+	g.Expect(formatResponse(f.send(http.MethodPost, path, largest+" ", withToken(token)...))).To(match.Substrings(`413 {"error":`, "64 KiB"))
 }
 
-func TestAnotherPathOrMethodIsNotFound(t *testing.T) {
+func TestOtherPathsAndMethodsReturnNotFound(t *testing.T) {
 	for _, request := range []string{"GET " + path, "PUT " + path, "POST /", "POST /webhook/team-a", "POST " + path + "/more"} {
 		method, path, _ := strings.Cut(request, " ")
 		response := newFixture().send(method, path, diskFull, withToken(token)...)
-		NewWithT(t).Expect(describe(response)).To(match.Substrings(`404 {"error":`, "/webhook/NAMESPACE/SIGNALPOLICY"), request)
+		NewWithT(t).Expect(formatResponse(response)).To(match.Substrings(`404 {"error":`, "/webhook/NAMESPACE/SIGNALPOLICY"), request)
 	}
 }
 
@@ -170,11 +170,11 @@ func TestResponsesDoNotRevealWhichPoliciesExist(t *testing.T) {
 		header []string
 		reason Reason
 	}{
-		"unknown namespace":    {"/webhook/team-b/signals", signedAt(start, diskFull), ReasonUnknown},
+		"unknown namespace":    {"/webhook/team-b/signals", signatureHeaders(start, diskFull), ReasonUnknown},
 		"unknown SignalPolicy": {"/webhook/team-a/unknown", withToken(token), ReasonUnknown},
-		"no signing key":       {"/webhook/team-a/token", signedAt(start, diskFull), ReasonUnknown},
-		"wrong signature":      {path, signedAt(start, "{}"), ReasonSignature},
-		"old signature":        {path, signedAt(start.Add(-time.Hour), diskFull), ReasonClock},
+		"no signing key":       {"/webhook/team-a/token", signatureHeaders(start, diskFull), ReasonUnknown},
+		"wrong signature":      {path, signatureHeaders(start, "{}"), ReasonSignature},
+		"old signature":        {path, signatureHeaders(start.Add(-time.Hour), diskFull), ReasonClock},
 		"wrong token":          {path, withToken("wrong"), ReasonToken},
 		"no credentials":       {path, nil, ReasonUnsigned},
 	} {
@@ -182,8 +182,8 @@ func TestResponsesDoNotRevealWhichPoliciesExist(t *testing.T) {
 		response := f.send(http.MethodPost, test.path, diskFull, test.header...)
 		g.Expect(response.Code).To(Equal(http.StatusUnauthorized), name)
 		g.Expect(f.clock.Since(start)).To(Equal(rejectionTime), name)
-		responses[fmt.Sprint(response.Header(), describe(response))] = true
-		g.Expect(valueOf(f.metrics.refused.WithLabelValues(string(test.reason)))).To(Equal(1.0), name)
+		responses[fmt.Sprint(response.Header(), formatResponse(response))] = true
+		g.Expect(counterValue(f.metrics.refused.WithLabelValues(string(test.reason)))).To(Equal(1.0), name)
 		g.Expect(f.backend.signals).To(BeEmpty())
 	}
 	NewWithT(t).Expect(responses).To(HaveLen(1))
@@ -211,12 +211,12 @@ func TestEachPolicyHasItsOwnRateLimit(t *testing.T) {
 	g.Expect(send("signals")).To(Equal(http.StatusTooManyRequests))
 }
 
-func TestFalcoEventsOfOtherNamespacesAreFiltered(t *testing.T) {
+func TestFalcoEventsFromOtherNamespacesAreFiltered(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	for range 2 * signalBurst {
 		f.send(http.MethodPost, "/webhook/team-a/signals", strings.Replace(falcoPodEvent, `"team-a"`, `"team-b"`, 1), withToken(token)...)
 	}
-	g.Expect(describe(f.send(http.MethodPost, "/webhook/team-a/signals", strings.Replace(falcoPodEvent, `"team-a"`, `"team-b"`, 1), withToken(token)...))).To(Equal(`202 {"result":"filtered"}`))
+	g.Expect(formatResponse(f.send(http.MethodPost, "/webhook/team-a/signals", strings.Replace(falcoPodEvent, `"team-a"`, `"team-b"`, 1), withToken(token)...))).To(Equal(`202 {"result":"filtered"}`))
 	g.Expect(f.backend.signals).To(BeEmpty())
-	g.Expect(describe(f.send(http.MethodPost, "/webhook/team-a/signals", falcoPodEvent, withToken(token)...))).To(Equal(`202 {"result":"created"}`))
+	g.Expect(formatResponse(f.send(http.MethodPost, "/webhook/team-a/signals", falcoPodEvent, withToken(token)...))).To(Equal(`202 {"result":"created"}`))
 }

@@ -40,7 +40,7 @@ type Signal struct {
 	Time time.Time
 }
 
-// parseSignal parses and validates a request body. If a field is invalid, the error identifies the field and describes the allowed values.
+// parseSignal parses and validates a request body. If a field is invalid, the error names it and describes the allowed values.
 func parseSignal(h http.Header, body []byte) (Signal, error) {
 	parse := parseData
 	if isCloudEvent(h) {

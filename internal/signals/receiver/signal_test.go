@@ -16,8 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// with returns the diskFull signal with the given fields changed. A nil value removes the field.
-func with(changes map[string]any) string {
+// signalWith returns the diskFull signal with the given fields changed. A nil value removes the field.
+func signalWith(changes map[string]any) string {
 	fields := map[string]any{"severity": "HIGH", "kind": "Deployment", "name": "web", "id": "a"}
 	for name, value := range changes {
 		if fields[name] = value; value == nil {
@@ -35,14 +35,14 @@ func TestValidSignals(t *testing.T) {
 		change func(*Signal)
 	}{
 		"required fields": {diskFull, func(*Signal) {}},
-		"all fields": {with(map[string]any{"container": "c", "summary": "s", "status": "firing"}), func(s *Signal) {
+		"all fields": {signalWith(map[string]any{"container": "c", "summary": "s", "status": "firing"}), func(s *Signal) {
 			s.Container, s.Summary = "c", "s"
 		}},
-		"resolved":           {with(map[string]any{"status": "resolved"}), func(s *Signal) { s.Resolved = true }},
-		"unknown fields":     {with(map[string]any{"labels": map[string]any{"team": "a"}}), func(*Signal) {}},
+		"resolved":           {signalWith(map[string]any{"status": "resolved"}), func(s *Signal) { s.Resolved = true }},
+		"unknown fields":     {signalWith(map[string]any{"labels": map[string]any{"team": "a"}}), func(*Signal) {}},
 		"surrounding spaces": {"\n " + diskFull + "\r\n", func(*Signal) {}},
-		"control characters": {with(map[string]any{"summary": "a\x1b[31m\u202eb\x00\nc"}), func(s *Signal) { s.Summary = "a[31mb c" }},
-		"long summary":       {with(map[string]any{"summary": strings.Repeat("é", 600)}), func(s *Signal) { s.Summary = strings.Repeat("é", 510) + "…" }},
+		"control characters": {signalWith(map[string]any{"summary": "a\x1b[31m\u202eb\x00\nc"}), func(s *Signal) { s.Summary = "a[31mb c" }},
+		"long summary":       {signalWith(map[string]any{"summary": strings.Repeat("é", 600)}), func(s *Signal) { s.Summary = strings.Repeat("é", 510) + "…" }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			want := base
@@ -62,24 +62,24 @@ func TestErrorsNameTheInvalidFieldAndItsValidValues(t *testing.T) {
 	const id = "id: must be between 1 and 128 bytes long"
 	for name, test := range map[string]struct{ body, want string }{
 		"empty body":         {"", object},
-		"no JSON":            {"severity=HIGH", object},
+		"not JSON":           {"severity=HIGH", object},
 		"list":               {"[" + diskFull + "]", object},
 		"two signals":        {diskFull + diskFull, object},
-		"number":             {with(map[string]any{"severity": 5}), "severity: must not be of type number"},
-		"object":             {with(map[string]any{"summary": map[string]any{}}), "summary: must not be of type object"},
+		"number":             {signalWith(map[string]any{"severity": 5}), "severity: must not be of type number"},
+		"object":             {signalWith(map[string]any{"summary": map[string]any{}}), "summary: must not be of type object"},
 		"no severity":        {"{}", severity},
-		"lowercase severity": {with(map[string]any{"severity": "high"}), severity},
-		"unknown severity":   {with(map[string]any{"severity": "UNKNOWN"}), severity},
-		"no kind":            {with(map[string]any{"kind": nil}), kind},
-		"kind with group":    {with(map[string]any{"kind": "apps/Deployment"}), kind},
-		"no name":            {with(map[string]any{"name": nil}), objectName},
-		"name with a slash":  {with(map[string]any{"name": "../web"}), objectName},
-		"long name":          {with(map[string]any{"name": strings.Repeat("x", 254)}), objectName},
-		"no ID":              {with(map[string]any{"id": nil}), id},
-		"invisible ID":       {with(map[string]any{"id": " \u200b\a "}), id},
-		"long ID":            {with(map[string]any{"id": strings.Repeat("x", 129)}), id},
-		"long container":     {with(map[string]any{"container": strings.Repeat("x", 254)}), "container: must be at most 253 bytes"},
-		"unknown status":     {with(map[string]any{"status": "ended"}), "status: must be firing or resolved"},
+		"lowercase severity": {signalWith(map[string]any{"severity": "high"}), severity},
+		"unknown severity":   {signalWith(map[string]any{"severity": "UNKNOWN"}), severity},
+		"no kind":            {signalWith(map[string]any{"kind": nil}), kind},
+		"kind with group":    {signalWith(map[string]any{"kind": "apps/Deployment"}), kind},
+		"no name":            {signalWith(map[string]any{"name": nil}), objectName},
+		"name with a slash":  {signalWith(map[string]any{"name": "../web"}), objectName},
+		"long name":          {signalWith(map[string]any{"name": strings.Repeat("x", 254)}), objectName},
+		"no ID":              {signalWith(map[string]any{"id": nil}), id},
+		"invisible ID":       {signalWith(map[string]any{"id": " \u200b\a "}), id},
+		"long ID":            {signalWith(map[string]any{"id": strings.Repeat("x", 129)}), id},
+		"long container":     {signalWith(map[string]any{"container": strings.Repeat("x", 254)}), "container: must be at most 253 bytes"},
+		"unknown status":     {signalWith(map[string]any{"status": "ended"}), "status: must be firing or resolved"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseSignal(http.Header{}, []byte(test.body))
@@ -108,7 +108,7 @@ func TestNotificationsAreNotValidSignals(t *testing.T) {
 
 func FuzzSignal(f *testing.F) {
 	for _, body := range []string{
-		diskFull, with(map[string]any{"status": "resolved"}), falcoPodEvent, falcoNodeEvent, cloudEvent(diskFull), cloudEvent(falcoPodEvent),
+		diskFull, signalWith(map[string]any{"status": "resolved"}), falcoPodEvent, falcoNodeEvent, cloudEvent(diskFull), cloudEvent(falcoPodEvent),
 		`{"severity":"HIGH","kind":"\u0000"}`, `[]`, `{"specversion":"1.0","data_base64":"e30="}`,
 	} {
 		for _, contentType := range []string{"application/json", "application/cloudevents+json", "application/cloudevents-batch+json"} {

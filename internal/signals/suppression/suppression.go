@@ -73,11 +73,11 @@ func ForFinding(suppressions []candorv1alpha1.Suppression, f *candorv1alpha1.Fin
 }
 
 func expiresLater(a, b *candorv1alpha1.Suppression, maxAge time.Duration) bool {
-	endOfA, endOfB := ExpirationTime(a, maxAge), ExpirationTime(b, maxAge)
-	if endOfA.Equal(endOfB) {
+	expirationA, expirationB := ExpirationTime(a, maxAge), ExpirationTime(b, maxAge)
+	if expirationA.Equal(expirationB) {
 		return a.Name < b.Name
 	}
-	return endOfA.IsZero() || !endOfB.IsZero() && endOfA.After(endOfB)
+	return expirationA.IsZero() || !expirationB.IsZero() && expirationA.After(expirationB)
 }
 
 // EntryResult is the result of ForEntries.
@@ -130,13 +130,13 @@ func isActive(s *candorv1alpha1.Suppression, maxAge time.Duration, now time.Time
 // matchesEntry reports whether a Suppression selects an entry by ID and package. Truncated values match too, because users can copy them
 // from the Finding.
 func matchesEntry(s *candorv1alpha1.Suppression, entry signals.Entry) bool {
-	shown := signals.TruncateEntry(entry)
-	if ids := s.Spec.VulnerabilityIDs; len(ids) > 0 && !slices.Contains(ids, entry.ID) && !slices.Contains(ids, shown.ID) {
+	truncated := signals.TruncateEntry(entry)
+	if ids := s.Spec.VulnerabilityIDs; len(ids) > 0 && !slices.Contains(ids, entry.ID) && !slices.Contains(ids, truncated.ID) {
 		return false
 	}
 	return len(s.Spec.Packages) == 0 || entry.Package != "" && slices.ContainsFunc(s.Spec.Packages, func(name string) bool {
 		return name == entry.Package || name == entry.Package+"@"+entry.Installed ||
-			name == shown.Package || name == shown.Package+"@"+shown.InstalledVersion
+			name == truncated.Package || name == truncated.Package+"@"+truncated.InstalledVersion
 	})
 }
 

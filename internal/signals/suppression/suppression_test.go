@@ -22,7 +22,7 @@ var (
 	check   = signals.Entry{Rank: signals.High, ID: "KSV014"}
 )
 
-func finding() *candorv1alpha1.Finding {
+func newFinding() *candorv1alpha1.Finding {
 	return &candorv1alpha1.Finding{Spec: candorv1alpha1.FindingSpec{
 		Source:   candorv1alpha1.Source{Provider: "trivy", Kind: "Deployment", Name: "web"},
 		Evidence: &candorv1alpha1.Evidence{Artifact: candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "library/nginx"}},
@@ -45,7 +45,7 @@ func TestForEntries(t *testing.T) {
 		"by package":             {func(s *candorv1alpha1.SuppressionSpec) { s.Packages = []string{"openssl"} }, []signals.Entry{zlib, check}},
 		"by package and version": {func(s *candorv1alpha1.SuppressionSpec) { s.Packages = []string{"openssl@3.0.1", "zlib@9"} }, []signals.Entry{zlib, check}},
 		"by image":               {func(s *candorv1alpha1.SuppressionSpec) { s.ImageRepositories = []string{"nginx"} }, []signals.Entry{}},
-		"by prefix of the image": {func(s *candorv1alpha1.SuppressionSpec) { s.ImageRepositories = []string{"docker.io/library/*"} }, []signals.Entry{}},
+		"by image prefix":        {func(s *candorv1alpha1.SuppressionSpec) { s.ImageRepositories = []string{"docker.io/library/*"} }, []signals.Entry{}},
 		"by another image":       {func(s *candorv1alpha1.SuppressionSpec) { s.ImageRepositories = []string{"library/nginx-unprivileged"} }, all},
 		"all selectors must match": {func(s *candorv1alpha1.SuppressionSpec) {
 			s.VulnerabilityIDs, s.Packages = []string{"CVE-2026-1"}, []string{"zlib"}
@@ -56,13 +56,13 @@ func TestForEntries(t *testing.T) {
 		"expired": {func(s *candorv1alpha1.SuppressionSpec) {
 			s.VulnerabilityIDs, s.ExpiresAt = []string{"CVE-2026-1"}, &metav1.Time{Time: now}
 		}, all},
-		"a Suppression of the Finding": {func(s *candorv1alpha1.SuppressionSpec) {
+		"a Suppression for the whole Finding": {func(s *candorv1alpha1.SuppressionSpec) {
 			s.Workload = &candorv1alpha1.WorkloadReference{Kind: "Deployment", Name: "web"}
 		}, all},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			result := ForEntries([]candorv1alpha1.Suppression{newSuppression("accepted", test.change)}, finding(), all, 0, now)
+			result := ForEntries([]candorv1alpha1.Suppression{newSuppression("accepted", test.change)}, newFinding(), all, 0, now)
 			g.Expect(result.Remaining).To(Equal(test.remaining))
 			g.Expect(result.Suppressed).To(Equal(len(all) - len(test.remaining)))
 			g.Expect(result.Names).To(HaveLen(min(1, result.Suppressed)))
@@ -73,7 +73,7 @@ func TestForEntries(t *testing.T) {
 func TestForEntries_TruncatedValuesMatch(t *testing.T) {
 	long := signals.Entry{Rank: signals.High, ID: "CVE-1", Package: strings.Repeat("p", 200), Installed: "1"}
 	s := newSuppression("accepted", func(s *candorv1alpha1.SuppressionSpec) { s.Packages = []string{signals.TruncateEntry(long).Package} })
-	NewWithT(t).Expect(ForEntries([]candorv1alpha1.Suppression{s}, finding(), []signals.Entry{long}, 0, now).Suppressed).To(Equal(1))
+	NewWithT(t).Expect(ForEntries([]candorv1alpha1.Suppression{s}, newFinding(), []signals.Entry{long}, 0, now).Suppressed).To(Equal(1))
 }
 
 func TestForEntries_ResultDoesNotDependOnTheOrder(t *testing.T) {
@@ -84,15 +84,15 @@ func TestForEntries_ResultDoesNotDependOnTheOrder(t *testing.T) {
 	}
 	a, b, c := byID("a", "CVE-2026-1", 3*time.Hour), byID("b", "CVE-2026-1", time.Hour), byID("c", "CVE-2026-2", 2*time.Hour)
 	entries := []signals.Entry{zlib, openssl}
-	result := ForEntries([]candorv1alpha1.Suppression{c, b, a}, finding(), entries, 0, now)
+	result := ForEntries([]candorv1alpha1.Suppression{c, b, a}, newFinding(), entries, 0, now)
 	g := NewWithT(t)
-	g.Expect(result).To(Equal(ForEntries([]candorv1alpha1.Suppression{a, b, c}, finding(), entries, 0, now)))
+	g.Expect(result).To(Equal(ForEntries([]candorv1alpha1.Suppression{a, b, c}, newFinding(), entries, 0, now)))
 	g.Expect(result.Names).To(Equal([]string{"a", "c"}))
 	g.Expect(result.NextExpiration).To(Equal(now.Add(2 * time.Hour)))
 }
 
 func TestForFinding_LastToExpireApplies(t *testing.T) {
-	f := finding()
+	f := newFinding()
 	byFingerprint := func(name string, expiresAt *metav1.Time) candorv1alpha1.Suppression {
 		return newSuppression(name, func(s *candorv1alpha1.SuppressionSpec) {
 			s.Fingerprint, s.ExpiresAt = signals.Fingerprint(signals.Of(f)), expiresAt
@@ -105,7 +105,7 @@ func TestForFinding_LastToExpireApplies(t *testing.T) {
 	g.Expect(ForFinding([]candorv1alpha1.Suppression{byFingerprint("never", nil), byFingerprint("later", later)}, f, 0, now).Name).To(Equal("never"))
 	g.Expect(ForFinding([]candorv1alpha1.Suppression{byFingerprint("soon", soon)}, f, 0, now.Add(time.Hour))).To(BeNil(), "expired")
 	f.Spec.Summary = "other content"
-	g.Expect(ForFinding([]candorv1alpha1.Suppression{byFingerprint("other", nil)}, finding(), 0, now)).To(BeNil(), "the content changed")
+	g.Expect(ForFinding([]candorv1alpha1.Suppression{byFingerprint("other", nil)}, newFinding(), 0, now)).To(BeNil(), "the content changed")
 }
 
 func TestExpirationTime(t *testing.T) {

@@ -21,13 +21,13 @@ const (
 	annotationTTL  = "trivy-operator.aquasecurity.github.io/report-ttl"
 )
 
-type compacter struct {
+type compactor struct {
 	kind  schema.GroupVersionKind
 	entry entryReader
 }
 
 // fields returns the paths that compact reads in addition to the metadata.
-func (c compacter) fields() []string {
+func (c compactor) fields() []string {
 	paths := []string{
 		"report.updateTimestamp", "report.registry.server", "report.artifact.repository", "report.artifact.tag", "report.artifact.digest",
 	}
@@ -38,9 +38,9 @@ func (c compacter) fields() []string {
 }
 
 // compact encodes the data that subjects and translate need. If the report is unusable, the result is just a header that holds the reason.
-func (c compacter) compact(full *unstructured.Unstructured) string {
+func (c compactor) compact(full *unstructured.Unstructured) string {
 	head := header{created: full.GetCreationTimestamp().UTC().Format(time.RFC3339), ttl: full.GetAnnotations()[annotationTTL]}
-	subject, drop := subjectOf(full)
+	subject, drop := readSubject(full)
 	head.kind, head.name, head.container = subject.Kind, subject.Name, subject.Container
 	report, ok := full.Object["report"].(map[string]any)
 	if !ok && drop == nil {

@@ -20,46 +20,46 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-var classes = signals.Classes{Vulnerabilities(), ConfigAudits(), RBACAssessments(), ExposedSecrets()}
+var reportTypes = signals.ReportTypes{Vulnerabilities(), ConfigAudits(), RBACAssessments(), ExposedSecrets()}
 
-// read translates a report that has a single subject. If the report is unusable, the result contains only the subject, if known.
-func read(class signals.Class, report *unstructured.Unstructured) (signals.Report, error) {
-	subjects, err := class.Subjects(report)
+// readReport translates a report that has a single subject. If the report is unusable, the result contains only the subject, if known.
+func readReport(reportType signals.ReportType, report *unstructured.Unstructured) (signals.Report, error) {
+	subjects, err := reportType.Subjects(report)
 	if err != nil || len(subjects) != 1 {
 		return signals.Report{Subject: append(subjects, signals.Subject{})[0]}, err
 	}
-	return class.Translate(report, subjects[0])
+	return reportType.Translate(report, subjects[0])
 }
 
-// web returns a report about the nginx container in one of the web Deployment's ReplicaSets.
-func web(entries []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
+// newWebReport returns a report about the nginx container in one of the web Deployment's ReplicaSets.
+func newWebReport(entries []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	return builder.VulnerabilityReport("team-a", "ReplicaSet", "web-7d9f8c6b5", "nginx", entries, change...)
 }
 
-func compact(t *testing.T, class signals.Class, object any) any {
+func compactReport(t *testing.T, reportType signals.ReportType, object any) any {
 	t.Helper()
-	slim, err := class.Compact(object)
+	slim, err := reportType.Compact(object)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	if full, ok := object.(*unstructured.Unstructured); ok && slim != object {
-		expectFieldsSuffice(t, class, full, slim)
+		expectFieldsSuffice(t, reportType, full, slim)
 	}
 	return slim
 }
 
-// expectFieldsSuffice asserts that full still compacts to slim when only class.Fields and the metadata are decoded.
-func expectFieldsSuffice(t *testing.T, class signals.Class, full *unstructured.Unstructured, slim any) {
+// expectFieldsSuffice asserts that full still compacts to slim when only reportType.Fields and the metadata are decoded.
+func expectFieldsSuffice(t *testing.T, reportType signals.ReportType, full *unstructured.Unstructured, slim any) {
 	t.Helper()
 	g := NewWithT(t)
 	text, err := json.Marshal(full.Object)
 	g.Expect(err).NotTo(HaveOccurred())
-	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, class.Fields...)...)
+	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...)
 	read, err := fields.Decode(sparse.NewDecoder(bytes.NewReader(text)))
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(class.Compact(&unstructured.Unstructured{Object: read.(map[string]any)})).To(Equal(slim))
+	g.Expect(reportType.Compact(&unstructured.Unstructured{Object: read.(map[string]any)})).To(Equal(slim))
 }
 
 func TestCompactKeepsOnlyRequiredFields(t *testing.T) {
-	report := web([]any{builder.Vulnerability("CVE-2026-1", "openssl", "HIGH"), builder.Vulnerability("CVE-2026-2", "zlib", "CRITICAL")})
+	report := newWebReport([]any{builder.Vulnerability("CVE-2026-1", "openssl", "HIGH"), builder.Vulnerability("CVE-2026-2", "zlib", "CRITICAL")})
 	report.SetUID("5d5c1d3e")
 	report.SetResourceVersion("42")
 	report.SetGeneration(7)
@@ -68,7 +68,7 @@ func TestCompactKeepsOnlyRequiredFields(t *testing.T) {
 	report.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: "trivy-operator"}})
 	report.SetOwnerReferences(append(report.GetOwnerReferences(), metav1.OwnerReference{Kind: "Other", Name: "no controller"}))
 
-	NewWithT(t).Expect(compact(t, Vulnerabilities(), report).(*unstructured.Unstructured).Object).To(BeComparableTo(map[string]any{
+	NewWithT(t).Expect(compactReport(t, Vulnerabilities(), report).(*unstructured.Unstructured).Object).To(BeComparableTo(map[string]any{
 		"apiVersion": "aquasecurity.github.io/v1alpha1", "kind": "VulnerabilityReport",
 		"metadata": map[string]any{
 			"namespace": "team-a", "name": "replicaset-web-7d9f8c6b5-nginx", "uid": "5d5c1d3e", "resourceVersion": "42",
@@ -81,16 +81,16 @@ func TestCompactKeepsOnlyRequiredFields(t *testing.T) {
 
 func TestCompactIsIdempotent(t *testing.T) {
 	for name, report := range map[string]*unstructured.Unstructured{
-		"a valid report":           web(builder.Vulnerabilities(40, "HIGH")),
-		"a report without entries": web([]any{}),
-		"an invalid report":        web([]any{"no object"}),
+		"a valid report":           newWebReport(builder.Vulnerabilities(40, "HIGH")),
+		"a report without entries": newWebReport([]any{}),
+		"an invalid report":        newWebReport([]any{"no object"}),
 		"a report with checks": builder.CheckReport("VulnerabilityReport", "team-a", "Role", "web",
 			[]any{builder.Check("KSV113", "HIGH", false, "Role 'web'")}),
 	} {
 		t.Run(name, func(t *testing.T) {
-			once := compact(t, Vulnerabilities(), report)
+			once := compactReport(t, Vulnerabilities(), report)
 			before := once.(*unstructured.Unstructured).DeepCopy()
-			NewWithT(t).Expect(compact(t, Vulnerabilities(), once)).To(BeIdenticalTo(once))
+			NewWithT(t).Expect(compactReport(t, Vulnerabilities(), once)).To(BeIdenticalTo(once))
 			NewWithT(t).Expect(once).To(BeComparableTo(before))
 		})
 	}
@@ -99,7 +99,7 @@ func TestCompactIsIdempotent(t *testing.T) {
 func TestCompactIgnoresOtherObjects(t *testing.T) {
 	for name, object := range map[string]any{
 		"nothing":                            nil,
-		"a tombstone":                        toolscache.DeletedFinalStateUnknown{Key: "team-a/web", Obj: web(nil)},
+		"a tombstone":                        toolscache.DeletedFinalStateUnknown{Key: "team-a/web", Obj: newWebReport(nil)},
 		"a report of another kind":           builder.CheckReport("ConfigAuditReport", "team-a", "Service", "web", []any{}),
 		"a typed object":                     builder.Deployment("team-a", "web"),
 		"an object without a kind":           &unstructured.Unstructured{},
@@ -107,7 +107,7 @@ func TestCompactIgnoresOtherObjects(t *testing.T) {
 		"the same kind in another API group": &unstructured.Unstructured{Object: map[string]any{"apiVersion": "example.com/v1", "kind": "VulnerabilityReport"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := compact(t, Vulnerabilities(), object)
+			got := compactReport(t, Vulnerabilities(), object)
 			if object == nil {
 				NewWithT(t).Expect(got).To(BeNil())
 				return
@@ -118,9 +118,9 @@ func TestCompactIgnoresOtherObjects(t *testing.T) {
 }
 
 func TestCompactDoesNotChangeItsInput(t *testing.T) {
-	report := web(builder.Vulnerabilities(3, "HIGH"))
+	report := newWebReport(builder.Vulnerabilities(3, "HIGH"))
 	before := report.DeepCopy()
-	compact(t, Vulnerabilities(), report)
+	compactReport(t, Vulnerabilities(), report)
 	NewWithT(t).Expect(report).To(BeComparableTo(before))
 }
 
@@ -131,16 +131,16 @@ func TestCompactedReportIsSmall(t *testing.T) {
 		e["description"], e["links"] = string(make([]byte, 2000)), []any{"https://example.com/a", "https://example.com/b"}
 		entries = append(entries, e)
 	}
-	text, err := json.Marshal(compact(t, Vulnerabilities(), web(entries)))
+	text, err := json.Marshal(compactReport(t, Vulnerabilities(), newWebReport(entries)))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(len(text)).To(BeNumerically("<", 3000))
 }
 
 func TestCompactedReportsHaveTheSameEntries(t *testing.T) {
-	whole := web(builder.Vulnerabilities(40, "HIGH"))
-	want, err := read(Vulnerabilities(), whole)
+	whole := newWebReport(builder.Vulnerabilities(40, "HIGH"))
+	want, err := readReport(Vulnerabilities(), whole)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	got, err := read(Vulnerabilities(), compact(t, Vulnerabilities(), whole).(*unstructured.Unstructured))
+	got, err := readReport(Vulnerabilities(), compactReport(t, Vulnerabilities(), whole).(*unstructured.Unstructured))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(got).To(BeComparableTo(want))
 	NewWithT(t).Expect(got.Entries).To(HaveLen(40))

@@ -33,25 +33,25 @@ var failedCheck = entryReader{
 	fields: []string{"severity", "checkID", "messages", "title", "success"},
 	read: func(item packed.Item) (signals.Entry, bool) {
 		return signals.Entry{
-			Rank: signals.RankOf(item.Text("severity")), ID: item.Required("checkID"), Message: message(item),
+			Rank: signals.RankOf(item.Text("severity")), ID: item.Required("checkID"), Message: checkMessage(item),
 		}, !item.Flag("success")
 	},
 }
 
-// exposedSecret does not read the match field, which contains part of the secret.
+// exposedSecret deliberately skips the match field, which contains part of the secret.
 var exposedSecret = entryReader{
 	list:   "secrets",
 	fields: []string{"severity", "ruleID", "target", "category", "title"},
 	read: func(item packed.Item) (signals.Entry, bool) {
 		return signals.Entry{
 			Rank: signals.RankOf(item.Text("severity")), ID: item.Required("ruleID"), Package: item.Text("target"),
-			Message: kindOf(item.Text("category"), item.Text("title")),
+			Message: describeSecret(item.Text("category"), item.Text("title")),
 		}, true
 	},
 }
 
-// kindOf returns a description of a secret, such as "AWS: AWS Access Key ID".
-func kindOf(category, title string) string {
+// describeSecret returns a description of a secret, such as "AWS: AWS Access Key ID".
+func describeSecret(category, title string) string {
 	if category == "" || category == title {
 		return title
 	}
@@ -82,8 +82,8 @@ func (r entryReader) readAll(report map[string]any) ([]signals.Entry, error) {
 	return entries, nil
 }
 
-// message returns a check's first message, or its title if it has no messages.
-func message(item packed.Item) string {
+// checkMessage returns a check's first message, or its title if it has no messages.
+func checkMessage(item packed.Item) string {
 	if first := item.First("messages"); first != "" {
 		return first
 	}

@@ -25,8 +25,8 @@ func TestEveryReportIsReadOrDroppedWithAReason(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			g := NewWithT(t)
 			object := readYAML(t, file)
-			class := classOf(object)
-			report, err := read(class, object)
+			reportType := findReportType(object)
+			report, err := readReport(reportType, object)
 			var drop *signals.Drop
 			if errors.As(err, &drop) {
 				g.Expect(drop.Reason).NotTo(BeEmpty())
@@ -35,12 +35,12 @@ func TestEveryReportIsReadOrDroppedWithAReason(t *testing.T) {
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())
-			seen[class.Provider]++
-			again, err := read(class, compact(t, class, object).(*unstructured.Unstructured))
+			seen[reportType.Provider]++
+			again, err := readReport(reportType, compactReport(t, reportType, object).(*unstructured.Unstructured))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(again).To(BeComparableTo(report), "compacted")
 			expectValidReport(t, report)
-			t.Logf("read as %s: %s %s/%s[%s], %d entries, superseded %t", class.Provider, report.Subject.Kind, report.Subject.Namespace,
+			t.Logf("read as %s: %s %s/%s[%s], %d entries, superseded %t", reportType.Provider, report.Subject.Kind, report.Subject.Namespace,
 				report.Subject.Name, report.Subject.Container, len(report.Entries), report.Superseded)
 		})
 	}

@@ -36,7 +36,7 @@ var seeds = []string{
 	`{"candor":5,"metadata":{"labels":{"trivy-operator.resource.kind":"Role","trivy-operator.resource.name":"x"}}}`,
 }
 
-// FuzzAnyObject passes arbitrary JSON objects to each class.
+// FuzzAnyObject passes arbitrary JSON objects to each report type.
 func FuzzAnyObject(f *testing.F) {
 	for _, seed := range seeds {
 		f.Add([]byte(seed))
@@ -46,16 +46,16 @@ func FuzzAnyObject(f *testing.F) {
 		if json.Unmarshal(text, &object) != nil || object == nil {
 			t.Skip()
 		}
-		for _, class := range classes {
+		for _, reportType := range reportTypes {
 			report := &unstructured.Unstructured{Object: object}
 			report = report.DeepCopy()
-			report.SetGroupVersionKind(class.Kind)
-			compareWithCompacted(t, class, report)
+			report.SetGroupVersionKind(reportType.Kind)
+			compareWithCompacted(t, reportType, report)
 		}
 	})
 }
 
-// FuzzReport passes each class a report with arbitrary text in its fields and arbitrary values in its entries.
+// FuzzReport passes each report type a report with arbitrary text in its fields and arbitrary values in its entries.
 func FuzzReport(f *testing.F) {
 	f.Add("ReplicaSet", "web-7d9f8c6b5", "nginx", "0s", "severity", `"HIGH"`, "CVE-2026-1", uint8(3))
 	f.Add("Role", "", "", "", "checkID", `7`, "system::leader\tlocking\n", uint8(1))
@@ -74,26 +74,26 @@ func FuzzReport(f *testing.F) {
 			e[key] = odd
 			entries = append(entries, e)
 		}
-		for _, class := range classes {
+		for _, reportType := range reportTypes {
 			report := &unstructured.Unstructured{Object: map[string]any{"report": map[string]any{
 				"vulnerabilities": entries, "checks": entries, "secrets": entries, "updateTimestamp": text,
 				"artifact": map[string]any{"repository": long, "tag": long, "digest": odd}, "registry": map[string]any{"server": long},
 			}}}
-			report.SetGroupVersionKind(class.Kind)
+			report.SetGroupVersionKind(reportType.Kind)
 			report.SetNamespace("team-a")
 			report.SetName(name)
 			report.SetLabels(map[string]string{labelKind: kind, labelName: name, labelContainer: container})
 			report.SetAnnotations(map[string]string{annotationName: long, annotationTTL: ttl})
-			compareWithCompacted(t, class, report)
+			compareWithCompacted(t, reportType, report)
 		}
 	})
 }
 
-func compareWithCompacted(t *testing.T, class signals.Class, report *unstructured.Unstructured) {
+func compareWithCompacted(t *testing.T, reportType signals.ReportType, report *unstructured.Unstructured) {
 	t.Helper()
-	slim := compaction.Slim(t, class, report)
-	whole, wholeErr := read(class, report)
-	compacted, err := read(class, slim)
+	slim := compaction.Slim(t, reportType, report)
+	whole, wholeErr := readReport(reportType, report)
+	compacted, err := readReport(reportType, slim)
 	if !reflect.DeepEqual(whole, compacted) || !reflect.DeepEqual(wholeErr, err) {
 		t.Errorf("original: %v, %v; compacted: %v, %v", whole, wholeErr, compacted, err)
 	}

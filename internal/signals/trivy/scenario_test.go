@@ -23,31 +23,31 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 )
 
-// finding builds the web Deployment's Finding from report. The minimum severity is LOW.
-func finding(t *testing.T, report *unstructured.Unstructured) *candorv1alpha1.Finding {
+// buildFinding builds the web Deployment's Finding from report. The minimum severity is LOW.
+func buildFinding(t *testing.T, report *unstructured.Unstructured) *candorv1alpha1.Finding {
 	t.Helper()
-	class := classOf(report)
-	translated, err := read(class, compact(t, class, report).(*unstructured.Unstructured))
+	reportType := findReportType(report)
+	translated, err := readReport(reportType, compactReport(t, reportType, report).(*unstructured.Unstructured))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	id := signals.Identity{Provider: class.Provider, Namespace: "team-a", Kind: "Deployment", Name: "web", Container: translated.Subject.Container}
+	id := signals.Identity{Provider: reportType.Provider, Namespace: "team-a", Kind: "Deployment", Name: "web", Container: translated.Subject.Container}
 	f := &candorv1alpha1.Finding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace, Name: id.FindingName()},
-		Spec:       signals.Spec(class, id, translated, policy.Filter{MinRank: signals.Low}.Select(translated.Entries)),
+		Spec:       signals.Spec(reportType, id, translated, policy.Filter{MinRank: signals.Low}.Select(translated.Entries)),
 	}
 	f.Status.Fingerprint = signals.Fingerprint(signals.Of(f))
 	return f
 }
 
-func classOf(report *unstructured.Unstructured) signals.Class {
-	return classes[slices.IndexFunc(classes, func(c signals.Class) bool { return c.Kind == report.GroupVersionKind() })]
+func findReportType(report *unstructured.Unstructured) signals.ReportType {
+	return reportTypes[slices.IndexFunc(reportTypes, func(c signals.ReportType) bool { return c.Kind == report.GroupVersionKind() })]
 }
 
-func fingerprint(t *testing.T, report *unstructured.Unstructured) string {
+func computeFingerprint(t *testing.T, report *unstructured.Unstructured) string {
 	t.Helper()
-	return finding(t, report).Status.Fingerprint
+	return buildFinding(t, report).Status.Fingerprint
 }
 
-func each(change func(entry map[string]any)) func(*unstructured.Unstructured) {
+func changeEachEntry(change func(entry map[string]any)) func(*unstructured.Unstructured) {
 	return func(report *unstructured.Unstructured) {
 		for _, entry := range report.Object["report"].(map[string]any)["vulnerabilities"].([]any) {
 			change(entry.(map[string]any))
@@ -59,7 +59,7 @@ func TestRescansKeepTheFingerprint(t *testing.T) {
 	entries := func() []any {
 		return append(builder.Vulnerabilities(30, "HIGH"), builder.Vulnerability("CVE-2026-99999", "zlib", "CRITICAL"))
 	}
-	before := finding(t, web(entries()))
+	before := buildFinding(t, newWebReport(entries()))
 	shuffle := func(report *unstructured.Unstructured) {
 		list := report.Object["report"].(map[string]any)["vulnerabilities"].([]any)
 		rand.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
@@ -67,11 +67,11 @@ func TestRescansKeepTheFingerprint(t *testing.T) {
 	for name, change := range map[string]func(*unstructured.Unstructured){
 		"no change":     func(*unstructured.Unstructured) {},
 		"another order": shuffle,
-		"other scores":  each(func(e map[string]any) { e["score"] = 9.8 }),
-		"no scores":     each(func(e map[string]any) { delete(e, "score") }),
-		"other dates, titles and links": each(func(e map[string]any) {
+		"other scores":  changeEachEntry(func(e map[string]any) { e["score"] = 9.8 }),
+		"no scores":     changeEachEntry(func(e map[string]any) { delete(e, "score") }),
+		"other dates, titles and links": changeEachEntry(func(e map[string]any) {
 			e["publishedDate"], e["lastModifiedDate"], e["title"], e["primaryLink"], e["links"] = "2026-01-01T00:00:00Z", "2026-02-01T00:00:00Z", "x", "y", []any{"z"}
-			e["description"], e["target"], e["class"], e["packageType"] = "d", "t", "os-pkgs", "debian"
+			e["description"], e["target"], e["reportType"], e["packageType"] = "d", "t", "os-pkgs", "debian"
 		}),
 		"duplicate entries": func(report *unstructured.Unstructured) {
 			body := report.Object["report"].(map[string]any)
@@ -85,15 +85,15 @@ func TestRescansKeepTheFingerprint(t *testing.T) {
 			body["vulnerabilities"] = append([]any{again}, body["vulnerabilities"].([]any)...)
 		},
 		"another scan time":           builder.UpdatedAt(time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)),
-		"another scanner version":     put(map[string]any{"name": "Trivy", "version": "1.0.0"}, "report", "scanner"),
-		"another UID":                 put("another", "metadata", "uid"),
+		"another scanner version":     setField(map[string]any{"name": "Trivy", "version": "1.0.0"}, "report", "scanner"),
+		"another UID":                 setField("another", "metadata", "uid"),
 		"another tag and digest":      builder.Tag("1.28"),
-		"no tag":                      remove("report", "artifact", "tag"),
-		"an empty tag":                put("", "report", "artifact", "tag"),
-		"no digest":                   remove("report", "artifact", "digest"),
-		"an empty digest":             put("", "report", "artifact", "digest"),
-		"another registry":            put("mirror.example.com", "report", "registry", "server"),
-		"other counts in the summary": put(map[string]any{"criticalCount": int64(99)}, "report", "summary"),
+		"no tag":                      removeField("report", "artifact", "tag"),
+		"an empty tag":                setField("", "report", "artifact", "tag"),
+		"no digest":                   removeField("report", "artifact", "digest"),
+		"an empty digest":             setField("", "report", "artifact", "digest"),
+		"another registry":            setField("mirror.example.com", "report", "registry", "server"),
+		"other counts in the summary": setField(map[string]any{"criticalCount": int64(99)}, "report", "summary"),
 		"a new ReplicaSet": func(report *unstructured.Unstructured) {
 			labels := report.GetLabels()
 			labels["trivy-operator.resource.name"] = "web-5c9d7b6f4"
@@ -102,7 +102,7 @@ func TestRescansKeepTheFingerprint(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			after := finding(t, web(entries(), change))
+			after := buildFinding(t, newWebReport(entries(), change))
 			NewWithT(t).Expect(after.Status.Fingerprint).To(Equal(before.Status.Fingerprint))
 			after.Spec.Evidence.Artifact = before.Spec.Evidence.Artifact
 			NewWithT(t).Expect(after).To(BeComparableTo(before), "only the image changes")
@@ -112,7 +112,7 @@ func TestRescansKeepTheFingerprint(t *testing.T) {
 
 func TestNewResultsChangeTheFingerprint(t *testing.T) {
 	entries := func() []any { return builder.Vulnerabilities(30, "HIGH") }
-	before := fingerprint(t, web(entries()))
+	before := computeFingerprint(t, newWebReport(entries()))
 	last := func(key string, value any) func(*unstructured.Unstructured) {
 		return func(report *unstructured.Unstructured) {
 			list := report.Object["report"].(map[string]any)["vulnerabilities"].([]any)
@@ -127,7 +127,7 @@ func TestNewResultsChangeTheFingerprint(t *testing.T) {
 		"no fixed version":          last("fixedVersion", ""),
 		"a higher severity":         last("severity", "CRITICAL"),
 		"a lower severity":          last("severity", "MEDIUM"),
-		"another repository":        put("library/httpd", "report", "artifact", "repository"),
+		"another repository":        setField("library/httpd", "report", "artifact", "repository"),
 		"an additional entry": func(report *unstructured.Unstructured) {
 			body := report.Object["report"].(map[string]any)
 			body["vulnerabilities"] = append(body["vulnerabilities"].([]any), builder.Vulnerability("CVE-2027-1", "zlib", "HIGH"))
@@ -137,7 +137,9 @@ func TestNewResultsChangeTheFingerprint(t *testing.T) {
 			body["vulnerabilities"] = body["vulnerabilities"].([]any)[1:]
 		},
 	} {
-		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(fingerprint(t, web(entries(), change))).NotTo(Equal(before)) })
+		t.Run(name, func(t *testing.T) {
+			NewWithT(t).Expect(computeFingerprint(t, newWebReport(entries(), change))).NotTo(Equal(before))
+		})
 	}
 }
 
@@ -148,23 +150,23 @@ func TestCheckMessagesDoNotChangeTheFingerprint(t *testing.T) {
 			builder.Check("KSV014", "HIGH", false, "Container 'nginx' of ReplicaSet '"+replicaSet+"' should be read-only"),
 		})
 	}
-	before := finding(t, report("web-7d9f8c6b5"))
+	before := buildFinding(t, report("web-7d9f8c6b5"))
 	g.Expect(before.Spec.Evidence.Top).To(Equal([]candorv1alpha1.Entry{{
 		ID: "KSV014", Severity: "HIGH", Message: "Container 'nginx' of ReplicaSet 'web' should be read-only",
 	}}))
-	g.Expect(finding(t, report("web-5c9d7b6f4"))).To(BeComparableTo(before), "a rollout causes no write")
+	g.Expect(buildFinding(t, report("web-5c9d7b6f4"))).To(BeComparableTo(before), "a rollout causes no write")
 }
 
 func TestDuplicateChecksBecomeOneEntry(t *testing.T) {
 	report := func(checks ...any) *unstructured.Unstructured {
 		return builder.CheckReport("ConfigAuditReport", "team-a", "StatefulSet", "web", checks)
 	}
-	once := finding(t, report(builder.Check("KSV014", "HIGH", false, "Container 'envoy'")))
-	twice := finding(t, report(builder.Check("KSV014", "HIGH", false, "Container 'nginx'"), builder.Check("KSV014", "HIGH", false, "Container 'envoy'")))
+	once := buildFinding(t, report(builder.Check("KSV014", "HIGH", false, "Container 'envoy'")))
+	twice := buildFinding(t, report(builder.Check("KSV014", "HIGH", false, "Container 'nginx'"), builder.Check("KSV014", "HIGH", false, "Container 'envoy'")))
 	NewWithT(t).Expect(twice).To(BeComparableTo(once), "the first message in alphabetical order is kept")
 }
 
-func TestFindingsOfLargeReportsAreSmall(t *testing.T) {
+func TestFindingsFromLargeReportsAreSmall(t *testing.T) {
 	for name, fill := range map[string]string{
 		"letters": "x", "characters that JSON escapes with six bytes": "<",
 	} {
@@ -176,8 +178,8 @@ func TestFindingsOfLargeReportsAreSmall(t *testing.T) {
 				e["title"], e["installedVersion"], e["fixedVersion"] = huge, long, long
 				entries[i] = e
 			}
-			report := web(entries, put(map[string]any{"repository": huge, "tag": huge, "digest": huge}, "report", "artifact"), put(map[string]any{"server": huge}, "report", "registry"))
-			f := finding(t, report)
+			report := newWebReport(entries, setField(map[string]any{"repository": huge, "tag": huge, "digest": huge}, "report", "artifact"), setField(map[string]any{"server": huge}, "report", "registry"))
+			f := buildFinding(t, report)
 			text, err := json.Marshal(f.Spec)
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(len(text)).To(BeNumerically("<", 12<<10), "a Finding must be smaller than 16 KiB")

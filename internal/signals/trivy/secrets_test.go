@@ -23,18 +23,18 @@ import (
 // canary is the value of a secret in a report. If it appears anywhere else, Candor could leak real secrets.
 const canary = "sk_live_canary"
 
-func secrets(list ...any) *unstructured.Unstructured {
+func newSecretReport(list ...any) *unstructured.Unstructured {
 	return builder.SecretReport("team-a", "ReplicaSet", "web-7d9f8c6b5", "nginx", list)
 }
 
-func stripe(target, severity string) map[string]any {
+func newStripeSecret(target, severity string) map[string]any {
 	return builder.Secret("stripe-access-token", target, severity, "secret_key: "+canary)
 }
 
 func TestExposedSecretReportsBecomeEntries(t *testing.T) {
 	aws := builder.Secret("aws-access-key-id", "/root/.aws/credentials", "CRITICAL", canary)
 	aws["category"], aws["title"] = "AWS", "AWS"
-	report, err := read(ExposedSecrets(), secrets(stripe("/app/b.yaml", "HIGH"), aws, stripe("/app/a.yaml", "HIGH"), stripe("/app/a.yaml", "HIGH")))
+	report, err := readReport(ExposedSecrets(), newSecretReport(newStripeSecret("/app/b.yaml", "HIGH"), aws, newStripeSecret("/app/a.yaml", "HIGH"), newStripeSecret("/app/a.yaml", "HIGH")))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	kind := "Stripe: Stripe Secret Key"
 	NewWithT(t).Expect(report).To(BeComparableTo(signals.Report{
@@ -51,56 +51,56 @@ func TestExposedSecretReportsBecomeEntries(t *testing.T) {
 
 func TestMatchedTextDoesNotChangeTheFingerprint(t *testing.T) {
 	g := NewWithT(t)
-	before := fingerprint(t, secrets(stripe("/app/a.yaml", "HIGH")))
-	other := stripe("/app/a.yaml", "HIGH")
+	before := computeFingerprint(t, newSecretReport(newStripeSecret("/app/a.yaml", "HIGH")))
+	other := newStripeSecret("/app/a.yaml", "HIGH")
 	other["match"], other["title"] = "another", "another title"
-	g.Expect(fingerprint(t, secrets(other))).To(Equal(before))
-	g.Expect(fingerprint(t, secrets(stripe("/app/b.yaml", "HIGH")))).NotTo(Equal(before))
-	g.Expect(fingerprint(t, secrets(stripe("/app/a.yaml", "HIGH"), stripe("/app/b.yaml", "HIGH")))).NotTo(Equal(before))
+	g.Expect(computeFingerprint(t, newSecretReport(other))).To(Equal(before))
+	g.Expect(computeFingerprint(t, newSecretReport(newStripeSecret("/app/b.yaml", "HIGH")))).NotTo(Equal(before))
+	g.Expect(computeFingerprint(t, newSecretReport(newStripeSecret("/app/a.yaml", "HIGH"), newStripeSecret("/app/b.yaml", "HIGH")))).NotTo(Equal(before))
 }
 
 func TestSecretsAreNeitherStoredNorLogged(t *testing.T) {
-	broken := stripe("/app/a.yaml", "HIGH")
+	broken := newStripeSecret("/app/a.yaml", "HIGH")
 	broken["ruleID"] = nil
 	for name, report := range map[string]*unstructured.Unstructured{
-		"a valid report":    secrets(stripe("/app/a.yaml", "HIGH"), stripe("/app/b.yaml", "CRITICAL")),
-		"an invalid report": secrets(broken),
-		"match is an object": secrets(func() map[string]any {
-			odd := stripe("/app/a.yaml", "HIGH")
+		"a valid report":    newSecretReport(newStripeSecret("/app/a.yaml", "HIGH"), newStripeSecret("/app/b.yaml", "CRITICAL")),
+		"an invalid report": newSecretReport(broken),
+		"match is an object": newSecretReport(func() map[string]any {
+			odd := newStripeSecret("/app/a.yaml", "HIGH")
 			odd["match"] = map[string]any{"severity": canary, "target": canary, "ruleID": []any{canary}}
 			return odd
 		}()),
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, class := NewWithT(t), ExposedSecrets()
+			g, reportType := NewWithT(t), ExposedSecrets()
 			sent, err := json.Marshal(report.Object)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(string(sent)).To(ContainSubstring(canary), "in the original")
 
-			decoded, err := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, class.Fields...)...).Decode(sparse.NewDecoder(bytes.NewReader(sent)))
+			decoded, err := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...).Decode(sparse.NewDecoder(bytes.NewReader(sent)))
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(mention(t, decoded)).To(BeFalse(), "decoded")
-			kept := compact(t, class, &unstructured.Unstructured{Object: decoded.(map[string]any)})
-			g.Expect(mention(t, kept)).To(BeFalse(), "in the cache")
+			g.Expect(containsCanary(t, decoded)).To(BeFalse(), "decoded")
+			kept := compactReport(t, reportType, &unstructured.Unstructured{Object: decoded.(map[string]any)})
+			g.Expect(containsCanary(t, kept)).To(BeFalse(), "in the cache")
 
-			_, err = class.Subjects(kept.(*unstructured.Unstructured))
+			_, err = reportType.Subjects(kept.(*unstructured.Unstructured))
 			if err != nil {
 				g.Expect(err.Error()).NotTo(ContainSubstring(canary), "in the log")
 				return
 			}
-			f := finding(t, report)
-			g.Expect(mention(t, f)).To(BeFalse(), "in the Finding")
+			f := buildFinding(t, report)
+			g.Expect(containsCanary(t, f)).To(BeFalse(), "in the Finding")
 			for _, sharing := range []candorv1alpha1.Sharing{candorv1alpha1.SharingNone, candorv1alpha1.SharingCluster} {
 				prompt := llm.Compose(f.Spec, f.Namespace, sharing)
 				g.Expect(prompt.User).NotTo(ContainSubstring(canary), "in the prompt")
-				g.Expect(prompt.User).NotTo(ContainSubstring("/app/"), "the path of the file")
+				g.Expect(prompt.User).NotTo(ContainSubstring("/app/"), "the file path")
 				g.Expect(prompt.User).To(And(ContainSubstring("stripe-access-token"), ContainSubstring("secrets in the files of one container image")))
 			}
 		})
 	}
 }
 
-func mention(t *testing.T, object any) bool {
+func containsCanary(t *testing.T, object any) bool {
 	t.Helper()
 	text, err := json.Marshal(object)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -108,8 +108,8 @@ func mention(t *testing.T, object any) bool {
 }
 
 func TestInvalidSecretReportsAreRejected(t *testing.T) {
-	without := func(key string, value any) map[string]any {
-		secret := stripe("/app/a.yaml", "HIGH")
+	secretWith := func(key string, value any) map[string]any {
+		secret := newStripeSecret("/app/a.yaml", "HIGH")
 		secret[key] = value
 		return secret
 	}
@@ -117,11 +117,11 @@ func TestInvalidSecretReportsAreRejected(t *testing.T) {
 		report *unstructured.Unstructured
 		detail string
 	}{
-		"no secrets":           {builder.SecretReport("team-a", "ReplicaSet", "web", "nginx", nil, remove("report", "secrets")), "report.secrets is missing"},
-		"a secret is a string": {secrets("x"), "report.secrets[0] is not an object"},
-		"a secret has no rule": {secrets(without("ruleID", "")), "report.secrets[0].ruleID is empty"},
-		"a target is a list":   {secrets(without("target", []any{canary})), "report.secrets[0].target is not a string"},
+		"no secrets":           {builder.SecretReport("team-a", "ReplicaSet", "web", "nginx", nil, removeField("report", "secrets")), "report.secrets is missing"},
+		"a secret is a string": {newSecretReport("x"), "report.secrets[0] is not an object"},
+		"a secret has no rule": {newSecretReport(secretWith("ruleID", "")), "report.secrets[0].ruleID is empty"},
+		"a target is a list":   {newSecretReport(secretWith("target", []any{canary})), "report.secrets[0].target is not a string"},
 	} {
-		t.Run(name, func(t *testing.T) { expectDropped(t, test.report, malformed(test.detail)) })
+		t.Run(name, func(t *testing.T) { expectDropped(t, test.report, malformedDrop(test.detail)) })
 	}
 }

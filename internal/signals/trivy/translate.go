@@ -21,7 +21,7 @@ import (
 var scanJob = regexp.MustCompile(`^(scan-[a-z]+report|node-collector)-[a-z0-9]+$`)
 
 // read returns a report's header and entry lines. It accepts both full and compacted reports.
-func (c compacter) read(object *unstructured.Unstructured) (head header, lines string, ok bool) {
+func (c compactor) read(object *unstructured.Unstructured) (head header, lines string, ok bool) {
 	text, ok := packed.Text(object)
 	if !ok && object.GroupVersionKind() == c.kind {
 		text = c.compact(object)
@@ -29,8 +29,8 @@ func (c compacter) read(object *unstructured.Unstructured) (head header, lines s
 	return readHeader(text)
 }
 
-// subjects returns a report's subject. If the report is unusable, subjects returns an error but still includes the subject if it is known.
-func (c compacter) subjects(object *unstructured.Unstructured) ([]signals.Subject, error) {
+// subjects returns a report's subject. If the report is unusable, it returns an error along with the subject, if known.
+func (c compactor) subjects(object *unstructured.Unstructured) ([]signals.Subject, error) {
 	head, _, ok := c.read(object)
 	subject := signals.Subject{Namespace: object.GetNamespace(), Kind: head.kind, Name: head.name, Container: head.container}
 	var subjects []signals.Subject
@@ -41,19 +41,19 @@ func (c compacter) subjects(object *unstructured.Unstructured) ([]signals.Subjec
 	case head.drop != "":
 		return subjects, &signals.Drop{Reason: head.drop, Detail: head.detail}
 	case !ok:
-		return subjects, c.malformed()
+		return subjects, c.malformedError()
 	}
 	return subjects, nil
 }
 
-func (c compacter) translate(object *unstructured.Unstructured, subject signals.Subject) (signals.Report, error) {
+func (c compactor) translate(object *unstructured.Unstructured, subject signals.Subject) (signals.Report, error) {
 	head, lines, ok := c.read(object)
-	entries, whole := packed.Entries(lines)
+	entries, complete := packed.Entries(lines)
 	switch {
 	case head.drop != "":
 		return signals.Report{}, &signals.Drop{Reason: head.drop, Detail: head.detail}
-	case !ok || !whole:
-		return signals.Report{}, c.malformed()
+	case !ok || !complete:
+		return signals.Report{}, c.malformedError()
 	}
 	return signals.Report{
 		Subject:    subject,
@@ -68,7 +68,7 @@ func (c compacter) translate(object *unstructured.Unstructured, subject signals.
 	}, nil
 }
 
-func (c compacter) malformed() *signals.Drop {
+func (c compactor) malformedError() *signals.Drop {
 	return &signals.Drop{Reason: signals.DropMalformed, Detail: "the object is not a " + c.kind.Kind}
 }
 
@@ -81,9 +81,9 @@ func parseTime(text string) time.Time {
 	return at
 }
 
-// subjectOf reads a report's subject from its labels, falling back to the name annotation and then the owner reference. Both fallbacks are
-// needed. Trivy Operator omits the name label if the name is too long, and it removes the annotation from superseded reports.
-func subjectOf(report *unstructured.Unstructured) (signals.Subject, *signals.Drop) {
+// readSubject reads a report's subject from its labels, falling back to the name annotation and then the owner reference. Both fallbacks
+// are needed because Trivy Operator omits the name label if the name is too long, and removes the annotation from superseded reports.
+func readSubject(report *unstructured.Unstructured) (signals.Subject, *signals.Drop) {
 	labels, owner := report.GetLabels(), metav1.GetControllerOfNoCopy(report)
 	subject := signals.Subject{
 		Namespace: report.GetNamespace(), Kind: labels[labelKind], Name: labels[labelName], Container: labels[labelContainer],

@@ -17,7 +17,7 @@ import (
 )
 
 func TestAVulnerabilityReportBecomesEntries(t *testing.T) {
-	report, err := read(Vulnerabilities(), web([]any{builder.Vulnerability("CVE-2026-1", "openssl", "HIGH")}))
+	report, err := readReport(Vulnerabilities(), newWebReport([]any{builder.Vulnerability("CVE-2026-1", "openssl", "HIGH")}))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(report).To(BeComparableTo(signals.Report{
 		Subject: signals.Subject{Namespace: "team-a", Kind: "ReplicaSet", Name: "web-7d9f8c6b5", Container: "nginx"},
@@ -30,13 +30,13 @@ func TestAVulnerabilityReportBecomesEntries(t *testing.T) {
 }
 
 func TestFailedChecksBecomeEntriesAndPassedOnesDoNot(t *testing.T) {
-	untold := builder.Check("KSV020", "LOW", false, "")
-	untold["messages"], untold["title"] = nil, "Runs as root"
-	absent := builder.Check("KSV021", "LOW", false, "a check without success")
-	delete(absent, "success")
-	for _, class := range []signals.Class{ConfigAudits(), RBACAssessments()} {
-		report, err := read(class, builder.CheckReport(class.Kind.Kind, "team-a", "Service", "web", []any{
-			untold, builder.Check("KSV014", "HIGH", false, "Service 'web' is open"), builder.Check("KSV001", "CRITICAL", true, "passed"), absent,
+	withoutMessages := builder.Check("KSV020", "LOW", false, "")
+	withoutMessages["messages"], withoutMessages["title"] = nil, "Runs as root"
+	withoutSuccess := builder.Check("KSV021", "LOW", false, "a check without success")
+	delete(withoutSuccess, "success")
+	for _, reportType := range []signals.ReportType{ConfigAudits(), RBACAssessments()} {
+		report, err := readReport(reportType, builder.CheckReport(reportType.Kind.Kind, "team-a", "Service", "web", []any{
+			withoutMessages, builder.Check("KSV014", "HIGH", false, "Service 'web' is open"), builder.Check("KSV001", "CRITICAL", true, "passed"), withoutSuccess,
 		}))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		NewWithT(t).Expect(report).To(BeComparableTo(signals.Report{
@@ -55,7 +55,7 @@ func TestReportTextIsSanitized(t *testing.T) {
 	entry := builder.Vulnerability(" CVE-2026-1\n", "open\tssl\x1b[31m", "HIGH")
 	entry["installedVersion"] = "1.0\u202e\u200b\x00\xff"
 	entry["fixedVersion"] = strings.Repeat("9", 600)
-	report, err := read(Vulnerabilities(), web([]any{entry}))
+	report, err := readReport(Vulnerabilities(), newWebReport([]any{entry}))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(report.Entries).To(BeComparableTo([]signals.Entry{{
 		Rank: signals.High, ID: "CVE-2026-1", Package: "open ssl[31m", Installed: "1.0", Fixed: strings.Repeat("9", 509) + "…",
@@ -64,12 +64,12 @@ func TestReportTextIsSanitized(t *testing.T) {
 
 func TestSupersededAndUpdateTimeAreRead(t *testing.T) {
 	g := NewWithT(t)
-	report, err := read(Vulnerabilities(), web(nil, withEntries, builder.Superseded))
+	report, err := readReport(Vulnerabilities(), newWebReport(nil, withEntries, builder.Superseded))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(report.Superseded).To(BeTrue())
 
 	created := time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
-	report, err = read(Vulnerabilities(), web(nil, withEntries, func(u *unstructured.Unstructured) {
+	report, err = readReport(Vulnerabilities(), newWebReport(nil, withEntries, func(u *unstructured.Unstructured) {
 		unstructured.RemoveNestedField(u.Object, "report", "updateTimestamp")
 		_ = unstructured.SetNestedField(u.Object, created.Format(time.RFC3339), "metadata", "creationTimestamp")
 	}))
@@ -82,11 +82,11 @@ func withEntries(report *unstructured.Unstructured) {
 	_ = unstructured.SetNestedSlice(report.Object, builder.Vulnerabilities(2, "HIGH"), "report", "vulnerabilities")
 }
 
-func unlabel(report *unstructured.Unstructured) { report.SetLabels(nil) }
+func removeLabels(report *unstructured.Unstructured) { report.SetLabels(nil) }
 
-func disown(report *unstructured.Unstructured) { report.SetOwnerReferences(nil) }
+func removeOwners(report *unstructured.Unstructured) { report.SetOwnerReferences(nil) }
 
-func unannotate(report *unstructured.Unstructured) { report.SetAnnotations(nil) }
+func removeAnnotations(report *unstructured.Unstructured) { report.SetAnnotations(nil) }
 
 func TestSubjectComesFromLabelsAnnotationsOrOwners(t *testing.T) {
 	long := strings.Repeat("x", 253)
@@ -105,25 +105,25 @@ func TestSubjectComesFromLabelsAnnotationsOrOwners(t *testing.T) {
 		report *unstructured.Unstructured
 		want   signals.Subject
 	}{
-		"a label": {reportOf("web-7d9f8c6b5", unannotate, disown), web},
-		"an annotation, if the report has a hash in its name": {reportOf("web-7d9f8c6b5", builder.HashNamed, disown), web},
+		"a label": {reportOf("web-7d9f8c6b5", removeAnnotations, removeOwners), web},
+		"an annotation, if the report has a hash in its name": {reportOf("web-7d9f8c6b5", builder.HashNamed, removeOwners), web},
 		"the controller, if the report has no annotation":     {reportOf("web-7d9f8c6b5", builder.HashNamed, builder.Superseded), web},
 		"a name with 253 characters":                          {reportOf(long, builder.HashNamed), longWeb},
-		"a name with 253 characters, without an annotation":   {reportOf(long, builder.HashNamed, unannotate), longWeb},
+		"a name with 253 characters, without an annotation":   {reportOf(long, builder.HashNamed, removeAnnotations), longWeb},
 		"a name that is not a valid label value": {
 			roleReport("system:controller:bootstrap-signer", builder.HashNamed), role("system:controller:bootstrap-signer"),
 		},
 		"a name with two colons, without an annotation": {
-			roleReport("system::leader-locking-kube-scheduler", builder.HashNamed, unannotate), role("system::leader-locking-kube-scheduler"),
+			roleReport("system::leader-locking-kube-scheduler", builder.HashNamed, removeAnnotations), role("system::leader-locking-kube-scheduler"),
 		},
-		"only the controller": {roleReport("proxy", unlabel, unannotate), role("proxy")},
+		"only the controller": {roleReport("proxy", removeLabels, removeAnnotations), role("proxy")},
 	} {
 		t.Run(name, func(t *testing.T) {
-			report, err := read(classOf(test.report), test.report)
+			report, err := readReport(findReportType(test.report), test.report)
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(report.Subject).To(Equal(test.want))
-			class := classOf(test.report)
-			again, err := read(class, compact(t, class, test.report).(*unstructured.Unstructured))
+			reportType := findReportType(test.report)
+			again, err := readReport(reportType, compactReport(t, reportType, test.report).(*unstructured.Unstructured))
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(again.Subject).To(Equal(test.want), "compacted")
 		})
@@ -139,7 +139,7 @@ func TestReportsWithHashedNamesAreRead(t *testing.T) {
 		if n%2 == 1 {
 			change = append(change, builder.Superseded)
 		}
-		report, err := read(Vulnerabilities(), builder.VulnerabilityReport("team-a", "ReplicaSet", name, "nginx", builder.Vulnerabilities(1, "HIGH"), change...))
+		report, err := readReport(Vulnerabilities(), builder.VulnerabilityReport("team-a", "ReplicaSet", name, "nginx", builder.Vulnerabilities(1, "HIGH"), change...))
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		NewWithT(t).Expect(report.Subject.Name).To(Equal(name))
 		NewWithT(t).Expect(report.Entries).To(HaveLen(1))
@@ -153,14 +153,14 @@ func TestScanJobsAreIgnored(t *testing.T) {
 		kind, name string
 		dropped    bool
 	}{
-		"a Job that scans an image":                {"Job", "scan-vulnerabilityreport-7d9f8c6b5", true},
-		"a Job that scans a node":                  {"Job", "node-collector-5d5f6c7b8", true},
-		"another Job":                              {"Job", "backup-28391", false},
-		"a Deployment with the name of a scan":     {"Deployment", "scan-vulnerabilityreport-7d9f8c6b5", false},
-		"a Job whose name contains that of a scan": {"Job", "nightly-scan-vulnerabilityreport-1", false},
+		"a Job that scans an image":                          {"Job", "scan-vulnerabilityreport-7d9f8c6b5", true},
+		"a Job that scans a node":                            {"Job", "node-collector-5d5f6c7b8", true},
+		"another Job":                                        {"Job", "backup-28391", false},
+		"a Deployment named like a scan Job":                 {"Deployment", "scan-vulnerabilityreport-7d9f8c6b5", false},
+		"a Job whose name merely contains a scan Job's name": {"Job", "nightly-scan-vulnerabilityreport-1", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := read(Vulnerabilities(), builder.VulnerabilityReport("team-a", test.kind, test.name, "c", builder.Vulnerabilities(1, "HIGH")))
+			_, err := readReport(Vulnerabilities(), builder.VulnerabilityReport("team-a", test.kind, test.name, "c", builder.Vulnerabilities(1, "HIGH")))
 			if !test.dropped {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return

@@ -109,7 +109,7 @@ func checkImage(image string) string {
 	case strings.Contains(lastSegment, ":"):
 		return "remove the tag"
 	case strings.Contains(strings.TrimSuffix(image, "/*"), "*") || image == "/*":
-		return "only the /* suffix is supported"
+		return "the only supported wildcard is a trailing /*"
 	case strings.HasSuffix(image, "/"):
 		return "add * to select all repositories with this prefix"
 	default:

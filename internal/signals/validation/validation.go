@@ -34,14 +34,14 @@ func SignalPolicy(old, p *candorv1alpha1.SignalPolicy, knownProviders []string) 
 	if fields := FieldsWithoutEffect(p); len(fields) > 0 {
 		warnings = append(warnings, strings.Join(fields, ", ")+": ignored by this version of Candor")
 	}
-	if old != nil && selectsOtherEntries(old, p) {
+	if old != nil && selectsDifferentEntries(old, p) {
 		warnings = append(warnings, "spec: changing minSeverity, exploitedMinSeverity, ignoreUnfixed or unknownSeverity will change the fingerprints of Findings; "+
 			"Suppressions that select by fingerprint will no longer match, and explanations will be requested again")
 	}
 	return warnings
 }
 
-func selectsOtherEntries(a, b *candorv1alpha1.SignalPolicy) bool {
+func selectsDifferentEntries(a, b *candorv1alpha1.SignalPolicy) bool {
 	return policy.MinRank(a) != policy.MinRank(b) || a.Spec.IgnoreUnfixed != b.Spec.IgnoreUnfixed || a.Spec.UnknownSeverity != b.Spec.UnknownSeverity ||
 		a.Spec.ExploitedMinSeverity != b.Spec.ExploitedMinSeverity
 }

@@ -26,19 +26,19 @@ func TestSignalPolicy(t *testing.T) {
 		old, policy *candorv1alpha1.SignalPolicy
 		fields      []string
 	}{
-		"a valid policy":                  {nil, policy(unchanged, "trivy"), nil},
-		"an unknown provider":             {nil, policy(unchanged, "trivy", "trivi"), []string{"spec.providers[1]"}},
-		"the provider webhook alone":      {nil, policy(unchanged, "webhook"), []string{"spec.webhookReceiver"}},
-		"a receiver without its provider": {nil, policy(func(s *candorv1alpha1.SignalPolicySpec) { s.WebhookReceiver = &candorv1alpha1.WebhookReceiver{} }, "trivy"), []string{"spec.providers"}},
+		"a valid policy":                          {nil, policy(unchanged, "trivy"), nil},
+		"an unknown provider":                     {nil, policy(unchanged, "trivy", "trivi"), []string{"spec.providers[1]"}},
+		"the webhook provider without a receiver": {nil, policy(unchanged, "webhook"), []string{"spec.webhookReceiver"}},
+		"a receiver without its provider":         {nil, policy(func(s *candorv1alpha1.SignalPolicySpec) { s.WebhookReceiver = &candorv1alpha1.WebhookReceiver{} }, "trivy"), []string{"spec.providers"}},
 		"ignored fields": {
 			nil, policy(func(s *candorv1alpha1.SignalPolicySpec) { s.GitOpsRepo = &candorv1alpha1.GitOpsRepo{} }, "trivy"), []string{"spec.gitOpsRepo"},
 		},
-		"other entries are selected": {
+		"an update that selects different entries": {
 			policy(unchanged, "trivy"), policy(func(s *candorv1alpha1.SignalPolicySpec) { s.IgnoreUnfixed = true }, "trivy"), []string{"spec"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(fieldsOf(SignalPolicy(test.old, test.policy, []string{"trivy", "webhook"}))).To(Equal(test.fields))
+			NewWithT(t).Expect(fieldPaths(SignalPolicy(test.old, test.policy, []string{"trivy", "webhook"}))).To(Equal(test.fields))
 		})
 	}
 }
@@ -53,7 +53,7 @@ func TestSuppression(t *testing.T) {
 	}{
 		"a fingerprint":           {change: func(s *candorv1alpha1.SuppressionSpec) { s.Fingerprint = validFingerprint }},
 		"a truncated fingerprint": {change: func(s *candorv1alpha1.SuppressionSpec) { s.Fingerprint = validFingerprint[:12] }, fields: []string{"spec.fingerprint"}},
-		"IDs of different scanners": {change: func(s *candorv1alpha1.SuppressionSpec) {
+		"IDs from different scanners": {change: func(s *candorv1alpha1.SuppressionSpec) {
 			s.VulnerabilityIDs = []string{"CVE-2024-1234567", "GHSA-jfh8-c2jp-5v3q", "AVD-KSV-0001", "RUSTSEC-2024-0001", "aws-access-key-id"}
 		}},
 		"IDs with typos": {
@@ -93,13 +93,13 @@ func TestSuppression(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := builder.Suppression("team-a", "accepted", "")
 			test.change(&s.Spec)
-			NewWithT(t).Expect(fieldsOf(Suppression(s, test.maxAge, now))).To(Equal(test.fields))
+			NewWithT(t).Expect(fieldPaths(Suppression(s, test.maxAge, now))).To(Equal(test.fields))
 		})
 	}
 }
 
-// fieldsOf returns the field path at the start of each warning.
-func fieldsOf(warnings []string) []string {
+// fieldPaths returns the field path at the start of each warning.
+func fieldPaths(warnings []string) []string {
 	var fields []string
 	for _, warning := range warnings {
 		field, _, _ := strings.Cut(warning, ": ")

@@ -12,9 +12,9 @@ import (
 	"github.com/candor-dev/candor/internal/signals/policy"
 )
 
-// Snapshot holds the information that Observe needs about a possible problem.
+// Snapshot holds the inputs that Observe needs to determine whether a problem is present.
 type Snapshot struct {
-	// Selected is true if a SignalPolicy selects the provider. Filter combines all SignalPolicies that select the provider.
+	// Selected is true if a SignalPolicy selects the provider. Filter combines all the SignalPolicies that do.
 	Selected bool
 	Filter   policy.Filter
 	// Report is the report that the Finding is based on, or nil if there is no usable report.

@@ -26,9 +26,9 @@ var (
 	selectHigh = policy.Filter{MinRank: signals.High}
 )
 
-func report(entries ...signals.Entry) *signals.Report { return &signals.Report{Entries: entries} }
+func newReport(entries ...signals.Entry) *signals.Report { return &signals.Report{Entries: entries} }
 
-func evidence(entries ...signals.Entry) signals.Evidence {
+func newEvidence(entries ...signals.Entry) signals.Evidence {
 	return signals.Evidence{Entries: entries, Worst: signals.High}
 }
 
@@ -41,13 +41,13 @@ type decision struct {
 // noChange means that the Finding is not updated.
 var noChange = decision{}
 
-func says(observed candorv1alpha1.Outcome) decision {
+func changeTo(observed candorv1alpha1.Outcome) decision {
 	return decision{Observed: observed, Changes: true}
 }
 
-func decide(l verify.Snapshot) decision {
-	l.Grace = grace
-	observed, found, changes := verify.Observe(l)
+func decide(snapshot verify.Snapshot) decision {
+	snapshot.Grace = grace
+	observed, found, changes := verify.Observe(snapshot)
 	if !changes {
 		return noChange
 	}
@@ -60,28 +60,28 @@ func TestObserve_UsableReport(t *testing.T) {
 		want     decision
 	}{
 		"selected entries are still present": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(high, low)}, decision{present, evidence(high), true},
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(high, low)}, decision{stillPresent, newEvidence(high), true},
 		},
 		"a problem can return after its workload was deleted": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(high), HasFinding: true, Observed: ownerGone}, decision{present, evidence(high), true},
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(high), HasFinding: true, Observed: workloadGone}, decision{stillPresent, newEvidence(high), true},
 		},
 		"an empty report resolves a Finding": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(), HasFinding: true, Observed: present}, says(cleared),
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(), HasFinding: true, Observed: stillPresent}, changeTo(resolved),
 		},
 		"a report with less severe entries resolves a Finding": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(low), HasFinding: true, Observed: present}, says(cleared),
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(low), HasFinding: true, Observed: stillPresent}, changeTo(resolved),
 		},
 		"an empty report resolves a stale Finding": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(), HasFinding: true, Observed: missing}, says(cleared),
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(), HasFinding: true, Observed: stale}, changeTo(resolved),
 		},
 		"an empty report creates no Finding": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report()}, noChange,
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport()}, noChange,
 		},
 		"an empty report about a deleted workload changes nothing": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(), HasFinding: true, Observed: ownerGone}, noChange,
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(), HasFinding: true, Observed: workloadGone}, noChange,
 		},
-		"a new report ends a stale period": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(high), HasFinding: true, Observed: missing, MissingFor: 9 * grace}, decision{present, evidence(high), true},
+		"a new report reopens a stale Finding": {
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(high), HasFinding: true, Observed: stale, MissingFor: 9 * grace}, decision{stillPresent, newEvidence(high), true},
 		},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(decide(test.snapshot)).To(BeComparableTo(test.want)) })
@@ -89,53 +89,50 @@ func TestObserve_UsableReport(t *testing.T) {
 }
 
 func TestObserve_PolicyChanges(t *testing.T) {
-	known := func(ask policy.Filter, r *signals.Report) verify.Snapshot {
-		return verify.Snapshot{Selected: true, Filter: ask, Report: r, HasFinding: true, Observed: present}
+	withFinding := func(filter policy.Filter, r *signals.Report) verify.Snapshot {
+		return verify.Snapshot{Selected: true, Filter: filter, Report: r, HasFinding: true, Observed: stillPresent}
 	}
 	for name, test := range map[string]struct {
 		snapshot verify.Snapshot
 		want     decision
 	}{
-		"no policy and no Finding":                    {verify.Snapshot{Report: report(high)}, noChange},
-		"the last policy was deleted":                 {verify.Snapshot{Report: report(high), HasFinding: true, Observed: present}, says(excluded)},
-		"the last policy and the report were deleted": {verify.Snapshot{HasFinding: true, Observed: present, MissingFor: grace}, says(excluded)},
+		"no policy and no Finding":                    {verify.Snapshot{Report: newReport(high)}, noChange},
+		"the last policy was deleted":                 {verify.Snapshot{Report: newReport(high), HasFinding: true, Observed: stillPresent}, changeTo(outOfPolicy)},
+		"the last policy and the report were deleted": {verify.Snapshot{HasFinding: true, Observed: stillPresent, MissingFor: grace}, changeTo(outOfPolicy)},
 		"a policy selects the provider again": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(high), HasFinding: true, Observed: excluded}, decision{present, evidence(high), true},
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(high), HasFinding: true, Observed: outOfPolicy}, decision{stillPresent, newEvidence(high), true},
 		},
-		"a higher minSeverity excludes all entries": {known(policy.Filter{MinRank: signals.Critical}, report(high)), says(cleared)},
 		"a lower minSeverity adds entries": {
-			known(policy.Filter{MinRank: signals.Low}, report(high, low)), decision{present, evidence(high, low), true},
+			withFinding(policy.Filter{MinRank: signals.Low}, newReport(high, low)), decision{stillPresent, newEvidence(high, low), true},
 		},
-		"ignoreUnfixed excludes an entry":       {known(policy.Filter{MinRank: signals.High, IgnoreUnfixed: true}, report(high, fixable)), decision{present, evidence(fixable), true}},
-		"ignoreUnfixed excludes all entries":    {known(policy.Filter{MinRank: signals.High, IgnoreUnfixed: true}, report(high)), says(cleared)},
-		"unknownSeverity HIGH includes entries": {known(policy.Filter{MinRank: signals.High, UnknownRank: signals.High}, report(unrated)), decision{present, evidence(unrated), true}},
-		"unknownSeverity LOW excludes entries":  {known(policy.Filter{MinRank: signals.High, UnknownRank: signals.Low}, report(unrated)), says(cleared)},
+		"ignoreUnfixed excludes an entry":       {withFinding(policy.Filter{MinRank: signals.High, IgnoreUnfixed: true}, newReport(high, fixable)), decision{stillPresent, newEvidence(fixable), true}},
+		"unknownSeverity HIGH includes entries": {withFinding(policy.Filter{MinRank: signals.High, UnknownRank: signals.High}, newReport(unrated)), decision{stillPresent, newEvidence(unrated), true}},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(decide(test.snapshot)).To(BeComparableTo(test.want)) })
 	}
 }
 
 func TestObserve_EntriesWithoutSeverity(t *testing.T) {
-	known := func(missingFor time.Duration, entries ...signals.Entry) verify.Snapshot {
-		return verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(entries...), HasFinding: true, Observed: present, MissingFor: missingFor}
+	withFinding := func(missingFor time.Duration, entries ...signals.Entry) verify.Snapshot {
+		return verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(entries...), HasFinding: true, Observed: stillPresent, MissingFor: missingFor}
 	}
 	for name, test := range map[string]struct {
 		snapshot verify.Snapshot
 		want     decision
 	}{
-		"only unknown severities: no change within the grace period": {known(grace-1, unrated, unrated), noChange},
-		"only unknown severities: stale after the grace period":      {known(grace, unrated), says(missing)},
-		"only unknown severities: never resolved":                    {known(100*grace, unrated), says(missing)},
-		"only unknown severities: no new Finding":                    {verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(unrated), MissingFor: grace}, noChange},
-		"unknown severities with less severe entries: resolved":      {known(0, low, unrated), says(cleared)},
-		"unknown severities with selected entries: ignored":          {known(0, high, unrated), decision{present, evidence(high), true}},
+		"only unknown severities: no change within the grace period": {withFinding(grace-1, unrated, unrated), noChange},
+		"only unknown severities: stale after the grace period":      {withFinding(grace, unrated), changeTo(stale)},
+		"only unknown severities: never resolved":                    {withFinding(100*grace, unrated), changeTo(stale)},
+		"only unknown severities: no new Finding":                    {verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(unrated), MissingFor: grace}, noChange},
+		"unknown severities with less severe entries: resolved":      {withFinding(0, low, unrated), changeTo(resolved)},
+		"unknown severities with selected entries: ignored":          {withFinding(0, high, unrated), decision{stillPresent, newEvidence(high), true}},
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(decide(test.snapshot)).To(BeComparableTo(test.want)) })
 	}
 }
 
 func TestObserve_MissingReport(t *testing.T) {
-	known := func(current candorv1alpha1.Outcome, missingFor time.Duration, gone bool) verify.Snapshot {
+	withFinding := func(current candorv1alpha1.Outcome, missingFor time.Duration, gone bool) verify.Snapshot {
 		return verify.Snapshot{Selected: true, Filter: selectHigh, HasFinding: true, Observed: current, MissingFor: missingFor, WorkloadGone: gone}
 	}
 	for name, test := range map[string]struct {
@@ -143,18 +140,18 @@ func TestObserve_MissingReport(t *testing.T) {
 		want      decision
 		isMissing bool
 	}{
-		"the report is missing for the first time":                       {known(present, 0, false), noChange, true},
-		"just before the end of the grace period":                        {known(present, grace-time.Nanosecond, false), noChange, true},
-		"at the end of the grace period":                                 {known(present, grace, false), says(missing), true},
-		"long after the grace period":                                    {known(missing, 9*grace, false), says(missing), true},
-		"a Finding without an observation":                               {known("", grace, false), says(missing), true},
-		"a deleted workload has no grace period":                         {known(present, 0, true), says(ownerGone), true},
-		"the workload of a stale Finding was deleted":                    {known(missing, grace, true), says(ownerGone), true},
-		"a resolved Finding needs no report":                             {known(cleared, 9*grace, true), noChange, false},
-		"a deleted workload needs no report":                             {known(ownerGone, 9*grace, true), noChange, false},
-		"a grace period starts when a policy selects the provider again": {known(excluded, 0, false), noChange, true},
-		"a policy selects the provider again, but the report is missing": {known(excluded, grace, false), says(missing), true},
-		"no Finding needs no report":                                     {verify.Snapshot{Selected: true, Filter: selectHigh, MissingFor: 9 * grace, WorkloadGone: true}, noChange, false},
+		"the report is missing for the first time":                       {withFinding(stillPresent, 0, false), noChange, true},
+		"just before the end of the grace period":                        {withFinding(stillPresent, grace-time.Nanosecond, false), noChange, true},
+		"at the end of the grace period":                                 {withFinding(stillPresent, grace, false), changeTo(stale), true},
+		"long after the grace period":                                    {withFinding(stale, 9*grace, false), changeTo(stale), true},
+		"a Finding without an observation":                               {withFinding("", grace, false), changeTo(stale), true},
+		"a deleted workload has no grace period":                         {withFinding(stillPresent, 0, true), changeTo(workloadGone), true},
+		"the workload of a stale Finding was deleted":                    {withFinding(stale, grace, true), changeTo(workloadGone), true},
+		"a resolved Finding needs no report":                             {withFinding(resolved, 9*grace, true), noChange, false},
+		"a deleted workload needs no report":                             {withFinding(workloadGone, 9*grace, true), noChange, false},
+		"a grace period starts when a policy selects the provider again": {withFinding(outOfPolicy, 0, false), noChange, true},
+		"a policy selects the provider again, but the report is missing": {withFinding(outOfPolicy, grace, false), changeTo(stale), true},
+		"no report is needed without a Finding":                          {verify.Snapshot{Selected: true, Filter: selectHigh, MissingFor: 9 * grace, WorkloadGone: true}, noChange, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -173,32 +170,39 @@ func TestObserve_DistinguishesResolvedFromOutOfPolicy(t *testing.T) {
 		want     candorv1alpha1.Outcome
 	}{
 		"minSeverity was raised": {
-			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.Critical}, Report: report(high), HasFinding: true, TopEntries: shown},
+			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.Critical}, Report: newReport(high), HasFinding: true, TopEntries: shown},
 			candorv1alpha1.OutcomeOutOfPolicy,
 		},
 		"ignoreUnfixed was set": {
-			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.High, IgnoreUnfixed: true}, Report: report(high), HasFinding: true, TopEntries: shown},
+			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.High, IgnoreUnfixed: true}, Report: newReport(high), HasFinding: true, TopEntries: shown},
+			candorv1alpha1.OutcomeOutOfPolicy,
+		},
+		"unknownSeverity was lowered": {
+			verify.Snapshot{
+				Selected: true, Filter: policy.Filter{MinRank: signals.High, UnknownRank: signals.Low}, Report: newReport(unrated), HasFinding: true,
+				TopEntries: []candorv1alpha1.Entry{signals.TruncateEntry(unrated)},
+			},
 			candorv1alpha1.OutcomeOutOfPolicy,
 		},
 		"fixed, with a less severe entry left": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(low), HasFinding: true, TopEntries: shown},
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(low), HasFinding: true, TopEntries: shown},
 			candorv1alpha1.OutcomeResolved,
 		},
 		"the scanner lowered the severity": {
-			verify.Snapshot{Selected: true, Filter: selectHigh, Report: report(lessSevere), HasFinding: true, TopEntries: shown},
+			verify.Snapshot{Selected: true, Filter: selectHigh, Report: newReport(lessSevere), HasFinding: true, TopEntries: shown},
 			candorv1alpha1.OutcomeResolved,
 		},
 		"a resolved Finding stays resolved": {
-			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.Critical}, Report: report(high), HasFinding: true, Observed: candorv1alpha1.OutcomeResolved, TopEntries: shown},
+			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.Critical}, Report: newReport(high), HasFinding: true, Observed: candorv1alpha1.OutcomeResolved, TopEntries: shown},
 			candorv1alpha1.OutcomeResolved,
 		},
 		"fixed while out of policy": {
-			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.Critical}, Report: report(), HasFinding: true, Observed: candorv1alpha1.OutcomeOutOfPolicy, TopEntries: shown},
+			verify.Snapshot{Selected: true, Filter: policy.Filter{MinRank: signals.Critical}, Report: newReport(), HasFinding: true, Observed: candorv1alpha1.OutcomeOutOfPolicy, TopEntries: shown},
 			candorv1alpha1.OutcomeResolved,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(decide(test.snapshot)).To(Equal(says(test.want)))
+			NewWithT(t).Expect(decide(test.snapshot)).To(Equal(changeTo(test.want)))
 		})
 	}
 }

@@ -40,7 +40,7 @@ func Next(state State, observed candorv1alpha1.Outcome) State {
 	return state
 }
 
-// HasEnded reports whether the problem is resolved or its workload was deleted. A stale problem has not ended, because a later report may
+// HasEnded reports whether the problem is resolved or its workload was deleted. A stale problem has not ended because a later report may
 // still list it.
 func HasEnded(outcome candorv1alpha1.Outcome) bool {
 	return outcome == candorv1alpha1.OutcomeResolved || outcome == candorv1alpha1.OutcomeWorkloadGone

@@ -15,12 +15,6 @@ import (
 )
 
 const (
-	present   = candorv1alpha1.OutcomeStillPresent
-	cleared   = candorv1alpha1.OutcomeResolved
-	missing   = candorv1alpha1.OutcomeStale
-	ownerGone = candorv1alpha1.OutcomeWorkloadGone
-	excluded  = candorv1alpha1.OutcomeOutOfPolicy
-
 	unseen       = candorv1alpha1.Outcome("")
 	stillPresent = candorv1alpha1.OutcomeStillPresent
 	recurred     = candorv1alpha1.OutcomeRecurred
@@ -31,44 +25,44 @@ const (
 )
 
 var (
-	observations = []candorv1alpha1.Outcome{present, cleared, missing, ownerGone, excluded}
+	observations = []candorv1alpha1.Outcome{stillPresent, resolved, stale, workloadGone, outOfPolicy}
 	outcomes     = []candorv1alpha1.Outcome{unseen, stillPresent, recurred, resolved, workloadGone, stale}
 )
 
-// table maps each outcome and observation to the next state. It does not cover OutOfPolicy.
-var table = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.State{
+// transitions maps each outcome and observation to the next state. It does not cover OutOfPolicy.
+var transitions = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.State{
 	unseen: {
-		present: {Outcome: stillPresent}, cleared: {Outcome: resolved}, missing: {Outcome: stale}, ownerGone: {Outcome: workloadGone},
+		stillPresent: {Outcome: stillPresent}, resolved: {Outcome: resolved}, stale: {Outcome: stale}, workloadGone: {Outcome: workloadGone},
 	},
 	stillPresent: {
-		present: {Outcome: stillPresent}, cleared: {Outcome: resolved}, missing: {Outcome: stale}, ownerGone: {Outcome: workloadGone},
+		stillPresent: {Outcome: stillPresent}, resolved: {Outcome: resolved}, stale: {Outcome: stale}, workloadGone: {Outcome: workloadGone},
 	},
 	recurred: {
-		present: {Outcome: recurred}, cleared: {Outcome: resolved}, missing: {Outcome: stale}, ownerGone: {Outcome: workloadGone},
+		stillPresent: {Outcome: recurred}, resolved: {Outcome: resolved}, stale: {Outcome: stale}, workloadGone: {Outcome: workloadGone},
 	},
 	stale: {
-		present: {Outcome: stillPresent}, cleared: {Outcome: resolved}, missing: {Outcome: stale}, ownerGone: {Outcome: workloadGone},
+		stillPresent: {Outcome: stillPresent}, resolved: {Outcome: resolved}, stale: {Outcome: stale}, workloadGone: {Outcome: workloadGone},
 	},
 	resolved: {
-		present: {Outcome: recurred, TimesRecurred: 1}, cleared: {Outcome: resolved}, missing: {Outcome: resolved}, ownerGone: {Outcome: resolved},
+		stillPresent: {Outcome: recurred, TimesRecurred: 1}, resolved: {Outcome: resolved}, stale: {Outcome: resolved}, workloadGone: {Outcome: resolved},
 	},
 	workloadGone: {
-		present: {Outcome: recurred, TimesRecurred: 1}, cleared: {Outcome: workloadGone}, missing: {Outcome: workloadGone}, ownerGone: {Outcome: workloadGone},
+		stillPresent: {Outcome: recurred, TimesRecurred: 1}, resolved: {Outcome: workloadGone}, stale: {Outcome: workloadGone}, workloadGone: {Outcome: workloadGone},
 	},
 }
 
-// back holds the expected outcomes for a Finding that is selected by a policy again. This transition never counts as a recurrence. The
-// outer key is the outcome before OutOfPolicy, and the inner key is the observation.
-var back = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]candorv1alpha1.Outcome{
-	unseen:       {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},
-	stillPresent: {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},
-	recurred:     {present: recurred, cleared: resolved, missing: stale, ownerGone: workloadGone},
-	stale:        {present: stillPresent, cleared: resolved, missing: stale, ownerGone: workloadGone},
-	resolved:     {present: stillPresent, cleared: resolved, missing: resolved, ownerGone: resolved},
-	workloadGone: {present: stillPresent, cleared: workloadGone, missing: workloadGone, ownerGone: workloadGone},
+// reselectionOutcomes holds the expected outcomes for a Finding that is selected by a policy again. This transition never counts as a
+// recurrence. The outer key is the outcome before OutOfPolicy, and the inner key is the observation.
+var reselectionOutcomes = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]candorv1alpha1.Outcome{
+	unseen:       {stillPresent: stillPresent, resolved: resolved, stale: stale, workloadGone: workloadGone},
+	stillPresent: {stillPresent: stillPresent, resolved: resolved, stale: stale, workloadGone: workloadGone},
+	recurred:     {stillPresent: recurred, resolved: resolved, stale: stale, workloadGone: workloadGone},
+	stale:        {stillPresent: stillPresent, resolved: resolved, stale: stale, workloadGone: workloadGone},
+	resolved:     {stillPresent: stillPresent, resolved: resolved, stale: resolved, workloadGone: resolved},
+	workloadGone: {stillPresent: stillPresent, resolved: workloadGone, stale: workloadGone, workloadGone: workloadGone},
 }
 
-func named(outcome candorv1alpha1.Outcome) string {
+func describeOutcome(outcome candorv1alpha1.Outcome) string {
 	if outcome == unseen {
 		return "a new Finding"
 	}
@@ -78,11 +72,11 @@ func named(outcome candorv1alpha1.Outcome) string {
 func TestNext_AllTransitions(t *testing.T) {
 	for _, from := range outcomes {
 		for _, observed := range observations {
-			if observed == excluded {
+			if observed == outOfPolicy {
 				continue
 			}
-			want := table[from][observed]
-			t.Run(fmt.Sprintf("%s that is %s becomes %s", named(from), observed, want.Outcome), func(t *testing.T) {
+			want := transitions[from][observed]
+			t.Run(fmt.Sprintf("%s that is %s becomes %s", describeOutcome(from), observed, want.Outcome), func(t *testing.T) {
 				g := NewWithT(t)
 				g.Expect(verify.Next(verify.State{Outcome: from}, observed)).To(Equal(want))
 				want.TimesRecurred += 6
@@ -94,24 +88,24 @@ func TestNext_AllTransitions(t *testing.T) {
 
 func TestNext_OutOfPolicyRemembersThePreviousOutcome(t *testing.T) {
 	for _, from := range outcomes {
-		t.Run(named(from)+" that is excluded becomes OutOfPolicy", func(t *testing.T) {
+		t.Run(describeOutcome(from)+" that is excluded becomes OutOfPolicy", func(t *testing.T) {
 			g := NewWithT(t)
 			out := verify.State{Outcome: outOfPolicy, Previous: from, TimesRecurred: 2}
-			g.Expect(verify.Next(verify.State{Outcome: from, TimesRecurred: 2}, excluded)).To(Equal(out))
-			g.Expect(verify.Next(out, excluded)).To(Equal(out), "a second observation keeps the previous outcome")
+			g.Expect(verify.Next(verify.State{Outcome: from, TimesRecurred: 2}, outOfPolicy)).To(Equal(out))
+			g.Expect(verify.Next(out, outOfPolicy)).To(Equal(out), "a second observation keeps the previous outcome")
 		})
 	}
 }
 
-func TestNext_SelectedAgainIsNoRecurrence(t *testing.T) {
-	for _, former := range outcomes {
+func TestNext_BeingSelectedAgainIsNotARecurrence(t *testing.T) {
+	for _, previous := range outcomes {
 		for _, observed := range observations {
-			if observed == excluded {
+			if observed == outOfPolicy {
 				continue
 			}
-			want := back[former][observed]
-			t.Run(fmt.Sprintf("%s that was OutOfPolicy and is %s becomes %s", named(former), observed, want), func(t *testing.T) {
-				from := verify.State{Outcome: outOfPolicy, Previous: former, TimesRecurred: 2}
+			want := reselectionOutcomes[previous][observed]
+			t.Run(fmt.Sprintf("%s that was OutOfPolicy and is %s becomes %s", describeOutcome(previous), observed, want), func(t *testing.T) {
+				from := verify.State{Outcome: outOfPolicy, Previous: previous, TimesRecurred: 2}
 				NewWithT(t).Expect(verify.Next(from, observed)).To(Equal(verify.State{Outcome: want, TimesRecurred: 2}))
 			})
 		}
@@ -120,7 +114,7 @@ func TestNext_SelectedAgainIsNoRecurrence(t *testing.T) {
 
 func TestNext_EmptyObservationMeansStillPresent(t *testing.T) {
 	for _, from := range append(slices.Clone(outcomes), outOfPolicy) {
-		NewWithT(t).Expect(verify.Next(verify.State{Outcome: from}, "")).To(Equal(verify.Next(verify.State{Outcome: from}, present)), named(from))
+		NewWithT(t).Expect(verify.Next(verify.State{Outcome: from}, "")).To(Equal(verify.Next(verify.State{Outcome: from}, stillPresent)), describeOutcome(from))
 	}
 }
 
@@ -128,14 +122,14 @@ func TestNext_IsIdempotent(t *testing.T) {
 	for _, from := range append(slices.Clone(outcomes), outOfPolicy) {
 		for _, observed := range observations {
 			once := verify.Next(verify.State{Outcome: from, TimesRecurred: 1}, observed)
-			NewWithT(t).Expect(verify.Next(once, observed)).To(Equal(once), "%s, %s", named(from), observed)
+			NewWithT(t).Expect(verify.Next(once, observed)).To(Equal(once), "%s, %s", describeOutcome(from), observed)
 		}
 	}
 }
 
 func TestNext_CountsRecurrences(t *testing.T) {
 	var state verify.State
-	for _, observed := range []candorv1alpha1.Outcome{present, cleared, present, present, missing, present, ownerGone, present, excluded, present, cleared, excluded, present} {
+	for _, observed := range []candorv1alpha1.Outcome{stillPresent, resolved, stillPresent, stillPresent, stale, stillPresent, workloadGone, stillPresent, outOfPolicy, stillPresent, resolved, outOfPolicy, stillPresent} {
 		state = verify.Next(state, observed)
 	}
 	NewWithT(t).Expect(state).To(Equal(verify.State{Outcome: stillPresent, TimesRecurred: 2}))
@@ -147,10 +141,10 @@ func TestIsOpenAndHasEnded(t *testing.T) {
 		unseen: {false, false}, stillPresent: {true, false}, recurred: {true, false}, stale: {false, false},
 		resolved: {false, true}, workloadGone: {false, true}, outOfPolicy: {false, false},
 	} {
-		g.Expect([2]bool{verify.IsOpen(outcome), verify.HasEnded(outcome)}).To(Equal(want), named(outcome))
+		g.Expect([2]bool{verify.IsOpen(outcome), verify.HasEnded(outcome)}).To(Equal(want), describeOutcome(outcome))
 	}
 	for observed, want := range map[candorv1alpha1.Outcome]string{
-		"": "open", present: "open", cleared: "ended", ownerGone: "ended", missing: "stale", excluded: "excluded",
+		"": "open", stillPresent: "open", resolved: "ended", workloadGone: "ended", stale: "stale", outOfPolicy: "excluded",
 	} {
 		g.Expect(verify.StateLabel(observed)).To(Equal(want), string(observed))
 	}

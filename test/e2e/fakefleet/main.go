@@ -9,7 +9,7 @@
 //	GET  /pipelines, /collectors  returns all pipelines or collectors in the API's format
 //	POST /pipelines, /collectors  creates or replaces a pipeline or collector
 //	POST /credentials             replaces the credentials with {"username": …, "password": …}
-//	GET  /calls                   returns the procedures of all API requests, in order
+//	GET  /calls                   returns the procedure name of each API request, in order
 //	GET  /records                 returns the records for ExternalAttributeSyncs, also on port 8443
 //	POST /records                 replaces the records
 //	POST /notifications           receives notifications
@@ -51,30 +51,30 @@ func main() {
 // testEndpoints returns the handler for the test-only endpoints served on port 8080.
 func testEndpoints(fake *fleetserver.Server) http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("GET /pipelines", show(func() ([]byte, error) {
+	mux.Handle("GET /pipelines", getHandler(func() ([]byte, error) {
 		return protojson.Marshal(&pipelinev1.Pipelines{Pipelines: fake.Pipelines()})
 	}))
-	mux.Handle("GET /collectors", show(func() ([]byte, error) {
+	mux.Handle("GET /collectors", getHandler(func() ([]byte, error) {
 		return protojson.Marshal(&collectorv1.Collectors{Collectors: fake.Collectors()})
 	}))
-	mux.Handle("GET /calls", show(func() ([]byte, error) { return json.Marshal(callsOf(fake)) }))
-	mux.Handle("POST /pipelines", take(func(body []byte) error {
-		return put(body, &pipelinev1.Pipeline{}, func(p *pipelinev1.Pipeline) { fake.PutPipeline(p) })
+	mux.Handle("GET /calls", getHandler(func() ([]byte, error) { return json.Marshal(procedureNames(fake)) }))
+	mux.Handle("POST /pipelines", postHandler(func(body []byte) error {
+		return decodeAndStore(body, &pipelinev1.Pipeline{}, func(p *pipelinev1.Pipeline) { fake.PutPipeline(p) })
 	}))
-	mux.Handle("POST /collectors", take(func(body []byte) error {
-		return put(body, &collectorv1.Collector{}, fake.PutCollector)
+	mux.Handle("POST /collectors", postHandler(func(body []byte) error {
+		return decodeAndStore(body, &collectorv1.Collector{}, fake.PutCollector)
 	}))
 	var records atomic.Value
 	records.Store([]byte("[]"))
-	mux.Handle("GET /records", show(func() ([]byte, error) { return records.Load().([]byte), nil }))
-	mux.Handle("POST /records", take(func(body []byte) error {
+	mux.Handle("GET /records", getHandler(func() ([]byte, error) { return records.Load().([]byte), nil }))
+	mux.Handle("POST /records", postHandler(func(body []byte) error {
 		records.Store(body)
 		return nil
 	}))
 	notifications := &messages{bodies: []json.RawMessage{}}
-	mux.Handle("GET /notifications", show(notifications.all))
-	mux.Handle("POST /notifications", take(notifications.add))
-	mux.Handle("POST /credentials", take(func(body []byte) error {
+	mux.Handle("GET /notifications", getHandler(notifications.all))
+	mux.Handle("POST /notifications", postHandler(notifications.add))
+	mux.Handle("POST /credentials", postHandler(func(body []byte) error {
 		var given struct{ Username, Password string }
 		if err := json.Unmarshal(body, &given); err != nil {
 			return err
@@ -107,7 +107,7 @@ func (m *messages) all() ([]byte, error) {
 	return json.Marshal(m.bodies)
 }
 
-func callsOf(fake *fleetserver.Server) []string {
+func procedureNames(fake *fleetserver.Server) []string {
 	procedures := []string{}
 	for _, call := range fake.Calls() {
 		procedures = append(procedures, call.Procedure)
@@ -115,7 +115,7 @@ func callsOf(fake *fleetserver.Server) []string {
 	return procedures
 }
 
-func show(content func() ([]byte, error)) http.HandlerFunc {
+func getHandler(content func() ([]byte, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		body, err := content()
 		if err != nil {
@@ -127,7 +127,7 @@ func show(content func() ([]byte, error)) http.HandlerFunc {
 	}
 }
 
-func take(accept func(body []byte) error) http.HandlerFunc {
+func postHandler(accept func(body []byte) error) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		body, err := io.ReadAll(r.Body)
 		if err == nil {
@@ -139,7 +139,7 @@ func take(accept func(body []byte) error) http.HandlerFunc {
 	}
 }
 
-func put[M proto.Message](body []byte, message M, store func(M)) error {
+func decodeAndStore[M proto.Message](body []byte, message M, store func(M)) error {
 	if err := protojson.Unmarshal(body, message); err != nil {
 		return err
 	}

@@ -1,4 +1,5 @@
-# docs_test.go runs the commands in the documentation, and applies its manifests. This file supplies whatever a reader would.
+# docs_test.go runs the commands in the documentation and applies its manifests. This file supplies the values and steps that the pages
+# leave to the reader.
 
 # Pages that docs_test.go does not run.
 excludedPages:
@@ -6,7 +7,7 @@ excludedPages:
 - docs/operations/uninstall.md # uninstall_test.go and olm_test.go
 - docs/packaging.md            # requires a registry; olm_test.go and test/packaging run the same make targets
 
-# Commands that contain one of these texts are not run.
+# Commands that contain any of these strings are not run.
 skip:
 # Require internet access, Docker or an LLM.
 - git clone
@@ -52,11 +53,11 @@ prelude: |
   output_contains() { "${@:2}" 2>&1 | grep -- "$1"; }
   has_one_pod() { [ "$(kubectl get pods -n candor-system -o name | wc -l)" = 1 ]; }
   wait_for_rollout() { kubectl rollout status $MANAGER --timeout=3m; eventually has_one_pod; }
-  # The manager needs its permissions to release the lease, so it is stopped first.
+  # The manager needs its permissions to release the lease, so stop it first.
   uninstall_chart() { kubectl delete $MANAGER --cascade=foreground; helm uninstall candor -n candor-system; }
   # The kubelet updates mounted Secrets and ConfigMaps immediately when the pod changes.
   refresh_volumes() { kubectl annotate pods -n candor-system --all --overwrite refreshed="$RANDOM"; }
-  # scan does the work of Trivy Operator for the Deployment from the tutorial. The argument is the name of a sample report.
+  # scan simulates a Trivy Operator scan of the tutorial's Deployment. The argument is the name of a sample report.
   scan() {
     eventually output_contains web- kubectl get replicasets -n team-a
     kubectl create --dry-run=client -o json -f "$ROOT/internal/signals/trivy/testdata/reports/vulnerabilityreport-replicaset-$1.yaml" |
@@ -66,7 +67,7 @@ prelude: |
       kubectl apply -f -
   }
 
-# Runs once. The Prometheus Operator CRDs have no schema, which is enough to check names and patches.
+# Runs once. The Prometheus Operator CRDs are schemaless stubs, which are enough to check names and patches.
 setup: |
   mkdir path crds
   ln -s "$ROOT"/{bin,charts,config} .
@@ -259,7 +260,7 @@ pages:
 
 - files: docs/operations/hardening.md
   before:
-    kubectl create rolebinding: kubectl delete fmpd,fmcd,fmp,fmcol --all -A --timeout=2m # the page blocks access to the fake
+    kubectl create rolebinding: kubectl delete fmpd,fmcd,fmp,fmcol --all -A --timeout=2m # the page blocks access to fakefleet
     kubectl apply -k config/network-policy: wait_for_rollout
   after: |
     kubectl delete networkpolicies -n candor-system --all

@@ -35,7 +35,7 @@ type attributes struct {
 	id            string
 }
 
-func attributesOf(collector *collectorv1.Collector) attributes {
+func newAttributes(collector *collectorv1.Collector) attributes {
 	return attributes{local: collector.GetLocalAttributes(), remote: collector.GetRemoteAttributes(), id: collector.GetId()}
 }
 
@@ -61,18 +61,18 @@ func parseMatchers(given []string) (matchers, error) {
 	parsed := make(matchers, 0, len(given))
 	for _, text := range given {
 		if utf8.RuneCountInString(text) > maxMatcher {
-			return nil, invalid("matcher %q is longer than %d characters", text, maxMatcher)
+			return nil, invalidArgument("matcher %q is longer than %d characters", text, maxMatcher)
 		}
 		matcher, err := parseMatcher(text, "api")
 		if err != nil {
-			return nil, invalid("matcher %q: %w", text, err)
+			return nil, invalidArgument("matcher %q: %w", text, err)
 		}
 		parsed = append(parsed, matcher)
 	}
 	return parsed, nil
 }
 
-func (m matchers) all(a attributes) bool {
+func (m matchers) matchAll(a attributes) bool {
 	for _, matcher := range m {
 		if !matcher.Matches(a.value(matcher.Name)) {
 			return false
@@ -83,7 +83,7 @@ func (m matchers) all(a attributes) bool {
 
 // checkRemote validates a collector's remote attributes.
 func checkRemote(remote map[string]string) error {
-	if err := checkNumber(remote); err != nil {
+	if err := checkAttributeCount(remote); err != nil {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(remote)) {
@@ -97,9 +97,9 @@ func checkRemote(remote map[string]string) error {
 	return nil
 }
 
-func checkNumber(remote map[string]string) error {
+func checkAttributeCount(remote map[string]string) error {
 	if len(remote) > maxAttributes {
-		return invalid("a collector has at most %d remote attributes", maxAttributes)
+		return invalidArgument("a collector can have at most %d remote attributes", maxAttributes)
 	}
 	return nil
 }
@@ -107,18 +107,18 @@ func checkNumber(remote map[string]string) error {
 func checkName(name string) error {
 	switch {
 	case name == "":
-		return invalid("an attribute needs a name")
+		return invalidArgument("an attribute needs a name")
 	case strings.HasPrefix(name, reserved):
-		return invalid("attribute %q is reserved", name)
+		return invalidArgument("attribute %q is reserved", name)
 	case utf8.RuneCountInString(name) > maxAttributeName:
-		return invalid("attribute name %q is longer than %d characters", name, maxAttributeName)
+		return invalidArgument("attribute name %q is longer than %d characters", name, maxAttributeName)
 	}
 	return nil
 }
 
 func checkValue(name, value string) error {
 	if utf8.RuneCountInString(value) > maxValue {
-		return invalid("the value of attribute %q is longer than %d characters", name, maxValue)
+		return invalidArgument("the value of attribute %q is longer than %d characters", name, maxValue)
 	}
 	return nil
 }

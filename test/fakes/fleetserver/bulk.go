@@ -35,7 +35,7 @@ const (
 
 // BulkUpdateCollectors implements CollectorService. If any operation fails, no collector is changed.
 func (c collectorService) BulkUpdateCollectors(_ context.Context, request *connect.Request[collectorv1.BulkUpdateCollectorsRequest]) (*connect.Response[collectorv1.BulkUpdateCollectorsResponse], error) {
-	steps, err := c.server.stepsOf(request.Msg)
+	steps, err := c.server.parseOperations(request.Msg)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func (c collectorService) BulkUpdateCollectors(_ context.Context, request *conne
 		if remote == nil {
 			remote = map[string]string{}
 		}
-		if err := apply(steps, id, remote); err != nil {
+		if err := applySteps(steps, id, remote); err != nil {
 			return nil, err
 		}
 		next := withRemote(existing, remote)
@@ -65,13 +65,13 @@ func (c collectorService) BulkUpdateCollectors(_ context.Context, request *conne
 	return connect.NewResponse(&collectorv1.BulkUpdateCollectorsResponse{}), nil
 }
 
-func apply(steps []step, id string, remote map[string]string) error {
+func applySteps(steps []step, id string, remote map[string]string) error {
 	for _, step := range steps {
 		if err := step(id, remote); err != nil {
 			return err
 		}
 	}
-	return checkNumber(remote)
+	return checkAttributeCount(remote)
 }
 
 // withRemote returns a shallow copy of existing with its remote attributes replaced by remote.
@@ -86,17 +86,17 @@ func withRemote(existing *collectorv1.Collector, remote map[string]string) *coll
 // step is an operation on the remote attributes of one collector.
 type step func(id string, remote map[string]string) error
 
-// stepsOf validates the operations and converts them to steps.
-func (s *Server) stepsOf(request *collectorv1.BulkUpdateCollectorsRequest) ([]step, error) {
+// parseOperations validates the operations and converts them to steps.
+func (s *Server) parseOperations(request *collectorv1.BulkUpdateCollectorsRequest) ([]step, error) {
 	switch {
 	case len(request.GetIds()) == 0:
-		return nil, invalid("ids are required")
+		return nil, invalidArgument("ids are required")
 	case len(request.GetOps()) == 0:
-		return nil, invalid("ops are required")
+		return nil, invalidArgument("ops are required")
 	}
 	steps := make([]step, 0, len(request.GetOps()))
 	for _, operation := range request.GetOps() {
-		next, err := s.stepOf(operation)
+		next, err := s.parseOperation(operation)
 		if err != nil {
 			return nil, err
 		}
@@ -105,13 +105,13 @@ func (s *Server) stepsOf(request *collectorv1.BulkUpdateCollectorsRequest) ([]st
 	return steps, nil
 }
 
-func (s *Server) stepOf(operation *collectorv1.Operation) (step, error) {
+func (s *Server) parseOperation(operation *collectorv1.Operation) (step, error) {
 	name, accepted := s.attributeName(operation.GetPath())
 	switch {
 	case !accepted && s.options.IgnoreOtherPaths:
 		return func(string, map[string]string) error { return nil }, nil
 	case !accepted:
-		return nil, invalid("path %q does not refer to a remote attribute", operation.GetPath())
+		return nil, invalidArgument("path %q does not refer to a remote attribute", operation.GetPath())
 	}
 	if err := checkName(name); err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (s *Server) stepOf(operation *collectorv1.Operation) (step, error) {
 	switch kind := operation.GetOp(); kind {
 	case collectorv1.Operation_ADD, collectorv1.Operation_REPLACE:
 		if operation.Value == nil {
-			return nil, invalid("%s of %q needs a value", kind, name)
+			return nil, invalidArgument("%s of %q needs a value", kind, name)
 		}
 		if err := checkValue(name, operation.GetValue()); err != nil {
 			return nil, err
@@ -133,11 +133,11 @@ func (s *Server) stepOf(operation *collectorv1.Operation) (step, error) {
 	case collectorv1.Operation_MOVE, collectorv1.Operation_COPY:
 		from, accepted := s.attributeName(operation.GetFrom())
 		if !accepted {
-			return nil, invalid("path %q does not refer to a remote attribute", operation.GetFrom())
+			return nil, invalidArgument("path %q does not refer to a remote attribute", operation.GetFrom())
 		}
 		return transfer(from, name, kind == collectorv1.Operation_MOVE), nil
 	default:
-		return nil, invalid("operation %q is unknown", kind)
+		return nil, invalidArgument("operation %q is unknown", kind)
 	}
 }
 
@@ -150,7 +150,7 @@ func add(name, value string) step {
 
 func replace(name, value string, old *string) step {
 	return func(id string, remote map[string]string) error {
-		if err := expect(id, remote, name, old); err != nil {
+		if err := requireAttribute(id, remote, name, old); err != nil {
 			return err
 		}
 		remote[name] = value
@@ -160,7 +160,7 @@ func replace(name, value string, old *string) step {
 
 func remove(name string, value *string) step {
 	return func(id string, remote map[string]string) error {
-		if err := expect(id, remote, name, value); err != nil {
+		if err := requireAttribute(id, remote, name, value); err != nil {
 			return err
 		}
 		delete(remote, name)
@@ -170,7 +170,7 @@ func remove(name string, value *string) step {
 
 func transfer(from, to string, move bool) step {
 	return func(id string, remote map[string]string) error {
-		if err := expect(id, remote, from, nil); err != nil {
+		if err := requireAttribute(id, remote, from, nil); err != nil {
 			return err
 		}
 		value := remote[from]
@@ -182,16 +182,16 @@ func transfer(from, to string, move bool) step {
 	}
 }
 
-// expect checks that remote contains the named attribute. If value is not nil, the attribute must also equal *value, and any failure is
-// reported as failed_precondition.
-func expect(id string, remote map[string]string, name string, value *string) error {
+// requireAttribute checks that remote contains the named attribute. If value is not nil, the attribute must also equal *value, and any
+// failure is reported as failed_precondition.
+func requireAttribute(id string, remote map[string]string, name string, value *string) error {
 	switch current, found := remote[name]; {
 	case found && (value == nil || *value == current):
 		return nil
 	case value == nil:
-		return invalid("collector %q has no remote attribute %q", id, name)
+		return invalidArgument("collector %q has no remote attribute %q", id, name)
 	default:
-		return connect.NewError(connect.CodeFailedPrecondition, fmt.Errorf("remote attribute %q of collector %q has another value", name, id))
+		return connect.NewError(connect.CodeFailedPrecondition, fmt.Errorf("remote attribute %q of collector %q has a different value", name, id))
 	}
 }
 

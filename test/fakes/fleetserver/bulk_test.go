@@ -32,15 +32,15 @@ func operation(kind collectorv1.Operation_OpType, path string, change ...func(*c
 	return op
 }
 
-func value(v string) func(*collectorv1.Operation) {
+func withValue(v string) func(*collectorv1.Operation) {
 	return func(op *collectorv1.Operation) { op.Value = &v }
 }
 
-func old(v string) func(*collectorv1.Operation) {
+func withOldValue(v string) func(*collectorv1.Operation) {
 	return func(op *collectorv1.Operation) { op.OldValue = &v }
 }
 
-func from(path string) func(*collectorv1.Operation) {
+func withFrom(path string) func(*collectorv1.Operation) {
 	return func(op *collectorv1.Operation) { op.From = &path }
 }
 
@@ -60,19 +60,19 @@ func TestBulkUpdateAppliesOperationsInOrder(t *testing.T) {
 		ops  ops
 		want pairs
 	}{
-		{"adds an attribute", ops{operation(opAdd, documented+"new", value("v"))}, pairs{"a": "1", "b": "2", "new": "v"}},
-		{"adds an empty value", ops{operation(opAdd, documented+"new", value(""))}, pairs{"a": "1", "b": "2", "new": ""}},
-		{"adds an existing attribute", ops{operation(opAdd, documented+"a", value("v"))}, pairs{"a": "v", "b": "2"}},
-		{"accepts names with dots and slashes", ops{operation(opAdd, "remoteAttributes.x.y/z", value("v"))}, pairs{"a": "1", "b": "2", "x.y/z": "v"}},
-		{"replaces an attribute", ops{operation(opReplace, documented+"a", value("v"))}, pairs{"a": "v", "b": "2"}},
-		{"replaces the expected value", ops{operation(opReplace, documented+"a", value("v"), old("1"))}, pairs{"a": "v", "b": "2"}},
+		{"adds an attribute", ops{operation(opAdd, documented+"new", withValue("v"))}, pairs{"a": "1", "b": "2", "new": "v"}},
+		{"adds an empty value", ops{operation(opAdd, documented+"new", withValue(""))}, pairs{"a": "1", "b": "2", "new": ""}},
+		{"adds an existing attribute", ops{operation(opAdd, documented+"a", withValue("v"))}, pairs{"a": "v", "b": "2"}},
+		{"accepts names with dots and slashes", ops{operation(opAdd, "remoteAttributes.x.y/z", withValue("v"))}, pairs{"a": "1", "b": "2", "x.y/z": "v"}},
+		{"replaces an attribute", ops{operation(opReplace, documented+"a", withValue("v"))}, pairs{"a": "v", "b": "2"}},
+		{"replaces the expected value", ops{operation(opReplace, documented+"a", withValue("v"), withOldValue("1"))}, pairs{"a": "v", "b": "2"}},
 		{"removes an attribute", ops{operation(opRemove, documented+"a")}, pairs{"b": "2"}},
-		{"removes the expected value", ops{operation(opRemove, documented+"a", value("1"))}, pairs{"b": "2"}},
-		{"moves an attribute", ops{operation(opMove, documented+"c", from(documented+"a"))}, pairs{"c": "1", "b": "2"}},
-		{"copies an attribute", ops{operation(opCopy, documented+"b", from(documented+"a"))}, pairs{"a": "1", "b": "1"}},
+		{"removes the expected value", ops{operation(opRemove, documented+"a", withValue("1"))}, pairs{"b": "2"}},
+		{"moves an attribute", ops{operation(opMove, documented+"c", withFrom(documented+"a"))}, pairs{"c": "1", "b": "2"}},
+		{"copies an attribute", ops{operation(opCopy, documented+"b", withFrom(documented+"a"))}, pairs{"a": "1", "b": "1"}},
 		{
 			"applies operations in order",
-			ops{operation(opAdd, documented+"c", value("3")), operation(opReplace, documented+"c", value("4"), old("3")), operation(opRemove, documented+"a")},
+			ops{operation(opAdd, documented+"c", withValue("3")), operation(opReplace, documented+"c", withValue("4"), withOldValue("3")), operation(opRemove, documented+"a")},
 			pairs{"b": "2", "c": "4"},
 		},
 	} {
@@ -84,7 +84,7 @@ func TestBulkUpdateAppliesOperationsInOrder(t *testing.T) {
 					f.PutCollector(collector(id, pairs{"a": "1", "b": "2"}))
 				}
 				f.clock.SetTime(noon.Add(time.Minute))
-				must(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: ids, Ops: c.ops})
+				mustCall(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: ids, Ops: c.ops})
 				for _, id := range ids {
 					want := f.Collector(id)
 					g.Expect(want.GetUpdatedAt().AsTime()).To(Equal(noon.Add(time.Minute)))
@@ -106,23 +106,23 @@ func TestABulkUpdateIsAtomic(t *testing.T) {
 		ops  ops
 		code connect.Code
 	}{
-		{"without IDs", []string{}, ops{operation(opAdd, documented+"x", value("v"))}, connect.CodeInvalidArgument},
+		{"without IDs", []string{}, ops{operation(opAdd, documented+"x", withValue("v"))}, connect.CodeInvalidArgument},
 		{"without operations", nil, nil, connect.CodeInvalidArgument},
-		{"a missing collector", []string{"good", "absent"}, ops{operation(opAdd, documented+"x", value("v"))}, connect.CodeNotFound},
-		{"replace with another expected value", nil, ops{operation(opReplace, documented+"a", value("v"), old("1"))}, connect.CodeFailedPrecondition},
-		{"remove with another expected value", nil, ops{operation(opRemove, documented+"a", value("1"))}, connect.CodeFailedPrecondition},
-		{"remove of an attribute that one collector does not have", nil, ops{operation(opRemove, documented+"only")}, connect.CodeInvalidArgument},
-		{"replace of an attribute that one collector does not have", nil, ops{operation(opReplace, documented+"only", value("v"))}, connect.CodeInvalidArgument},
-		{"copy of an attribute that one collector does not have", nil, ops{operation(opCopy, documented+"x", from(documented+"only"))}, connect.CodeInvalidArgument},
+		{"a missing collector", []string{"good", "absent"}, ops{operation(opAdd, documented+"x", withValue("v"))}, connect.CodeNotFound},
+		{"replace with the wrong expected value", nil, ops{operation(opReplace, documented+"a", withValue("v"), withOldValue("1"))}, connect.CodeFailedPrecondition},
+		{"remove with the wrong expected value", nil, ops{operation(opRemove, documented+"a", withValue("1"))}, connect.CodeFailedPrecondition},
+		{"removing an attribute that one collector does not have", nil, ops{operation(opRemove, documented+"only")}, connect.CodeInvalidArgument},
+		{"replacing an attribute that one collector does not have", nil, ops{operation(opReplace, documented+"only", withValue("v"))}, connect.CodeInvalidArgument},
+		{"copying an attribute that one collector does not have", nil, ops{operation(opCopy, documented+"x", withFrom(documented+"only"))}, connect.CodeInvalidArgument},
 		{"move without a source", nil, ops{operation(opMove, documented+"x")}, connect.CodeInvalidArgument},
-		{"an unknown operation", nil, ops{operation(collectorv1.Operation_UNKNOWN, documented+"x", value("v"))}, connect.CodeInvalidArgument},
+		{"an unknown operation", nil, ops{operation(collectorv1.Operation_UNKNOWN, documented+"x", withValue("v"))}, connect.CodeInvalidArgument},
 		{"an add without a value", nil, ops{operation(opAdd, documented+"x")}, connect.CodeInvalidArgument},
-		{"a value that is too long", nil, ops{operation(opAdd, documented+"x", value(strings.Repeat("v", 151)))}, connect.CodeInvalidArgument},
-		{"a name that is too long", nil, ops{operation(opAdd, documented+strings.Repeat("k", 101), value("v"))}, connect.CodeInvalidArgument},
-		{"a reserved name", nil, ops{operation(opAdd, documented+"collector.os", value("v"))}, connect.CodeInvalidArgument},
-		{"a path of local attributes", nil, ops{operation(opAdd, "/local_attributes/x", value("v"))}, connect.CodeInvalidArgument},
-		{"a path without a name", nil, ops{operation(opAdd, pointer, value("v"))}, connect.CodeInvalidArgument},
-		{"one attribute too many", []string{"good", "full"}, ops{operation(opAdd, documented+"x", value("v"))}, connect.CodeInvalidArgument},
+		{"a value that is too long", nil, ops{operation(opAdd, documented+"x", withValue(strings.Repeat("v", 151)))}, connect.CodeInvalidArgument},
+		{"a name that is too long", nil, ops{operation(opAdd, documented+strings.Repeat("k", 101), withValue("v"))}, connect.CodeInvalidArgument},
+		{"a reserved name", nil, ops{operation(opAdd, documented+"collector.os", withValue("v"))}, connect.CodeInvalidArgument},
+		{"a path to a local attribute", nil, ops{operation(opAdd, "/local_attributes/x", withValue("v"))}, connect.CodeInvalidArgument},
+		{"a path without a name", nil, ops{operation(opAdd, pointer, withValue("v"))}, connect.CodeInvalidArgument},
+		{"one attribute too many", []string{"good", "full"}, ops{operation(opAdd, documented+"x", withValue("v"))}, connect.CodeInvalidArgument},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -148,7 +148,7 @@ func TestBulkUpdateKeepsOtherFields(t *testing.T) {
 	f.EditCollector("a", func(c *collectorv1.Collector) { c.MarkedInactiveAt = c.GetCreatedAt() })
 	want := f.Collector("a")
 	want.RemoteAttributes["x"] = "2"
-	must(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{"a"}, Ops: ops{operation(opReplace, documented+"x", value("2"))}})
+	mustCall(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{"a"}, Ops: ops{operation(opReplace, documented+"x", withValue("2"))}})
 	NewWithT(t).Expect(proto.Equal(f.Collector("a"), want)).To(BeTrue())
 }
 
@@ -161,11 +161,11 @@ func TestConcurrentClients(t *testing.T) {
 		clients.Go(func() {
 			for i := range 20 {
 				id := strconv.Itoa((n*20 + i) % 50)
-				op := operation(opAdd, documented+"n", value(strconv.Itoa(n)))
-				must(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{id}, Ops: ops{op}})
-				must(t, f.collectors.ListCollectors, &collectorv1.ListCollectorsRequest{})
+				op := operation(opAdd, documented+"n", withValue(strconv.Itoa(n)))
+				mustCall(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{id}, Ops: ops{op}})
+				mustCall(t, f.collectors.ListCollectors, &collectorv1.ListCollectorsRequest{})
 				f.EditCollector(id, func(c *collectorv1.Collector) { c.LocalAttributes["n"] = strconv.Itoa(n) })
-				must(t, f.collectors.GetCollector, &collectorv1.GetCollectorRequest{Id: id})
+				mustCall(t, f.collectors.GetCollector, &collectorv1.GetCollectorRequest{Id: id})
 				_ = f.Collectors()
 			}
 		})
@@ -184,14 +184,14 @@ func BenchmarkThirtyThousandCollectors(b *testing.B) {
 		ids[i] = fmt.Sprintf("collector-%05d", i*7)
 	}
 	b.Run("a bulk update of 500", func(b *testing.B) {
-		request := &collectorv1.BulkUpdateCollectorsRequest{Ids: ids, Ops: ops{operation(opAdd, documented+"x", value("v"))}}
+		request := &collectorv1.BulkUpdateCollectorsRequest{Ids: ids, Ops: ops{operation(opAdd, documented+"x", withValue("v"))}}
 		for b.Loop() {
-			must(b, f.collectors.BulkUpdateCollectors, request)
+			mustCall(b, f.collectors.BulkUpdateCollectors, request)
 		}
 	})
-	b.Run("a list of all", func(b *testing.B) {
+	b.Run("a list of all collectors", func(b *testing.B) {
 		for b.Loop() {
-			must(b, f.collectors.ListCollectors, &collectorv1.ListCollectorsRequest{})
+			mustCall(b, f.collectors.ListCollectors, &collectorv1.ListCollectorsRequest{})
 		}
 	})
 }
@@ -226,15 +226,15 @@ func TestABulkUpdateAcceptsOnePathForEachKey(t *testing.T) {
 			f := start(t, fleetserver.Options{AttributePaths: c.accepted})
 			for path, key := range c.applied {
 				f.PutCollector(collector("one", nil))
-				must(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{"one"}, Ops: ops{operation(opAdd, path, value("v"))}})
+				mustCall(t, f.collectors.BulkUpdateCollectors, &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{"one"}, Ops: ops{operation(opAdd, path, withValue("v"))}})
 				g.Expect(f.Collector("one").GetRemoteAttributes()).To(Equal(pairs{key: "v"}), path)
 			}
 			ignoring := start(t, fleetserver.Options{AttributePaths: c.accepted, IgnoreOtherPaths: true})
 			ignoring.PutCollector(collector("one", nil))
 			for _, path := range c.rejected {
-				request := &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{"one"}, Ops: ops{operation(opAdd, path, value("v"))}}
+				request := &collectorv1.BulkUpdateCollectorsRequest{Ids: []string{"one"}, Ops: ops{operation(opAdd, path, withValue("v"))}}
 				expectError(t, connect.CodeInvalidArgument, f.collectors.BulkUpdateCollectors, request)
-				must(t, ignoring.collectors.BulkUpdateCollectors, request)
+				mustCall(t, ignoring.collectors.BulkUpdateCollectors, request)
 				g.Expect(ignoring.Collector("one").GetRemoteAttributes()).To(BeEmpty(), path)
 			}
 		})

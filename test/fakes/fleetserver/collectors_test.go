@@ -33,21 +33,21 @@ func TestCollectorLifecycle(t *testing.T) {
 		g := NewWithT(t)
 		expectError(t, connect.CodeNotFound, f.collectors.GetCollector, &collectorv1.GetCollectorRequest{Id: "a"})
 		expectError(t, connect.CodeInvalidArgument, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{})
-		created := must(t, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{Collector: collector("a", pairs{"team": "x"})})
+		created := mustCall(t, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{Collector: collector("a", pairs{"team": "x"})})
 		g.Expect(created.GetEnabled()).To(BeTrue())
 		g.Expect(created.GetLocalAttributes()).To(BeEmpty(), "local attributes come from collectors only")
 		g.Expect(created.GetCreatedAt().AsTime()).To(Equal(noon))
 		expectError(t, connect.CodeAlreadyExists, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{Collector: collector("a", nil)})
 
 		f.clock.SetTime(noon.Add(time.Minute))
-		updated := must(t, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: &collectorv1.Collector{Id: "a", Enabled: proto.Bool(false)}})
+		updated := mustCall(t, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: &collectorv1.Collector{Id: "a", Enabled: proto.Bool(false)}})
 		g.Expect(updated.GetName()).To(BeEmpty())
 		g.Expect(updated.GetRemoteAttributes()).To(BeEmpty())
 		g.Expect(updated.GetEnabled()).To(BeFalse())
 		g.Expect(updated.GetUpdatedAt().AsTime()).To(Equal(noon.Add(time.Minute)))
 		expectError(t, connect.CodeNotFound, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: collector("b", nil)})
 
-		must(t, f.collectors.DeleteCollector, &collectorv1.DeleteCollectorRequest{Id: "a"})
+		mustCall(t, f.collectors.DeleteCollector, &collectorv1.DeleteCollectorRequest{Id: "a"})
 		expectError(t, connect.CodeNotFound, f.collectors.DeleteCollector, &collectorv1.DeleteCollectorRequest{Id: "a"})
 	})
 }
@@ -57,7 +57,7 @@ func TestUpdateWithoutEnabled(t *testing.T) {
 		t.Run("disables: "+strconv.FormatBool(disables), func(t *testing.T) {
 			f := start(t, fleetserver.Options{OmittedEnabledDisables: disables})
 			f.PutCollector(collector("a", nil))
-			must(t, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: &collectorv1.Collector{Id: "a"}})
+			mustCall(t, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: &collectorv1.Collector{Id: "a"}})
 			NewWithT(t).Expect(f.Collector("a").GetEnabled()).To(Equal(!disables))
 			NewWithT(t).Expect(f.Collector("a").GetLocalAttributes()).To(HaveKey("env"), "an update keeps the attributes from the collector")
 		})
@@ -76,9 +76,9 @@ func TestRemoteAttributesHaveLimits(t *testing.T) {
 	delete(atMost, "1")
 	atMost[strings.Repeat("ü", 100)] = strings.Repeat("ü", 150)
 	for _, c := range []struct {
-		name   string
-		remote pairs
-		says   string
+		name      string
+		remote    pairs
+		wantError string
 	}{
 		{"more than 100 attributes", tooMany, "at most 100"},
 		{"a name with more than 100 characters", pairs{strings.Repeat("k", 101): "v"}, "100 characters"},
@@ -90,11 +90,11 @@ func TestRemoteAttributesHaveLimits(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := call(t, f.collectors.UpdateCollector, &collectorv1.UpdateCollectorRequest{Collector: collector("a", c.remote)})
-			if c.says == "" {
+			if c.wantError == "" {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(c.says)))
+			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(c.wantError)))
 			expectError(t, connect.CodeInvalidArgument, f.collectors.CreateCollector, &collectorv1.CreateCollectorRequest{Collector: collector("new", c.remote)})
 		})
 	}
@@ -121,7 +121,7 @@ func TestCollectorsAreListedByMatchers(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			found := []string{}
-			for _, one := range must(t, f.collectors.ListCollectors, &collectorv1.ListCollectorsRequest{Matchers: c.matchers}).GetCollectors() {
+			for _, one := range mustCall(t, f.collectors.ListCollectors, &collectorv1.ListCollectorsRequest{Matchers: c.matchers}).GetCollectors() {
 				found = append(found, one.GetId())
 			}
 			NewWithT(t).Expect(found).To(Equal(c.want))
@@ -139,7 +139,7 @@ func TestBulkDeleteIsAtomic(t *testing.T) {
 	expectError(t, connect.CodeInvalidArgument, f.collectors.BulkDeleteCollectors, &collectorv1.BulkDeleteCollectorsRequest{})
 	expectError(t, connect.CodeNotFound, f.collectors.BulkDeleteCollectors, &collectorv1.BulkDeleteCollectorsRequest{Ids: []string{"0", "9"}})
 	g.Expect(f.Collectors()).To(HaveLen(3))
-	must(t, f.collectors.BulkDeleteCollectors, &collectorv1.BulkDeleteCollectorsRequest{Ids: []string{"0", "2"}})
+	mustCall(t, f.collectors.BulkDeleteCollectors, &collectorv1.BulkDeleteCollectorsRequest{Ids: []string{"0", "2"}})
 	g.Expect(f.Collectors()).To(HaveLen(1))
 }
 
@@ -148,7 +148,7 @@ func TestAttributesAreListedWithTheirValues(t *testing.T) {
 	f.PutCollector(collector("a", pairs{"team": "y"}))
 	f.PutCollector(collector("b", pairs{"team": "x"}))
 	f.PutCollector(collector("c", pairs{"team": "x"}))
-	listed := must(t, f.collectors.ListCollectorAttributes, &collectorv1.ListCollectorAttributesRequest{})
+	listed := mustCall(t, f.collectors.ListCollectorAttributes, &collectorv1.ListCollectorAttributesRequest{})
 	NewWithT(t).Expect(proto.Equal(listed, &collectorv1.ListCollectorAttributesResponse{
 		LocalAttributes: map[string]*collectorv1.Attributes{
 			"collector.os": {Values: []*collectorv1.Value{{Value: "linux"}}},

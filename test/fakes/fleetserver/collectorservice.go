@@ -45,7 +45,7 @@ func (c collectorService) ListCollectors(_ context.Context, request *connect.Req
 		all := listed
 		listed = nil
 		for _, collector := range all {
-			if wanted.all(attributesOf(collector)) {
+			if wanted.matchAll(newAttributes(collector)) {
 				listed = append(listed, collector)
 			}
 		}
@@ -109,7 +109,7 @@ func (c collectorService) DeleteCollector(_ context.Context, request *connect.Re
 // BulkDeleteCollectors implements CollectorService.
 func (c collectorService) BulkDeleteCollectors(_ context.Context, request *connect.Request[collectorv1.BulkDeleteCollectorsRequest]) (*connect.Response[collectorv1.BulkDeleteCollectorsResponse], error) {
 	if len(request.Msg.GetIds()) == 0 {
-		return nil, invalid("ids are required")
+		return nil, invalidArgument("ids are required")
 	}
 	if err := c.delete(request.Msg.GetIds()...); err != nil {
 		return nil, err
@@ -117,7 +117,7 @@ func (c collectorService) BulkDeleteCollectors(_ context.Context, request *conne
 	return connect.NewResponse(&collectorv1.BulkDeleteCollectorsResponse{}), nil
 }
 
-// delete deletes the collectors with the given IDs. If any of them does not exist, delete returns an error and deletes nothing.
+// delete deletes the collectors with the given IDs. If any of them does not exist, it returns an error and deletes nothing.
 func (c collectorService) delete(ids ...string) error {
 	c.server.mutex.Lock()
 	defer c.server.mutex.Unlock()
@@ -138,16 +138,16 @@ func (c collectorService) ListCollectorAttributes(context.Context, *connect.Requ
 	listed := c.server.collectors.list()
 	c.server.mutex.Unlock()
 	return connect.NewResponse(&collectorv1.ListCollectorAttributesResponse{
-		LocalAttributes:  values(listed, (*collectorv1.Collector).GetLocalAttributes),
-		RemoteAttributes: values(listed, (*collectorv1.Collector).GetRemoteAttributes),
+		LocalAttributes:  uniqueValues(listed, (*collectorv1.Collector).GetLocalAttributes),
+		RemoteAttributes: uniqueValues(listed, (*collectorv1.Collector).GetRemoteAttributes),
 	}), nil
 }
 
-// values returns the sorted unique values of each attribute.
-func values(listed []*collectorv1.Collector, of func(*collectorv1.Collector) map[string]string) map[string]*collectorv1.Attributes {
+// uniqueValues returns the sorted unique values of each attribute.
+func uniqueValues(listed []*collectorv1.Collector, getAttributes func(*collectorv1.Collector) map[string]string) map[string]*collectorv1.Attributes {
 	sets := map[string]map[string]bool{}
 	for _, collector := range listed {
-		for name, value := range of(collector) {
+		for name, value := range getAttributes(collector) {
 			if sets[name] == nil {
 				sets[name] = map[string]bool{}
 			}
@@ -166,7 +166,7 @@ func values(listed []*collectorv1.Collector, of func(*collectorv1.Collector) map
 
 func checkCollector(collector *collectorv1.Collector) error {
 	if collector.GetId() == "" {
-		return invalid("collector id is required")
+		return invalidArgument("collector id is required")
 	}
 	return checkRemote(collector.GetRemoteAttributes())
 }

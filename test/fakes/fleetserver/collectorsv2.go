@@ -19,7 +19,7 @@ const (
 	maxPageSize      = 500
 )
 
-// CollectorState is the state that a collector reports. Only version 2 of the API returns the state.
+// CollectorState is the state that a collector reports. Only version 2 of the API returns it.
 type CollectorState struct {
 	// Health is healthy, warning or error. Defaults to healthy.
 	Health string
@@ -46,7 +46,7 @@ func (s *Server) listCollectorsV2(_ context.Context, request *connect.Request[st
 	fields := request.Msg.GetFields()
 	size := int(fields["pageSize"].GetNumberValue())
 	if size > maxPageSize {
-		return nil, invalid("page_size must not exceed %d", maxPageSize)
+		return nil, invalidArgument("page_size must not exceed %d", maxPageSize)
 	} else if size <= 0 {
 		size = maxPageSize
 	}
@@ -54,7 +54,7 @@ func (s *Server) listCollectorsV2(_ context.Context, request *connect.Request[st
 	if token := fields["pageToken"].GetStringValue(); token != "" {
 		var err error
 		if start, err = strconv.Atoi(token); err != nil {
-			return nil, invalid("page_token is invalid")
+			return nil, invalidArgument("page_token is invalid")
 		}
 	}
 	s.mutex.Lock()

@@ -19,9 +19,9 @@ const sourceTypeGrafana pipelinev1.PipelineSource_SourceType = 3
 func checkPipeline(pipeline *pipelinev1.Pipeline) error {
 	switch {
 	case pipeline.GetName() == "":
-		return invalid("pipeline name is required")
+		return invalidArgument("pipeline name is required")
 	case pipeline.GetContents() == "":
-		return invalid("pipeline contents are required")
+		return invalidArgument("pipeline contents are required")
 	}
 	if _, err := parseMatchers(pipeline.GetMatchers()); err != nil {
 		return err
@@ -29,32 +29,32 @@ func checkPipeline(pipeline *pipelinev1.Pipeline) error {
 	return checkSource(pipeline.GetSource())
 }
 
-// reprint formats contents the way Fleet Management does, or returns an error if they are invalid. For Alloy configurations, it preserves
-// comments and block order. It is not idempotent.
-func reprint(configType pipelinev1.ConfigType, contents string) (string, error) {
+// formatContents formats contents the way Fleet Management does, or returns an error if they are invalid. For Alloy configurations, it
+// preserves comments and block order. It is not idempotent.
+func formatContents(configType pipelinev1.ConfigType, contents string) (string, error) {
 	if !utf8.ValidString(contents) {
-		return "", invalid("pipeline contents are not UTF-8")
+		return "", invalidArgument("pipeline contents are not UTF-8")
 	}
 	switch configType {
 	case pipelinev1.ConfigType_CONFIG_TYPE_UNSPECIFIED, pipelinev1.ConfigType_CONFIG_TYPE_ALLOY:
 		file, err := parser.ParseFile("", []byte(contents))
 		if err != nil {
-			return "", invalid("invalid Alloy configuration: %w", err)
+			return "", invalidArgument("invalid Alloy configuration: %w", err)
 		}
 		var printed strings.Builder
 		if err := printer.Fprint(&printed, file); err != nil {
-			return "", invalid("invalid Alloy configuration: %w", err)
+			return "", invalidArgument("invalid Alloy configuration: %w", err)
 		}
 		return printed.String(), nil
 	case pipelinev1.ConfigType_CONFIG_TYPE_OTEL:
 		var config map[string]any
 		if err := yaml.UnmarshalStrict([]byte(contents), &config); err != nil {
-			return "", invalid("invalid OpenTelemetry Collector configuration: %w", err)
+			return "", invalidArgument("invalid OpenTelemetry Collector configuration: %w", err)
 		}
 		printed, err := yaml.Marshal(config)
 		return string(printed), err
 	default:
-		return "", invalid("config type %d is unknown", configType)
+		return "", invalidArgument("config type %d is unknown", configType)
 	}
 }
 
@@ -62,11 +62,11 @@ func reprint(configType pipelinev1.ConfigType, contents string) (string, error) 
 func checkSource(source *pipelinev1.PipelineSource) error {
 	switch kind := source.GetType(); {
 	case kind < 0 || kind > sourceTypeGrafana:
-		return invalid("source type %d is unknown", kind)
+		return invalidArgument("source type %d is unknown", kind)
 	case kind == pipelinev1.PipelineSource_SOURCE_TYPE_UNSPECIFIED && source.GetNamespace() != "":
-		return invalid("a source with a namespace needs a type")
+		return invalidArgument("a source with a namespace needs a type")
 	case kind != pipelinev1.PipelineSource_SOURCE_TYPE_UNSPECIFIED && source.GetNamespace() == "":
-		return invalid("a source with a type needs a namespace")
+		return invalidArgument("a source with a type needs a namespace")
 	}
 	return nil
 }

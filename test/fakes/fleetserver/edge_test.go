@@ -23,14 +23,14 @@ import (
 
 const listPath = "/pipeline.v1.PipelineService/ListPipelines"
 
-var aList = &pipelinev1.ListPipelinesRequest{}
+var listRequest = &pipelinev1.ListPipelinesRequest{}
 
 func TestRequestsRequireCredentials(t *testing.T) {
 	g := NewWithT(t)
 	f := start(t, fleetserver.Options{})
-	must(t, f.pipelines.ListPipelines, aList)
+	mustCall(t, f.pipelines.ListPipelines, listRequest)
 	f.SetCredentials(username, "renewed")
-	expectError(t, connect.CodeUnauthenticated, f.pipelines.ListPipelines, aList)
+	expectError(t, connect.CodeUnauthenticated, f.pipelines.ListPipelines, listRequest)
 	status, response, header := f.post(t, listPath, "application/proto", strings.Repeat("x", 1<<20))
 	g.Expect(status).To(Equal(http.StatusUnauthorized))
 	g.Expect(header.Get("Content-Type")).To(Equal("application/json"))
@@ -38,7 +38,7 @@ func TestRequestsRequireCredentials(t *testing.T) {
 	status, _, _ = f.post(t, "/tenant.v1.TenantService/GetLimits", "", "")
 	g.Expect(status).To(Equal(http.StatusUnauthorized))
 	f.SetCredentials("", "")
-	must(t, f.pipelines.ListPipelines, aList)
+	mustCall(t, f.pipelines.ListPipelines, listRequest)
 }
 
 func TestConnectProtocol(t *testing.T) {
@@ -109,24 +109,24 @@ func TestRateLimiterAllowsBursts(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := start(t, fleetserver.Options{RPS: 3, Burst: 2, Limited: c.limited})
-			must(t, f.pipelines.ListPipelines, aList)
-			must(t, f.pipelines.ListPipelines, aList)
-			_, err := call(t, f.pipelines.ListPipelines, aList)
+			mustCall(t, f.pipelines.ListPipelines, listRequest)
+			mustCall(t, f.pipelines.ListPipelines, listRequest)
+			_, err := call(t, f.pipelines.ListPipelines, listRequest)
 			g.Expect(connect.CodeOf(err)).To(Equal(c.code))
 			status, _, header := f.post(t, listPath, "application/json", `{}`)
 			g.Expect(status).To(Equal(http.StatusTooManyRequests))
 			g.Expect(header.Get("Retry-After")).To(Equal(c.retryAfter))
 			f.clock.SetTime(noon.Add(334 * time.Millisecond))
-			must(t, f.pipelines.ListPipelines, aList)
-			expectError(t, c.code, f.pipelines.ListPipelines, aList)
+			mustCall(t, f.pipelines.ListPipelines, listRequest)
+			expectError(t, c.code, f.pipelines.ListPipelines, listRequest)
 		})
 	}
 	t.Run("the default burst is the number of requests per second", func(t *testing.T) {
 		f := start(t, fleetserver.Options{RPS: 2.5})
 		for range 3 {
-			must(t, f.pipelines.ListPipelines, aList)
+			mustCall(t, f.pipelines.ListPipelines, listRequest)
 		}
-		expectError(t, connect.CodeResourceExhausted, f.pipelines.ListPipelines, aList)
+		expectError(t, connect.CodeResourceExhausted, f.pipelines.ListPipelines, listRequest)
 	})
 }
 
@@ -140,19 +140,19 @@ func TestRulesInjectFailures(t *testing.T) {
 		status  int
 		applied bool
 	}{
-		{"error of the API before the request is applied", fleetserver.Rule{Respond: unavailable}, connect.CodeUnavailable, 503, false},
-		{"error of the API after the request was applied", fleetserver.Rule{Respond: unavailable, AfterApplying: true}, connect.CodeUnavailable, 503, true},
+		{"error from the API before the request is applied", fleetserver.Rule{Respond: unavailable}, connect.CodeUnavailable, 503, false},
+		{"error from the API after the request is applied", fleetserver.Rule{Respond: unavailable, AfterApplying: true}, connect.CodeUnavailable, 503, true},
 		{"error from a proxy before the request is applied", fleetserver.Rule{Respond: html}, connect.CodeUnavailable, 502, false},
-		{"error from a proxy after the request was applied", fleetserver.Rule{Respond: html, AfterApplying: true}, connect.CodeUnavailable, 502, true},
+		{"error from a proxy after the request is applied", fleetserver.Rule{Respond: html, AfterApplying: true}, connect.CodeUnavailable, 502, true},
 		{"no response before the request is applied", fleetserver.Rule{Respond: fleetserver.Drop()}, connect.CodeUnavailable, 0, false},
-		{"no response after the request was applied", fleetserver.Rule{Respond: fleetserver.Drop(), AfterApplying: true}, connect.CodeUnavailable, 0, true},
+		{"no response after the request is applied", fleetserver.Rule{Respond: fleetserver.Drop(), AfterApplying: true}, connect.CodeUnavailable, 0, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			inBothCodecs(t, fleetserver.Options{}, func(t *testing.T, f *fixture) {
 				g := NewWithT(t)
 				c.rule.Procedure, c.rule.Times = "CreatePipeline", 1
 				f.Fail(c.rule)
-				must(t, f.pipelines.ListPipelines, aList)
+				mustCall(t, f.pipelines.ListPipelines, listRequest)
 				_, err := call(t, f.pipelines.CreatePipeline, &pipelinev1.CreatePipelineRequest{Pipeline: pipeline("logs")})
 				g.Expect(err).To(HaveOccurred())
 				if c.status != 0 {
@@ -168,25 +168,25 @@ func TestRulesInjectFailures(t *testing.T) {
 
 func TestRulesApplyInOrder(t *testing.T) {
 	f := start(t, fleetserver.Options{})
-	named := func(m proto.Message) bool {
+	isNamedA := func(m proto.Message) bool {
 		request, ok := m.(*pipelinev1.CreatePipelineRequest)
 		return ok && request.GetPipeline().GetName() == "a"
 	}
 	f.Fail(fleetserver.Rule{Times: 3, Respond: fleetserver.Delay(time.Nanosecond)})
-	f.Fail(fleetserver.Rule{Match: named, Times: 2, Respond: fleetserver.ConnectError(connect.CodeInternal, "first")})
-	f.Fail(fleetserver.Rule{Match: named, Respond: fleetserver.ConnectError(connect.CodeAborted, "second")})
-	ask := &pipelinev1.CreatePipelineRequest{Pipeline: pipeline("a")}
-	must(t, f.pipelines.ListPipelines, aList)
-	expectError(t, connect.CodeInternal, f.pipelines.CreatePipeline, ask)
-	expectError(t, connect.CodeInternal, f.pipelines.CreatePipeline, ask)
-	expectError(t, connect.CodeAborted, f.pipelines.CreatePipeline, ask)
+	f.Fail(fleetserver.Rule{Match: isNamedA, Times: 2, Respond: fleetserver.ConnectError(connect.CodeInternal, "first")})
+	f.Fail(fleetserver.Rule{Match: isNamedA, Respond: fleetserver.ConnectError(connect.CodeAborted, "second")})
+	createRequest := &pipelinev1.CreatePipelineRequest{Pipeline: pipeline("a")}
+	mustCall(t, f.pipelines.ListPipelines, listRequest)
+	expectError(t, connect.CodeInternal, f.pipelines.CreatePipeline, createRequest)
+	expectError(t, connect.CodeInternal, f.pipelines.CreatePipeline, createRequest)
+	expectError(t, connect.CodeAborted, f.pipelines.CreatePipeline, createRequest)
 	create(t, f, pipeline("b"))
-	expectError(t, connect.CodeAborted, f.pipelines.CreatePipeline, ask)
+	expectError(t, connect.CodeAborted, f.pipelines.CreatePipeline, createRequest)
 	f.ClearFaults()
-	must(t, f.pipelines.CreatePipeline, ask)
+	mustCall(t, f.pipelines.CreatePipeline, createRequest)
 }
 
-func TestHangingRequestsEndWithTheClientOrTheServer(t *testing.T) {
+func TestHangingRequestsEndWhenCanceledOrClosed(t *testing.T) {
 	g := NewWithT(t)
 	f := start(t, fleetserver.Options{})
 	f.Fail(fleetserver.Rule{Respond: fleetserver.Hang()})
@@ -194,7 +194,7 @@ func TestHangingRequestsEndWithTheClientOrTheServer(t *testing.T) {
 	ended := make(chan error, 1)
 	hang := func(ctx context.Context) {
 		go func() {
-			_, err := f.pipelines.ListPipelines(ctx, connect.NewRequest(aList))
+			_, err := f.pipelines.ListPipelines(ctx, connect.NewRequest(listRequest))
 			ended <- err
 		}()
 		f.Reset()

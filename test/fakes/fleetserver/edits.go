@@ -80,7 +80,7 @@ func (s *Server) Pipelines() []*pipelinev1.Pipeline {
 	s.mutex.Lock()
 	listed := s.pipelines.list()
 	s.mutex.Unlock()
-	return clones(listed)
+	return cloneAll(listed)
 }
 
 // Revisions returns the revisions of all pipelines, oldest first.
@@ -88,7 +88,7 @@ func (s *Server) Revisions() []*pipelinev1.PipelineRevision {
 	s.mutex.Lock()
 	listed := s.pipelines.revisions
 	s.mutex.Unlock()
-	return clones(listed)
+	return cloneAll(listed)
 }
 
 // PutCollector stores collector, replacing any collector with the same ID. Missing timestamps are filled in, and Enabled defaults to true.
@@ -161,12 +161,12 @@ func (s *Server) Collectors() []*collectorv1.Collector {
 	s.mutex.Lock()
 	listed := s.collectors.list()
 	s.mutex.Unlock()
-	return clones(listed)
+	return cloneAll(listed)
 }
 
 func (s *Server) now() *timestamppb.Timestamp { return timestamppb.New(s.clock.Now()) }
 
-func clones[M proto.Message](messages []M) []M {
+func cloneAll[M proto.Message](messages []M) []M {
 	copies := make([]M, len(messages))
 	for i, message := range messages {
 		copies[i] = proto.CloneOf(message)

@@ -26,7 +26,7 @@ func TestPipelinesAreEditedOutOfBand(t *testing.T) {
 	f.EditPipeline("logs", func(p *pipelinev1.Pipeline) {
 		p.Name, p.Contents, p.Id = "all-logs", "not {{ checked", proto.String("other")
 	})
-	edited := must(t, f.pipelines.GetPipeline, &pipelinev1.GetPipelineRequest{Id: created.GetId()})
+	edited := mustCall(t, f.pipelines.GetPipeline, &pipelinev1.GetPipelineRequest{Id: created.GetId()})
 	g.Expect(edited.GetContents()).To(Equal("not {{ checked"))
 	g.Expect(edited.GetUpdatedAt().AsTime()).To(Equal(noon.Add(time.Minute)))
 	expectError(t, connect.CodeNotFound, f.pipelines.GetPipelineID, &pipelinev1.GetPipelineIDRequest{Name: "logs"})
@@ -65,7 +65,7 @@ func TestCollectorsAreEditedOutOfBand(t *testing.T) {
 
 	f.clock.SetTime(noon.Add(time.Minute))
 	f.EditCollector("a", func(c *collectorv1.Collector) { c.LocalAttributes["collector.os"], c.Id = "windows", "b" })
-	edited := must(t, f.collectors.GetCollector, &collectorv1.GetCollectorRequest{Id: "a"})
+	edited := mustCall(t, f.collectors.GetCollector, &collectorv1.GetCollectorRequest{Id: "a"})
 	g.Expect(edited.GetLocalAttributes()).To(HaveKeyWithValue("collector.os", "windows"))
 	g.Expect(edited.GetUpdatedAt().AsTime()).To(Equal(noon.Add(time.Minute)))
 

@@ -33,8 +33,8 @@ type Rule struct {
 // the normal handler.
 type Response struct {
 	do func(context.Context, *exchange) error
-	// passes is true if the server continues to handle the request after do returns.
-	passes bool
+	// continues is true if the server continues to handle the request after do returns.
+	continues bool
 }
 
 // ConnectError responds with a Connect error and the corresponding HTTP status.
@@ -46,8 +46,8 @@ func ConnectError(code connect.Code, message string) Response {
 // text/plain.
 func PlainText(status int, body string, headers map[string]string) Response {
 	return Response{do: func(_ context.Context, e *exchange) error {
-		e.instead = page(status, body, headers)
-		return errInstead
+		e.override = staticResponse(status, body, headers)
+		return errOverridden
 	}}
 }
 
@@ -66,7 +66,7 @@ func Hang() Response {
 
 // Hold delays the request until release is closed.
 func Hold(release <-chan struct{}) Response {
-	return Response{passes: true, do: func(_ context.Context, e *exchange) error {
+	return Response{continues: true, do: func(_ context.Context, e *exchange) error {
 		if !wait(e, release) {
 			panic(http.ErrAbortHandler)
 		}
@@ -76,7 +76,7 @@ func Hold(release <-chan struct{}) Response {
 
 // Delay delays the request by latency. It uses the real clock, not Options.Clock.
 func Delay(latency time.Duration) Response {
-	return Response{passes: true, do: func(_ context.Context, e *exchange) error {
+	return Response{continues: true, do: func(_ context.Context, e *exchange) error {
 		timer := time.NewTimer(latency)
 		defer timer.Stop()
 		if !wait(e, timer.C) {
@@ -89,7 +89,7 @@ func Delay(latency time.Duration) Response {
 // Fail adds a rule. It panics if the procedure does not exist or Respond is not set.
 func (s *Server) Fail(rule Rule) {
 	if rule.Procedure != "" {
-		mustKnow(rule.Procedure)
+		mustBeKnownProcedures(rule.Procedure)
 	}
 	if rule.Respond.do == nil {
 		panic("fleetserver: a Rule needs Respond")
@@ -112,7 +112,7 @@ func (s *Server) intercept(next connect.UnaryFunc) connect.UnaryFunc {
 		e := ctx.Value(exchangeKey{}).(*exchange)
 		message := request.Any().(proto.Message)
 		s.recordRequest(e.call, message)
-		before, after := s.take(e.call.Procedure, message)
+		before, after := s.consumeRules(e.call.Procedure, message)
 		if err := respond(ctx, e, before); err != nil {
 			return nil, err
 		}
@@ -124,14 +124,14 @@ func (s *Server) intercept(next connect.UnaryFunc) connect.UnaryFunc {
 	}
 }
 
-// take returns the responses for a request and decrements Times on the matching rules.
-func (s *Server) take(procedure string, message proto.Message) (before, after []Response) {
+// consumeRules returns the responses for a request and decrements Times on the matching rules.
+func (s *Server) consumeRules(procedure string, message proto.Message) (before, after []Response) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	kept := s.rules[:0:0]
 	done := false
 	for _, rule := range s.rules {
-		if done || !rule.fits(procedure, message) {
+		if done || !rule.matches(procedure, message) {
 			kept = append(kept, rule)
 			continue
 		}
@@ -140,7 +140,7 @@ func (s *Server) take(procedure string, message proto.Message) (before, after []
 		} else {
 			before = append(before, rule.Respond)
 		}
-		done = !rule.Respond.passes
+		done = !rule.Respond.continues
 		if rule.Times--; rule.Times != 0 {
 			kept = append(kept, rule)
 		}
@@ -149,7 +149,7 @@ func (s *Server) take(procedure string, message proto.Message) (before, after []
 	return before, after
 }
 
-func (r *Rule) fits(procedure string, message proto.Message) bool {
+func (r *Rule) matches(procedure string, message proto.Message) bool {
 	return (r.Procedure == "" || r.Procedure == procedure) && (r.Match == nil || r.Match(message))
 }
 
@@ -169,16 +169,16 @@ func wait[T any](e *exchange, release <-chan T) bool {
 	select {
 	case <-release:
 		return true
-	case <-e.gone:
+	case <-e.disconnected:
 	case <-e.server.closed:
 	}
 	return false
 }
 
-// errInstead aborts normal processing so that exchange.instead can write the response. Clients never receive this error.
-var errInstead = errors.New("the response was replaced")
+// errOverridden aborts normal processing so that exchange.override can write the response. Clients never receive this error.
+var errOverridden = errors.New("the response was replaced")
 
-func page(status int, body string, headers map[string]string) func(http.ResponseWriter) {
+func staticResponse(status int, body string, headers map[string]string) func(http.ResponseWriter) {
 	return func(w http.ResponseWriter) {
 		w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		for name, value := range headers {

@@ -84,7 +84,7 @@ func call[Q, A any](t testing.TB, procedure func(context.Context, *connect.Reque
 	return response.Msg, nil
 }
 
-func must[Q, A any](t testing.TB, procedure func(context.Context, *connect.Request[Q]) (*connect.Response[A], error), request *Q) *A {
+func mustCall[Q, A any](t testing.TB, procedure func(context.Context, *connect.Request[Q]) (*connect.Response[A], error), request *Q) *A {
 	t.Helper()
 	response, err := call(t, procedure, request)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -125,7 +125,7 @@ func pipeline(name string, changes ...func(*pipelinev1.Pipeline)) *pipelinev1.Pi
 
 func create(t testing.TB, f *fixture, p *pipelinev1.Pipeline) *pipelinev1.Pipeline {
 	t.Helper()
-	return must(t, f.pipelines.CreatePipeline, &pipelinev1.CreatePipelineRequest{Pipeline: p})
+	return mustCall(t, f.pipelines.CreatePipeline, &pipelinev1.CreatePipelineRequest{Pipeline: p})
 }
 
 func names(pipelines []*pipelinev1.Pipeline) []string {

@@ -18,7 +18,7 @@ import (
 
 // Call is a recorded request.
 type Call struct {
-	// Procedure is the procedure name without the service, such as "UpsertPipeline". For unknown paths, Procedure is the path.
+	// Procedure is the procedure name without the service, such as "UpsertPipeline". For an unknown path, it is the full path.
 	Procedure string
 	// At is the time when the request arrived.
 	At time.Time
@@ -31,10 +31,10 @@ type Call struct {
 	Request proto.Message
 }
 
-// Calls returns the requests received since the last Reset, oldest first. If procedures are given, Calls returns only requests for those
-// procedures. Calls panics if a procedure does not exist.
+// Calls returns the requests received since the last Reset, oldest first. If procedures are given, it returns only the requests for those.
+// It panics if a procedure does not exist.
 func (s *Server) Calls(procedures ...string) []Call {
-	mustKnow(procedures...)
+	mustBeKnownProcedures(procedures...)
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	var calls []Call
@@ -63,7 +63,7 @@ func (s *Server) Reset() {
 	s.journal = nil
 }
 
-func (s *Server) arrive(call *Call) {
+func (s *Server) recordCall(call *Call) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.journal = append(s.journal, call)
@@ -81,7 +81,7 @@ func (s *Server) recordRequest(call *Call, request proto.Message) {
 	call.Request = request
 }
 
-func (s *Server) answered(call *Call, status int) {
+func (s *Server) recordStatus(call *Call, status int) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	call.Status = status
@@ -100,8 +100,8 @@ var procedures = func() []string {
 	return names
 }()
 
-// mustKnow panics if any of the names is not a known procedure, so that a typo in a test does not go unnoticed.
-func mustKnow(names ...string) {
+// mustBeKnownProcedures panics if any of the names is not a known procedure, so that a typo in a test does not go unnoticed.
+func mustBeKnownProcedures(names ...string) {
 	for _, name := range names {
 		if !slices.Contains(procedures, name) && !strings.HasPrefix(name, "/") {
 			panic(fmt.Sprintf("fleetserver: unknown procedure %q: use one of %s", name, strings.Join(procedures, ", ")))

@@ -40,9 +40,9 @@ func (p *pipelines) find(idOrName string) *pipelinev1.Pipeline {
 	return p.byName(idOrName)
 }
 
-// target returns the stored pipeline that next would replace. It searches by ID, or by name if next has no ID. It returns an error if there
-// is no match or if the name is taken by another pipeline.
-func (p *pipelines) target(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
+// findTarget returns the stored pipeline that next would replace. It searches by ID, or by name if next has no ID. It returns an error if
+// there is no match or if the name is taken by another pipeline.
+func (p *pipelines) findTarget(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 	existing := p.byName(next.GetName())
 	if id := next.GetId(); id != "" {
 		existing = p.byID(id)
@@ -98,14 +98,14 @@ func (p *pipelines) record(snapshot *pipelinev1.Pipeline, operation pipelinev1.P
 	})
 }
 
-func invalid(format string, args ...any) error {
+func invalidArgument(format string, args ...any) error {
 	return connect.NewError(connect.CodeInvalidArgument, fmt.Errorf(format, args...))
 }
 
 // notFound returns a not_found error for id. If id is empty, it returns an invalid_argument error instead.
 func notFound(kind, id string) error {
 	if id == "" {
-		return invalid("%s: an id or name is required", kind)
+		return invalidArgument("%s: an id or name is required", kind)
 	}
 	return connect.NewError(connect.CodeNotFound, fmt.Errorf("%s %q not found", kind, id))
 }

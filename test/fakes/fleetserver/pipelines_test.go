@@ -31,11 +31,11 @@ func TestPipelineLifecycle(t *testing.T) {
 		g.Expect(created.GetCreatedAt().AsTime()).To(Equal(noon))
 		g.Expect(created.GetMetadata().AsMap()).To(HaveKeyWithValue("k8s.name", "logs"))
 		expectError(t, connect.CodeAlreadyExists, f.pipelines.CreatePipeline, &pipelinev1.CreatePipelineRequest{Pipeline: pipeline("logs")})
-		g.Expect(must(t, f.pipelines.GetPipelineID, &pipelinev1.GetPipelineIDRequest{Name: "logs"}).GetId()).To(Equal("1001"))
-		g.Expect(proto.Equal(must(t, f.pipelines.GetPipeline, &pipelinev1.GetPipelineRequest{Id: "1001"}), created)).To(BeTrue())
+		g.Expect(mustCall(t, f.pipelines.GetPipelineID, &pipelinev1.GetPipelineIDRequest{Name: "logs"}).GetId()).To(Equal("1001"))
+		g.Expect(proto.Equal(mustCall(t, f.pipelines.GetPipeline, &pipelinev1.GetPipelineRequest{Id: "1001"}), created)).To(BeTrue())
 
 		f.clock.SetTime(noon.Add(time.Minute))
-		renamed := must(t, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: &pipelinev1.Pipeline{
+		renamed := mustCall(t, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: &pipelinev1.Pipeline{
 			Id: proto.String("1001"), Name: "all-logs", Contents: otel, ConfigType: pipelinev1.ConfigType_CONFIG_TYPE_OTEL,
 		}})
 		g.Expect(proto.Equal(renamed, &pipelinev1.Pipeline{
@@ -45,7 +45,7 @@ func TestPipelineLifecycle(t *testing.T) {
 		g.Expect(renamed.GetUpdatedAt().AsTime()).To(Equal(noon.Add(time.Minute)))
 		expectError(t, connect.CodeNotFound, f.pipelines.GetPipelineID, &pipelinev1.GetPipelineIDRequest{Name: "logs"})
 
-		must(t, f.pipelines.DeletePipeline, &pipelinev1.DeletePipelineRequest{Id: "1001"})
+		mustCall(t, f.pipelines.DeletePipeline, &pipelinev1.DeletePipelineRequest{Id: "1001"})
 		expectError(t, connect.CodeNotFound, f.pipelines.DeletePipeline, &pipelinev1.DeletePipelineRequest{Id: "1001"})
 		expectError(t, connect.CodeInvalidArgument, f.pipelines.DeletePipeline, &pipelinev1.DeletePipelineRequest{})
 		expectError(t, connect.CodeNotFound, f.pipelines.GetPipeline, &pipelinev1.GetPipelineRequest{Id: "1001"})
@@ -53,7 +53,7 @@ func TestPipelineLifecycle(t *testing.T) {
 	})
 }
 
-func TestContentsAreReturnedInTheFormatOfTheServer(t *testing.T) {
+func TestServerReformatsContents(t *testing.T) {
 	for name, test := range map[string]struct {
 		configType     pipelinev1.ConfigType
 		contents, want string
@@ -69,7 +69,7 @@ func TestContentsAreReturnedInTheFormatOfTheServer(t *testing.T) {
 	}
 }
 
-func TestNamesOfPipelinesAreUnique(t *testing.T) {
+func TestPipelineNamesAreUnique(t *testing.T) {
 	g := NewWithT(t)
 	f := start(t, fleetserver.Options{})
 	create(t, f, pipeline("a"))
@@ -78,10 +78,10 @@ func TestNamesOfPipelinesAreUnique(t *testing.T) {
 	b.Name = "a"
 	expectError(t, connect.CodeAlreadyExists, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: b})
 	expectError(t, connect.CodeNotFound, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: pipeline("c")})
-	upserted := must(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: b})
+	upserted := mustCall(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: b})
 	g.Expect(upserted.GetId()).To(Equal("1001"), "an upsert finds the pipeline by its name")
-	g.Expect(must(t, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: pipeline("b")}).GetId()).To(Equal("1002"))
-	g.Expect(must(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: pipeline("c")}).GetId()).To(Equal("1003"))
+	g.Expect(mustCall(t, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: pipeline("b")}).GetId()).To(Equal("1002"))
+	g.Expect(mustCall(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: pipeline("c")}).GetId()).To(Equal("1003"))
 	g.Expect(names(f.Pipelines())).To(Equal([]string{"a", "b", "c"}))
 }
 
@@ -92,11 +92,11 @@ func TestValidateOnlyStoresNothing(t *testing.T) {
 	before, revisions := f.Pipelines(), len(f.Revisions())
 	change := pipeline("a", func(p *pipelinev1.Pipeline) { p.Contents = "// other" })
 
-	preview := must(t, f.pipelines.CreatePipeline, &pipelinev1.CreatePipelineRequest{Pipeline: pipeline("b"), ValidateOnly: true})
+	preview := mustCall(t, f.pipelines.CreatePipeline, &pipelinev1.CreatePipelineRequest{Pipeline: pipeline("b"), ValidateOnly: true})
 	g.Expect(preview.GetName()).To(Equal("b"))
 	g.Expect(preview.GetId()).To(BeEmpty())
-	g.Expect(must(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: change, ValidateOnly: true}).GetId()).To(Equal("1001"))
-	g.Expect(must(t, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: change, ValidateOnly: true}).GetContents()).To(Equal("// other"))
+	g.Expect(mustCall(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: change, ValidateOnly: true}).GetId()).To(Equal("1001"))
+	g.Expect(mustCall(t, f.pipelines.UpdatePipeline, &pipelinev1.UpdatePipelineRequest{Pipeline: change, ValidateOnly: true}).GetContents()).To(Equal("// other"))
 	expectError(t, connect.CodeAlreadyExists, f.pipelines.CreatePipeline, &pipelinev1.CreatePipelineRequest{Pipeline: change, ValidateOnly: true})
 
 	g.Expect(f.Pipelines()).To(HaveLen(1))
@@ -105,7 +105,7 @@ func TestValidateOnlyStoresNothing(t *testing.T) {
 	g.Expect(create(t, f, pipeline("b")).GetId()).To(Equal("1002"), "a preview does not reserve an ID")
 }
 
-func TestAPipelineIsCheckedBeforeItIsStored(t *testing.T) {
+func TestPipelinesAreValidatedBeforeTheyAreStored(t *testing.T) {
 	source := func(kind pipelinev1.PipelineSource_SourceType, namespace string) func(*pipelinev1.Pipeline) {
 		return func(p *pipelinev1.Pipeline) {
 			p.Source = &pipelinev1.PipelineSource{Type: kind, Namespace: namespace}
@@ -119,14 +119,14 @@ func TestAPipelineIsCheckedBeforeItIsStored(t *testing.T) {
 	}
 	f := start(t, fleetserver.Options{})
 	for _, c := range []struct {
-		name   string
-		change func(*pipelinev1.Pipeline)
-		says   string
+		name      string
+		change    func(*pipelinev1.Pipeline)
+		wantError string
 	}{
 		{"missing name", func(p *pipelinev1.Pipeline) { p.Name = "" }, "name is required"},
 		{"missing contents", func(p *pipelinev1.Pipeline) { p.Contents = "" }, "contents are required"},
 		{"invalid Alloy", contents(pipelinev1.ConfigType_CONFIG_TYPE_ALLOY, "invalid {{{"), "1:10"},
-		{"YAML with the type Alloy", contents(pipelinev1.ConfigType_CONFIG_TYPE_ALLOY, otel), "invalid Alloy"},
+		{"YAML with the Alloy type", contents(pipelinev1.ConfigType_CONFIG_TYPE_ALLOY, otel), "invalid Alloy"},
 		{"YAML without a type", contents(pipelinev1.ConfigType_CONFIG_TYPE_UNSPECIFIED, otel), "invalid Alloy"},
 		{"invalid YAML", contents(pipelinev1.ConfigType_CONFIG_TYPE_OTEL, "receivers: [\n"), "invalid OpenTelemetry"},
 		{"YAML without a mapping", contents(pipelinev1.ConfigType_CONFIG_TYPE_OTEL, "receivers"), "invalid OpenTelemetry"},
@@ -143,7 +143,7 @@ func TestAPipelineIsCheckedBeforeItIsStored(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			g := NewWithT(t)
 			_, err := call(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: pipeline("p", c.change)})
-			g.Expect(err).To(MatchError(ContainSubstring(c.says)))
+			g.Expect(err).To(MatchError(ContainSubstring(c.wantError)))
 			g.Expect(connect.CodeOf(err)).To(Equal(connect.CodeInvalidArgument))
 			g.Expect(f.Pipelines()).To(BeEmpty())
 		})
@@ -186,12 +186,12 @@ func TestPipelinesAreListedByFilter(t *testing.T) {
 		}, []string{"linux", "off", "otel"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			NewWithT(t).Expect(names(must(t, f.pipelines.ListPipelines, c.request).GetPipelines())).To(Equal(c.want))
+			NewWithT(t).Expect(names(mustCall(t, f.pipelines.ListPipelines, c.request).GetPipelines())).To(Equal(c.want))
 		})
 	}
 }
 
-func TestSyncReplacesPipelinesOfTheSameSource(t *testing.T) {
+func TestSyncReplacesPipelinesFromTheSameSource(t *testing.T) {
 	g := NewWithT(t)
 	f := start(t, fleetserver.Options{})
 	git := &pipelinev1.PipelineSource{Type: pipelinev1.PipelineSource_SOURCE_TYPE_GIT, Namespace: "repo"}
@@ -210,7 +210,7 @@ func TestSyncReplacesPipelinesOfTheSameSource(t *testing.T) {
 		expectError(t, connect.CodeInvalidArgument, f.pipelines.SyncPipelines, bad)
 		g.Expect(names(f.Pipelines())).To(Equal([]string{"by hand", "old", "theirs", "kept"}))
 	}
-	must(t, f.pipelines.SyncPipelines, &pipelinev1.SyncPipelinesRequest{Source: git, Pipelines: []*pipelinev1.Pipeline{pipeline("new"), pipeline("theirs")}})
+	mustCall(t, f.pipelines.SyncPipelines, &pipelinev1.SyncPipelinesRequest{Source: git, Pipelines: []*pipelinev1.Pipeline{pipeline("new"), pipeline("theirs")}})
 	g.Expect(names(f.Pipelines())).To(Equal([]string{"by hand", "theirs", "kept", "new"}))
 	g.Expect(f.Pipeline("theirs").GetId()).To(Equal("1003"))
 	g.Expect(proto.Equal(f.Pipeline("theirs").GetSource(), git)).To(BeTrue())
@@ -221,22 +221,22 @@ func TestPipelineRevisions(t *testing.T) {
 	f := start(t, fleetserver.Options{})
 	create(t, f, pipeline("a"))
 	create(t, f, pipeline("b"))
-	must(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: pipeline("a")})
-	must(t, f.pipelines.DeletePipeline, &pipelinev1.DeletePipelineRequest{Id: "1001"})
+	mustCall(t, f.pipelines.UpsertPipeline, &pipelinev1.UpsertPipelineRequest{Pipeline: pipeline("a")})
+	mustCall(t, f.pipelines.DeletePipeline, &pipelinev1.DeletePipelineRequest{Id: "1001"})
 
 	var operations []pipelinev1.PipelineRevision_Operation
-	for _, revision := range must(t, f.pipelines.ListPipelineRevisions, &pipelinev1.ListPipelineRevisionsRequest{Id: "1001"}).GetPipelineRevisions() {
+	for _, revision := range mustCall(t, f.pipelines.ListPipelineRevisions, &pipelinev1.ListPipelineRevisionsRequest{Id: "1001"}).GetPipelineRevisions() {
 		operations = append(operations, revision.GetOperation())
 		g.Expect(revision.GetSnapshot().GetContents()).To(Equal(alloy))
 	}
 	g.Expect(operations).To(Equal([]pipelinev1.PipelineRevision_Operation{
 		pipelinev1.PipelineRevision_INSERT, pipelinev1.PipelineRevision_UPDATE, pipelinev1.PipelineRevision_DELETE,
 	}))
-	all := must(t, f.pipelines.ListPipelinesRevisions, &pipelinev1.ListPipelinesRevisionsRequest{}).GetPipelineRevisions()
+	all := mustCall(t, f.pipelines.ListPipelinesRevisions, &pipelinev1.ListPipelinesRevisionsRequest{}).GetPipelineRevisions()
 	g.Expect(all).To(HaveLen(4))
 	g.Expect(all[1].GetSnapshot().GetName()).To(Equal("b"))
 	g.Expect(all[1].GetSnapshot().GetContents()).To(BeEmpty())
-	one := must(t, f.pipelines.GetPipelineRevision, &pipelinev1.GetPipelineRevisionRequest{RevisionId: all[1].GetRevisionId()})
+	one := mustCall(t, f.pipelines.GetPipelineRevision, &pipelinev1.GetPipelineRevisionRequest{RevisionId: all[1].GetRevisionId()})
 	g.Expect(one.GetSnapshot().GetContents()).To(Equal(alloy))
 	expectError(t, connect.CodeNotFound, f.pipelines.GetPipelineRevision, &pipelinev1.GetPipelineRevisionRequest{RevisionId: "99"})
 	expectError(t, connect.CodeNotFound, f.pipelines.ListPipelineRevisions, &pipelinev1.ListPipelineRevisionsRequest{Id: "99"})

@@ -46,18 +46,18 @@ func (p pipelineService) ListPipelines(_ context.Context, request *connect.Reque
 	p.server.mutex.Lock()
 	listed := p.server.pipelines.list()
 	p.server.mutex.Unlock()
-	asked := request.Msg
+	filter := request.Msg
 	var found []*pipelinev1.Pipeline
 	for _, pipeline := range listed {
-		if asked.Enabled != nil && asked.GetEnabled() != pipeline.GetEnabled() {
+		if filter.Enabled != nil && filter.GetEnabled() != pipeline.GetEnabled() {
 			continue
 		}
-		if asked.GetConfigType() != pipelinev1.ConfigType_CONFIG_TYPE_UNSPECIFIED && asked.GetConfigType() != pipeline.GetConfigType() {
+		if filter.GetConfigType() != pipelinev1.ConfigType_CONFIG_TYPE_UNSPECIFIED && filter.GetConfigType() != pipeline.GetConfigType() {
 			continue
 		}
-		if len(asked.GetLocalAttributes())+len(asked.GetRemoteAttributes()) > 0 {
+		if len(filter.GetLocalAttributes())+len(filter.GetRemoteAttributes()) > 0 {
 			matches, err := parseMatchers(pipeline.GetMatchers())
-			if err != nil || !matches.all(attributes{local: asked.GetLocalAttributes(), remote: asked.GetRemoteAttributes()}) {
+			if err != nil || !matches.matchAll(attributes{local: filter.GetLocalAttributes(), remote: filter.GetRemoteAttributes()}) {
 				continue
 			}
 		}
@@ -78,7 +78,7 @@ func (p pipelineService) CreatePipeline(_ context.Context, request *connect.Requ
 
 // UpdatePipeline implements PipelineService.
 func (p pipelineService) UpdatePipeline(_ context.Context, request *connect.Request[pipelinev1.UpdatePipelineRequest]) (*connect.Response[pipelinev1.Pipeline], error) {
-	return p.write(request.Msg.GetPipeline(), request.Msg.GetValidateOnly(), p.server.pipelines.target)
+	return p.write(request.Msg.GetPipeline(), request.Msg.GetValidateOnly(), p.server.pipelines.findTarget)
 }
 
 // UpsertPipeline implements PipelineService. It looks up the pipeline by name and ignores the ID.
@@ -88,16 +88,16 @@ func (p pipelineService) UpsertPipeline(_ context.Context, request *connect.Requ
 	})
 }
 
-// write validates and stores the given pipeline. If preview is true, nothing is stored. choose returns the pipeline to replace, or nil to
-// create a new one.
-func (p pipelineService) write(given *pipelinev1.Pipeline, preview bool, choose func(next *pipelinev1.Pipeline) (existing *pipelinev1.Pipeline, err error)) (*connect.Response[pipelinev1.Pipeline], error) {
-	next, err := p.server.accept(given)
+// write validates and stores the given pipeline. If preview is true, nothing is stored. findExisting returns the pipeline to replace, or
+// nil to create a new one.
+func (p pipelineService) write(given *pipelinev1.Pipeline, preview bool, findExisting func(next *pipelinev1.Pipeline) (existing *pipelinev1.Pipeline, err error)) (*connect.Response[pipelinev1.Pipeline], error) {
+	next, err := p.server.normalize(given)
 	if err != nil {
 		return nil, err
 	}
 	p.server.mutex.Lock()
 	defer p.server.mutex.Unlock()
-	existing, err := choose(next)
+	existing, err := findExisting(next)
 	if err != nil {
 		return nil, err
 	}
@@ -112,15 +112,15 @@ func (p pipelineService) write(given *pipelinev1.Pipeline, preview bool, choose 
 	return connect.NewResponse(next), nil
 }
 
-// accept validates a pipeline from a client and returns a copy with defaults applied.
-func (s *Server) accept(given *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
+// normalize validates a pipeline from a client and returns a copy with defaults applied.
+func (s *Server) normalize(given *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 	if given == nil {
-		return nil, invalid("pipeline is required")
+		return nil, invalidArgument("pipeline is required")
 	}
 	if err := checkPipeline(given); err != nil {
 		return nil, err
 	}
-	contents, err := reprint(given.GetConfigType(), given.GetContents())
+	contents, err := formatContents(given.GetConfigType(), given.GetContents())
 	if err != nil {
 		return nil, err
 	}
@@ -157,25 +157,25 @@ func (p pipelineService) DeletePipeline(_ context.Context, request *connect.Requ
 func (p pipelineService) SyncPipelines(_ context.Context, request *connect.Request[pipelinev1.SyncPipelinesRequest]) (*connect.Response[pipelinev1.SyncPipelinesResponse], error) {
 	source := request.Msg.GetSource()
 	if source.GetType() == pipelinev1.PipelineSource_SOURCE_TYPE_UNSPECIFIED {
-		return nil, invalid("source is required")
+		return nil, invalidArgument("source is required")
 	}
 	if err := checkSource(source); err != nil {
 		return nil, err
 	}
 	accepted := map[string]bool{}
-	nexts := make([]*pipelinev1.Pipeline, 0, len(request.Msg.GetPipelines()))
+	validated := make([]*pipelinev1.Pipeline, 0, len(request.Msg.GetPipelines()))
 	for _, given := range request.Msg.GetPipelines() {
 		given = proto.CloneOf(given)
 		given.Source = source
-		next, err := p.server.accept(given)
+		next, err := p.server.normalize(given)
 		if err != nil {
 			return nil, err
 		}
 		if accepted[next.GetName()] {
-			return nil, invalid("pipeline %q is given twice", next.GetName())
+			return nil, invalidArgument("pipeline %q is specified twice", next.GetName())
 		}
 		accepted[next.GetName()] = true
-		nexts = append(nexts, next)
+		validated = append(validated, next)
 	}
 	p.server.mutex.Lock()
 	defer p.server.mutex.Unlock()
@@ -185,7 +185,7 @@ func (p pipelineService) SyncPipelines(_ context.Context, request *connect.Reque
 			state.remove(existing, p.server.now())
 		}
 	}
-	for _, next := range nexts {
+	for _, next := range validated {
 		existing := state.byName(next.GetName())
 		next.Id = nil
 		state.setIDAndTimestamps(next, existing, p.server.now())

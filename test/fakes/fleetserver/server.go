@@ -64,7 +64,7 @@ type Options struct {
 	Limits Limits
 }
 
-// Limits contains a stack's limits. GetLimits omits limits that are zero. The server does not enforce the limits.
+// Limits contains a stack's limits. GetLimits reports the nonzero ones, but the server does not enforce them.
 type Limits struct {
 	Collectors, Pipelines                            int64
 	RequestsPerSecondCollector, RequestsPerSecondAPI int64
@@ -111,12 +111,12 @@ func New(options Options) *Server {
 		}
 		s.limiter = rate.NewLimiter(rate.Limit(options.RPS), burst)
 	}
-	script := connect.WithInterceptors(connect.UnaryInterceptorFunc(s.intercept))
-	s.handler.Handle(pipelinev1connect.NewPipelineServiceHandler(pipelineService{server: s}, script))
-	s.handler.Handle(collectorv1connect.NewCollectorServiceHandler(collectorService{server: s}, script))
-	s.handler.Handle(getLimits, s.tenantService(script))
+	interceptors := connect.WithInterceptors(connect.UnaryInterceptorFunc(s.intercept))
+	s.handler.Handle(pipelinev1connect.NewPipelineServiceHandler(pipelineService{server: s}, interceptors))
+	s.handler.Handle(collectorv1connect.NewCollectorServiceHandler(collectorService{server: s}, interceptors))
+	s.handler.Handle(getLimits, s.tenantService(interceptors))
 	if !options.WithoutV2 {
-		s.handler.Handle(listCollectorsV2, onlyJSON(connect.NewUnaryHandler(listCollectorsV2, s.listCollectorsV2, script)))
+		s.handler.Handle(listCollectorsV2, onlyJSON(connect.NewUnaryHandler(listCollectorsV2, s.listCollectorsV2, interceptors)))
 	}
 	s.http = httptest.NewUnstartedServer(s)
 	s.http.EnableHTTP2 = true
@@ -155,10 +155,10 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	s.addActive(1)
 	defer s.addActive(-1)
-	s.arrive(call)
-	e := &exchange{ResponseWriter: w, server: s, call: call, gone: r.Context().Done()}
+	s.recordCall(call)
+	e := &exchange{ResponseWriter: w, server: s, call: call, disconnected: r.Context().Done()}
 	if pattern == "" {
-		e.instead = page(http.StatusNotFound, "<html><body><h1>404 Not Found</h1></body></html>", map[string]string{"Content-Type": "text/html"})
+		e.override = staticResponse(http.StatusNotFound, "<html><body><h1>404 Not Found</h1></body></html>", map[string]string{"Content-Type": "text/html"})
 	} else if err := s.authorize(r, e); err != nil {
 		s.reject(e, r, err)
 	} else {
@@ -187,7 +187,7 @@ func (s *Server) authorize(r *http.Request, e *exchange) error {
 // reject responds with a Connect error. It drains the request body first to ensure that the client receives the response.
 func (s *Server) reject(e *exchange, r *http.Request, err error) {
 	_, _ = io.Copy(io.Discard, r.Body)
-	if e.instead != nil {
+	if e.override != nil {
 		return
 	}
 	if !s.errorWriter.IsSupported(r) {
@@ -198,30 +198,30 @@ func (s *Server) reject(e *exchange, r *http.Request, err error) {
 
 type exchangeKey struct{}
 
-// exchange tracks a request and its response. If the instead function is set, its output replaces the service's response.
+// exchange tracks a request and its response. If override is set, its output replaces the service's response.
 type exchange struct {
 	http.ResponseWriter
 	server *Server
 	call   *Call
-	// gone is closed when the client disconnects. The request context can end earlier because of the timeout header.
-	gone    <-chan struct{}
-	status  int
-	instead func(http.ResponseWriter)
+	// disconnected is closed when the client disconnects. The request context can end earlier because of the timeout header.
+	disconnected <-chan struct{}
+	status       int
+	override     func(http.ResponseWriter)
 }
 
 // WriteHeader implements http.ResponseWriter.
 func (e *exchange) WriteHeader(status int) {
-	if e.instead != nil || e.status != 0 {
+	if e.override != nil || e.status != 0 {
 		return
 	}
 	e.status = status
-	e.server.answered(e.call, status)
+	e.server.recordStatus(e.call, status)
 	e.ResponseWriter.WriteHeader(status)
 }
 
 // Write implements http.ResponseWriter.
 func (e *exchange) Write(body []byte) (int, error) {
-	if e.instead != nil {
+	if e.override != nil {
 		return len(body), nil
 	}
 	e.WriteHeader(http.StatusOK)
@@ -229,11 +229,11 @@ func (e *exchange) Write(body []byte) (int, error) {
 }
 
 func (e *exchange) finish() {
-	instead := e.instead
-	if instead == nil {
+	override := e.override
+	if override == nil {
 		return
 	}
-	e.instead = nil
+	e.override = nil
 	clear(e.Header())
-	instead(e)
+	override(e)
 }

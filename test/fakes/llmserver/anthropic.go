@@ -26,7 +26,7 @@ func (messages) requestIDHeader() string { return "request-id" }
 func (messages) authorize(r *http.Request, key string) *apiError {
 	given := r.Header.Get("x-api-key")
 	if given == "" {
-		given = bearer(r)
+		given = bearerToken(r)
 	}
 	switch {
 	case given == "":
@@ -38,14 +38,14 @@ func (messages) authorize(r *http.Request, key string) *apiError {
 }
 
 func (m messages) check(header http.Header, request object) *apiError {
-	message := m.mistake(header.Get("anthropic-version"), request)
+	message := m.checkFields(header.Get("anthropic-version"), request)
 	if message == "" {
 		return nil
 	}
 	return &apiError{status: http.StatusBadRequest, kind: invalidRequest, message: message}
 }
 
-func (m messages) mistake(version string, request object) string {
+func (m messages) checkFields(version string, request object) string {
 	model, _ := request["model"].(string)
 	known := anthropicFields
 	if version == anthropicVersions[0] && samplingModels.MatchString(model) {
@@ -62,20 +62,20 @@ func (m messages) mistake(version string, request object) string {
 		return "model: Field required"
 	case request["max_tokens"] == nil:
 		return "max_tokens: Field required"
-	case positive(request["max_tokens"]) == 0:
+	case positiveInt(request["max_tokens"]) == 0:
 		return "max_tokens: Input should be greater than or equal to 1"
 	case request["stream"] == true:
 		return "stream: this fake does not stream"
 	}
-	if message := m.conversation(request); message != "" {
+	if message := m.checkMessages(request); message != "" {
 		return message
 	}
-	return m.outputConfig(request["output_config"])
+	return m.checkOutputConfig(request["output_config"])
 }
 
-func (messages) conversation(request object) string {
+func (messages) checkMessages(request object) string {
 	if system, given := request["system"]; given {
-		if _, ok := texts(system); !ok {
+		if _, ok := joinTextBlocks(system); !ok {
 			return "system: text content blocks must be non-empty"
 		}
 	}
@@ -91,14 +91,14 @@ func (messages) conversation(request object) string {
 		if message["role"] != "user" && message["role"] != "assistant" {
 			return "messages.0.role: Input should be 'user' or 'assistant'"
 		}
-		if _, ok := texts(message["content"]); !ok {
+		if _, ok := joinTextBlocks(message["content"]); !ok {
 			return "messages: text content blocks must be non-empty"
 		}
 	}
 	return ""
 }
 
-func (messages) outputConfig(value any) string {
+func (messages) checkOutputConfig(value any) string {
 	if value == nil {
 		return ""
 	}
@@ -116,7 +116,7 @@ func (messages) outputConfig(value any) string {
 	if !ok {
 		return "output_config.format.schema: Field required"
 	}
-	if message := anthropicSchema(schema); message != "" {
+	if message := checkAnthropicSchema(schema); message != "" {
 		return "output_config.format.schema: " + message
 	}
 	return ""
@@ -127,16 +127,16 @@ func (messages) unknownModel(model string) *apiError {
 }
 
 func (messages) prompt(request object) (system, user string) {
-	system, _ = texts(request["system"])
+	system, _ = joinTextBlocks(request["system"])
 	var all []string
 	for _, item := range request["messages"].([]any) {
-		text, _ := texts(item.(object)["content"])
+		text, _ := joinTextBlocks(item.(object)["content"])
 		all = append(all, text)
 	}
 	return system, strings.Join(all, "\n")
 }
 
-func (messages) limit(request object) int64 { return positive(request["max_tokens"]) }
+func (messages) limit(request object) int64 { return positiveInt(request["max_tokens"]) }
 
 func (messages) success(call *Call, result reply) object {
 	reason := map[stop]string{stopDone: "end_turn", stopLength: "max_tokens", stopRefused: "refusal"}[result.stop]

@@ -217,13 +217,13 @@ func (c *Call) wait(ctx context.Context, release <-chan struct{}) bool {
 
 // respond sends the model's response. The reported usage is one token for every four bytes.
 func (c *Call) respond(w http.ResponseWriter, result reply) {
-	result.input, result.output = tokens(len(c.Body)), tokens(len(result.text))
-	c.server.bill(result.input, result.output)
-	result.text = park(result.text)
+	result.input, result.output = estimateTokens(len(c.Body)), estimateTokens(len(result.text))
+	c.server.recordUsage(result.input, result.output)
+	result.text = escapeInvalidUTF8(result.text)
 	writeJSON(w, http.StatusOK, c.dialect.success(c, result))
 }
 
-func tokens(bytes int) int64 { return int64(bytes+3) / 4 }
+func estimateTokens(bytes int) int64 { return int64(bytes+3) / 4 }
 
 func perProtocol(anthropic, openAI Behavior) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {

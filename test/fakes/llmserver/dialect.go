@@ -52,7 +52,7 @@ type dialect interface {
 	fail(w http.ResponseWriter, rejected *apiError, requestID string)
 }
 
-func dialectOf(path string) dialect {
+func dialectForPath(path string) dialect {
 	switch path {
 	case "/v1/messages":
 		return messages{}
@@ -84,38 +84,38 @@ func writeJSON(w http.ResponseWriter, status int, value any) {
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_, _ = w.Write(unpark(body))
+	_, _ = w.Write(restoreInvalidUTF8(body))
 }
 
-// parking is the first code point of a Unicode private use area. Invalid UTF-8 bytes are temporarily mapped into this area so that
+// privateUseBase is the first code point of a Unicode private use area. Invalid UTF-8 bytes are temporarily mapped into this area so that
 // encoding/json does not replace them.
-const parking = 0xE000
+const privateUseBase = 0xE000
 
-func park(text string) string {
+func escapeInvalidUTF8(text string) string {
 	if utf8.ValidString(text) {
 		return text
 	}
-	var parked strings.Builder
+	var escaped strings.Builder
 	for i, r := range text {
 		if r == utf8.RuneError && !strings.HasPrefix(text[i:], string(utf8.RuneError)) {
-			r = parking + rune(text[i])
+			r = privateUseBase + rune(text[i])
 		}
-		parked.WriteRune(r)
+		escaped.WriteRune(r)
 	}
-	return parked.String()
+	return escaped.String()
 }
 
-func unpark(body []byte) []byte {
-	if bytes.IndexByte(body, string(rune(parking))[0]) < 0 {
+func restoreInvalidUTF8(body []byte) []byte {
+	if bytes.IndexByte(body, string(rune(privateUseBase))[0]) < 0 {
 		return body
 	}
 	for b := rune(0x80); b <= 0xFF; b++ {
-		body = bytes.ReplaceAll(body, []byte(string(parking+b)), []byte{byte(b)})
+		body = bytes.ReplaceAll(body, []byte(string(privateUseBase+b)), []byte{byte(b)})
 	}
 	return body
 }
 
-func bearer(r *http.Request) string {
+func bearerToken(r *http.Request) string {
 	key, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 	if !found {
 		return ""
@@ -123,8 +123,9 @@ func bearer(r *http.Request) string {
 	return key
 }
 
-// texts returns the text in content, which must be a string or a list of text blocks. ok is false if content is empty or of any other type.
-func texts(content any) (joined string, ok bool) {
+// joinTextBlocks returns the text in content, which must be a string or a list of text blocks. ok is false if content is empty or of any
+// other type.
+func joinTextBlocks(content any) (joined string, ok bool) {
 	switch content := content.(type) {
 	case string:
 		return content, content != ""
@@ -144,7 +145,7 @@ func texts(content any) (joined string, ok bool) {
 	}
 }
 
-func positive(number any) int64 {
+func positiveInt(number any) int64 {
 	value, ok := number.(float64)
 	if !ok || value < 1 || value != float64(int64(value)) {
 		return 0

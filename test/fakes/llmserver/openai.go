@@ -28,7 +28,7 @@ func (completions) protocol() Protocol      { return OpenAI }
 func (completions) requestIDHeader() string { return "x-request-id" }
 
 func (completions) authorize(r *http.Request, key string) *apiError {
-	given := bearer(r)
+	given := bearerToken(r)
 	switch {
 	case key == "" || given == key:
 		return nil
@@ -40,12 +40,12 @@ func (completions) authorize(r *http.Request, key string) *apiError {
 }
 
 func (c completions) check(_ http.Header, request object) *apiError {
-	rejected := c.parameters(request)
+	rejected := c.checkParameters(request)
 	if rejected == nil {
-		rejected = c.conversation(request)
+		rejected = c.checkMessages(request)
 	}
 	if rejected == nil {
-		rejected = c.responseFormat(request)
+		rejected = c.checkResponseFormat(request)
 	}
 	if rejected != nil {
 		rejected.status, rejected.kind = http.StatusBadRequest, invalidRequest
@@ -53,9 +53,9 @@ func (c completions) check(_ http.Header, request object) *apiError {
 	return rejected
 }
 
-func (completions) parameters(request object) *apiError {
+func (completions) checkParameters(request object) *apiError {
 	model, _ := request["model"].(string)
-	reasons := reasoningModels.MatchString(model)
+	isReasoningModel := reasoningModels.MatchString(model)
 	switch unknown := unknownField(request, openAIFields...); {
 	case unknown != "":
 		return &apiError{code: "unknown_parameter", param: unknown, message: "Unknown parameter: '" + unknown + "'."}
@@ -63,7 +63,7 @@ func (completions) parameters(request object) *apiError {
 		return &apiError{message: "you must provide a model parameter"}
 	case request["max_tokens"] != nil && request["max_completion_tokens"] != nil:
 		return &apiError{code: "invalid_parameter_combination", message: "Setting 'max_tokens' and 'max_completion_tokens' at the same time is not supported."}
-	case request["max_tokens"] != nil && reasons:
+	case request["max_tokens"] != nil && isReasoningModel:
 		return &apiError{
 			code: "unsupported_parameter", param: "max_tokens",
 			message: "Unsupported parameter: 'max_tokens' is not supported with this model. Use 'max_completion_tokens' instead.",
@@ -72,19 +72,19 @@ func (completions) parameters(request object) *apiError {
 		return &apiError{param: "stream", message: "this fake does not stream"}
 	}
 	for _, name := range []string{"temperature", "top_p"} {
-		if value := request[name]; value != nil && value != 1.0 && reasons {
+		if value := request[name]; value != nil && value != 1.0 && isReasoningModel {
 			return &apiError{code: "unsupported_value", param: name, message: fmt.Sprintf("Unsupported value: '%s' does not support %v with this model. Only the default (1) value is supported.", name, value)}
 		}
 	}
 	for _, name := range []string{"max_tokens", "max_completion_tokens"} {
-		if value := request[name]; value != nil && positive(value) == 0 {
+		if value := request[name]; value != nil && positiveInt(value) == 0 {
 			return &apiError{code: "integer_below_min_value", param: name, message: "Invalid '" + name + "': integer below minimum value. Expected a value >= 1."}
 		}
 	}
 	return nil
 }
 
-func (completions) conversation(request object) *apiError {
+func (completions) checkMessages(request object) *apiError {
 	list, _ := request["messages"].([]any)
 	if len(list) == 0 {
 		return &apiError{code: "missing_required_parameter", param: "messages", message: "Missing required parameter: 'messages'."}
@@ -99,14 +99,14 @@ func (completions) conversation(request object) *apiError {
 		if !contains(roles, role) {
 			return &apiError{code: "invalid_value", param: "messages", message: "Invalid value: '" + role + "'."}
 		}
-		if _, ok := texts(message["content"]); !ok {
+		if _, ok := joinTextBlocks(message["content"]); !ok {
 			return &apiError{code: "invalid_type", param: "messages", message: "Invalid type for 'messages': expected a string or a list of text parts."}
 		}
 	}
 	return nil
 }
 
-func (c completions) responseFormat(request object) *apiError {
+func (c completions) checkResponseFormat(request object) *apiError {
 	format, _ := request["response_format"].(object)
 	reject := func(message string) *apiError { return &apiError{param: "response_format", message: message} }
 	switch {
@@ -136,7 +136,7 @@ func (c completions) responseFormat(request object) *apiError {
 	case schema == nil || schema["type"] != "object":
 		return reject(fmt.Sprintf("Invalid schema for response_format '%s': schema must be a JSON Schema of 'type: \"object\"', got 'type: \"%v\"'.", name, schema["type"]))
 	}
-	if message := strictSchema(schema, nil); message != "" {
+	if message := checkStrictSchema(schema, nil); message != "" {
 		return reject(fmt.Sprintf("Invalid schema for response_format '%s': %s", name, message))
 	}
 	return nil
@@ -153,7 +153,7 @@ func (completions) prompt(request object) (system, user string) {
 	var systems, users []string
 	for _, item := range request["messages"].([]any) {
 		message := item.(object)
-		text, _ := texts(message["content"])
+		text, _ := joinTextBlocks(message["content"])
 		if message["role"] == "system" || message["role"] == "developer" {
 			systems = append(systems, text)
 		} else {
@@ -164,7 +164,7 @@ func (completions) prompt(request object) (system, user string) {
 }
 
 func (completions) limit(request object) int64 {
-	return max(positive(request["max_tokens"]), positive(request["max_completion_tokens"]))
+	return max(positiveInt(request["max_tokens"]), positiveInt(request["max_completion_tokens"]))
 }
 
 func (completions) success(call *Call, result reply) object {

@@ -19,8 +19,8 @@ var unsupportedKeywords = map[string][]string{
 	"object":  {"maxProperties", "minProperties", "patternProperties"},
 }
 
-// anthropicSchema returns the error that the Messages API reports for a schema, or an empty string if the schema is valid.
-func anthropicSchema(schema object) string {
+// checkAnthropicSchema returns the error that the Messages API reports for a schema, or an empty string if the schema is valid.
+func checkAnthropicSchema(schema object) string {
 	kind, _ := schema["type"].(string)
 	var rejected []string
 	for name := range schema {
@@ -40,19 +40,19 @@ func anthropicSchema(schema object) string {
 	case kind == "object" && schema["additionalProperties"] != false:
 		return "For 'object' type, 'additionalProperties' must be explicitly set to false"
 	}
-	return firstMistake(schema, anthropicSchema)
+	return checkSubschemas(schema, checkAnthropicSchema)
 }
 
-// strictSchema returns the error that OpenAI reports for a structured output schema in strict mode, or an empty string if the schema is
-// valid.
-func strictSchema(schema object, path []string) string {
+// checkStrictSchema returns the error that OpenAI reports for a structured output schema in strict mode, or an empty string if the schema
+// is valid.
+func checkStrictSchema(schema object, path []string) string {
 	context := "In context=(" + strings.Join(path, ", ") + "), "
 	properties, _ := schema["properties"].(object)
 	if schema["type"] == "object" || properties != nil {
 		if schema["additionalProperties"] != false {
 			return context + "'additionalProperties' is required to be supplied and to be false."
 		}
-		required := names(schema["required"])
+		required := toStrings(schema["required"])
 		for _, name := range slices.Sorted(maps.Keys(properties)) {
 			if !slices.Contains(required, name) {
 				return context + "'required' is required to be supplied and to be an array including every key in properties. Missing '" + name + "'."
@@ -71,17 +71,17 @@ func strictSchema(schema object, path []string) string {
 	}
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
 		child, _ := properties[name].(object)
-		if message := strictSchema(child, append(slices.Clone(path), "'properties'", "'"+name+"'")); message != "" {
+		if message := checkStrictSchema(child, append(slices.Clone(path), "'properties'", "'"+name+"'")); message != "" {
 			return message
 		}
 	}
 	if items, ok := schema["items"].(object); ok {
-		return strictSchema(items, append(slices.Clone(path), "'items'"))
+		return checkStrictSchema(items, append(slices.Clone(path), "'items'"))
 	}
 	return ""
 }
 
-func names(list any) []string {
+func toStrings(list any) []string {
 	items, _ := list.([]any)
 	found := make([]string, 0, len(items))
 	for _, item := range items {
@@ -91,8 +91,8 @@ func names(list any) []string {
 	return found
 }
 
-// firstMistake runs check on each subschema under "properties" and "items", and returns the first error message.
-func firstMistake(schema object, check func(object) string) string {
+// checkSubschemas runs check on each subschema under "properties" and "items", and returns the first error message.
+func checkSubschemas(schema object, check func(object) string) string {
 	properties, _ := schema["properties"].(object)
 	for _, name := range slices.Sorted(maps.Keys(properties)) {
 		child, _ := properties[name].(object)

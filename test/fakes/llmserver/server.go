@@ -156,30 +156,30 @@ func (s *Server) Journal() []*Call {
 
 // ServeHTTP implements http.Handler.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	speaks := dialectOf(r.URL.Path)
-	if speaks == nil {
+	api := dialectForPath(r.URL.Path)
+	if api == nil {
 		http.NotFound(w, r)
 		return
 	}
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	if err != nil {
-		speaks.fail(w, &apiError{status: http.StatusRequestEntityTooLarge, kind: "request_too_large", message: "Request exceeds the maximum size"}, "")
+		api.fail(w, &apiError{status: http.StatusRequestEntityTooLarge, kind: "request_too_large", message: "Request exceeds the maximum size"}, "")
 		return
 	}
-	call := s.arrive(speaks, r, body)
-	defer s.leave()
-	w.Header().Set(speaks.requestIDHeader(), call.requestID())
+	call := s.beginCall(api, r, body)
+	defer s.endCall()
+	w.Header().Set(api.requestIDHeader(), call.requestID())
 	rejected := s.validate(call, r)
 	if rejected != nil {
-		speaks.fail(w, rejected, call.requestID())
+		api.fail(w, rejected, call.requestID())
 		return
 	}
-	s.next(call)(w, r, call)
+	s.nextBehavior(call)(w, r, call)
 }
 
-func (s *Server) arrive(speaks dialect, r *http.Request, body []byte) *Call {
+func (s *Server) beginCall(api dialect, r *http.Request, body []byte) *Call {
 	sum := sha256.Sum256(body)
-	call := &Call{Protocol: speaks.protocol(), Key: hex.EncodeToString(sum[:]), Body: body, Header: r.Header.Clone(), dialect: speaks, server: s}
+	call := &Call{Protocol: api.protocol(), Key: hex.EncodeToString(sum[:]), Body: body, Header: r.Header.Clone(), dialect: api, server: s}
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.open++
@@ -191,7 +191,7 @@ func (s *Server) arrive(speaks dialect, r *http.Request, body []byte) *Call {
 	return call
 }
 
-func (s *Server) leave() {
+func (s *Server) endCall() {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.open--
@@ -201,7 +201,7 @@ func (s *Server) leave() {
 func (s *Server) validate(call *Call, r *http.Request) *apiError {
 	rejected := call.dialect.authorize(r, s.options.Key)
 	if rejected == nil {
-		rejected = s.read(call, r)
+		rejected = s.parseRequest(call, r)
 	}
 	if rejected != nil {
 		s.mutex.Lock()
@@ -212,7 +212,7 @@ func (s *Server) validate(call *Call, r *http.Request) *apiError {
 	return rejected
 }
 
-func (s *Server) read(call *Call, r *http.Request) *apiError {
+func (s *Server) parseRequest(call *Call, r *http.Request) *apiError {
 	if r.Method != http.MethodPost {
 		return &apiError{status: http.StatusMethodNotAllowed, kind: invalidRequest, message: "Method Not Allowed"}
 	}
@@ -235,7 +235,7 @@ func (s *Server) read(call *Call, r *http.Request) *apiError {
 	return nil
 }
 
-func (s *Server) next(call *Call) Behavior {
+func (s *Server) nextBehavior(call *Call) Behavior {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	if len(s.queue) > 0 {
@@ -251,7 +251,7 @@ func (s *Server) next(call *Call) Behavior {
 	return Good()
 }
 
-func (s *Server) bill(input, output int64) {
+func (s *Server) recordUsage(input, output int64) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
 	s.stats.InputTokens += input

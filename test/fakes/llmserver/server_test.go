@@ -46,8 +46,8 @@ func completion() object {
 			"required":["list"],"additionalProperties":false}}}}`)
 }
 
-// at returns the nested object at the given key path.
-func at(value object, path ...string) object {
+// objectAt returns the nested object at the given key path.
+func objectAt(value object, path ...string) object {
 	for _, name := range path {
 		value = value[name].(object)
 	}
@@ -55,7 +55,7 @@ func at(value object, path ...string) object {
 }
 
 func items(request object, path ...string) object {
-	return at(request, append(path, "schema", "properties", "list", "items", "properties")...)
+	return objectAt(request, append(path, "schema", "properties", "list", "items", "properties")...)
 }
 
 var formats = map[llmserver.Protocol][]string{llmserver.Anthropic: {"output_config", "format"}, llmserver.OpenAI: {"response_format", "json_schema"}}
@@ -80,28 +80,28 @@ func send(t *testing.T, address string, header map[string]string, body any) (sta
 	return response.StatusCode, result, response.Header
 }
 
-func headersOf(protocol llmserver.Protocol) map[string]string {
+func validHeaders(protocol llmserver.Protocol) map[string]string {
 	if protocol == llmserver.Anthropic {
 		return map[string]string{"Content-Type": "application/json", "x-api-key": key, "anthropic-version": "2026-10-21"}
 	}
 	return map[string]string{"Content-Type": "application/json; charset=utf-8", "Authorization": "Bearer " + key}
 }
 
-func addressOf(server *llmserver.Server, protocol llmserver.Protocol) string {
+func endpointURL(server *llmserver.Server, protocol llmserver.Protocol) string {
 	if protocol == llmserver.Anthropic {
 		return server.AnthropicURL() + "/v1/messages"
 	}
 	return server.OpenAIURL() + "/chat/completions"
 }
 
-func requestOf(protocol llmserver.Protocol) object {
+func validRequest(protocol llmserver.Protocol) object {
 	if protocol == llmserver.Anthropic {
 		return message()
 	}
 	return completion()
 }
 
-func contentOf(protocol llmserver.Protocol, result object) (text string, stopped any) {
+func extractContent(protocol llmserver.Protocol, result object) (text string, stopReason any) {
 	if protocol == a {
 		for _, block := range result["content"].([]any) {
 			text += block.(object)["text"].(string)
@@ -109,7 +109,7 @@ func contentOf(protocol llmserver.Protocol, result object) (text string, stopped
 		return text, result["stop_reason"]
 	}
 	choice := result["choices"].([]any)[0].(object)
-	text, _ = at(choice, "message")["content"].(string)
+	text, _ = objectAt(choice, "message")["content"].(string)
 	return text, choice["finish_reason"]
 }
 
@@ -122,10 +122,10 @@ func TestServerReturnsValidResponses(t *testing.T) {
 			seen := map[int]bool{}
 			for range 2 { // the same request gets the same response
 				for _, user := range []string{"CVE-2026-0001", "CVE-2026-0002 and CVE-2026-0003", "KSV001", "AVD-KSV-0014", "nothing", "GHSA-aaaa-bbbb-cccc"} {
-					request := requestOf(protocol)
+					request := validRequest(protocol)
 					request["messages"] = []any{object{"role": "user", "content": user}}
-					_, result, _ := send(t, addressOf(server, protocol), headersOf(protocol), request)
-					text, _ := contentOf(protocol, result)
+					_, result, _ := send(t, endpointURL(server, protocol), validHeaders(protocol), request)
+					text, _ := extractContent(protocol, result)
 					list := parse(text)["hypotheses"].([]any)
 					seen[len(list)] = true
 					g.Expect(len(list)).To(And(BeNumerically(">=", 1), BeNumerically("<=", 3)))
@@ -152,7 +152,7 @@ func TestServerReturnsValidResponses(t *testing.T) {
 			g.Expect(stats.InputTokens).To(BeNumerically(">", 12))
 			g.Expect(stats.OutputTokens).To(BeNumerically(">", 12))
 			call := server.Journal()[0]
-			g.Expect([]any{call.Number, call.Protocol, call.User, call.System, call.MaxTokens}).To(Equal([]any{1, protocol, "CVE-2026-0001", call.System, int64(1024)}))
+			g.Expect([]any{call.Number, call.Protocol, call.User, call.MaxTokens}).To(Equal([]any{1, protocol, "CVE-2026-0001", int64(1024)}))
 		})
 	}
 }
@@ -173,9 +173,9 @@ func TestBehaviorsApplyInOrder(t *testing.T) {
 			var stops []any
 			var texts []string
 			for range 5 {
-				_, result, _ := send(t, addressOf(server, protocol), headersOf(protocol), requestOf(protocol))
-				text, stopped := contentOf(protocol, result)
-				stops, texts = append(stops, stopped), append(texts, text)
+				_, result, _ := send(t, endpointURL(server, protocol), validHeaders(protocol), validRequest(protocol))
+				text, stopReason := extractContent(protocol, result)
+				stops, texts = append(stops, stopReason), append(texts, text)
 			}
 			want := map[llmserver.Protocol][]any{a: {"max_tokens", "refusal", "max_tokens", "end_turn", "end_turn"}, o: {"length", "stop", "length", "stop", "stop"}}
 			g.Expect(stops).To(Equal(want[protocol]))
@@ -193,7 +193,7 @@ func TestGateBlocksRequests(t *testing.T) {
 	server.Script(func(*llmserver.Call) llmserver.Behavior { return gate.Then(llmserver.Good()) })
 	var group sync.WaitGroup
 	for range 3 {
-		group.Go(func() { send(t, addressOf(server, o), headersOf(o), completion()) })
+		group.Go(func() { send(t, endpointURL(server, o), validHeaders(o), completion()) })
 	}
 	for range 3 {
 		g.Expect((<-gate.Arrived()).Protocol).To(Equal(o))
@@ -205,7 +205,7 @@ func TestGateBlocksRequests(t *testing.T) {
 	g.Expect(server.Stats().OutputTokens).NotTo(BeZero())
 }
 
-func TestHangingRequestsEndWithTheClientOrTheServer(t *testing.T) {
+func TestHangingRequestsEndWhenCanceledOrClosed(t *testing.T) {
 	g := NewWithT(t)
 	server, gate := llmserver.Start(llmserver.Options{}), llmserver.NewGate()
 	gate.Open()
@@ -213,7 +213,7 @@ func TestHangingRequestsEndWithTheClientOrTheServer(t *testing.T) {
 	encoded, err := json.Marshal(completion())
 	g.Expect(err).NotTo(HaveOccurred())
 	request := func(ctx context.Context) error {
-		request, err := http.NewRequestWithContext(ctx, http.MethodPost, addressOf(server, o), bytes.NewReader(encoded))
+		request, err := http.NewRequestWithContext(ctx, http.MethodPost, endpointURL(server, o), bytes.NewReader(encoded))
 		g.Expect(err).NotTo(HaveOccurred())
 		request.Header.Set("Content-Type", "application/json")
 		response, err := http.DefaultClient.Do(request)
@@ -221,7 +221,7 @@ func TestHangingRequestsEndWithTheClientOrTheServer(t *testing.T) {
 			return err
 		}
 		_, err = io.Copy(io.Discard, response.Body)
-		return errorOf(err, response.Body.Close())
+		return firstError(err, response.Body.Close())
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	go func() {
@@ -234,7 +234,7 @@ func TestHangingRequestsEndWithTheClientOrTheServer(t *testing.T) {
 	g.Expect(request(t.Context())).To(Succeed(), "a response without content")
 }
 
-func errorOf(first, second error) error {
+func firstError(first, second error) error {
 	if first != nil {
 		return first
 	}
@@ -249,9 +249,9 @@ func TestSlowHugeAndRawResponses(t *testing.T) {
 	request := func() (*http.Response, error) {
 		encoded, err := json.Marshal(message())
 		g.Expect(err).NotTo(HaveOccurred())
-		request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, addressOf(server, a), bytes.NewReader(encoded))
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, endpointURL(server, a), bytes.NewReader(encoded))
 		g.Expect(err).NotTo(HaveOccurred())
-		for name, value := range headersOf(a) {
+		for name, value := range validHeaders(a) {
 			request.Header.Set(name, value)
 		}
 		return http.DefaultClient.Do(request)

@@ -21,38 +21,38 @@ type hypothesis struct {
 	RecommendedAction string `json:"recommendedAction"`
 }
 
-// stories holds hypotheses about vulnerabilities. %s is replaced with the vulnerability IDs.
-var stories = []hypothesis{
-	{"The base image of the container is out of date", "%s are in packages of the distribution, and fixed versions are available. Rebuild the image with the current base image.", 78, "ProposePullRequest"},
+// vulnerabilityHypotheses holds hypotheses about vulnerabilities. %s is replaced with the vulnerability IDs.
+var vulnerabilityHypotheses = []hypothesis{
+	{"The container's base image is out of date", "%s are in the distribution's packages, and fixed versions are available. Rebuild the image with the current base image.", 78, "ProposePullRequest"},
 	{"A dependency is pinned to a version from before the fix", "%s are fixed in later patch releases. The installed version is older, for example because of an outdated lock file.", 71, "ProposePullRequest"},
 	{"The image contains packages that the workload does not need", "%s are in tools that a server rarely uses. A minimal image does not contain them.", 54, "Notify"},
 	{"No fix is available for the most severe entries", "The evidence contains no fixed version for %s. Check whether the affected code is reachable.", 46, "Notify"},
 	{"The image is not rebuilt regularly", "%s were published after the installed versions. Regular rebuilds would include the fixes.", 63, "ProposePullRequest"},
 }
 
-// checks holds hypotheses about failed configuration checks.
-var checks = []hypothesis{
+// checkHypotheses holds hypotheses about failed configuration checks.
+var checkHypotheses = []hypothesis{
 	{"The workload has no security context", "%s usually fail together if no security context is set.", 74, "ProposePullRequest"},
 	{"The workload has more privileges than it needs", "%s allow more than a container of this type usually needs.", 52, "Notify"},
 	{"The namespace enforces no Pod Security Standard", "%s violate the restricted profile, which would reject the pod.", 58, "Notify"},
 }
 
-// Hypotheses returns Good's response as JSON: one to three hypotheses, most likely first. The hypotheses depend only on the request body.
+// Hypotheses returns Good's response as JSON: one to three hypotheses, most likely first. They depend only on the request body.
 func Hypotheses(call *Call) string {
 	found := identifiers.FindAllString(call.User, -1)
 	slices.Sort(found)
 	found = slices.Compact(found)
-	tales := stories
+	candidates := vulnerabilityHypotheses
 	if len(found) > 0 && strings.Contains(found[0], "KSV") {
-		tales = checks
+		candidates = checkHypotheses
 	}
 	seed := int(call.Key[0]) + int(call.Key[1])<<8
 	chosen := make([]hypothesis, 0, 3)
 	for i := range 1 + seed%3 {
-		tale := tales[(seed/3+i)%len(tales)]
-		tale.Rationale = fmt.Sprintf(tale.Rationale, named(found))
-		tale.Confidence -= seed % 7
-		chosen = append(chosen, tale)
+		candidate := candidates[(seed/3+i)%len(candidates)]
+		candidate.Rationale = fmt.Sprintf(candidate.Rationale, formatIDs(found))
+		candidate.Confidence -= seed % 7
+		chosen = append(chosen, candidate)
 	}
 	slices.SortStableFunc(chosen, func(a, b hypothesis) int { return b.Confidence - a.Confidence })
 	text, err := json.Marshal(map[string]any{"hypotheses": chosen})
@@ -62,7 +62,7 @@ func Hypotheses(call *Call) string {
 	return string(text)
 }
 
-func named(found []string) string {
+func formatIDs(found []string) string {
 	switch len(found) {
 	case 0:
 		return "The entries"

@@ -60,7 +60,7 @@ func Wait(until <-chan struct{}) Response {
 // Request is a request that the server received.
 type Request struct {
 	Format Format
-	// Path is the URL path. For Alertmanager, Path does not include the /api/v2/alerts suffix.
+	// Path is the URL path. For Alertmanager, it does not include the /api/v2/alerts suffix.
 	Path   string
 	Header http.Header
 	Body   []byte
@@ -139,7 +139,7 @@ func (s *Server) RespondTo(respond func(*Request) Response) {
 	s.respond = respond
 }
 
-// Requests returns the received requests. If formats are given, Requests returns only requests in those formats.
+// Requests returns the received requests. If formats are given, it returns only the requests in those formats.
 func (s *Server) Requests(formats ...Format) []*Request {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

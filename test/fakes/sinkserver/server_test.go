@@ -44,15 +44,15 @@ func TestInvalidRequestsAreRejected(t *testing.T) {
 		headers   []string
 		problem   string
 	}{
-		"a valid request":      {s.URL(SingleEvent), event, nil, ""},
-		"no token":             {strings.TrimSuffix(s.URL(SingleEvent), "secret"), event, nil, "wrong token"},
-		"no idempotency key":   {s.URL(SingleEvent), event, []string{"Idempotency-Key", ""}, `idempotency key ""`},
-		"another content type": {s.URL(SingleEvent), event, []string{"Content-Type", "text/plain"}, `content type "text/plain"`},
-		"no JSON":              {s.URL(Webhook), "[", nil, "invalid body: unexpected end of JSON input"},
-		"no path for alerts":   {s.URL(Alertmanager), `[]`, nil, "path /alertmanager"},
-		"no text for Slack":    {s.URL(Slack), `{}`, nil, "text of 0 characters"},
-		"a mention in Slack":   {s.URL(Slack), `{"text":"t","blocks":[{"type":"section","text":{"text":"<!channel>"}}]}`, nil, "the message contains a mention"},
-		"an unknown format":    {s.URL("irc"), event, nil, "invalid body: unknown format in path /irc"},
+		"a valid request":    {s.URL(SingleEvent), event, nil, ""},
+		"no token":           {strings.TrimSuffix(s.URL(SingleEvent), "secret"), event, nil, "wrong token"},
+		"no idempotency key": {s.URL(SingleEvent), event, []string{"Idempotency-Key", ""}, `idempotency key ""`},
+		"wrong content type": {s.URL(SingleEvent), event, []string{"Content-Type", "text/plain"}, `content type "text/plain"`},
+		"invalid JSON":       {s.URL(Webhook), "[", nil, "invalid body: unexpected end of JSON input"},
+		"no path for alerts": {s.URL(Alertmanager), `[]`, nil, "path /alertmanager"},
+		"no text for Slack":  {s.URL(Slack), `{}`, nil, "text of 0 characters"},
+		"a mention in Slack": {s.URL(Slack), `{"text":"t","blocks":[{"type":"section","text":{"text":"<!channel>"}}]}`, nil, "the message contains a mention"},
+		"an unknown format":  {s.URL("irc"), event, nil, "invalid body: unknown format in path /irc"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -42,21 +42,21 @@ import (
 )
 
 const (
-	system   = "candor-system"
-	attacker = "attacker"
-	victim   = "victim"
-	patience = 2 * time.Minute
+	system            = "candor-system"
+	attacker          = "attacker"
+	victim            = "victim"
+	eventuallyTimeout = 2 * time.Minute
 )
 
-func TestManagerKeepsWorkingWhileATenantAndAPodExhaustItsMemory(t *testing.T) {
+func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 	if testing.Short() {
 		t.Skip("make test-long runs this load test")
 	}
 	if runtime.GOOS != "linux" {
-		t.Skip("reads the memory of the manager from /proc")
+		t.Skip("reads the manager's memory usage from /proc")
 	}
 	g, ctx := NewWithT(t), t.Context()
-	g.SetDefaultEventuallyTimeout(patience)
+	g.SetDefaultEventuallyTimeout(eventuallyTimeout)
 	log.SetLogger(logr.Discard())
 	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -80,23 +80,23 @@ func TestManagerKeepsWorkingWhileATenantAndAPodExhaustItsMemory(t *testing.T) {
 
 	certificates, host, port, err := cluster.InstallWebhooks(ctx, filepath.Join("..", "..", "..", "config", "webhook", "manifests.yaml"))
 	g.Expect(err).NotTo(HaveOccurred())
-	folder := t.TempDir()
-	g.Expect(cluster.ManagerKubeconfig(ctx, filepath.Join(folder, "kubeconfig"))).To(Succeed())
-	g.Expect(os.WriteFile(filepath.Join(folder, "ca.pem"), fleet.CA(), 0o600)).To(Succeed())
+	dir := t.TempDir()
+	g.Expect(cluster.ManagerKubeconfig(ctx, filepath.Join(dir, "kubeconfig"))).To(Succeed())
+	g.Expect(os.WriteFile(filepath.Join(dir, "ca.pem"), fleet.CA(), 0o600)).To(Succeed())
 	for name, content := range map[string]string{"base-url": fleet.URL(), "username": "1", "password": "x"} {
-		g.Expect(os.WriteFile(filepath.Join(folder, name), []byte(content), 0o600)).To(Succeed())
+		g.Expect(os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600)).To(Succeed())
 	}
 	manager := startManager(t,
-		"--kubeconfig="+filepath.Join(folder, "kubeconfig"), "--leader-election-namespace="+system, "--pod-namespace="+system,
+		"--kubeconfig="+filepath.Join(dir, "kubeconfig"), "--leader-election-namespace="+system, "--pod-namespace="+system,
 		"--health-probe-bind-address=0", "--metrics-bind-address=0", "--webhook-cert-path="+certificates, fmt.Sprint("--webhook-port=", port),
-		"--fleet-credentials-folder="+folder, "--fleet-ca-file="+filepath.Join(folder, "ca.pem"), "--external-source-allow-cidrs=127.0.0.0/8",
+		"--fleet-credentials-dir="+dir, "--fleet-ca-file="+filepath.Join(dir, "ca.pem"), "--external-source-allow-cidrs=127.0.0.0/8",
 	)
 
 	var requests sync.WaitGroup
 	requests.Go(func() { floodWebhook(ctx, fmt.Sprintf("https://%s:%d", host, port)) })
 
 	entries := func() ([]candorv1alpha1.Entry, error) {
-		if manager.hasEnded() {
+		if manager.hasExited() {
 			return nil, StopTrying("the manager has exited")
 		}
 		var findings candorv1alpha1.FindingList
@@ -111,10 +111,10 @@ func TestManagerKeepsWorkingWhileATenantAndAPodExhaustItsMemory(t *testing.T) {
 	g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: system, Name: "manager.candor.dev"}, &lease)).To(Succeed())
 	holder := *lease.Spec.HolderIdentity
 	requests.Wait()
-	for _, each := range syncs {
+	for _, attributeSync := range syncs {
 		g.Eventually(func() (*metav1.Condition, error) {
-			err := cluster.Client.Get(ctx, client.ObjectKeyFromObject(each), each)
-			return meta.FindStatusCondition(each.Status.Conditions, "Ready"), err
+			err := cluster.Client.Get(ctx, client.ObjectKeyFromObject(attributeSync), attributeSync)
+			return meta.FindStatusCondition(attributeSync.Status.Conditions, "Ready"), err
 		}).ShouldNot(BeNil(), "has processed every ExternalAttributeSync")
 	}
 
@@ -125,10 +125,10 @@ func TestManagerKeepsWorkingWhileATenantAndAPodExhaustItsMemory(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: victim, Name: "logs"},
 		Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: "logging {}", Matchers: []string{`env="prod"`}},
 	}
-	g.Eventually(func() error { return cluster.Client.Create(ctx, pipeline.DeepCopy(), client.DryRunAll) }).Should(Succeed(), "answers admission requests")
+	g.Eventually(func() error { return cluster.Client.Create(ctx, pipeline.DeepCopy(), client.DryRunAll) }).Should(Succeed(), "responds to admission requests")
 	g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(&lease), &lease)).To(Succeed())
 	g.Expect(*lease.Spec.HolderIdentity).To(Equal(holder), "keeps its lease")
-	g.Expect(manager.hasEnded()).To(BeFalse())
+	g.Expect(manager.hasExited()).To(BeFalse())
 	t.Logf("The manager used %d of %d MiB.", manager.peakMiB(t), manager.limitMiB)
 	g.Expect(manager.peakMiB(t)).To(BeNumerically("<", manager.limitMiB), "the kernel would kill the manager")
 }
@@ -245,8 +245,8 @@ func floodWebhook(ctx context.Context, address string) {
 		_, _ = io.Copy(io.Discard, response.Body)
 		return response.Body.Close()
 	}
-	served := func(context.Context) (bool, error) { return post() == nil, nil }
-	if wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, served) != nil {
+	isServing := func(context.Context) (bool, error) { return post() == nil, nil }
+	if wait.PollUntilContextCancel(ctx, 100*time.Millisecond, true, isServing) != nil {
 		return
 	}
 	var all sync.WaitGroup

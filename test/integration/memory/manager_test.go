@@ -23,13 +23,13 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 )
 
-// runManager is the environment variable that makes the test binary run the manager.
-const runManager = "RUN_MANAGER"
+// runManagerVariable is the environment variable that makes the test binary run the manager.
+const runManagerVariable = "RUN_MANAGER"
 
 // TestMain lets the test binary double as the manager. If startManager launched the process, TestMain runs the manager instead of the
 // tests.
 func TestMain(m *testing.M) {
-	if os.Getenv(runManager) == "" {
+	if os.Getenv(runManagerVariable) == "" {
 		os.Exit(m.Run())
 	}
 	options, err := app.Parse(os.Args[1:])
@@ -48,7 +48,7 @@ type process struct {
 	*exec.Cmd
 	// limitMiB is the memory limit of the manager's container.
 	limitMiB int
-	ended    chan struct{}
+	exited   chan struct{}
 }
 
 // startManager runs the manager in a child process until the test ends. It uses the flags and Go runtime settings from config/manager, plus
@@ -60,10 +60,10 @@ func startManager(t *testing.T, arguments ...string) *process {
 	log, err := os.Create(filepath.Join(t.TempDir(), "manager.log"))
 	g.Expect(err).NotTo(HaveOccurred())
 	p := &process{
-		Cmd: exec.Command(os.Args[0], append(container.Args, arguments...)...), ended: make(chan struct{}),
+		Cmd: exec.Command(os.Args[0], append(container.Args, arguments...)...), exited: make(chan struct{}),
 		limitMiB: int(container.Resources.Limits.Memory().Value() >> 20),
 	}
-	p.Stdout, p.Stderr, p.Env = log, log, append(os.Environ(), runManager+"=true")
+	p.Stdout, p.Stderr, p.Env = log, log, append(os.Environ(), runManagerVariable+"=true")
 	for _, variable := range container.Env {
 		if strings.HasPrefix(variable.Name, "GO") {
 			p.Env = append(p.Env, variable.Name+"="+variable.Value)
@@ -72,12 +72,12 @@ func startManager(t *testing.T, arguments ...string) *process {
 	g.Expect(p.Env).To(ContainElement(HavePrefix("GOMEMLIMIT=")))
 	g.Expect(p.Start()).To(Succeed())
 	go func() {
-		defer close(p.ended)
+		defer close(p.exited)
 		_ = p.Wait()
 	}()
 	t.Cleanup(func() {
 		_ = p.Process.Signal(syscall.SIGTERM)
-		<-p.ended
+		<-p.exited
 		if t.Failed() {
 			lines, _ := os.ReadFile(log.Name())
 			t.Logf("The end of the manager's log:\n%s", lines[max(0, len(lines)-4096):])
@@ -100,9 +100,9 @@ func managerContainer(t *testing.T) corev1.Container {
 	return corev1.Container{}
 }
 
-func (p *process) hasEnded() bool {
+func (p *process) hasExited() bool {
 	select {
-	case <-p.ended:
+	case <-p.exited:
 		return true
 	default:
 		return false

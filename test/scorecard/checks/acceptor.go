@@ -20,46 +20,46 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 )
 
-// acceptor runs the API server's validation code on custom resources of one kind.
-type acceptor struct {
+// resourceValidator runs the API server's validation code on custom resources of one kind.
+type resourceValidator struct {
 	structural *structuralschema.Structural
 	schema     validation.SchemaValidator
 	rules      *cel.Validator
 }
 
-// acceptorsOf returns an acceptor for each version of each CRD in the bundle.
-func acceptorsOf(b *Bundle) (map[schema.GroupVersionKind]acceptor, error) {
-	acceptors := map[schema.GroupVersionKind]acceptor{}
+// newValidators returns a validator for each version of each CRD in the bundle.
+func newValidators(b *Bundle) (map[schema.GroupVersionKind]resourceValidator, error) {
+	validators := map[schema.GroupVersionKind]resourceValidator{}
 	for _, crd := range b.V1CRDs {
 		for _, version := range crd.Spec.Versions {
-			a, err := newAcceptor(version.Schema)
+			a, err := newValidator(version.Schema)
 			if err != nil {
 				return nil, fmt.Errorf("CRD %s: %w", crd.Name, err)
 			}
-			acceptors[schema.GroupVersionKind{Group: crd.Spec.Group, Version: version.Name, Kind: crd.Spec.Names.Kind}] = a
+			validators[schema.GroupVersionKind{Group: crd.Spec.Group, Version: version.Name, Kind: crd.Spec.Names.Kind}] = a
 		}
 	}
-	return acceptors, nil
+	return validators, nil
 }
 
-func newAcceptor(of *apiextensionsv1.CustomResourceValidation) (acceptor, error) {
+func newValidator(crdValidation *apiextensionsv1.CustomResourceValidation) (resourceValidator, error) {
 	var internal apiextensions.CustomResourceValidation
-	if err := apiextensionsv1.Convert_v1_CustomResourceValidation_To_apiextensions_CustomResourceValidation(of, &internal, nil); err != nil {
-		return acceptor{}, err
+	if err := apiextensionsv1.Convert_v1_CustomResourceValidation_To_apiextensions_CustomResourceValidation(crdValidation, &internal, nil); err != nil {
+		return resourceValidator{}, err
 	}
 	structural, err := structuralschema.NewStructural(internal.OpenAPIV3Schema)
 	if err != nil {
-		return acceptor{}, err
+		return resourceValidator{}, err
 	}
 	validator, _, err := validation.NewSchemaValidator(internal.OpenAPIV3Schema)
 	if err != nil {
-		return acceptor{}, err
+		return resourceValidator{}, err
 	}
-	return acceptor{structural, validator, cel.NewValidator(structural, true, celconfig.PerCallLimit)}, nil
+	return resourceValidator{structural, validator, cel.NewValidator(structural, true, celconfig.PerCallLimit)}, nil
 }
 
-// problems lists object's validation errors and any fields that the API server would prune.
-func (a acceptor) problems(object unstructured.Unstructured) []string {
+// validate lists object's validation errors and any fields that the API server would prune.
+func (a resourceValidator) validate(object unstructured.Unstructured) []string {
 	var found []string
 	unknown := structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}
 	for _, path := range pruning.PruneWithOptions(object.DeepCopy().Object, a.structural, true, unknown) {

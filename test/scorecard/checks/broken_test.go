@@ -30,7 +30,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 			func(b *Bundle) { b.Dependencies = []property{{Type: "olm.package"}} },
 		},
 		{
-			"a kind of Trivy Operator as a requirement", "optional-dependency", "olm.gvk.required",
+			"a Trivy Operator kind as a requirement", "optional-dependency", "olm.gvk.required",
 			func(b *Bundle) { b.Properties = append(b.Properties, property{Type: "olm.gvk.required"}) },
 		},
 		{
@@ -70,7 +70,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 			func(b *Bundle) { b.strategy().Permissions = nil },
 		},
 		{
-			"permissions for another ServiceAccount", "rbac", "the ServiceAccount default gets permissions",
+			"permissions for another ServiceAccount", "rbac", "the ServiceAccount default is granted permissions",
 			func(b *Bundle) { b.strategy().ClusterPermissions[0].ServiceAccountName = "default" },
 		},
 		{
@@ -95,7 +95,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 		{"Secrets", "least-privilege", "access to Secrets", func(b *Bundle) { b.grant("", "secrets", "get") }},
 		{"privilege escalation", "least-privilege", "allows privilege escalation", func(b *Bundle) { b.grant("rbac.authorization.k8s.io", "clusterroles", "bind") }},
 		{
-			"pipelines for all users with the edit role", "least-privilege", "adds permissions for fleetmanagement.grafana.com to a standard role",
+			"pipelines for all users with the edit role", "least-privilege", "aggregates permissions for fleetmanagement.grafana.com into a built-in role",
 			func(b *Bundle) {
 				b.find("candor-pipeline-editor-role").SetLabels(map[string]string{"rbac.authorization.k8s.io/aggregate-to-edit": "true"})
 			},
@@ -133,7 +133,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 			func(b *Bundle) { b.editExample("Finding", nil, "status") },
 		},
 		{
-			"an example of another project's kind", "examples", "does not own",
+			"an example with another project's kind", "examples", "does not own",
 			func(b *Bundle) { b.editExample("Finding", "Pod", "kind") },
 		},
 		{
@@ -180,7 +180,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 			},
 		},
 		{
-			"an unused image", "images", "trivy:1, which does not run",
+			"an unused image", "images", "trivy:1, which no container uses",
 			func(b *Bundle) {
 				b.CSV.Spec.RelatedImages = append(b.CSV.Spec.RelatedImages, operatorsv1alpha1.RelatedImage{Image: "trivy:1"})
 			},
@@ -198,14 +198,14 @@ func TestBrokenBundlesFail(t *testing.T) {
 		{"a writable root file system", "restricted", "readOnlyRootFilesystem", func(b *Bundle) { b.container().SecurityContext.ReadOnlyRootFilesystem = nil }},
 		{"no limit", "restricted", "no limit for memory", func(b *Bundle) { delete(b.container().Resources.Limits, "memory") }},
 		{"a skip range that includes the version itself", "upgrade", "itself", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = "<=" + b.CSV.Spec.Version.String() }},
-		{"a skip range without the first versions", "upgrade", "excludes the first", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = ">=0.0.5 <" + b.CSV.Spec.Version.String() }},
+		{"a skip range without the earliest versions", "upgrade", "excludes the earliest", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = ">=0.0.5 <" + b.CSV.Spec.Version.String() }},
 		{"no skip range", "upgrade", skipRangeAnnotation, func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = "" }},
-		{"a name with another version", "upgrade", "its version requires", func(b *Bundle) { b.CSV.Name = "candor.v0.0.9" }},
+		{"a name that does not match the version", "upgrade", "its version requires", func(b *Bundle) { b.CSV.Name = "candor.v0.0.9" }},
 		{"a replaced version that is newer", "upgrade", "which is not older", func(b *Bundle) { b.CSV.Spec.Replaces = "candor.v99.0.0" }},
 		{"an invalid replaced version", "upgrade", `"candor.vv0.0.9" must be`, func(b *Bundle) { b.CSV.Spec.Replaces = "candor.vv0.0.9" }},
 		{"OpenShift versions that are too old", "metadata", "minKubeVersion 1.30.0 requires v4.17", func(b *Bundle) { b.Annotations[openshiftAnnotation] = "v4.12" }},
 		{"no OpenShift versions", "metadata", openshiftAnnotation, func(b *Bundle) { delete(b.Annotations, openshiftAnnotation) }},
-		{"the install mode OwnNamespace", "metadata", "OwnNamespace is true", func(b *Bundle) { b.CSV.Spec.InstallModes[0].Supported = true }},
+		{"the install mode OwnNamespace", "metadata", "OwnNamespace has supported: true", func(b *Bundle) { b.CSV.Spec.InstallModes[0].Supported = true }},
 		{"a missing architecture", "metadata", "arch.arm64", func(b *Bundle) { delete(b.CSV.Labels, "operatorframework.io/arch.arm64") }},
 		{"no FIPS annotation", "metadata", "fips-compliant", func(b *Bundle) { delete(b.CSV.Annotations, featurePrefix+"fips-compliant") }},
 		{"another channel", "metadata", "the default channel", func(b *Bundle) { b.DefaultChannel = "alpha" }},
@@ -216,27 +216,27 @@ func TestBrokenBundlesFail(t *testing.T) {
 	}
 	for _, c := range cases {
 		t.Run(c.check+": "+c.name, func(t *testing.T) {
-			g, b := NewWithT(t), bundle(t)
+			g, b := NewWithT(t), readBundle(t)
 			c.change(b)
-			g.Expect(findings(b, c.check).errors).To(ContainElement(ContainSubstring(c.want)))
+			g.Expect(runCheck(b, c.check).errors).To(ContainElement(ContainSubstring(c.want)))
 		})
 	}
 }
 
-func TestReleasesHaveNoFindings(t *testing.T) {
-	g, b := NewWithT(t), bundle(t)
+func TestReleaseBundlesPassWithoutRemarks(t *testing.T) {
+	g, b := NewWithT(t), readBundle(t)
 	b.pin(digest, "true")
 	b.CSV.Spec.Replaces = "candor.v0.0.9"
 	for _, name := range Names() {
-		g.Expect(findings(b, name)).To(Equal(notes{}), name) // there are no remarks either
+		g.Expect(runCheck(b, name)).To(Equal(notes{}), name) // there are no remarks either
 	}
 }
 
-func findings(b *Bundle, name string) notes {
+func runCheck(b *Bundle, name string) notes {
 	var n notes
 	for _, c := range all {
 		if c.name == name {
-			c.find(b, &n)
+			c.run(b, &n)
 		}
 	}
 	return n

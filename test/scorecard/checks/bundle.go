@@ -30,18 +30,18 @@ type property struct {
 	Value json.RawMessage `json:"value"`
 }
 
-// Read loads the bundle from folder.
-func Read(folder string) (*Bundle, error) {
-	read, err := manifests.GetBundleFromDir(folder)
+// Read loads the bundle from dir.
+func Read(dir string) (*Bundle, error) {
+	read, err := manifests.GetBundleFromDir(dir)
 	if err != nil {
-		return nil, fmt.Errorf("reading the bundle in %s: %w", folder, err)
+		return nil, fmt.Errorf("reading the bundle in %s: %w", dir, err)
 	}
 	var metadata struct {
 		Annotations              map[string]string
 		Properties, Dependencies []property
 	}
 	for _, name := range []string{"annotations", "properties", "dependencies"} {
-		path := filepath.Join(folder, "metadata", name+".yaml")
+		path := filepath.Join(dir, "metadata", name+".yaml")
 		content, err := os.ReadFile(path)
 		if err != nil && !errors.Is(err, os.ErrNotExist) {
 			return nil, err

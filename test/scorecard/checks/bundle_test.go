@@ -23,10 +23,10 @@ const (
 	committed = root + "/bundle"
 )
 
-// folder is the directory of the bundle under test. "make bundle-validate" can override it by setting BUNDLE_DIR.
-var folder = cmp.Or(os.Getenv("BUNDLE_DIR"), committed)
+// bundleDir is the directory of the bundle under test. "make bundle-validate" can override it by setting BUNDLE_DIR.
+var bundleDir = cmp.Or(os.Getenv("BUNDLE_DIR"), committed)
 
-func bundle(t *testing.T) *Bundle {
+func readBundle(t *testing.T) *Bundle {
 	t.Helper()
 	b, err := Read(committed)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -34,7 +34,7 @@ func bundle(t *testing.T) *Bundle {
 }
 
 func TestBundlePasses(t *testing.T) {
-	results := Run(folder).Results
+	results := Run(bundleDir).Results
 	NewWithT(t).Expect(results).To(HaveLen(len(all)))
 	for _, result := range results {
 		t.Run(result.Name, func(t *testing.T) {
@@ -58,7 +58,7 @@ func TestFleetManagementControllersAreOptIn(t *testing.T) {
 
 func TestInvalidRunsReturnAnError(t *testing.T) {
 	g := NewWithT(t)
-	unknown := Run(folder, "icons").Results
+	unknown := Run(bundleDir, "icons").Results
 	g.Expect(unknown).To(HaveExactElements(And(HaveField("State", v1alpha3.ErrorState),
 		HaveField("Errors", ConsistOf(ContainSubstring("use one of optional-dependency, rbac"))))))
 	g.Expect(Run(t.TempDir(), "rbac").Results).To(HaveExactElements(And(HaveField("State", v1alpha3.ErrorState),
@@ -68,7 +68,7 @@ func TestInvalidRunsReturnAnError(t *testing.T) {
 func TestTheScorecardRunsEveryCheck(t *testing.T) {
 	g := NewWithT(t)
 	var configuration v1alpha3.Configuration
-	content, err := os.ReadFile(folder + "/tests/scorecard/config.yaml")
+	content, err := os.ReadFile(bundleDir + "/tests/scorecard/config.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(yaml.Unmarshal(content, &configuration)).To(Succeed())
 	g.Expect(configuration.Stages).To(HaveLen(1))
@@ -96,14 +96,14 @@ func TestImageLabelsMatchTheBundleAnnotations(t *testing.T) {
 	for _, label := range regexp.MustCompile(`(?m)^LABEL ([^=]+)=(.*)$`).FindAllStringSubmatch(string(recipe), -1) {
 		labels[label[1]] = label[2]
 	}
-	g.Expect(labels).To(Equal(bundle(t).Annotations))
+	g.Expect(labels).To(Equal(readBundle(t).Annotations))
 }
 
 func TestTheIconIsTheOneInTheDocumentation(t *testing.T) {
 	g := NewWithT(t)
 	icon, err := os.ReadFile(root + "/docs/icon.svg")
 	g.Expect(err).NotTo(HaveOccurred())
-	icons := bundle(t).CSV.Spec.Icon
+	icons := readBundle(t).CSV.Spec.Icon
 	g.Expect(icons).To(HaveExactElements(HaveField("MediaType", "image/svg+xml")))
 	embedded, err := base64.StdEncoding.DecodeString(icons[0].Data)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -112,5 +112,5 @@ func TestTheIconIsTheOneInTheDocumentation(t *testing.T) {
 
 // The console would create the initialization resource in the operator's namespace, but SignalPolicies belong in workload namespaces.
 func TestConsoleDoesNotOfferAnInitializationResource(t *testing.T) {
-	NewWithT(t).Expect(bundle(t).CSV.Annotations).NotTo(HaveKey("operatorframework.io/initialization-resource"))
+	NewWithT(t).Expect(readBundle(t).CSV.Annotations).NotTo(HaveKey("operatorframework.io/initialization-resource"))
 }

@@ -18,19 +18,19 @@ import (
 // check is a single scorecard test.
 type check struct {
 	name string
-	find func(*Bundle, *notes)
+	run  func(*Bundle, *notes)
 }
 
 var all = []check{
-	{"optional-dependency", optionalDependency},
-	{"rbac", rbac},
-	{"least-privilege", leastPrivilege},
-	{"examples", examples},
-	{"webhooks", webhooks},
-	{"images", images},
-	{"restricted", restricted},
-	{"upgrade", upgrade},
-	{"metadata", metadata},
+	{"optional-dependency", checkOptionalDependency},
+	{"rbac", checkRBAC},
+	{"least-privilege", checkLeastPrivilege},
+	{"examples", checkExamples},
+	{"webhooks", checkWebhooks},
+	{"images", checkImages},
+	{"restricted", checkRestricted},
+	{"upgrade", checkUpgrade},
+	{"metadata", checkMetadata},
 }
 
 // Names returns the test names.
@@ -42,32 +42,32 @@ func Names() []string {
 	return names
 }
 
-// Run runs the named tests against the bundle in folder. If names is empty, it runs all tests.
-func Run(folder string, names ...string) v1alpha3.TestStatus {
+// Run runs the named tests against the bundle in dir. If names is empty, it runs all tests.
+func Run(dir string, names ...string) v1alpha3.TestStatus {
 	if len(names) == 0 {
 		names = Names()
 	}
 	var status v1alpha3.TestStatus
 	for _, name := range names {
-		status.Results = append(status.Results, run(folder, name))
+		status.Results = append(status.Results, run(dir, name))
 	}
 	return status
 }
 
-func run(folder, name string) v1alpha3.TestResult {
+func run(dir, name string) v1alpha3.TestResult {
 	result := v1alpha3.TestResult{Name: name, State: v1alpha3.ErrorState, CreationTimestamp: metav1.Time{Time: time.Now()}}
 	i := slices.IndexFunc(all, func(c check) bool { return c.name == name })
 	if i < 0 {
 		result.Errors = []string{fmt.Sprintf("unknown test %q: use one of %s", name, strings.Join(Names(), ", "))}
 		return result
 	}
-	bundle, err := Read(folder)
+	bundle, err := Read(dir)
 	if err != nil {
 		result.Errors = []string{err.Error()}
 		return result
 	}
 	var n notes
-	all[i].find(bundle, &n)
+	all[i].run(bundle, &n)
 	result.State, result.Errors, result.Log = v1alpha3.PassState, n.errors, strings.Join(n.remarks, "\n")
 	if len(n.errors) > 0 {
 		result.State = v1alpha3.FailState

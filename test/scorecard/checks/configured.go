@@ -17,9 +17,9 @@ import (
 	"github.com/candor-dev/candor/config"
 )
 
-// configured returns the objects defined in config/<folder>.
-func configured(folder string) ([]unstructured.Unstructured, error) {
-	files, err := fs.Glob(config.Files, folder+"/*.yaml")
+// readConfig returns the objects defined in config/<dir>.
+func readConfig(dir string) ([]unstructured.Unstructured, error) {
+	files, err := fs.Glob(config.Files, dir+"/*.yaml")
 	if err != nil {
 		return nil, err
 	}

@@ -15,10 +15,10 @@ const (
 	optionalAnnotation = "candor.dev/optional-dependencies"
 )
 
-// optionalDependency checks that Trivy Operator is listed as an optional dependency, and that the bundle has no mandatory dependencies.
-func optionalDependency(b *Bundle, n *notes) {
+// checkOptionalDependency checks that Trivy Operator is listed as an optional dependency and that the bundle has no mandatory dependencies.
+func checkOptionalDependency(b *Bundle, n *notes) {
 	for _, d := range b.Dependencies {
-		n.errorf("metadata/dependencies.yaml has a dependency of type %s: remove the dependency, because OLM would not install Candor without it", d.Type)
+		n.errorf("metadata/dependencies.yaml has a dependency of type %s: remove the dependency because OLM would not install Candor without it", d.Type)
 	}
 	var listed []any
 	for _, p := range b.Properties {
@@ -41,7 +41,7 @@ func optionalDependency(b *Bundle, n *notes) {
 		n.errorf("spec.apiservicedefinitions.required has %s, which makes its operator mandatory", api.Name)
 	}
 	for _, kind := range spec.NativeAPIs {
-		n.errorf("spec.nativeAPIs has %s: remove the entry, because OLM would not install Candor in a cluster without this API", kind)
+		n.errorf("spec.nativeAPIs has %s: remove the entry because OLM would not install Candor in a cluster without this API", kind)
 	}
 	var annotated []any
 	if err := json.Unmarshal([]byte(b.CSV.Annotations[optionalAnnotation]), &annotated); err != nil {
@@ -53,15 +53,15 @@ func optionalDependency(b *Bundle, n *notes) {
 	if !strings.Contains(b.CSV.Annotations[optionalAnnotation], `"trivy-operator"`) {
 		n.errorf("Trivy Operator is not listed: %s does not contain the package trivy-operator", optionalAnnotation)
 	}
-	for _, kind := range b.objects() {
+	for _, kind := range b.groupKinds() {
 		if strings.HasPrefix(kind, "ServiceMonitor.") || strings.HasPrefix(kind, "PodMonitor.") || strings.HasPrefix(kind, "PrometheusRule.") {
 			n.errorf("the bundle contains a %s, which makes Prometheus Operator mandatory", kind)
 		}
 	}
 }
 
-// objects returns the KIND.GROUP of each object in the bundle.
-func (b *Bundle) objects() []string {
+// groupKinds returns the KIND.GROUP of each object in the bundle.
+func (b *Bundle) groupKinds() []string {
 	var kinds []string
 	for _, o := range b.Objects {
 		gvk := o.GroupVersionKind()

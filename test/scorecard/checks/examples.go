@@ -13,10 +13,10 @@ import (
 
 const examplesAnnotation = "alm-examples"
 
-// examples checks that each kind in the bundle has an example with both a spec and a status. It also checks that the API server would
+// checkExamples checks that each kind in the bundle has an example with both a spec and a status. It also checks that the API server would
 // accept every example without pruning fields.
-func examples(b *Bundle, n *notes) {
-	acceptors, err := acceptorsOf(b)
+func checkExamples(b *Bundle, n *notes) {
+	validators, err := newValidators(b)
 	if err != nil {
 		n.errorf("%v", err)
 		return
@@ -31,22 +31,22 @@ func examples(b *Bundle, n *notes) {
 		if object.Object["spec"] != nil && object.Object["status"] != nil {
 			complete[kind] = true
 		}
-		n.accept(acceptors, object, "the example "+object.GetKind()+" "+object.GetName())
+		n.checkExample(validators, object, "the example "+object.GetKind()+" "+object.GetName())
 	}
-	for kind := range acceptors {
+	for kind := range validators {
 		if !complete[kind] {
 			n.errorf("%s has no example with a spec and a status for %s: add one to config/manifests/examples", examplesAnnotation, kind.Kind)
 		}
 	}
 }
 
-func (n *notes) accept(acceptors map[schema.GroupVersionKind]acceptor, object unstructured.Unstructured, what string) {
-	a, owned := acceptors[object.GroupVersionKind()]
+func (n *notes) checkExample(validators map[schema.GroupVersionKind]resourceValidator, object unstructured.Unstructured, what string) {
+	a, owned := validators[object.GroupVersionKind()]
 	if !owned {
 		n.errorf("%s has the kind %s, which the bundle does not own", what, object.GroupVersionKind())
 		return
 	}
-	for _, problem := range a.problems(object) {
+	for _, problem := range a.validate(object) {
 		n.errorf("%s: %s", what, problem)
 	}
 }

@@ -14,10 +14,10 @@ import (
 	"github.com/candor-dev/candor/internal/signals/trivy"
 )
 
-func example(t *testing.T, kind string, into any) {
+func readExample(t *testing.T, kind string, into any) {
 	t.Helper()
 	g := NewWithT(t)
-	examples, err := bundle(t).Examples()
+	examples, err := readBundle(t).Examples()
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, object := range examples {
 		if object.GetKind() == kind {
@@ -28,10 +28,10 @@ func example(t *testing.T, kind string, into any) {
 	t.Fatal("no example of a " + kind)
 }
 
-func TestExampleFindingMatchesTheOutputOfTheManager(t *testing.T) {
+func TestExampleFindingMatchesManagerOutput(t *testing.T) {
 	g := NewWithT(t)
 	var finding candorv1alpha1.Finding
-	example(t, "Finding", &finding)
+	readExample(t, "Finding", &finding)
 	evidence := signals.Evidence{Worst: signals.RankOf(string(finding.Spec.Severity))}
 	for _, e := range finding.Spec.Evidence.Top {
 		evidence.Entries = append(evidence.Entries, signals.Entry{
@@ -48,6 +48,6 @@ func TestExampleFindingMatchesTheOutputOfTheManager(t *testing.T) {
 	g.Expect(finding.Status.Fingerprint).To(Equal(signals.Fingerprint(signals.Of(&finding))))
 
 	var suppression candorv1alpha1.Suppression
-	example(t, "Suppression", &suppression)
+	readExample(t, "Suppression", &suppression)
 	g.Expect(suppression.Spec.Fingerprint).To(Equal(finding.Status.Fingerprint))
 }

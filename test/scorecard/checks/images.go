@@ -16,25 +16,25 @@ const (
 	relatedVariable        = "RELATED_IMAGE_"
 )
 
-// images checks that spec.relatedImages lists exactly the images that the bundle uses. Mirroring tools rely on this list and require
+// checkImages checks that spec.relatedImages lists exactly the images that the bundle uses. Mirroring tools rely on this list and require
 // digests. An unreleased image may use a tag instead, as long as the bundle does not claim to support disconnected clusters.
-func images(b *Bundle, n *notes) {
+func checkImages(b *Bundle, n *notes) {
 	used := map[string]bool{}
 	for _, d := range b.strategy().DeploymentSpecs {
 		pod := d.Spec.Template.Spec
 		for _, c := range append(slices.Clone(pod.InitContainers), pod.Containers...) {
-			for _, image := range imagesOf(c) {
+			for _, image := range containerImages(c) {
 				used[image] = true
 			}
 		}
 	}
 	if image := b.CSV.Annotations[imageAnnotation]; !used[image] {
-		n.errorf("the annotation %s contains the image %s, which does not run", imageAnnotation, image)
+		n.errorf("the annotation %s contains the image %s, which no container uses", imageAnnotation, image)
 	}
 	pinned := true
 	for _, related := range b.CSV.Spec.RelatedImages {
 		if !used[related.Image] {
-			n.errorf("spec.relatedImages contains %s, which does not run", related.Image)
+			n.errorf("spec.relatedImages contains %s, which no container uses", related.Image)
 		}
 		delete(used, related.Image)
 		if !strings.Contains(related.Image, "@sha256:") {
@@ -53,7 +53,7 @@ func images(b *Bundle, n *notes) {
 	}
 }
 
-func imagesOf(c corev1.Container) []string {
+func containerImages(c corev1.Container) []string {
 	found := []string{c.Image}
 	for _, variable := range c.Env {
 		if strings.HasPrefix(variable.Name, relatedVariable) {

@@ -17,13 +17,13 @@ const (
 	// internalAnnotation lists the CRDs that the console hides from its creation forms. Only Candor creates resources of these kinds.
 	internalAnnotation = "operators.operatorframework.io/internal-objects"
 	internalObjects    = `["findings.candor.dev","explanations.candor.dev"]`
-	// behindOpenshift is the difference between the minor versions of Kubernetes and OpenShift 4. For example, OpenShift 4.17 ships
+	// minorVersionOffset is the difference between the minor versions of Kubernetes and OpenShift 4. For example, OpenShift 4.17 ships
 	// Kubernetes 1.30.
-	behindOpenshift = 13
+	minorVersionOffset = 13
 )
 
-// metadata checks fields that are required by catalogs and the console but not covered by other validators.
-func metadata(b *Bundle, n *notes) {
+// checkMetadata checks fields that are required by catalogs and the console but not covered by other validators.
+func checkMetadata(b *Bundle, n *notes) {
 	csv := b.CSV
 	for _, key := range []string{
 		"description", "support", "repository", "certified", "createdAt", "operatorframework.io/suggested-namespace",
@@ -45,7 +45,7 @@ func metadata(b *Bundle, n *notes) {
 	}
 	for _, mode := range csv.Spec.InstallModes {
 		if mode.Supported != (mode.Type == operatorsv1alpha1.InstallModeTypeAllNamespaces) {
-			n.errorf("the install mode %s is %t: Candor watches all namespaces", mode.Type, mode.Supported)
+			n.errorf("the install mode %s has supported: %t, but Candor supports only AllNamespaces", mode.Type, mode.Supported)
 		}
 	}
 	if got := csv.Annotations[internalAnnotation]; got != internalObjects {
@@ -56,7 +56,7 @@ func metadata(b *Bundle, n *notes) {
 		n.errorf("spec.minKubeVersion: %v", err)
 		return
 	}
-	want := fmt.Sprintf("v4.%d", oldest.Minor-behindOpenshift)
+	want := fmt.Sprintf("v4.%d", oldest.Minor-minorVersionOffset)
 	if got := b.Annotations[openshiftAnnotation]; got != want {
 		n.errorf("metadata/annotations.yaml: %s is %q, but minKubeVersion %s requires %s", openshiftAnnotation, got, oldest, want)
 	}

@@ -20,9 +20,9 @@ const (
 	account = "controller-manager"
 )
 
-// rbac checks that the permissions OLM grants to the manager and to users match those in config/rbac.
-func rbac(b *Bundle, n *notes) {
-	objects, err := configured("rbac")
+// checkRBAC checks that the permissions OLM grants to the manager and to users match those in config/rbac.
+func checkRBAC(b *Bundle, n *notes) {
+	objects, err := readConfig("rbac")
 	if err != nil {
 		n.errorf("%v", err)
 		return
@@ -36,20 +36,20 @@ func rbac(b *Bundle, n *notes) {
 		n.errorf("%v", err)
 	}
 	install := b.strategy()
-	for _, each := range append(slices.Clone(install.ClusterPermissions), install.Permissions...) {
-		if each.ServiceAccountName != prefix+account {
-			n.errorf("the ServiceAccount %s gets permissions, but the manager runs as %s", each.ServiceAccountName, prefix+account)
+	for _, entry := range append(slices.Clone(install.ClusterPermissions), install.Permissions...) {
+		if entry.ServiceAccountName != prefix+account {
+			n.errorf("the ServiceAccount %s is granted permissions, but the manager runs as %s", entry.ServiceAccountName, prefix+account)
 		}
 	}
-	var granted, lifted []rbacv1.PolicyRule
-	for _, each := range install.ClusterPermissions {
-		granted = append(granted, each.Rules...)
+	var granted, namespaced []rbacv1.PolicyRule
+	for _, entry := range install.ClusterPermissions {
+		granted = append(granted, entry.Rules...)
 	}
-	for _, each := range install.Permissions {
-		lifted = append(lifted, each.Rules...)
+	for _, entry := range install.Permissions {
+		namespaced = append(namespaced, entry.Rules...)
 	}
-	n.differences("clusterPermissions", granted, cluster)
-	n.differences("permissions", lifted, namespace)
+	n.compareRules("clusterPermissions", granted, cluster)
+	n.compareRules("permissions", namespaced, namespace)
 	b.compareUserRoles(n, objects)
 }
 
@@ -78,7 +78,7 @@ func (b *Bundle) compareUserRoles(n *notes, objects []unstructured.Unstructured)
 			continue
 		}
 		delete(want, role.Name)
-		n.differences("ClusterRole "+role.Name, role.Rules, expected.Rules)
+		n.compareRules("ClusterRole "+role.Name, role.Rules, expected.Rules)
 		for label, value := range expected.Labels {
 			if role.Labels[label] != value {
 				n.errorf("ClusterRole %s lacks the label %s=%s", role.Name, label, value)
@@ -108,15 +108,15 @@ func (b *Bundle) clusterRoles(n *notes) []rbacv1.ClusterRole {
 	return roles
 }
 
-// leastPrivilege checks that the bundle's RBAC rules do not use wildcards, grant access to Secrets or allow privilege escalation.
-func leastPrivilege(b *Bundle, n *notes) {
+// checkLeastPrivilege checks that the bundle's RBAC rules do not use wildcards, grant access to Secrets or allow privilege escalation.
+func checkLeastPrivilege(b *Bundle, n *notes) {
 	install := b.strategy()
-	for _, each := range install.ClusterPermissions {
-		n.checkRules("clusterPermissions", each.Rules)
+	for _, entry := range install.ClusterPermissions {
+		n.checkRules("clusterPermissions", entry.Rules)
 	}
-	for _, each := range install.Permissions {
-		n.checkRules("permissions", each.Rules)
-		for permission := range permissions(each.Rules) {
+	for _, entry := range install.Permissions {
+		n.checkRules("permissions", entry.Rules)
+		for permission := range expandRules(entry.Rules) {
 			if !strings.Contains(permission, " leases.coordination.k8s.io") {
 				n.errorf("permissions contains %q, which OLM grants in all namespaces. Keep only the permissions for the lease", permission)
 			}
@@ -145,7 +145,7 @@ func (n *notes) checkUserRole(role rbacv1.ClusterRole) {
 	}
 	for label := range role.Labels {
 		if strings.HasPrefix(label, "rbac.authorization.k8s.io/aggregate-to-") && len(kinds) > 0 {
-			n.errorf("ClusterRole %s adds permissions for %s to a standard role with the label %s", role.Name, fleet, label)
+			n.errorf("ClusterRole %s aggregates permissions for %s into a built-in role through the label %s", role.Name, fleet, label)
 		}
 	}
 	if kinds["tenantpolicies"] && len(kinds) > 1 {
@@ -155,7 +155,7 @@ func (n *notes) checkUserRole(role rbacv1.ClusterRole) {
 
 // checkRules reports wildcards, access to Secrets, and verbs that allow privilege escalation.
 func (n *notes) checkRules(where string, rules []rbacv1.PolicyRule) {
-	for _, permission := range slices.Sorted(maps.Keys(permissions(rules))) {
+	for _, permission := range slices.Sorted(maps.Keys(expandRules(rules))) {
 		verb, resource, _ := strings.Cut(permission, " ")
 		switch {
 		case strings.Contains(permission, "*"):
@@ -168,8 +168,8 @@ func (n *notes) checkRules(where string, rules []rbacv1.PolicyRule) {
 	}
 }
 
-func (n *notes) differences(where string, got, want []rbacv1.PolicyRule) {
-	granted, expected := permissions(got), permissions(want)
+func (n *notes) compareRules(where string, got, want []rbacv1.PolicyRule) {
+	granted, expected := expandRules(got), expandRules(want)
 	for _, permission := range slices.Sorted(maps.Keys(granted)) {
 		if !expected[permission] {
 			n.errorf("%s allows %q, but config/rbac does not", where, permission)
@@ -182,8 +182,8 @@ func (n *notes) differences(where string, got, want []rbacv1.PolicyRule) {
 	}
 }
 
-// permissions splits rules into individual permissions, such as "get pods." or "get leases.coordination.k8s.io/name".
-func permissions(rules []rbacv1.PolicyRule) map[string]bool {
+// expandRules splits rules into individual permissions, such as "get pods." or "get leases.coordination.k8s.io/name".
+func expandRules(rules []rbacv1.PolicyRule) map[string]bool {
 	found := map[string]bool{}
 	for _, rule := range rules {
 		resources := slices.Clone(rule.NonResourceURLs)
@@ -219,13 +219,13 @@ func boundRules(objects []unstructured.Unstructured, kind string) ([]rbacv1.Poli
 			return nil, fmt.Errorf("config/rbac: %s %s: %w", kind, o.GetName(), err)
 		}
 		if len(binding.Subjects) != 1 || binding.Subjects[0].Name != account {
-			return nil, fmt.Errorf("config/rbac: %s %s must have only the subject %s", kind, o.GetName(), account)
+			return nil, fmt.Errorf("config/rbac: %s %s must have %s as its only subject", kind, o.GetName(), account)
 		}
 		i := slices.IndexFunc(objects, func(o unstructured.Unstructured) bool {
 			return o.GetKind() == binding.RoleRef.Kind && o.GetName() == binding.RoleRef.Name
 		})
 		if i < 0 {
-			return nil, fmt.Errorf("config/rbac has no %s %s, to which %s refers", binding.RoleRef.Kind, binding.RoleRef.Name, o.GetName())
+			return nil, fmt.Errorf("config/rbac has no %s %s, which %s references", binding.RoleRef.Kind, binding.RoleRef.Name, o.GetName())
 		}
 		var role rbacv1.ClusterRole // a Role has the same rules
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(objects[i].Object, &role); err != nil {

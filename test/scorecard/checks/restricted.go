@@ -9,9 +9,10 @@ import (
 	"k8s.io/pod-security-admission/policy"
 )
 
-// restricted checks that the pods comply with the "restricted" Pod Security Standard. They must also leave user and group IDs unset because
-// OpenShift's restricted-v2 SCC assigns them. Each container must use a read-only root file system and set resource requests and limits.
-func restricted(b *Bundle, n *notes) {
+// checkRestricted checks that the pods comply with the "restricted" Pod Security Standard. They must also leave user and group IDs unset
+// because OpenShift's restricted-v2 SCC assigns them. Each container must use a read-only root file system and set resource requests and
+// limits.
+func checkRestricted(b *Bundle, n *notes) {
 	level := api.LevelVersion{Level: api.LevelRestricted, Version: api.LatestVersion()}
 	evaluator, err := policy.NewEvaluator(policy.DefaultChecks(), nil)
 	if err != nil {
@@ -24,7 +25,7 @@ func restricted(b *Bundle, n *notes) {
 			n.errorf("Deployment %s violates the restricted Pod Security Standard: %s", d.Name, result.ForbiddenDetail())
 		}
 		if c := pod.Spec.SecurityContext; c != nil && (c.RunAsUser != nil || c.RunAsGroup != nil || c.FSGroup != nil) {
-			n.errorf("Deployment %s sets the user or group of the pod: remove them, because OpenShift assigns them", d.Name)
+			n.errorf("Deployment %s sets the pod's user or group: remove the setting because OpenShift assigns both", d.Name)
 		}
 		for _, c := range pod.Spec.Containers {
 			n.checkContainer(c)
@@ -38,7 +39,7 @@ func (n *notes) checkContainer(c corev1.Container) {
 		n.errorf("the container %s can write to its root file system: set readOnlyRootFilesystem", c.Name)
 	}
 	if context != nil && (context.RunAsUser != nil || context.RunAsGroup != nil) {
-		n.errorf("the container %s sets a user or group: remove them, because OpenShift assigns them", c.Name)
+		n.errorf("the container %s sets a user or group: remove the setting because OpenShift assigns both", c.Name)
 	}
 	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
 		if c.Resources.Requests.Name(name, "").IsZero() || c.Resources.Limits.Name(name, "").IsZero() {

@@ -14,9 +14,9 @@ const (
 	namePrefix          = "candor.v"
 )
 
-// upgrade checks that every older version can be upgraded to this bundle. It also rejects a bundle that skips itself or replaces a newer
-// version.
-func upgrade(b *Bundle, n *notes) {
+// checkUpgrade checks that every older version can be upgraded to this bundle. It also rejects a bundle that skips itself or replaces a
+// newer version.
+func checkUpgrade(b *Bundle, n *notes) {
 	version := b.CSV.Spec.Version.Version
 	if want := namePrefix + version.String(); b.CSV.Name != want {
 		n.errorf("the ClusterServiceVersion is named %s, but its version requires %s", b.CSV.Name, want)
@@ -30,7 +30,7 @@ func upgrade(b *Bundle, n *notes) {
 		n.errorf("%s %q includes the version %s itself", skipRangeAnnotation, b.CSV.Annotations[skipRangeAnnotation], version)
 	}
 	if !skips(semver.MustParse("0.0.1")) && version.GT(semver.MustParse("0.0.1")) {
-		n.errorf("%s %q excludes the first versions", skipRangeAnnotation, b.CSV.Annotations[skipRangeAnnotation])
+		n.errorf("%s %q excludes the earliest versions", skipRangeAnnotation, b.CSV.Annotations[skipRangeAnnotation])
 	}
 	if b.CSV.Spec.Replaces == "" {
 		return

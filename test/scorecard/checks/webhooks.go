@@ -16,29 +16,29 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// webhooks checks that the webhooks match config/webhook, that OLM accepts them, and that the Deployment serves them. It also checks which
-// controllers are enabled.
-func webhooks(b *Bundle, n *notes) {
+// checkWebhooks checks that the webhooks match config/webhook, that OLM accepts them, and that the Deployment serves them. It also checks
+// which controllers are enabled.
+func checkWebhooks(b *Bundle, n *notes) {
 	want, err := configuredWebhooks()
 	if err != nil {
 		n.errorf("%v", err)
 		return
 	}
-	for _, each := range b.CSV.Spec.WebhookDefinitions {
-		if each.Type != operatorsv1alpha1.ValidatingAdmissionWebhook {
-			n.errorf("webhook %s has the type %s, which config/webhook does not use", each.GenerateName, each.Type)
+	for _, webhook := range b.CSV.Spec.WebhookDefinitions {
+		if webhook.Type != operatorsv1alpha1.ValidatingAdmissionWebhook {
+			n.errorf("webhook %s has the type %s, which config/webhook does not use", webhook.GenerateName, webhook.Type)
 			continue
 		}
-		got := withoutAddress(each.GetValidatingWebhook("", nil, nil))
-		expected, known := want[each.GenerateName]
+		got := withoutAddress(webhook.GetValidatingWebhook("", nil, nil))
+		expected, known := want[webhook.GenerateName]
 		switch {
 		case !known:
-			n.errorf("config/webhook has no webhook %s", each.GenerateName)
+			n.errorf("config/webhook has no webhook %s", webhook.GenerateName)
 		case !equality.Semantic.DeepEqual(got, expected):
-			n.errorf("webhook %s differs from config/webhook: got %v, want %v", each.GenerateName, got, expected)
+			n.errorf("webhook %s differs from config/webhook: got %v, want %v", webhook.GenerateName, got, expected)
 		}
-		delete(want, each.GenerateName)
-		b.serves(n, each)
+		delete(want, webhook.GenerateName)
+		b.checkWebhook(n, webhook)
 	}
 	for name := range want {
 		n.errorf("the bundle lacks webhook %s from config/webhook", name)
@@ -52,7 +52,7 @@ func webhooks(b *Bundle, n *notes) {
 
 // configuredWebhooks returns the webhooks in config/webhook, keyed by name.
 func configuredWebhooks() (map[string]admissionregistrationv1.ValidatingWebhook, error) {
-	objects, err := configured("webhook")
+	objects, err := readConfig("webhook")
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func withoutMatchConditions(w admissionregistrationv1.ValidatingWebhook) admissi
 	return w
 }
 
-func (b *Bundle) serves(n *notes, w operatorsv1alpha1.WebhookDescription) {
+func (b *Bundle) checkWebhook(n *notes, w operatorsv1alpha1.WebhookDescription) {
 	if len(w.GenerateName) > validation.LabelValueMaxLength {
 		n.errorf("the name of webhook %s has more than %d characters, but OLM uses it as a label value", w.GenerateName, validation.LabelValueMaxLength)
 	}
@@ -94,14 +94,14 @@ func (b *Bundle) serves(n *notes, w operatorsv1alpha1.WebhookDescription) {
 		}
 	}
 	for _, d := range b.strategy().DeploymentSpecs {
-		if d.Name == w.DeploymentName && w.TargetPort != nil && listens(d.Spec, w.TargetPort.IntVal) {
+		if d.Name == w.DeploymentName && w.TargetPort != nil && listensOn(d.Spec, w.TargetPort.IntVal) {
 			return
 		}
 	}
 	n.errorf("webhook %s uses port %v of Deployment %s, which does not listen on this port", w.GenerateName, w.TargetPort, w.DeploymentName)
 }
 
-func listens(deployment appsv1.DeploymentSpec, port int32) bool {
+func listensOn(deployment appsv1.DeploymentSpec, port int32) bool {
 	return slices.ContainsFunc(deployment.Template.Spec.Containers, func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == port })
 	})
@@ -127,7 +127,7 @@ func (n *notes) checkEnabled(c corev1.Container) {
 			continue
 		}
 		if !slices.Contains(optIn, variable.Name) || variable.Value != "false" {
-			n.errorf("the container %s sets %s=%s: remove the variable, so that only the Subscription sets it", c.Name, variable.Name, variable.Value)
+			n.errorf("the container %s sets %s=%s: remove the variable so that only the Subscription sets it", c.Name, variable.Name, variable.Value)
 		}
 		off = append(off, variable.Name)
 	}

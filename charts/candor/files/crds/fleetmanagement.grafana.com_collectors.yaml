@@ -90,7 +90,7 @@ spec:
                 x-kubernetes-validations:
                 - message: id must not be blank
                   rule: self.matches('\\S')
-                - message: 'id cannot be changed: create another Collector'
+                - message: 'id cannot be changed: create a new Collector'
                   rule: self == oldSelf
               name:
                 description: name is the name of the collector in Grafana. If unset,
@@ -117,12 +117,12 @@ spec:
                 x-kubernetes-validations:
                 - message: an attribute key must not be empty
                   rule: self.all(k, size(k) > 0)
-                - message: an attribute key must have at most 100 characters
+                - message: an attribute key must be at most 100 characters long
                   rule: self.all(k, size(k) <= 100)
                 - message: keys must not start with "collector.", which is reserved
                     for Fleet Management
                   rule: self.all(k, !k.startsWith('collector.'))
-                - message: an attribute value must have at most 1024 characters
+                - message: an attribute value must be at most 1024 characters long
                   rule: self.all(k, size(self[k]) <= 1024)
             required:
             - id

@@ -140,9 +140,9 @@ spec:
                 type: boolean
               matchers:
                 description: |-
-                  matchers are evaluated against collector attributes to determine which collectors receive the configuration. Each matcher consists of
-                  a key, an operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is
-                  sent to all collectors whose type matches configType.
+                  matchers use collector attributes to select the collectors that receive the configuration. Each matcher consists of a key, an
+                  operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
+                  all collectors whose type matches configType.
                 items:
                   maxLength: 200
                   minLength: 1
@@ -172,8 +172,8 @@ spec:
                     type: string
                   type:
                     description: |-
-                      type is the kind of source: Git, Terraform or Grafana. Pipelines of type Grafana are mirrors, which Candor never writes to Fleet
-                      Management. The value Kubernetes is accepted but ignored.
+                      type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror, which Candor never writes to
+                      Fleet Management. The value Kubernetes is accepted but ignored.
                     enum:
                     - Git
                     - Terraform
@@ -183,8 +183,7 @@ spec:
                     type: string
                 type: object
                 x-kubernetes-validations:
-                - message: namespace is required for the types Git, Terraform and
-                    Grafana
+                - message: namespace must be set if type is Git, Terraform or Grafana
                   rule: '!(has(self.type) && self.type in [''Git'', ''Terraform'',
                     ''Grafana'']) || (has(self.__namespace__) && self.__namespace__.matches(''\\S''))'
                 - message: 'namespace must be empty if type is not set: set type,
@@ -280,8 +279,8 @@ spec:
                 - matched
                 type: object
               conditions:
-                description: conditions contains Ready and Synced, and may also contain
-                  Applied, Paused, Drifted and Validated.
+                description: conditions contains the Ready and Synced conditions,
+                  and may also contain Applied, Paused, Drifted and Validated.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -347,9 +346,8 @@ spec:
                 format: date-time
                 type: string
               drift:
-                description: |-
-                  drift describes the most recent change that another client made to the pipeline. It covers only changes that Candor has corrected or
-                  will correct.
+                description: drift describes the most recent change by another client
+                  that Candor has corrected or will correct.
                 properties:
                   detectedTime:
                     description: detectedTime is the time when Candor detected the
@@ -383,8 +381,8 @@ spec:
                 maxLength: 512
                 type: string
               observedGeneration:
-                description: observedGeneration is the generation of the spec that
-                  the status describes.
+                description: observedGeneration is the most recent generation observed
+                  by the controller.
                 format: int64
                 minimum: 0
                 type: integer

@@ -67,8 +67,8 @@ func CheckRecordsPath(path string) error {
 	return fmt.Errorf("uses JSONPath syntax, which is not supported: use %s", plain)
 }
 
-// targetOf returns the scheme, host and port of a URL.
-func targetOf(u *url.URL) string {
+// formatTarget returns the scheme, host and port of a URL.
+func formatTarget(u *url.URL) string {
 	port := u.Port()
 	if port == "" {
 		port = map[string]string{"http": "80", "https": "443"}[u.Scheme]

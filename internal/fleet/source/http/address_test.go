@@ -18,7 +18,7 @@ import (
 )
 
 func TestSpecsAreValidatedBeforeARequest(t *testing.T) {
-	token := secretOf("bearer-token", "hunter2-token")
+	token := newSecret("bearer-token", "hunter2-token")
 	for name, test := range map[string]struct {
 		url, path string
 		ca        string
@@ -34,19 +34,19 @@ func TestSpecsAreValidatedBeforeARequest(t *testing.T) {
 		"credentials without https":     {url: "http://cmdb.example.com", secret: token, kind: fault.Terminal, want: []string{"source.http.url", "https://", "secretRef"}},
 		"an empty field in recordsPath": {url: "https://cmdb.example.com", path: "a..b", kind: fault.Terminal, want: []string{"source.http.recordsPath"}},
 		"an invalid certificate":        {url: "https://cmdb.example.com", ca: "hunter2", kind: fault.Terminal, want: []string{"source.http.caCertificates"}},
-		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: secretOf("token", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
-		"a Secret without data":         {url: "https://cmdb.example.com", secret: secretOf(), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
-		"a user without a password":     {url: "https://cmdb.example.com", secret: secretOf("username", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
-		"a token with two lines":        {url: "https://cmdb.example.com", secret: secretOf("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, want: []string{"bearer-token", "character"}},
-		"a user with a colon":           {url: "https://cmdb.example.com", secret: secretOf("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, want: []string{"username", "colon"}},
+		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: newSecret("token", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
+		"a Secret without data":         {url: "https://cmdb.example.com", secret: newSecret(), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
+		"a username without a password": {url: "https://cmdb.example.com", secret: newSecret("username", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
+		"a token with two lines":        {url: "https://cmdb.example.com", secret: newSecret("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, want: []string{"bearer-token", "character"}},
+		"a username with a colon":       {url: "https://cmdb.example.com", secret: newSecret("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, want: []string{"username", "colon"}},
 		"a private address":             {url: "https://10.0.0.1/?sig=hunter2", kind: fault.Terminal, want: []string{"source.http.url", "10.0.0.0/8", "--external-source-allow-cidrs"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			_, err := New(options(t), &fleetmanagementv1alpha1.HTTPSource{URL: test.url, RecordsPath: test.path, CACertificates: test.ca}, test.secret)
+			_, err := New(newOptions(t), &fleetmanagementv1alpha1.HTTPSource{URL: test.url, RecordsPath: test.path, CACertificates: test.ca}, test.secret)
 			g.Expect(err).To(MatchError(match.Substrings(test.want...)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
-			g.Expect(faultOf(t, err).Kind).To(Equal(test.kind))
+			g.Expect(asFault(t, err).Kind).To(Equal(test.kind))
 		})
 	}
 }
@@ -89,7 +89,7 @@ func TestAllowedNetworks(t *testing.T) {
 			if test.allow != "" {
 				allow = []string{test.allow}
 			}
-			s, err := New(options(t, allow...), &fleetmanagementv1alpha1.HTTPSource{URL: "https://" + test.host + "/api"}, nil)
+			s, err := New(newOptions(t, allow...), &fleetmanagementv1alpha1.HTTPSource{URL: "https://" + test.host + "/api"}, nil)
 			if test.target == "" {
 				g.Expect(err).To(MatchError(netguard.ErrDisallowed))
 				return
@@ -103,10 +103,10 @@ func TestAllowedNetworks(t *testing.T) {
 func TestTheAddressIsCheckedWhenConnecting(t *testing.T) {
 	g := NewWithT(t)
 	requested := false
-	server := serve(t, (*httptest.Server).Start, func(http.ResponseWriter, *http.Request) { requested = true })
-	s := sourceOf(t, spec(server, ""), nil)
+	server := startServer(t, (*httptest.Server).Start, func(http.ResponseWriter, *http.Request) { requested = true })
+	s := newSource(t, newSpec(server, ""), nil)
 	// The host name was public when the resource was created but now resolves to a private address.
-	strict, err := New(options(t), &fleetmanagementv1alpha1.HTTPSource{URL: "http://cmdb.example.com"}, nil)
+	strict, err := New(newOptions(t), &fleetmanagementv1alpha1.HTTPSource{URL: "http://cmdb.example.com"}, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	s.client = strict.client
 	_, err = fetch(t.Context(), s, "")
@@ -117,27 +117,27 @@ func TestTheAddressIsCheckedWhenConnecting(t *testing.T) {
 func TestRedirectsToOtherHostsGetNoCredentials(t *testing.T) {
 	g := NewWithT(t)
 	var got []string
-	note := func(r *http.Request) { got = append(got, r.URL.Path+" "+r.Header.Get("Authorization")) }
-	other := serve(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) {
-		note(r)
+	recordRequest := func(r *http.Request) { got = append(got, r.URL.Path+" "+r.Header.Get("Authorization")) }
+	other := startServer(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) {
+		recordRequest(r)
 		_, _ = io.WriteString(w, "[{}]")
 	})
-	server := serve(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) {
-		note(r)
+	server := startServer(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) {
+		recordRequest(r)
 		if r.URL.Path == "/moved" {
 			http.Redirect(w, r, other.URL+"/other", http.StatusFound)
 			return
 		}
 		http.Redirect(w, r, "/moved", http.StatusFound)
 	})
-	result, err := fetch(t.Context(), sourceOf(t, spec(server, ""), secretOf("bearer-token", "abc")), "")
+	result, err := fetch(t.Context(), newSource(t, newSpec(server, ""), newSecret("bearer-token", "abc")), "")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Records).To(HaveLen(1))
 	g.Expect(got).To(Equal([]string{"/ Bearer abc", "/moved Bearer abc", "/other "}))
 }
 
 func TestRedirectsToHTTPOrDeniedNetworksAreRejected(t *testing.T) {
-	plain := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "[]") })
+	plain := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "[]") })
 	for name, test := range map[string]struct{ location, want string }{
 		"to http":              {plain.URL + "/?sig=hunter2", "https to http"},
 		"to a private network": {"https://10.0.0.1/?sig=hunter2", "10.0.0.0/8"},
@@ -145,8 +145,8 @@ func TestRedirectsToHTTPOrDeniedNetworksAreRejected(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, test.location, http.StatusFound) })
-			_, err := fetch(t.Context(), sourceOf(t, spec(server, ""), secretOf("bearer-token", "hunter2")), "")
+			server := startServer(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, test.location, http.StatusFound) })
+			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), newSecret("bearer-token", "hunter2")), "")
 			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 		})

@@ -23,7 +23,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 		respond func(http.ResponseWriter)
 		want    string
 	}{
-		"a part of the response": {func(w http.ResponseWriter) {
+		"a partial response": {func(w http.ResponseWriter) {
 			w.Header().Set("Content-Range", "items 0-0/500")
 			w.WriteHeader(http.StatusPartialContent)
 			_, _ = io.WriteString(w, `[{"id": "a"}]`)
@@ -32,7 +32,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 			w.WriteHeader(http.StatusAccepted)
 			_, _ = io.WriteString(w, `[]`)
 		}, "202 Accepted"},
-		"no content":                        {func(w http.ResponseWriter) { w.WriteHeader(http.StatusNoContent) }, ""},
+		"no content":                        {func(w http.ResponseWriter) { w.WriteHeader(http.StatusNoContent) }, "is empty"},
 		"304 without a conditional request": {func(w http.ResponseWriter) { w.WriteHeader(http.StatusNotModified) }, "status 304"},
 		"a login page": {func(w http.ResponseWriter) {
 			w.Header().Set("Content-Type", "text/html")
@@ -42,7 +42,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 			w.Header().Set("Content-Encoding", "gzip")
 			_, _ = io.WriteString(w, `[]`)
 		}, "cannot read the response"},
-		"an unsupported compression": {func(w http.ResponseWriter) {
+		"an unsupported encoding": {func(w http.ResponseWriter) {
 			w.Header().Set("Content-Encoding", "br")
 			_, _ = io.WriteString(w, "\x1b\x00\x00")
 		}, "not valid JSON"},
@@ -61,15 +61,15 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { test.respond(w) })
-			_, err := fetch(t.Context(), sourceOf(t, spec(server, ""), nil), "")
+			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { test.respond(w) })
+			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
 			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 		})
 	}
 }
 
-// raw starts a server that sends the same bytes on each connection, regardless of the request.
-func raw(t *testing.T, response string) *httptest.Server {
+// startRawServer starts a server that sends the same bytes on each connection, regardless of the request.
+func startRawServer(t *testing.T, response string) *httptest.Server {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -98,7 +98,7 @@ func TestInterruptedResponsesAreRejected(t *testing.T) {
 		"another protocol":         "SSH-2.0-OpenSSH_9.2\r\n",
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := fetch(t.Context(), sourceOf(t, spec(raw(t, response), ""), nil), "")
+			_, err := fetch(t.Context(), newSource(t, newSpec(startRawServer(t, response), ""), nil), "")
 			NewWithT(t).Expect(err).To(HaveOccurred())
 		})
 	}
@@ -108,7 +108,7 @@ func TestInvalidVersionsAreIgnored(t *testing.T) {
 	for _, header := range []string{"ETag: \"a\x01b\"", "ETag: \"a\x7fb\"", "Last-Modified: \x02", "ETag: \"\xff\""} {
 		t.Run(fmt.Sprintf("%q", header), func(t *testing.T) {
 			g := NewWithT(t)
-			s := sourceOf(t, spec(raw(t, "HTTP/1.1 200 OK\r\n"+header+"\r\nContent-Length: 13\r\n\r\n[{\"id\": \"a\"}]"), ""), nil)
+			s := newSource(t, newSpec(startRawServer(t, "HTTP/1.1 200 OK\r\n"+header+"\r\nContent-Length: 13\r\n\r\n[{\"id\": \"a\"}]"), ""), nil)
 			result, err := fetch(t.Context(), s, "")
 			if err != nil {
 				return // the client rejected the whole response
@@ -120,7 +120,7 @@ func TestInvalidVersionsAreIgnored(t *testing.T) {
 	}
 }
 
-func TestLargeResponsesNeedLittleMemory(t *testing.T) {
+func TestLargeResponsesUseLittleMemory(t *testing.T) {
 	g := NewWithT(t)
 	var body strings.Builder
 	body.WriteString("[")
@@ -133,10 +133,10 @@ func TestLargeResponsesNeedLittleMemory(t *testing.T) {
 	}
 	body.WriteString("{}]")
 	response := strings.TrimSuffix(body.String(), ",{}]") + "]"
-	before, records, most := heap(), 0, uint64(0)
+	before, records, most := heapAlloc(), 0, uint64(0)
 	_, err := decode(strings.NewReader(response), nil, func(source.Record) {
 		if records++; records%10_000 == 0 {
-			most = max(most, heap())
+			most = max(most, heapAlloc())
 		}
 	})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -144,7 +144,7 @@ func TestLargeResponsesNeedLittleMemory(t *testing.T) {
 	g.Expect(most-min(most, before)).To(BeNumerically("<", 1<<20), "memory for a response of %d bytes", len(response))
 }
 
-func heap() uint64 {
+func heapAlloc() uint64 {
 	runtime.GC()
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
@@ -158,12 +158,12 @@ func TestTheSizeOfARecordIsLimited(t *testing.T) {
 		path []string
 		fits bool
 	}{
-		"a large record":                      {`[{"id": "` + long + `"}]`, nil, false},
-		"a large string next to the records":  {`{"text": "` + long + `", "hosts": []}`, []string{"hosts"}, false},
-		"many small records":                  {"[" + strings.Repeat(`{"id": "`+long[:1000]+`"},`, 5000) + "{}]", nil, true},
-		"a long list before the records":      {`{"others": [` + strings.Repeat(`"`+long[:1000]+`",`, 5000) + `1], "hosts": []}`, []string{"hosts"}, true},
-		"a long list after the records":       {`{"hosts": [], "others": [` + strings.Repeat(`"`+long[:1000]+`",`, 5000) + `1]}`, []string{"hosts"}, true},
-		"a record with half the maximum size": {`[{"id": "` + long[:maxElement/2] + `"}]`, nil, true},
+		"a large record":                     {`[{"id": "` + long + `"}]`, nil, false},
+		"a large string next to the records": {`{"text": "` + long + `", "hosts": []}`, []string{"hosts"}, false},
+		"many small records":                 {"[" + strings.Repeat(`{"id": "`+long[:1000]+`"},`, 5000) + "{}]", nil, true},
+		"a long list before the records":     {`{"others": [` + strings.Repeat(`"`+long[:1000]+`",`, 5000) + `1], "hosts": []}`, []string{"hosts"}, true},
+		"a long list after the records":      {`{"hosts": [], "others": [` + strings.Repeat(`"`+long[:1000]+`",`, 5000) + `1]}`, []string{"hosts"}, true},
+		"a record of half the maximum size":  {`[{"id": "` + long[:maxElement/2] + `"}]`, nil, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := decode(strings.NewReader(test.body), test.path, func(source.Record) {})

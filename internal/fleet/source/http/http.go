@@ -60,8 +60,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New creates a Source from spec. It does not send any requests. secret is the data from the credentials Secret, or nil if there is no such
-// Secret. Errors are of type *fault.Fault.
+// New creates a Source from spec without sending any requests. secret is the data from the credentials Secret, or nil if there is none.
+// Errors are *fault.Fault values.
 func New(options Options, spec *fleetmanagementv1alpha1.HTTPSource, secret map[string][]byte) (*Source, error) {
 	credentials, err := readCredentials(secret)
 	if err != nil {
@@ -93,7 +93,7 @@ func New(options Options, spec *fleetmanagementv1alpha1.HTTPSource, secret map[s
 }
 
 // Target returns the source's rate-limiting key, which consists of the server's scheme, host and port.
-func (s *Source) Target() string { return targetOf(s.address) }
+func (s *Source) Target() string { return formatTarget(s.address) }
 
 // Close closes idle connections.
 func (s *Source) Close() error {
@@ -102,7 +102,7 @@ func (s *Source) Close() error {
 }
 
 // Fetch implements source.Source.
-func (s *Source) Fetch(ctx context.Context, known string, take func(source.Record)) (source.Result, error) {
+func (s *Source) Fetch(ctx context.Context, known string, visit func(source.Record)) (source.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, s.method, s.address.String(), http.NoBody)
@@ -126,11 +126,11 @@ func (s *Source) Fetch(ctx context.Context, known string, take func(source.Recor
 	if response.StatusCode >= http.StatusBadRequest || response.StatusCode == http.StatusAccepted || response.StatusCode == http.StatusPartialContent {
 		return source.Result{}, s.describeErrorResponse(response)
 	}
-	skipped, err := decode(response.Body, s.path, take)
+	skipped, err := decode(response.Body, s.path, visit)
 	if err != nil {
 		return source.Result{}, source.Failed("%w", err)
 	}
-	return source.Result{Skipped: skipped, Version: s.versionOf(response)}, nil
+	return source.Result{Skipped: skipped, Version: s.responseVersion(response)}, nil
 }
 
 // describeErrorResponse converts an error response to a fault. The message includes the HTTP status and a redacted excerpt of the body.
@@ -149,8 +149,7 @@ func (s *Source) describeErrorResponse(response *http.Response) error {
 	return f
 }
 
-// redact masks the source's credentials and query parameters in text. This is necessary because some servers echo the request in their
-// error messages.
+// redact masks the source's credentials and query parameters in text, because some servers echo the request in their error messages.
 func (s *Source) redact(text string) string {
 	var pairs []string
 	hide := func(secret string) {

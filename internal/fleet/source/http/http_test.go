@@ -30,20 +30,20 @@ import (
 
 var now = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 
-func guard(t *testing.T, allow ...string) *netguard.Guard {
+func newGuard(t *testing.T, allow ...string) *netguard.Guard {
 	t.Helper()
 	g, err := netguard.New(netguard.Tenant, netguard.Options{Allow: allow, Setting: "--external-source-allow-cidrs"})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return g
 }
 
-func options(t *testing.T, allow ...string) Options {
+func newOptions(t *testing.T, allow ...string) Options {
 	t.Helper()
-	return Options{Guard: guard(t, allow...), Clock: clocktesting.NewFakePassiveClock(now)}
+	return Options{Guard: newGuard(t, allow...), Clock: clocktesting.NewFakePassiveClock(now)}
 }
 
-// serve starts a test server with error logging disabled.
-func serve(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc) *httptest.Server {
+// startServer starts a test server with error logging disabled.
+func startServer(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc) *httptest.Server {
 	t.Helper()
 	server := httptest.NewUnstartedServer(handler)
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
@@ -52,7 +52,7 @@ func serve(t *testing.T, start func(*httptest.Server), handler http.HandlerFunc)
 	return server
 }
 
-func spec(server *httptest.Server, path string) *fleetmanagementv1alpha1.HTTPSource {
+func newSpec(server *httptest.Server, path string) *fleetmanagementv1alpha1.HTTPSource {
 	s := &fleetmanagementv1alpha1.HTTPSource{URL: server.URL, Method: fleetmanagementv1alpha1.MethodGet, RecordsPath: path}
 	if certificate := server.Certificate(); certificate != nil {
 		s.CACertificates = string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate.Raw}))
@@ -60,21 +60,21 @@ func spec(server *httptest.Server, path string) *fleetmanagementv1alpha1.HTTPSou
 	return s
 }
 
-func sourceOf(t *testing.T, spec *fleetmanagementv1alpha1.HTTPSource, secret map[string][]byte) *Source {
+func newSource(t *testing.T, spec *fleetmanagementv1alpha1.HTTPSource, secret map[string][]byte) *Source {
 	t.Helper()
-	s, err := New(options(t, "127.0.0.0/8"), spec, secret)
+	s, err := New(newOptions(t, "127.0.0.0/8"), spec, secret)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { _ = s.Close() })
 	return s
 }
 
-// staticSource returns a source whose server always sends the same response.
-func staticSource(t *testing.T, path, body string) *Source {
+// newStaticSource returns a source whose server always sends the same response.
+func newStaticSource(t *testing.T, path, body string) *Source {
 	t.Helper()
-	return sourceOf(t, spec(serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, body) }), path), nil)
+	return newSource(t, newSpec(startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, body) }), path), nil)
 }
 
-func secretOf(pairs ...string) map[string][]byte {
+func newSecret(pairs ...string) map[string][]byte {
 	secret := map[string][]byte{}
 	for i := 0; i < len(pairs); i += 2 {
 		secret[pairs[i]] = []byte(pairs[i+1])
@@ -82,7 +82,7 @@ func secretOf(pairs ...string) map[string][]byte {
 	return secret
 }
 
-func faultOf(t *testing.T, err error) *fault.Fault {
+func asFault(t *testing.T, err error) *fault.Fault {
 	t.Helper()
 	var f *fault.Fault
 	NewWithT(t).Expect(errors.As(err, &f)).To(BeTrue(), "%v", err)
@@ -98,21 +98,21 @@ func TestCredentialsAreSent(t *testing.T) {
 		want   string
 	}{
 		"none":                      {nil, ""},
-		"a token":                   {secretOf("bearer-token", "abc.def"), "Bearer abc.def"},
-		"a token with a line break": {secretOf("bearer-token", "abc\n"), "Bearer abc"},
-		"a username and password":   {secretOf("username", "u", "password", "p: ß"), basic("u", "p: ß")},
-		"a username and password with line breaks": {secretOf("username", "u\n", "password", "p\r\n"), basic("u", "p")},
-		"a token takes precedence":                 {secretOf("username", "u", "password", "p", "bearer-token", "abc"), "Bearer abc"},
-		"an empty token":                           {secretOf("username", "u", "password", "p", "bearer-token", " "), basic("u", "p")},
+		"a token":                   {newSecret("bearer-token", "abc.def"), "Bearer abc.def"},
+		"a token with a line break": {newSecret("bearer-token", "abc\n"), "Bearer abc"},
+		"a username and password":   {newSecret("username", "u", "password", "p: ß"), basic("u", "p: ß")},
+		"a username and password with line breaks": {newSecret("username", "u\n", "password", "p\r\n"), basic("u", "p")},
+		"a token takes precedence":                 {newSecret("username", "u", "password", "p", "bearer-token", "abc"), "Bearer abc"},
+		"an empty token":                           {newSecret("username", "u", "password", "p", "bearer-token", " "), basic("u", "p")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			var got http.Header
-			server := serve(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) {
+			server := startServer(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) {
 				got = r.Header
 				_, _ = io.WriteString(w, "[]")
 			})
-			_, err := fetch(t.Context(), sourceOf(t, spec(server, ""), test.secret), "")
+			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), test.secret), "")
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(got.Get("Authorization")).To(Equal(test.want))
 			g.Expect(got.Get("Accept")).To(Equal("application/json"))
@@ -130,7 +130,7 @@ func TestTheSizeOfAResponseIsLimited(t *testing.T) {
 	_ = writer.Close()
 	for name, encoding := range map[string]string{"uncompressed": "", "compressed": "gzip"} {
 		t.Run(name, func(t *testing.T) {
-			server := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) {
+			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) {
 				if encoding == "" {
 					_, _ = io.WriteString(w, body)
 					return
@@ -138,7 +138,7 @@ func TestTheSizeOfAResponseIsLimited(t *testing.T) {
 				w.Header().Set("Content-Encoding", encoding)
 				_, _ = w.Write(zipped.Bytes())
 			})
-			_, err := fetch(t.Context(), sourceOf(t, spec(server, ""), nil), "")
+			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
 			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("10485760 bytes")))
 		})
 	}
@@ -147,14 +147,14 @@ func TestTheSizeOfAResponseIsLimited(t *testing.T) {
 func TestSlowFetchesAreCanceled(t *testing.T) {
 	for name, begin := range map[string]string{"before the response": "", "during the response": `[{"id": 1},`} {
 		t.Run(name, func(t *testing.T) {
-			server := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, r *http.Request) {
+			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, r *http.Request) {
 				if begin != "" {
 					_, _ = io.WriteString(w, begin)
 					_ = http.NewResponseController(w).Flush()
 				}
 				<-r.Context().Done()
 			})
-			s := sourceOf(t, spec(server, ""), nil)
+			s := newSource(t, newSpec(server, ""), nil)
 			s.timeout = 100 * time.Millisecond
 			_, err := fetch(t.Context(), s, "")
 			NewWithT(t).Expect(err).To(MatchError(HaveSuffix("timed out")))
@@ -163,26 +163,26 @@ func TestSlowFetchesAreCanceled(t *testing.T) {
 	t.Run("if the context is canceled", func(t *testing.T) {
 		g := NewWithT(t)
 		ctx, cancel := context.WithCancel(t.Context())
-		server := serve(t, (*httptest.Server).Start, func(_ http.ResponseWriter, r *http.Request) {
+		server := startServer(t, (*httptest.Server).Start, func(_ http.ResponseWriter, r *http.Request) {
 			cancel()
 			<-r.Context().Done()
 		})
-		_, err := fetch(ctx, sourceOf(t, spec(server, ""), nil), "")
+		_, err := fetch(ctx, newSource(t, newSpec(server, ""), nil), "")
 		g.Expect(err).To(MatchError(context.Canceled))
 	})
 }
 
 func TestUnchangedRecordsAreNotRead(t *testing.T) {
 	for name, header := range map[string]http.Header{
-		"with an entity tag": {"Etag": {`W/"abc"`}},
-		"with a date":        {"Last-Modified": {"Sun, 01 Mar 2026 12:00:00 GMT"}},
-		"with both":          {"Etag": {`"abc"`}, "Last-Modified": {"Sun, 01 Mar 2026 12:00:00 GMT"}},
+		"with an ETag": {"Etag": {`W/"abc"`}},
+		"with a date":  {"Last-Modified": {"Sun, 01 Mar 2026 12:00:00 GMT"}},
+		"with both":    {"Etag": {`"abc"`}, "Last-Modified": {"Sun, 01 Mar 2026 12:00:00 GMT"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			var asked http.Header
-			server := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, r *http.Request) {
-				asked = r.Header
+			var sent http.Header
+			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, r *http.Request) {
+				sent = r.Header
 				for key, values := range header {
 					w.Header()[key] = values
 				}
@@ -192,20 +192,20 @@ func TestUnchangedRecordsAreNotRead(t *testing.T) {
 				}
 				_, _ = io.WriteString(w, "[{}]")
 			})
-			s := sourceOf(t, spec(server, ""), nil)
+			s := newSource(t, newSpec(server, ""), nil)
 			first, err := fetch(t.Context(), s, "")
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(first.Records).To(HaveLen(1))
 			g.Expect(first.Version).NotTo(BeEmpty())
-			g.Expect(asked).NotTo(Or(HaveKey("If-None-Match"), HaveKey("If-Modified-Since")))
+			g.Expect(sent).NotTo(Or(HaveKey("If-None-Match"), HaveKey("If-Modified-Since")))
 
 			second, err := fetch(t.Context(), s, first.Version)
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(second).To(Equal(fetched{Result: source.Result{Version: first.Version, Unchanged: true}}))
+			g.Expect(second).To(Equal(fetchResult{Result: source.Result{Version: first.Version, Unchanged: true}}))
 
-			other := spec(server, "")
+			other := newSpec(server, "")
 			other.URL += "/other"
-			third, err := fetch(t.Context(), sourceOf(t, other, nil), first.Version)
+			third, err := fetch(t.Context(), newSource(t, other, nil), first.Version)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(third.Unchanged).To(BeFalse(), "the version belongs to another source")
 		})
@@ -214,26 +214,26 @@ func TestUnchangedRecordsAreNotRead(t *testing.T) {
 
 func TestServersWithoutVersionsAreSupported(t *testing.T) {
 	g := NewWithT(t)
-	result, err := fetch(t.Context(), staticSource(t, "", "[{}]"), "")
+	result, err := fetch(t.Context(), newStaticSource(t, "", "[{}]"), "")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Version).To(BeEmpty())
-	server := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotModified) })
-	_, err = fetch(t.Context(), sourceOf(t, spec(server, ""), nil), "")
+	server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotModified) })
+	_, err = fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
 	g.Expect(err).To(MatchError(ContainSubstring("redirect")), "the request was not conditional")
 }
 
 func TestPostRequestsHaveNoBodyAndNoVersion(t *testing.T) {
 	g := NewWithT(t)
 	var got string
-	server := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, r *http.Request) {
+	server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		got = r.Method + string(body) + r.Header.Get("If-None-Match")
 		w.Header().Set("ETag", `"abc"`)
 		_, _ = io.WriteString(w, "[{}]")
 	})
-	post := spec(server, "")
+	post := newSpec(server, "")
 	post.Method = fleetmanagementv1alpha1.MethodPost
-	result, err := fetch(t.Context(), sourceOf(t, post, nil), "x\n\"abc\"\n")
+	result, err := fetch(t.Context(), newSource(t, post, nil), "x\n\"abc\"\n")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Version).To(BeEmpty())
 	g.Expect(got).To(Equal("POST"))
@@ -260,16 +260,16 @@ func TestErrorResponsesAreReported(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := serve(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) {
+			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) {
 				if test.after != "" {
 					w.Header().Set("Retry-After", test.after)
 				}
 				w.WriteHeader(test.status)
 				_, _ = io.WriteString(w, test.body)
 			})
-			_, err := fetch(t.Context(), sourceOf(t, spec(server, ""), nil), "")
+			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
 			g.Expect(err).To(MatchError(HaveSuffix(test.want)))
-			f := faultOf(t, err)
+			f := asFault(t, err)
 			g.Expect(f.Kind).To(Equal(test.kind))
 			g.Expect(f.After).To(Equal(test.wait))
 			g.Expect(f.Reason).To(Equal("SourceFailed"))
@@ -284,22 +284,22 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		_, _ = fmt.Fprintf(w, "%s %s %s %s %s", r.URL, r.Header.Get("Authorization"), r.URL.Query().Get("sig"), password, r.URL.RawQuery)
 	}
 	handlers := map[string]http.HandlerFunc{
-		"a server that returns the request": echo,
+		"a server that echoes the request": echo,
 		"a redirect": func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "http://hunter2:hunter2@10.0.0.1/?hunter2="+r.URL.RawQuery, http.StatusFound)
 		},
-		"a server that returns the query":     func(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, r.URL.RawQuery) },
+		"a server that echoes the query":      func(w http.ResponseWriter, r *http.Request) { _, _ = io.WriteString(w, r.URL.RawQuery) },
 		"a server that closes the connection": func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) },
 	}
 	for name, handler := range handlers {
 		for kind, secret := range map[string]map[string][]byte{
-			"a token": secretOf("bearer-token", "hunter2"), "a username and password": secretOf("username", "u", "password", "hunter2"), "a password with non-ASCII characters": secretOf("username", "u", "password", "x-hunter2-ß"),
+			"a token": newSecret("bearer-token", "hunter2"), "a username and password": newSecret("username", "u", "password", "hunter2"), "a password with non-ASCII characters": newSecret("username", "u", "password", "x-hunter2-ß"),
 		} {
 			t.Run(name+" with "+kind, func(t *testing.T) {
 				g := NewWithT(t)
-				asked := spec(serve(t, (*httptest.Server).StartTLS, handler), "")
-				asked.URL += "/api?sig=%20hunter2%2B&hunter2"
-				_, err := fetch(t.Context(), sourceOf(t, asked, secret), "")
+				endpoint := newSpec(startServer(t, (*httptest.Server).StartTLS, handler), "")
+				endpoint.URL += "/api?sig=%20hunter2%2B&hunter2"
+				_, err := fetch(t.Context(), newSource(t, endpoint, secret), "")
 				g.Expect(err).To(HaveOccurred())
 				g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 				g.Expect(err.Error()).NotTo(ContainSubstring(base64.StdEncoding.EncodeToString([]byte("u:hunter2"))))
@@ -307,35 +307,35 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		}
 	}
 	t.Run("no server", func(t *testing.T) {
-		server := serve(t, (*httptest.Server).StartTLS, echo)
-		asked := spec(server, "")
+		server := startServer(t, (*httptest.Server).StartTLS, echo)
+		endpoint := newSpec(server, "")
 		server.Close()
-		asked.URL += "/hunter2?hunter2"
-		_, err := fetch(t.Context(), sourceOf(t, asked, secretOf("bearer-token", "hunter2")), "")
+		endpoint.URL += "/hunter2?hunter2"
+		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
 		NewWithT(t).Expect(err).To(MatchError("the request failed: connection refused"))
 	})
 	t.Run("an untrusted certificate", func(t *testing.T) {
-		asked := spec(serve(t, (*httptest.Server).StartTLS, echo), "")
-		asked.CACertificates = ""
-		_, err := fetch(t.Context(), sourceOf(t, asked, secretOf("bearer-token", "hunter2")), "")
+		endpoint := newSpec(startServer(t, (*httptest.Server).StartTLS, echo), "")
+		endpoint.CACertificates = ""
+		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
 		NewWithT(t).Expect(err).To(MatchError("the request failed: the server's certificate is not trusted: x509: certificate signed by unknown authority"))
 	})
 	t.Run("a server without TLS", func(t *testing.T) {
-		asked := spec(serve(t, (*httptest.Server).Start, echo), "")
-		asked.URL = strings.Replace(asked.URL, "http://", "https://", 1)
-		_, err := fetch(t.Context(), sourceOf(t, asked, secretOf("bearer-token", "hunter2")), "")
+		endpoint := newSpec(startServer(t, (*httptest.Server).Start, echo), "")
+		endpoint.URL = strings.Replace(endpoint.URL, "http://", "https://", 1)
+		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
 		NewWithT(t).Expect(err).To(MatchError("the request failed: the server does not use TLS"))
 	})
 }
 
-// fetched is the result of a fetch, including the records.
-type fetched struct {
+// fetchResult is the result of a fetch, including the records.
+type fetchResult struct {
 	source.Result
 	Records []source.Record
 }
 
-func fetch(ctx context.Context, s source.Source, known string) (fetched, error) {
-	var f fetched
+func fetch(ctx context.Context, s source.Source, known string) (fetchResult, error) {
+	var f fetchResult
 	var err error
 	f.Result, err = s.Fetch(ctx, known, func(record source.Record) { f.Records = append(f.Records, record) })
 	if err != nil {

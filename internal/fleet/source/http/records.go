@@ -17,9 +17,9 @@ import (
 // maxElement is the maximum size of a single record, in bytes. The same limit applies to strings elsewhere in the response.
 const maxElement = 1 << 20
 
-// decode calls take for each record in body, without buffering the whole response. Numbers keep their original notation. skipped is the
-// number of list elements that are not records. If decode returns an error, take might have received only some of the records.
-func decode(body io.Reader, path []string, take func(source.Record)) (skipped int, err error) {
+// decode calls visit for each record in body, without buffering the whole response. Numbers keep their original notation. skipped is the
+// number of list elements that are not records. If decode returns an error, visit might have received only some of the records.
+func decode(body io.Reader, path []string, visit func(source.Record)) (skipped int, err error) {
 	limited := &elementReader{Reader: body}
 	buffered := bufio.NewReader(limited)
 	if mark, _ := buffered.Peek(3); bytes.Equal(mark, []byte("\xef\xbb\xbf")) { // some servers send a byte order mark
@@ -27,8 +27,8 @@ func decode(body io.Reader, path []string, take func(source.Record)) (skipped in
 	}
 	d := &decoder{Decoder: json.NewDecoder(buffered), body: limited}
 	d.UseNumber()
-	if skipped, err = d.decode(path, take); err != nil {
-		return 0, d.explain(err)
+	if skipped, err = d.decode(path, visit); err != nil {
+		return 0, d.explainError(err)
 	}
 	return skipped, nil
 }
@@ -44,7 +44,7 @@ type problem struct{ error }
 
 func problemf(format string, args ...any) error { return problem{fmt.Errorf(format, args...)} }
 
-func (d *decoder) decode(path []string, take func(source.Record)) (skipped int, err error) {
+func (d *decoder) decode(path []string, visit func(source.Record)) (skipped int, err error) {
 	if err := d.findList(path); err != nil {
 		return 0, err
 	}
@@ -62,7 +62,7 @@ func (d *decoder) decode(path []string, take func(source.Record)) (skipped int, 
 			return 0, err
 		default:
 			records++
-			take(record)
+			visit(record)
 		}
 	}
 	if records == 0 && skipped > 0 {
@@ -80,7 +80,7 @@ func (d *decoder) findList(path []string) error {
 			return err
 		}
 		if token != json.Delim('{') {
-			return problemf("recordsPath expects %s to be an object with the field %q, but it is %s", where, step, describe(token))
+			return problemf("recordsPath expects %s to be an object with the field %q, but it is %s", where, step, describeToken(token))
 		}
 		found := false
 		for !found && d.More() {
@@ -104,7 +104,7 @@ func (d *decoder) findList(path []string) error {
 		token, err = d.next()
 	}
 	if err == nil && token != json.Delim('[') {
-		return problemf("%s is %s, but must be a list of records: check recordsPath", where, describe(token))
+		return problemf("%s is %s, but must be a list of records: check recordsPath", where, describeToken(token))
 	}
 	return err
 }
@@ -162,17 +162,17 @@ func (d *decoder) next() (json.Token, error) {
 	return d.Token()
 }
 
-// explain converts err to an error that is safe to show to users. The result contains no data from the response.
-func (d *decoder) explain(err error) error {
-	var ours problem
+// explainError converts err to an error that is safe to show to users. The result contains no data from the response.
+func (d *decoder) explainError(err error) error {
+	var known problem
 	switch {
-	case errors.As(err, &ours):
-		return ours.error
-	case errors.Is(d.body.failed, errLargeElement):
-		return d.body.failed
-	case d.body.failed != nil:
-		return fmt.Errorf("cannot read the response: %w", source.DescribeConnectionError(d.body.failed))
-	case d.body.empty():
+	case errors.As(err, &known):
+		return known.error
+	case errors.Is(d.body.readErr, errLargeElement):
+		return d.body.readErr
+	case d.body.readErr != nil:
+		return fmt.Errorf("cannot read the response: %w", source.DescribeConnectionError(d.body.readErr))
+	case d.body.isEmpty():
 		return errors.New("the response is empty, but JSON was expected")
 	case d.body.first == '<':
 		return errors.New("the response is HTML or XML, but JSON was expected: check source.http.url")
@@ -181,7 +181,7 @@ func (d *decoder) explain(err error) error {
 	}
 }
 
-func describe(token json.Token) string {
+func describeToken(token json.Token) string {
 	switch token := token.(type) {
 	case json.Delim:
 		if token == '{' {
@@ -191,7 +191,7 @@ func describe(token json.Token) string {
 	case string:
 		return "a string"
 	case bool:
-		return "true or false"
+		return "a boolean"
 	case nil:
 		return "null"
 	default:
@@ -207,17 +207,17 @@ type elementReader struct {
 	io.Reader
 	read int
 	// first is the first non-whitespace byte, or zero if only whitespace has been read.
-	first  byte
-	failed error
+	first   byte
+	readErr error
 }
 
-func (r *elementReader) empty() bool { return r.first == 0 }
+func (r *elementReader) isEmpty() bool { return r.first == 0 }
 
 // Read implements io.Reader.
 func (r *elementReader) Read(p []byte) (int, error) {
 	if r.read > maxElement {
-		r.failed = errLargeElement
-		return 0, r.failed
+		r.readErr = errLargeElement
+		return 0, r.readErr
 	}
 	n, err := r.Reader.Read(p)
 	r.read += n
@@ -225,7 +225,7 @@ func (r *elementReader) Read(p []byte) (int, error) {
 		r.first = text[0]
 	}
 	if err != nil && !errors.Is(err, io.EOF) {
-		r.failed = err
+		r.readErr = err
 	}
 	return n, err
 }

@@ -16,7 +16,7 @@ import (
 
 func TestValuesKeepTheirNotation(t *testing.T) {
 	g := NewWithT(t)
-	s := staticSource(t, "", `[{"id": "a", "million": 1000000, "big": 9007199254740993, "exact": 1.50, "tiny": 1e-7, "yes": true, "no": false, "nothing": null,
+	s := newStaticSource(t, "", `[{"id": "a", "million": 1000000, "big": 9007199254740993, "exact": 1.50, "tiny": 1e-7, "yes": true, "no": false, "nothing": null,
 		"text": "gr\u00f6\u00dfe", "list": [1, {"b": 2.0}], "object": {"c": 3.10}}]`)
 	result, err := fetch(t.Context(), s, "")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -50,7 +50,7 @@ func TestRecordsPathSelectsTheList(t *testing.T) {
 		"an object instead of a list":         {"", `{"items": []}`, 0, 0, "response is an object"},
 		"a list in the path":                  {"data.items", `[{"data": 1}]`, 0, 0, `object with the field "data"`},
 		"a missing field":                     {"data.items", `{"data": {"hosts": []}}`, 0, 0, `contain the field "items"`},
-		"a field with other capitalization":   {"Data", `{"data": []}`, 0, 0, `contain the field "Data"`},
+		"a field with different case":         {"Data", `{"data": []}`, 0, 0, `contain the field "Data"`},
 		"a string instead of a list":          {"data.items", `{"data": {"items": "hunter2"}}`, 0, 0, `"items", is a string`},
 		"null instead of a list":              {"items", `{"items": null}`, 0, 0, `"items", is null`},
 		"an empty response":                   {"", " \n", 0, 0, "empty"},
@@ -66,11 +66,11 @@ func TestRecordsPathSelectsTheList(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			result, err := fetch(t.Context(), staticSource(t, test.path, test.body), "")
+			result, err := fetch(t.Context(), newStaticSource(t, test.path, test.body), "")
 			if test.want != "" {
 				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
 				g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
-				g.Expect(result).To(Equal(fetched{}))
+				g.Expect(result).To(Equal(fetchResult{}))
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())

@@ -13,9 +13,9 @@ import (
 // maxVersionLength is the maximum length of a version, in bytes.
 const maxVersionLength = 4 << 10
 
-// versionOf returns the version of a response, or an empty string if the source does not support conditional requests. The version is valid
-// only for requests with the same URL, credentials and recordsPath.
-func (s *Source) versionOf(response *http.Response) string {
+// responseVersion returns the version of a response, or an empty string if the source does not support conditional requests. The version is
+// valid only for requests with the same URL, credentials and recordsPath.
+func (s *Source) responseVersion(response *http.Response) string {
 	tag, modified := response.Header.Get("ETag"), response.Header.Get("Last-Modified")
 	version := strings.Join([]string{s.hash(), tag, modified}, "\n")
 	if s.method != http.MethodGet || tag == "" && modified == "" || len(version) > maxVersionLength {

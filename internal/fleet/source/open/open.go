@@ -31,7 +31,7 @@ type Opener struct {
 // Open creates a source from spec but does not connect to it. It also returns the rate-limiting key for the source's server. The caller
 // must close the source.
 //
-// secret is the data from the Secret referenced by spec.SecretRef. Errors are of type *fault.Fault and do not contain secrets.
+// secret is the data from the Secret referenced by spec.SecretRef. Errors are *fault.Fault values and contain no secrets.
 func (o *Opener) Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (source.Source, string, error) {
 	switch {
 	case spec.SecretRef == nil:

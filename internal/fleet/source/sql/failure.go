@@ -37,7 +37,7 @@ func describeError(err error, limits limits) *fault.Fault {
 	case errors.As(err, &mysqlError):
 		return source.Failed("%s", describeMySQLError(mysqlError, limits))
 	case errors.As(err, &tooLarge):
-		return source.Failed("the database returned more than %d bytes at once: check the host and port in the dsn, and select only the mapped columns", limits.bytes)
+		return source.Failed("the database returned more than %d bytes at once: check the host and port in the DSN, and select only the mapped columns", limits.bytes)
 	case errors.Is(err, mysql.ErrNoTLS):
 		return source.Failed("the DSN requires TLS, but the database does not support TLS connections")
 	case errors.Is(err, mysql.ErrInvalidConn), errors.Is(err, driver.ErrBadConn):
@@ -52,8 +52,8 @@ func describeTimeout(limits limits) string {
 }
 
 const (
-	invalidUser     = "the database rejected the username or password in the dsn"
-	missingDatabase = "the database named in the dsn does not exist"
+	invalidUser     = "the database rejected the username or password in the DSN"
+	missingDatabase = "the database named in the DSN does not exist"
 	deniedWrite     = "the query writes data, which is not allowed: "
 	invalidQuery    = "the database rejected the query: "
 )

@@ -75,29 +75,29 @@ func newMariaDB(t *testing.T) testDatabase {
 	return db
 }
 
-// each runs a test against both PostgreSQL and MariaDB.
-func each(t *testing.T, test func(*testing.T, testDatabase)) {
-	for name, of := range map[string]func(*testing.T) testDatabase{"PostgreSQL": newPostgres, "MariaDB": newMariaDB} {
-		t.Run(name, func(t *testing.T) { test(t, of(t)) })
+// forEachDatabase runs a test against both PostgreSQL and MariaDB.
+func forEachDatabase(t *testing.T, test func(*testing.T, testDatabase)) {
+	for name, newDatabase := range map[string]func(*testing.T) testDatabase{"PostgreSQL": newPostgres, "MariaDB": newMariaDB} {
+		t.Run(name, func(t *testing.T) { test(t, newDatabase(t)) })
 	}
 }
 
-// query returns a Source that runs the given query against db. Tests may change the Source's limits.
-func (db testDatabase) query(t *testing.T, query string) *Source {
+// newSource returns a Source that runs the given query against db. Tests may change the Source's limits.
+func (db testDatabase) newSource(t *testing.T, query string) *Source {
 	t.Helper()
-	s, err := New(Options{Guard: loopback(t)}, spec(db.driver, query), map[string][]byte{"dsn": []byte(db.dsn)})
+	s, err := New(Options{Guard: loopbackGuard(t)}, newSpec(db.driver, query), map[string][]byte{"dsn": []byte(db.dsn)})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return s
 }
 
 func (db testDatabase) fetch(t *testing.T, query string) ([]source.Record, error) {
 	t.Helper()
-	result, err := fetch(t.Context(), db.query(t, query), "")
+	result, err := fetch(t.Context(), db.newSource(t, query), "")
 	return result.Records, err
 }
 
 func TestQueriesCannotWrite(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		var queries []string
 		if db.driver == postgresDriver {
 			db.exec(t, "DROP TABLE IF EXISTS written", "CREATE TABLE written (a int)", "DROP SEQUENCE IF EXISTS numbers", "CREATE SEQUENCE numbers",
@@ -124,7 +124,7 @@ func TestQueriesCannotWrite(t *testing.T) {
 func TestAQueryCannotEndItsTransaction(t *testing.T) {
 	db := newPostgres(t)
 	g := NewWithT(t)
-	s := db.query(t, "SELECT 1")
+	s := db.newSource(t, "SELECT 1")
 	s.query = "SELECT set_config('transaction_read_only', 'off', true)"
 	_, err := fetch(t.Context(), s, "")
 	g.Expect(err).To(HaveOccurred())
@@ -134,19 +134,19 @@ func TestAQueryCannotEndItsTransaction(t *testing.T) {
 }
 
 func TestSlowQueriesAreCanceled(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		endless := "SELECT count(*) FROM seq_1_to_1000000 a, seq_1_to_1000000 b"
 		if db.driver == postgresDriver {
 			endless = "SELECT count(*) FROM generate_series(1, 1000000000000)"
 		}
 		t.Run("by the database", func(t *testing.T) {
-			s := db.query(t, endless)
+			s := db.newSource(t, endless)
 			s.limits.statement = 200 * time.Millisecond
 			_, err := fetch(t.Context(), s, "")
 			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("timed out after 200ms")))
 		})
 		t.Run("by the client", func(t *testing.T) {
-			s := db.query(t, endless)
+			s := db.newSource(t, endless)
 			s.limits.fetch, s.limits.statement = time.Second, 5*time.Second
 			_, err := fetch(t.Context(), s, "")
 			NewWithT(t).Expect(err).To(MatchError(match.Substrings("connection", "timed out")))
@@ -154,14 +154,14 @@ func TestSlowQueriesAreCanceled(t *testing.T) {
 		t.Run("by the context", func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
 			cancel()
-			_, err := fetch(ctx, db.query(t, endless), "")
+			_, err := fetch(ctx, db.newSource(t, endless), "")
 			NewWithT(t).Expect(err).To(MatchError(context.Canceled))
 		})
 	})
 }
 
 func TestTheNumberAndSizeOfRowsAreLimited(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		rows := func(n string) string {
 			if db.driver == postgresDriver {
 				return "SELECT generate_series(1, " + n + ") AS n, 'ten bytes.' AS text"
@@ -181,7 +181,7 @@ func TestTheNumberAndSizeOfRowsAreLimited(t *testing.T) {
 		} {
 			t.Run(name, func(t *testing.T) {
 				g := NewWithT(t)
-				s := db.query(t, test.query)
+				s := db.newSource(t, test.query)
 				test.limit(&s.limits)
 				result, err := fetch(t.Context(), s, "")
 				if test.want != "" {
@@ -196,7 +196,7 @@ func TestTheNumberAndSizeOfRowsAreLimited(t *testing.T) {
 	})
 }
 
-func TestValuesOfPostgreSQLAreParsed(t *testing.T) {
+func TestPostgreSQLValuesAreParsed(t *testing.T) {
 	db := newPostgres(t)
 	records, err := db.fetch(t, `SELECT 1000000::int4 AS million, 9007199254740993::int8 AS big, 1.50::numeric AS exact, 'NaN'::numeric AS nan, 1e15::float8 AS float,
 		0.1::float4 AS single, 'Infinity'::float8 AS endless, true AS yes, false AS no, NULL AS nothing, 'größe' AS text, '' AS empty,
@@ -219,7 +219,7 @@ func TestValuesOfPostgreSQLAreParsed(t *testing.T) {
 	}))
 }
 
-func TestValuesOfMariaDBAreParsed(t *testing.T) {
+func TestMariaDBValuesAreParsed(t *testing.T) {
 	db := newMariaDB(t)
 	db.exec(t, "DROP TABLE IF EXISTS `values`", "CREATE TABLE `values` (million int, big bigint, huge bigint unsigned, exact decimal(10,2), real_ double, single float, yes boolean, "+
 		"bits bit(10), text_ text, empty varchar(9), moment timestamp null, local datetime(3), zero datetime, day date, bytes blob, object json, nothing int)",
@@ -236,7 +236,7 @@ func TestValuesOfMariaDBAreParsed(t *testing.T) {
 }
 
 func TestErrorsForBinaryValuesNameTheColumn(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		query := "SELECT 1 AS id, x'ff00' AS token"
 		if db.driver == postgresDriver {
 			query = `SELECT 1 AS id, '\xff00'::bytea AS token`
@@ -247,14 +247,14 @@ func TestErrorsForBinaryValuesNameTheColumn(t *testing.T) {
 }
 
 func TestDuplicateColumnNamesAreRejected(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		_, err := db.fetch(t, "SELECT 1 AS id, 2 AS id")
 		NewWithT(t).Expect(err).To(MatchError(match.Substrings("two columns", `"id"`)))
 	})
 }
 
 func TestAQueryCanReturnNoRows(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		g := NewWithT(t)
 		records, err := db.fetch(t, "SELECT 1 AS id WHERE 1 = 2")
 		g.Expect(err).NotTo(HaveOccurred())
@@ -263,25 +263,25 @@ func TestAQueryCanReturnNoRows(t *testing.T) {
 }
 
 func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		for name, test := range map[string]struct {
 			change func(user, password, database *string)
 			query  string
 			want   string
 		}{
-			"a wrong password": {func(_, password, _ *string) { *password = "hunter2" }, "SELECT 1", "username or password"},
-			"a wrong user":     {func(user, _, _ *string) { *user = "hunter2" }, "SELECT 1", "username or password"},
-			"a wrong database": {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", "database named in the dsn"},
-			"no table":         {nil, "SELECT * FROM missing", "rejected the query"},
-			"no column":        {nil, "SELECT missing", "rejected the query"},
-			"invalid SQL":      {nil, "SELECT FROM WHERE", "rejected the query"},
-			"a value of a row": {nil, valueInError(db), "database returned"},
+			"a wrong password":                {func(_, password, _ *string) { *password = "hunter2" }, "SELECT 1", "username or password"},
+			"a wrong user":                    {func(user, _, _ *string) { *user = "hunter2" }, "SELECT 1", "username or password"},
+			"a wrong database":                {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", "database named in the DSN"},
+			"a missing table":                 {nil, "SELECT * FROM missing", "rejected the query"},
+			"a missing column":                {nil, "SELECT missing", "rejected the query"},
+			"invalid SQL":                     {nil, "SELECT FROM WHERE", "rejected the query"},
+			"an error that contains row data": {nil, leakyQuery(db), "database returned"},
 		} {
 			t.Run(name, func(t *testing.T) {
 				g := NewWithT(t)
 				changed := db
 				if test.change != nil {
-					changed.dsn = rewrite(t, db, test.change)
+					changed.dsn = rewriteDSN(t, db, test.change)
 				}
 				_, err := changed.fetch(t, test.query)
 				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
@@ -294,16 +294,16 @@ func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
 	})
 }
 
-// valueInError returns a query that fails with an error containing a value from the database.
-func valueInError(db testDatabase) string {
+// leakyQuery returns a query that fails with an error containing a value from the database.
+func leakyQuery(db testDatabase) string {
 	if db.driver == postgresDriver {
 		return "SELECT a::int FROM (VALUES ('hunter2')) AS t(a)"
 	}
 	return "SELECT count(*), concat(a, floor(rand(0) * 2)) AS x FROM (SELECT 'hunter2' AS a UNION ALL SELECT 'hunter2' UNION ALL SELECT 'hunter2') t GROUP BY x"
 }
 
-// rewrite returns db's DSN after applying change to the user, password and database name.
-func rewrite(t *testing.T, db testDatabase, change func(user, password, database *string)) string {
+// rewriteDSN returns db's DSN after applying change to the user, password and database name.
+func rewriteDSN(t *testing.T, db testDatabase, change func(user, password, database *string)) string {
 	t.Helper()
 	if db.driver == mysqlDriver {
 		config, err := mysql.ParseDSN(db.dsn)
@@ -321,18 +321,18 @@ func rewrite(t *testing.T, db testDatabase, change func(user, password, database
 }
 
 func TestTheAddressIsCheckedWhenConnecting(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
-		s := db.query(t, "SELECT 1")
-		s.guard = tenant(t)
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
+		s := db.newSource(t, "SELECT 1")
+		s.guard = tenantGuard(t)
 		_, err := fetch(t.Context(), s, "")
 		NewWithT(t).Expect(err).To(MatchError(match.Substrings("not allowed", "127.0.0.0/8")))
 	})
 }
 
 func TestASourceCanFetchSeveralTimes(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		g := NewWithT(t)
-		s := db.query(t, "SELECT 1 AS id")
+		s := db.newSource(t, "SELECT 1 AS id")
 		for range 3 {
 			result, err := fetch(t.Context(), s, "")
 			g.Expect(err).NotTo(HaveOccurred())
@@ -343,9 +343,9 @@ func TestASourceCanFetchSeveralTimes(t *testing.T) {
 }
 
 func TestErrorsReportADatabaseWithoutTLS(t *testing.T) {
-	each(t, func(t *testing.T, db testDatabase) {
+	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		if !strings.HasSuffix(db.dsn, "?sslmode=disable") && !strings.HasSuffix(db.dsn, "/test") {
-			t.Skip("a database from the environment can support TLS")
+			t.Skip("an externally provided database might support TLS")
 		}
 		db.dsn = map[string]string{postgresDriver: strings.TrimSuffix(db.dsn, "disable") + "require", mysqlDriver: db.dsn + "?tls=true"}[db.driver]
 		_, err := db.fetch(t, "SELECT 1")

@@ -35,7 +35,7 @@ type mysqlDatabase struct{ config *mysql.Config }
 
 // openMySQL parses and validates a DSN without connecting. Errors never include the DSN.
 func openMySQL(dsn string, roots *x509.CertPool) (database, error) {
-	if err := checkMySQLOptions(dsn); err != nil { // some options cause a panic in the driver
+	if err := checkMySQLOptions(dsn); err != nil { // some options make the driver panic
 		return nil, err
 	}
 	config, err := mysql.ParseDSN(dsn)

@@ -42,7 +42,7 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 			"with percent-encoded special characters in the password, or host=… user=… password=… dbname=…")
 	}
 	// By default, the driver also reads passwords and certificates from files in the home directory.
-	config, err := pgconn.ParseConfig(dsn + disableFiles(dsn))
+	config, err := pgconn.ParseConfig(dsn + noFilesSuffix(dsn))
 	if err != nil {
 		return nil, errors.New("cannot be read")
 	}
@@ -59,8 +59,8 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	return p, nil
 }
 
-// disableFiles returns a suffix for dsn that stops the driver from reading any files.
-func disableFiles(dsn string) string {
+// noFilesSuffix returns a suffix for dsn that stops the driver from reading any files.
+func noFilesSuffix(dsn string) string {
 	rest, isURL := strings.CutPrefix(dsn, "postgres://")
 	if !isURL {
 		rest, isURL = strings.CutPrefix(dsn, "postgresql://")

@@ -24,7 +24,7 @@ func problemf(format string, args ...any) error { return problem{fmt.Errorf(form
 type rowReader struct {
 	limits  limits
 	columns []string
-	take    func(source.Record)
+	visit   func(source.Record)
 	records int
 	size    int64
 }
@@ -56,7 +56,7 @@ func (r *rowReader) tooLargeError() error {
 	return problemf("the query returned more than %d bytes: select only the mapped columns", r.limits.bytes)
 }
 
-// addRow builds a record by calling value for each column, then passes the record to r.take.
+// addRow builds a record by calling value for each column, then passes the record to r.visit.
 func (r *rowReader) addRow(value func(column int) (any, error)) error {
 	record := make(source.Record, len(r.columns))
 	for i, column := range r.columns {
@@ -67,7 +67,7 @@ func (r *rowReader) addRow(value func(column int) (any, error)) error {
 		record[column] = v
 	}
 	r.records++
-	r.take(record)
+	r.visit(record)
 	return nil
 }
 

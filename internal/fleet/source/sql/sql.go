@@ -68,8 +68,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New creates a Source from spec. It does not connect to the database. secret is the data from the credentials Secret. Errors are of type
-// *fault.Fault.
+// New creates a Source from spec without connecting to the database. secret is the data from the credentials Secret. Errors are
+// *fault.Fault values.
 func New(options Options, spec *fleetmanagementv1alpha1.SQLSource, secret map[string][]byte) (*Source, error) {
 	if spec.Driver != postgresDriver && spec.Driver != mysqlDriver {
 		return nil, source.Invalid("source.sql.driver must be %s or %s", postgresDriver, mysqlDriver)
@@ -112,11 +112,11 @@ func (s *Source) Target() string { return s.target }
 func (s *Source) Close() error { return nil }
 
 // Fetch implements source.Source. The known version is ignored because query results have no version.
-func (s *Source) Fetch(ctx context.Context, _ string, take func(source.Record)) (source.Result, error) {
+func (s *Source) Fetch(ctx context.Context, _ string, visit func(source.Record)) (source.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.fetch)
 	defer cancel()
 	dialer := &limitedDialer{dialer: s.guard.Dialer(), maxBytes: s.limits.received}
-	rows := &rowReader{limits: s.limits, take: take}
+	rows := &rowReader{limits: s.limits, visit: visit}
 	err := s.database.query(ctx, dialer, s.query, s.limits, rows)
 	if dialer.isExceeded() && !errors.As(err, new(problem)) {
 		err = rows.tooLargeError()

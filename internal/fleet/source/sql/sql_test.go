@@ -24,90 +24,90 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-func guard(t *testing.T, options netguard.Options) *netguard.Guard {
+func newGuard(t *testing.T, options netguard.Options) *netguard.Guard {
 	t.Helper()
 	g, err := netguard.New(netguard.Tenant, options)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	return g
 }
 
-func tenant(t *testing.T) *netguard.Guard { return guard(t, netguard.Options{}) }
+func tenantGuard(t *testing.T) *netguard.Guard { return newGuard(t, netguard.Options{}) }
 
-// loopback returns a guard that allows the loopback and private addresses used by the test databases.
-func loopback(t *testing.T) *netguard.Guard {
-	return guard(t, netguard.Options{Allow: []string{"127.0.0.0/8", "::1/128", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"}})
+// loopbackGuard returns a guard that allows the loopback and private addresses used by the test databases.
+func loopbackGuard(t *testing.T) *netguard.Guard {
+	return newGuard(t, netguard.Options{Allow: []string{"127.0.0.0/8", "::1/128", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"}})
 }
 
-func spec(driver, query string) *fleetmanagementv1alpha1.SQLSource {
+func newSpec(driver, query string) *fleetmanagementv1alpha1.SQLSource {
 	return &fleetmanagementv1alpha1.SQLSource{Driver: driver, Query: query}
 }
 
-// with creates a Source from dsn and a trivial query.
-func with(t *testing.T, g *netguard.Guard, driver, dsn string) (*Source, error) {
+// newSource creates a Source from dsn and a trivial query.
+func newSource(t *testing.T, g *netguard.Guard, driver, dsn string) (*Source, error) {
 	t.Helper()
-	return New(Options{Guard: g}, spec(driver, "SELECT 1"), map[string][]byte{"dsn": []byte(dsn)})
+	return New(Options{Guard: g}, newSpec(driver, "SELECT 1"), map[string][]byte{"dsn": []byte(dsn)})
 }
 
-func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
+func TestInvalidDSNsAreRejectedWithoutBeingEchoed(t *testing.T) {
 	const (
-		unreadablePG = "use postgres://"
-		unreadableMy = "use user:password@tcp("
-		unknownMy    = "unknown option"
-		host         = "server's host"
-		networks     = "form tcp(host:3306)"
+		invalidPostgres = "use postgres://"
+		invalidMySQL    = "use user:password@tcp("
+		unknownOption   = "unknown option"
+		host            = "server's host"
+		networks        = "form tcp(host:3306)"
 	)
 	for name, test := range map[string]struct{ driver, dsn, target, want string }{
-		"a URL":                            {"postgres", "postgres://u:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
-		"a URL with the scheme postgresql": {"postgres", "postgresql://u:hunter2@DB.example.com:6432/inventory?sslmode=verify-full&connect_timeout=5", "sql:postgres@db.example.com:6432", ""},
-		"a line break at the end":          {"postgres", "postgres://u:hunter2@db.example.com/inventory\n", "sql:postgres@db.example.com:5432", ""},
-		"a question mark in the password":  {"postgres", "postgres://u:hunter2?x@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
-		"keywords":                         {"postgres", "host=db.example.com user=u password='hunter2 x' dbname=inventory sslmode=require", "sql:postgres@db.example.com:5432", ""},
-		"several hosts":                    {"postgres", "postgres://u:hunter2@a.example.com,b.example.com:5433/inventory?target_session_attrs=any", "sql:postgres@a.example.com:5432,b.example.com:5433", ""},
-		"a DSN for MySQL":                  {"mysql", "u:hunter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
-		"a DSN for MySQL with options":     {"mysql", "u:hunter2@tcp(DB.example.com:3307)/inventory?tls=true&parseTime=true&loc=Local&charset=utf8mb4&sql_mode=ANSI", "sql:mysql@db.example.com:3307", ""},
-		"a slash in the password":          {"mysql", "u:hun/ter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
-		"no DSN":                           {"postgres", " \n", "", "secretRef is required"},
-		"an invalid DSN":                   {"postgres", "hunter2", "", unreadablePG},
-		"a DSN for the other driver":       {"postgres", "u:hunter2@tcp(db.example.com:3306)/inventory", "", unreadablePG},
-		"a URL for MySQL":                  {"mysql", "mysql://u:hunter2@db.example.com:3306/inventory", "", ""},
-		"a colon in the password":          {"postgres", "postgres://u:x:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
-		"a password instead of a port":     {"postgres", "postgres://u@db.example.com:hunter2/inventory", "", unreadablePG},
-		"percent signs in the password":    {"postgres", "postgres://u:hunter2%zz@db.example.com/inventory", "", unreadablePG},
-		"an unclosed quote":                {"postgres", "host=db.example.com password='hunter2", "", unreadablePG},
-		"a zero byte":                      {"postgres", "host=db.example.com password=hunter2\x00", "", unreadablePG},
-		"an unknown option":                {"postgres", "postgres://u:p@db.example.com/x?hunter2=hunter2", "", unreadablePG},
-		"an invalid sslmode":               {"postgres", "postgres://u:p@db.example.com/x?sslmode=hunter2", "", unreadablePG},
-		"a client certificate in a file":   {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", "", "sslcert option"},
-		"a CA in a file":                   {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", "", "sslrootcert option"},
-		"a password file":                  {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", "", "passfile option"},
-		"a service":                        {"postgres", "host=db.example.com service=hunter2", "", "service option"},
-		"an escaped service":               {"postgres", "postgres://u:p@db.example.com/x?servic%65=hunter2", "", unreadablePG},
-		"a service file":                   {"postgres", "host=db.example.com servicefile = /tmp/hunter2", "", "servicefile option"},
-		"replication":                      {"postgres", "postgres://u:hunter2@db.example.com/x?replication=database", "", unreadablePG},
-		"a socket":                         {"postgres", "host=/var/run/hunter2 user=u", "", host},
-		"a socket after a server":          {"postgres", "host=db.example.com,/var/run/hunter2 user=u", "", host},
-		"no host":                          {"postgres", "user=u password=hunter2", "", host},
-		"an invalid DSN for MySQL":         {"mysql", "hunter2", "", unreadableMy},
-		"an unclosed address":              {"mysql", "u:hunter2@tcp(db.example.com:3306/inventory", "", unreadableMy},
-		"a socket for MySQL":               {"mysql", "u:hunter2@unix(/run/mysqld/mysqld.sock)/inventory", "", networks},
-		"an unknown network":               {"mysql", "u:p@hunter2(db.example.com:3306)/inventory", "", networks},
-		"an unknown TLS configuration":     {"mysql", "u:p@tcp(db.example.com)/x?tls=hunter2", "", unreadableMy},
-		"local files, for MySQL":           {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", "", "allowAllFiles option"},
-		"several statements":               {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", "", "multiStatements option"},
-		"an option that the driver rejects with a panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", "", "strict option"},
-		"compression":                          {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "compress option"},
-		"an unknown option for MySQL":          {"mysql", "u:p@tcp(db.example.com)/x?hunter2=1", "", unknownMy},
-		"a password that looks like an option": {"mysql", "u:p/a?hunter2=x@tcp(db.example.com)", "", unknownMy},
-		"a private address":                    {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "10.0.0.0/8"},
-		"a metadata service after a server":    {"postgres", "postgres://u:hunter2@db.example.com,169.254.169.254/x", "", "not allowed: 169.254.169.254"},
-		"loopback, for MySQL":                  {"mysql", "u:hunter2@tcp(localhost)/x", "", "not allowed: localhost"},
-		"no address, for MySQL":                {"mysql", "u:hunter2@/x", "", "not allowed: 127.0.0.1"},
-		"shared address space":                 {"mysql", "u:hunter2@tcp(100.64.0.1:3306)/x", "", "100.64.0.0/10"},
-		"IPv4 in IPv6":                         {"mysql", "u:hunter2@tcp([64:ff9b::a00:1]:3306)/x", "", "destination not allowed: 64:ff9b::a00:1 (10.0.0.1) is in"},
+		"a URL":                                 {"postgres", "postgres://u:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
+		"a URL with the postgresql scheme":      {"postgres", "postgresql://u:hunter2@DB.example.com:6432/inventory?sslmode=verify-full&connect_timeout=5", "sql:postgres@db.example.com:6432", ""},
+		"a trailing newline":                    {"postgres", "postgres://u:hunter2@db.example.com/inventory\n", "sql:postgres@db.example.com:5432", ""},
+		"a question mark in the password":       {"postgres", "postgres://u:hunter2?x@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
+		"keywords":                              {"postgres", "host=db.example.com user=u password='hunter2 x' dbname=inventory sslmode=require", "sql:postgres@db.example.com:5432", ""},
+		"several hosts":                         {"postgres", "postgres://u:hunter2@a.example.com,b.example.com:5433/inventory?target_session_attrs=any", "sql:postgres@a.example.com:5432,b.example.com:5433", ""},
+		"a DSN for MySQL":                       {"mysql", "u:hunter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
+		"a DSN for MySQL with options":          {"mysql", "u:hunter2@tcp(DB.example.com:3307)/inventory?tls=true&parseTime=true&loc=Local&charset=utf8mb4&sql_mode=ANSI", "sql:mysql@db.example.com:3307", ""},
+		"a slash in the password":               {"mysql", "u:hun/ter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
+		"no DSN":                                {"postgres", " \n", "", "secretRef is required"},
+		"an invalid DSN":                        {"postgres", "hunter2", "", invalidPostgres},
+		"a DSN for the other driver":            {"postgres", "u:hunter2@tcp(db.example.com:3306)/inventory", "", invalidPostgres},
+		"a URL for MySQL":                       {"mysql", "mysql://u:hunter2@db.example.com:3306/inventory", "", ""},
+		"a colon in the password":               {"postgres", "postgres://u:x:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
+		"a password instead of a port":          {"postgres", "postgres://u@db.example.com:hunter2/inventory", "", invalidPostgres},
+		"percent signs in the password":         {"postgres", "postgres://u:hunter2%zz@db.example.com/inventory", "", invalidPostgres},
+		"an unclosed quote":                     {"postgres", "host=db.example.com password='hunter2", "", invalidPostgres},
+		"a NUL byte":                            {"postgres", "host=db.example.com password=hunter2\x00", "", invalidPostgres},
+		"an unknown option":                     {"postgres", "postgres://u:p@db.example.com/x?hunter2=hunter2", "", invalidPostgres},
+		"an invalid sslmode":                    {"postgres", "postgres://u:p@db.example.com/x?sslmode=hunter2", "", invalidPostgres},
+		"a client certificate in a file":        {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", "", "sslcert option"},
+		"a CA in a file":                        {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", "", "sslrootcert option"},
+		"a password file":                       {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", "", "passfile option"},
+		"a service":                             {"postgres", "host=db.example.com service=hunter2", "", "service option"},
+		"an escaped service":                    {"postgres", "postgres://u:p@db.example.com/x?servic%65=hunter2", "", invalidPostgres},
+		"a service file":                        {"postgres", "host=db.example.com servicefile = /tmp/hunter2", "", "servicefile option"},
+		"replication":                           {"postgres", "postgres://u:hunter2@db.example.com/x?replication=database", "", invalidPostgres},
+		"a socket":                              {"postgres", "host=/var/run/hunter2 user=u", "", host},
+		"a socket after a server":               {"postgres", "host=db.example.com,/var/run/hunter2 user=u", "", host},
+		"no host":                               {"postgres", "user=u password=hunter2", "", host},
+		"an invalid DSN for MySQL":              {"mysql", "hunter2", "", invalidMySQL},
+		"an unclosed address":                   {"mysql", "u:hunter2@tcp(db.example.com:3306/inventory", "", invalidMySQL},
+		"a socket for MySQL":                    {"mysql", "u:hunter2@unix(/run/mysqld/mysqld.sock)/inventory", "", networks},
+		"an unknown network":                    {"mysql", "u:p@hunter2(db.example.com:3306)/inventory", "", networks},
+		"an unknown TLS configuration":          {"mysql", "u:p@tcp(db.example.com)/x?tls=hunter2", "", invalidMySQL},
+		"local files, for MySQL":                {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", "", "allowAllFiles option"},
+		"several statements":                    {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", "", "multiStatements option"},
+		"an option that makes the driver panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", "", "strict option"},
+		"compression":                           {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "compress option"},
+		"an unknown option for MySQL":           {"mysql", "u:p@tcp(db.example.com)/x?hunter2=1", "", unknownOption},
+		"a password that looks like an option":  {"mysql", "u:p/a?hunter2=x@tcp(db.example.com)", "", unknownOption},
+		"a private address":                     {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "10.0.0.0/8"},
+		"a metadata service after a server":     {"postgres", "postgres://u:hunter2@db.example.com,169.254.169.254/x", "", "not allowed: 169.254.169.254"},
+		"loopback, for MySQL":                   {"mysql", "u:hunter2@tcp(localhost)/x", "", "not allowed: localhost"},
+		"no address, for MySQL":                 {"mysql", "u:hunter2@/x", "", "not allowed: 127.0.0.1"},
+		"shared address space":                  {"mysql", "u:hunter2@tcp(100.64.0.1:3306)/x", "", "100.64.0.0/10"},
+		"IPv4 in IPv6":                          {"mysql", "u:hunter2@tcp([64:ff9b::a00:1]:3306)/x", "", "destination not allowed: 64:ff9b::a00:1 (10.0.0.1) is in"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			s, err := with(t, tenant(t), test.driver, test.dsn)
+			s, err := newSource(t, tenantGuard(t), test.driver, test.dsn)
 			if test.target != "" {
 				g.Expect(err).NotTo(HaveOccurred())
 				g.Expect(s.Target()).To(Equal(test.target))
@@ -124,7 +124,7 @@ func TestInvalidDSNsAreRejectedWithoutTheirContent(t *testing.T) {
 
 func TestUnknownDriversAreNotRetried(t *testing.T) {
 	g := NewWithT(t)
-	_, err := New(Options{Guard: tenant(t)}, spec("oracle", "SELECT 1"), nil)
+	_, err := New(Options{Guard: tenantGuard(t)}, newSpec("oracle", "SELECT 1"), nil)
 	g.Expect(err).To(MatchError(ContainSubstring("source.sql.driver")))
 	var f *fault.Fault
 	g.Expect(errors.As(err, &f)).To(BeTrue())
@@ -139,7 +139,7 @@ func TestConnectionErrorsDoNotContainTheDSN(t *testing.T) {
 	for driver, dsn := range map[string]string{"postgres": "postgres://hunter2:hunter2@127.0.0.1:%d/hunter2", "mysql": "hunter2:hunter2@tcp(127.0.0.1:%d)/hunter2"} {
 		t.Run(driver, func(t *testing.T) {
 			g := NewWithT(t)
-			s, err := with(t, loopback(t), driver, fmt.Sprintf(dsn, port))
+			s, err := newSource(t, loopbackGuard(t), driver, fmt.Sprintf(dsn, port))
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
 			g.Expect(err).To(MatchError("the connection to the database failed: connection refused"))
@@ -164,7 +164,7 @@ func TestProtocolErrorsDoNotContainTheDSN(t *testing.T) {
 	for driver, dsn := range map[string]string{"postgres": "postgres://hunter2:hunter2@%s/hunter2", "mysql": "hunter2:hunter2@tcp(%s)/hunter2"} {
 		t.Run(driver, func(t *testing.T) {
 			g := NewWithT(t)
-			s, err := with(t, loopback(t), driver, fmt.Sprintf(dsn, listener.Addr()))
+			s, err := newSource(t, loopbackGuard(t), driver, fmt.Sprintf(dsn, listener.Addr()))
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
 			g.Expect(err).To(MatchError(HavePrefix("the database ")))
@@ -173,15 +173,15 @@ func TestProtocolErrorsDoNotContainTheDSN(t *testing.T) {
 	}
 }
 
-func TestFilesOfTheManagerAreNotUsed(t *testing.T) {
+func TestTheManagersPasswordFileIsIgnored(t *testing.T) {
 	g := NewWithT(t)
 	home := t.TempDir()
 	t.Setenv("HOME", home)
-	write(t, home+"/.pgpass", "*:*:*:*:of-the-operator\n")
-	s, err := with(t, tenant(t), "postgres", "postgres://u@db.example.com/x?sslmode=verify-full")
+	writeFile(t, home+"/.pgpass", "*:*:*:*:of-the-operator\n")
+	s, err := newSource(t, tenantGuard(t), "postgres", "postgres://u@db.example.com/x?sslmode=verify-full")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(s.database.(*postgres).config.Password).To(BeEmpty())
-	s, err = with(t, tenant(t), "postgres", "host=db.example.com user=u")
+	s, err = newSource(t, tenantGuard(t), "postgres", "host=db.example.com user=u")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(s.database.(*postgres).config.Password).To(BeEmpty())
 }
@@ -193,8 +193,8 @@ func TestCertificatesInTheSecretAreTrusted(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			secret := map[string][]byte{"dsn": []byte(test.dsn), "ca.crt": []byte(authority(t))}
-			s, err := New(Options{Guard: tenant(t)}, spec(test.driver, "SELECT 1"), secret)
+			secret := map[string][]byte{"dsn": []byte(test.dsn), "ca.crt": []byte(newCertificate(t))}
+			s, err := New(Options{Guard: tenantGuard(t)}, newSpec(test.driver, "SELECT 1"), secret)
 			g.Expect(err).NotTo(HaveOccurred())
 			var configs []*tls.Config
 			if p, ok := s.database.(*postgres); ok {
@@ -210,28 +210,28 @@ func TestCertificatesInTheSecretAreTrusted(t *testing.T) {
 			}
 
 			secret["ca.crt"] = []byte("hunter2")
-			_, err = New(Options{Guard: tenant(t)}, spec(test.driver, "SELECT 1"), secret)
+			_, err = New(Options{Guard: tenantGuard(t)}, newSpec(test.driver, "SELECT 1"), secret)
 			g.Expect(err).To(MatchError(match.Substrings("ca.crt", "PEM")))
 		})
 	}
 }
 
-func write(t *testing.T, path, content string) {
+func writeFile(t *testing.T, path, content string) {
 	t.Helper()
 	NewWithT(t).Expect(os.WriteFile(path, []byte(content), 0o600)).To(Succeed())
 }
 
-// authority returns a self-signed certificate.
-func authority(t *testing.T) string {
+// newCertificate returns a self-signed certificate.
+func newCertificate(t *testing.T) string {
 	t.Helper()
 	server := httptest.NewTLSServer(nil)
 	defer server.Close()
 	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}))
 }
 
-// secured starts a server that performs a PostgreSQL-style TLS handshake and then closes the connection. It returns the server's address
-// and certificate.
-func secured(t *testing.T) (string, string) {
+// startTLSServer starts a server that performs a PostgreSQL-style TLS handshake and then closes the connection. It returns the server's
+// address and certificate.
+func startTLSServer(t *testing.T) (string, string) {
 	t.Helper()
 	server := httptest.NewTLSServer(nil)
 	t.Cleanup(server.Close)
@@ -255,7 +255,7 @@ func secured(t *testing.T) (string, string) {
 }
 
 func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
-	address, certificate := secured(t)
+	address, certificate := startTLSServer(t)
 	for name, test := range map[string]struct{ mode, ca, want string }{
 		"verify-full without the certificate": {"verify-full", "", "not trusted"},
 		"verify-ca without the certificate":   {"verify-ca", "", "not trusted"},
@@ -265,7 +265,7 @@ func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			secret := map[string][]byte{"dsn": []byte("postgres://u:hunter2@" + address + "/x?sslmode=" + test.mode), "ca.crt": []byte(test.ca)}
-			s, err := New(Options{Guard: loopback(t)}, spec("postgres", "SELECT 1"), secret)
+			s, err := New(Options{Guard: loopbackGuard(t)}, newSpec("postgres", "SELECT 1"), secret)
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
 			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
@@ -273,14 +273,14 @@ func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 	}
 }
 
-// fetched is the result of a fetch, including the records.
-type fetched struct {
+// fetchResult is the result of a fetch, including the records.
+type fetchResult struct {
 	source.Result
 	Records []source.Record
 }
 
-func fetch(ctx context.Context, s source.Source, known string) (fetched, error) {
-	var f fetched
+func fetch(ctx context.Context, s source.Source, known string) (fetchResult, error) {
+	var f fetchResult
 	var err error
 	f.Result, err = s.Fetch(ctx, known, func(record source.Record) { f.Records = append(f.Records, record) })
 	if err != nil {

@@ -92,7 +92,7 @@ func (b *Backend) Call(ctx context.Context, body []byte) (llm.Response, error) {
 		return llm.Response{}, err
 	}
 	if exchange.Key() == "" {
-		return llm.Response{}, &llm.Error{Class: llm.AuthFailed, Err: errors.New("the API key is missing; add anthropic-api-key to the candor-llm Secret")}
+		return llm.Response{}, &llm.Error{Reason: llm.AuthFailed, Err: errors.New("the API key is missing; add anthropic-api-key to the candor-llm Secret")}
 	}
 	header := http.Header{}
 	header.Set("X-Api-Key", exchange.Key())

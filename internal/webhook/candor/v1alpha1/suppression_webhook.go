@@ -37,12 +37,12 @@ func SetupSuppressionWebhook(mgr manager.Manager, c clock.PassiveClock) error {
 
 // ValidateCreate implements admission.Validator.
 func (v suppressionValidator) ValidateCreate(ctx context.Context, s *candorv1alpha1.Suppression) (admission.Warnings, error) {
-	return v.warnings(ctx, s), nil
+	return v.collectWarnings(ctx, s), nil
 }
 
 // ValidateUpdate implements admission.Validator.
 func (v suppressionValidator) ValidateUpdate(ctx context.Context, _, s *candorv1alpha1.Suppression) (admission.Warnings, error) {
-	return v.warnings(ctx, s), nil
+	return v.collectWarnings(ctx, s), nil
 }
 
 // ValidateDelete implements admission.Validator.
@@ -50,9 +50,9 @@ func (v suppressionValidator) ValidateDelete(context.Context, *candorv1alpha1.Su
 	return nil, nil
 }
 
-// warnings returns the admission warnings for s. If the OperatingPolicy cannot be read, the warning about the maximum age is skipped. Users
-// can still see the expiration time in the Suppression's status.
-func (v suppressionValidator) warnings(ctx context.Context, s *candorv1alpha1.Suppression) admission.Warnings {
+// collectWarnings returns the admission warnings for s. If the OperatingPolicy cannot be read, the warning about the maximum age is
+// skipped. Users can still see the expiration time in the Suppression's status.
+func (v suppressionValidator) collectWarnings(ctx context.Context, s *candorv1alpha1.Suppression) admission.Warnings {
 	var maxAge time.Duration
 	var operating candorv1alpha1.OperatingPolicy
 	if err := v.reader.Get(ctx, client.ObjectKey{Name: candorv1alpha1.OperatingPolicyName}, &operating, client.DisableReadYourWritesConsistency); err == nil {

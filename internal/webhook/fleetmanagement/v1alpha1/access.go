@@ -35,20 +35,20 @@ type targetAccess[T client.Object] struct {
 	spec   func(T) any
 }
 
-// authorizer returns a check that rejects a discovery if the requesting user lacks permission in the target namespace. The check fails
-// closed. If o.Access is nil, authorizer returns nil.
-func (a targetAccess[T]) authorizer(o Options) authorize[T] {
+// authorizer returns a check that rejects a discovery if the requesting user's permission in the target namespace is missing or cannot be
+// verified. If o.Access is nil, authorizer returns nil.
+func (a targetAccess[T]) authorizer(o Options) authorizeFunc[T] {
 	if o.Access == nil {
 		return nil
 	}
-	return func(ctx context.Context, old, now T) (field.ErrorList, error) {
-		target := a.target(now)
-		if target == "" || target == now.GetNamespace() || !isNew(old) && equality.Semantic.DeepEqual(a.spec(old), a.spec(now)) {
+	return func(ctx context.Context, old, obj T) (field.ErrorList, error) {
+		target := a.target(obj)
+		if target == "" || target == obj.GetNamespace() || !isNew(old) && equality.Semantic.DeepEqual(a.spec(old), a.spec(obj)) {
 			return nil, nil
 		}
 		request, err := admission.RequestFromContext(ctx)
 		if err != nil {
-			return nil, checkFailed("the requesting user", err)
+			return nil, newCheckError("the requesting user", err)
 		}
 		review := &authorizationv1.SubjectAccessReview{Spec: newReviewSpec(request.UserInfo)}
 		review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
@@ -58,12 +58,12 @@ func (a targetAccess[T]) authorizer(o Options) authorize[T] {
 		ctx, cancel := context.WithTimeout(ctx, authorizeTimeout)
 		defer cancel()
 		if err := o.Access.Create(ctx, review); err != nil {
-			return nil, checkFailed(fmt.Sprintf("whether %s has permission to create %s in namespace %s", request.UserInfo.Username, a.resource, target), err)
+			return nil, newCheckError(fmt.Sprintf("whether %s has permission to create %s in namespace %s", request.UserInfo.Username, a.resource, target), err)
 		}
 		if review.Status.Allowed && !review.Status.Denied {
 			return nil, nil
 		}
-		return field.ErrorList{field.Forbidden(spec.Child("targetNamespace"), fmt.Sprintf(
+		return field.ErrorList{field.Forbidden(specPath.Child("targetNamespace"), fmt.Sprintf(
 			"%s must have permission to create %s in namespace %s: request a Role in that namespace, or remove targetNamespace",
 			request.UserInfo.Username, a.resource, target))}, nil
 	}

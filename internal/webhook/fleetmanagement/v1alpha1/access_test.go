@@ -33,30 +33,30 @@ func (r *reviewer) Create(_ context.Context, o client.Object, _ ...client.Create
 
 func TestTargetNamespaceRequiresPermission(t *testing.T) {
 	rejected := []string{"spec.targetNamespace: Forbidden: ann", "create collectors", "team-b"}
-	discovery := collectorDiscovery("team-b", nil, nil)
-	labelled := collectorDiscovery("team-b", nil, nil)
-	labelled.Labels = map[string]string{"a": "b"}
+	discovery := newCollectorDiscovery("team-b", nil, nil)
+	labeled := newCollectorDiscovery("team-b", nil, nil)
+	labeled.Labels = map[string]string{"a": "b"}
 	for name, test := range map[string]struct {
 		reviewer reviewer
-		old, now *fleetmanagementv1alpha1.CollectorDiscovery
+		old, obj *fleetmanagementv1alpha1.CollectorDiscovery
 		requests int
 		want     []string
 	}{
-		"user with permission":    {reviewer: reviewer{allowed: true}, now: discovery, requests: 1},
-		"user without permission": {now: discovery, requests: 1, want: rejected},
-		"explicitly denied user":  {reviewer: reviewer{allowed: true, denied: true}, now: discovery, requests: 1, want: rejected},
+		"user with permission":    {reviewer: reviewer{allowed: true}, obj: discovery, requests: 1},
+		"user without permission": {obj: discovery, requests: 1, want: rejected},
+		"explicitly denied user":  {reviewer: reviewer{allowed: true, denied: true}, obj: discovery, requests: 1, want: rejected},
 		"failed check": {
-			reviewer: reviewer{allowed: true, err: errors.New("no authorizer")}, now: discovery, requests: 1,
+			reviewer: reviewer{allowed: true, err: errors.New("no authorizer")}, obj: discovery, requests: 1,
 			want: []string{"Internal error", "team-b", "no authorizer"},
 		},
-		"no target namespace":         {now: collectorDiscovery("", nil, nil)},
-		"own namespace as the target": {now: collectorDiscovery("team-a", nil, nil)},
-		"update of labels":            {old: discovery, now: labelled},
-		"update of the spec":          {old: discovery, now: collectorDiscovery("team-b", []string{"a=b"}, nil), requests: 1, want: rejected},
+		"no target namespace":         {obj: newCollectorDiscovery("", nil, nil)},
+		"target is its own namespace": {obj: newCollectorDiscovery("team-a", nil, nil)},
+		"label update":                {old: discovery, obj: labeled},
+		"spec update":                 {old: discovery, obj: newCollectorDiscovery("team-b", []string{"a=b"}, nil), requests: 1, want: rejected},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			err := validate(requestFrom(t, "ann", "team"), collectorDiscoveryValidator(Options{Access: &test.reviewer}), test.old, test.now)
+			err := validate(requestFrom(t, "ann", "team"), collectorDiscoveryValidator(Options{Access: &test.reviewer}), test.old, test.obj)
 			g.Expect(test.reviewer.requests).To(HaveLen(test.requests))
 			if test.want == nil {
 				g.Expect(err).NotTo(HaveOccurred())
@@ -65,10 +65,10 @@ func TestTargetNamespaceRequiresPermission(t *testing.T) {
 			g.Expect(err).To(MatchError(match.Substrings(test.want...)))
 		})
 	}
-	t.Run("the review contains all properties of the user", func(t *testing.T) {
+	t.Run("the review contains all of the user's information", func(t *testing.T) {
 		g := NewWithT(t)
 		r := &reviewer{allowed: true}
-		g.Expect(validate(requestFrom(t, "ann", "team"), pipelineDiscoveryValidator(Options{Access: r}), nil, pipelineDiscovery("team-b"))).To(Succeed())
+		g.Expect(validate(requestFrom(t, "ann", "team"), pipelineDiscoveryValidator(Options{Access: r}), nil, newPipelineDiscovery("team-b"))).To(Succeed())
 		g.Expect(r.requests).To(Equal([]authorizationv1.SubjectAccessReviewSpec{{
 			User: "ann", Groups: []string{"team"}, UID: "1", Extra: map[string]authorizationv1.ExtraValue{"scope": {"x"}},
 			ResourceAttributes: &authorizationv1.ResourceAttributes{
@@ -78,21 +78,21 @@ func TestTargetNamespaceRequiresPermission(t *testing.T) {
 	})
 	t.Run("a request without a user is rejected", func(t *testing.T) {
 		g := NewWithT(t)
-		err := validate(t.Context(), pipelineDiscoveryValidator(Options{Access: &reviewer{allowed: true}}), nil, pipelineDiscovery("team-b"))
+		err := validate(t.Context(), pipelineDiscoveryValidator(Options{Access: &reviewer{allowed: true}}), nil, newPipelineDiscovery("team-b"))
 		g.Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
 	})
 	t.Run("TenantPolicies are checked before permissions", func(t *testing.T) {
 		g := NewWithT(t)
 		r := &reviewer{allowed: true}
-		g.Expect(validate(requestFrom(t, "ann"), pipelineDiscoveryValidator(Options{Access: r, Tenancy: tenancy(t)}), nil, pipelineDiscovery("team-b"))).NotTo(Succeed())
+		g.Expect(validate(requestFrom(t, "ann"), pipelineDiscoveryValidator(Options{Access: r, Tenancy: newFakeTenancy(t)}), nil, newPipelineDiscovery("team-b"))).NotTo(Succeed())
 		g.Expect(r.requests).To(BeEmpty())
 	})
 }
 
 func TestWebhooksValidateEachKind(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(validate(t.Context(), pipelineDiscoveryValidator(Options{}), nil, pipelineDiscovery("Team B"))).To(MatchError(ContainSubstring("spec.targetNamespace: Invalid value")))
-	g.Expect(validate(t.Context(), collectorDiscoveryValidator(Options{}), nil, collectorDiscovery("", []string{"a"}, nil))).To(MatchError(ContainSubstring("spec.selector.matchers[0]")))
-	g.Expect(validate(t.Context(), externalAttributeSyncValidator(Options{}), nil, attributeSync("", selector(nil, []string{"a"})))).To(MatchError(ContainSubstring("spec.mapping.attributeFields[]")))
+	g.Expect(validate(t.Context(), pipelineDiscoveryValidator(Options{}), nil, newPipelineDiscovery("Team B"))).To(MatchError(ContainSubstring("spec.targetNamespace: Invalid value")))
+	g.Expect(validate(t.Context(), collectorDiscoveryValidator(Options{}), nil, newCollectorDiscovery("", []string{"a"}, nil))).To(MatchError(ContainSubstring("spec.selector.matchers[0]")))
+	g.Expect(validate(t.Context(), externalAttributeSyncValidator(Options{}), nil, newAttributeSync("", newSelector(nil, []string{"a"})))).To(MatchError(ContainSubstring("spec.mapping.attributeFields[]")))
 	g.Expect(validate(t.Context(), tenantPolicyValidator(Options{}), nil, &fleetmanagementv1alpha1.TenantPolicy{})).To(MatchError(ContainSubstring("spec.subjects: Required value")))
 }

@@ -20,9 +20,9 @@ import (
 
 // CollectorIDs finds Collectors by their ID.
 type CollectorIDs interface {
-	// Taken looks for another Collector in this cluster that has the same spec.id as c. It returns that Collector's namespace and name, or
-	// "" if there is none.
-	Taken(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (by string, err error)
+	// FindDuplicate returns the namespace and name of another Collector in this cluster that has the same spec.id as c, or "" if there is
+	// none.
+	FindDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (duplicate string, err error)
 }
 
 // SetupCollectorWebhook registers the validating webhook for Collectors.
@@ -33,17 +33,17 @@ func SetupCollectorWebhook(mgr manager.Manager, o Options) error {
 func collectorValidator(o Options) validator[*fleetmanagementv1alpha1.Collector] {
 	v := validator[*fleetmanagementv1alpha1.Collector]{
 		kind: "Collector", controllerOff: o.ControllerOff,
-		validate: func(old, now *fleetmanagementv1alpha1.Collector) ([]string, field.ErrorList) {
-			return validation.Collector(old, now, o.Options)
+		validate: func(old, obj *fleetmanagementv1alpha1.Collector) ([]string, field.ErrorList) {
+			return validation.Collector(old, obj, o.Options)
 		},
-		authorize: []authorize[*fleetmanagementv1alpha1.Collector]{collectorTenancy.authorizer(o)},
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.Collector]{collectorTenancy.authorizer(o)},
 	}
 	if o.CollectorIDs != nil {
-		v.validateExternal = func(ctx context.Context, old, now *fleetmanagementv1alpha1.Collector) ([]string, field.ErrorList) {
+		v.validateExternal = func(ctx context.Context, old, obj *fleetmanagementv1alpha1.Collector) ([]string, field.ErrorList) {
 			if old != nil { // spec.id is immutable
 				return nil, nil
 			}
-			return checkID(ctx, now, o.CollectorIDs), nil
+			return checkID(ctx, obj, o.CollectorIDs), nil
 		}
 	}
 	return v
@@ -52,13 +52,13 @@ func collectorValidator(o Options) validator[*fleetmanagementv1alpha1.Collector]
 // checkID returns a warning if another Collector has the same ID as c. Duplicates are allowed because they occur briefly when a user moves
 // a Collector to another namespace.
 func checkID(ctx context.Context, c *fleetmanagementv1alpha1.Collector, ids CollectorIDs) []string {
-	by, err := ids.Taken(ctx, c)
+	duplicate, err := ids.FindDuplicate(ctx, c)
 	switch {
 	case err != nil:
-		log.FromContext(ctx).V(1).Info("Cannot check whether another Collector has the same ID", "error", err.Error())
+		log.FromContext(ctx).V(1).Info("Failed to check whether another Collector has the same ID", "error", err.Error())
 		return nil
-	case by == "":
+	case duplicate == "":
 		return nil
 	}
-	return []string{fmt.Sprintf("spec.id: the older Collector %s has the same ID, so this Collector has no effect: delete one of the two Collectors", by)}
+	return []string{fmt.Sprintf("spec.id: the older Collector %s has the same ID, so this Collector has no effect: delete one of the two Collectors", duplicate)}
 }

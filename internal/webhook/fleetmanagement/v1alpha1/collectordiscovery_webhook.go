@@ -22,7 +22,7 @@ func collectorDiscoveryValidator(o Options) validator[*fleetmanagementv1alpha1.C
 	return validator[*fleetmanagementv1alpha1.CollectorDiscovery]{
 		kind: "CollectorDiscovery", controllerOff: o.ControllerOff,
 		validate: validation.CollectorDiscovery,
-		authorize: []authorize[*fleetmanagementv1alpha1.CollectorDiscovery]{
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.CollectorDiscovery]{
 			collectorDiscoveryTenancy.authorizer(o), collectorDiscoveryAccess.authorizer(o),
 		},
 	}

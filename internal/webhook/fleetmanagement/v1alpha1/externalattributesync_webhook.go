@@ -22,9 +22,9 @@ func SetupExternalAttributeSyncWebhook(mgr manager.Manager, o Options) error {
 func externalAttributeSyncValidator(o Options) validator[*fleetmanagementv1alpha1.ExternalAttributeSync] {
 	return validator[*fleetmanagementv1alpha1.ExternalAttributeSync]{
 		kind: "ExternalAttributeSync", controllerOff: o.ControllerOff,
-		validate: func(old, now *fleetmanagementv1alpha1.ExternalAttributeSync) ([]string, field.ErrorList) {
-			return validation.ExternalAttributeSync(old, now, o.Options)
+		validate: func(old, obj *fleetmanagementv1alpha1.ExternalAttributeSync) ([]string, field.ErrorList) {
+			return validation.ExternalAttributeSync(old, obj, o.Options)
 		},
-		authorize: []authorize[*fleetmanagementv1alpha1.ExternalAttributeSync]{syncTenancy.authorizer(o)},
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.ExternalAttributeSync]{syncTenancy.authorizer(o)},
 	}
 }

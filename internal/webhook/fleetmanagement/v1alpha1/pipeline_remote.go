@@ -30,7 +30,7 @@ type Checker interface {
 // validateRemotely sends p to Fleet Management for validation. It skips mirrors, as well as updates that leave a managed pipeline
 // unchanged. If the validation cannot be completed, p is accepted with a warning.
 func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, o Options) ([]string, field.ErrorList) {
-	if o.Checker == nil || pipelines.IsMirror(p) || old != nil && !pipelines.IsMirror(old) && hashOf(old) == hashOf(p) {
+	if o.Checker == nil || pipelines.IsMirror(p) || old != nil && !pipelines.IsMirror(old) && hashPipeline(old) == hashPipeline(p) {
 		return nil, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, remoteTimeout)
@@ -42,20 +42,20 @@ func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipel
 	if f := fault.Of(err, fleetmanagementv1alpha1.ReasonSyncFailed); f.Kind != fault.Terminal || f.Reason != fleetmanagementv1alpha1.ReasonValidationError {
 		return []string{path.String() + ": Fleet Management could not validate the configuration: " + err.Error()}, nil
 	}
-	message := "Fleet Management rejected the configuration: " + messageOf(err)
+	message := "Fleet Management rejected the configuration: " + extractMessage(err)
 	if o.Enforce {
 		return nil, field.ErrorList{field.Invalid(path, field.OmitValueType{}, message)}
 	}
 	return []string{path.String() + ": " + message}, nil
 }
 
-// hashOf returns a hash of the pipeline that would be sent to Fleet Management for p.
-func hashOf(p *fleetmanagementv1alpha1.Pipeline) string {
-	return pipelines.Hash(pipelines.Desired(p, nameOf(p)))
+// hashPipeline returns a hash of the pipeline that would be sent to Fleet Management for p.
+func hashPipeline(p *fleetmanagementv1alpha1.Pipeline) string {
+	return pipelines.Hash(pipelines.Desired(p, pipelineName(p)))
 }
 
-// messageOf extracts Fleet Management's message from err, falling back to the full error text.
-func messageOf(err error) string {
+// extractMessage extracts Fleet Management's message from err, falling back to the full error text.
+func extractMessage(err error) string {
 	if e := (*client.Error)(nil); errors.As(err, &e) && e.Message != "" {
 		return e.Message
 	}

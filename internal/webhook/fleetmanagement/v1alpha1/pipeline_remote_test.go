@@ -20,15 +20,15 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// checker is a fake Checker that returns the same result for every Pipeline.
-type checker struct {
+// fakeChecker is a fake Checker that returns the same result for every Pipeline.
+type fakeChecker struct {
 	err error
 	// hangs makes Check block until its context is canceled.
 	hangs    bool
 	requests int
 }
 
-func (c *checker) Check(ctx context.Context, _ *fleetmanagementv1alpha1.Pipeline) error {
+func (c *fakeChecker) Check(ctx context.Context, _ *fleetmanagementv1alpha1.Pipeline) error {
 	c.requests++
 	if c.hangs {
 		<-ctx.Done()
@@ -37,7 +37,7 @@ func (c *checker) Check(ctx context.Context, _ *fleetmanagementv1alpha1.Pipeline
 	return c.err
 }
 
-const valid = "loki.echo \"a\" { }"
+const validContents = "loki.echo \"a\" { }"
 
 var rejection = &fault.Fault{
 	Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError,
@@ -73,8 +73,8 @@ func TestRemoteValidation(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			fleet := &checker{err: test.err}
-			warnings, err := pipelineValidator(Options{Checker: fleet, Enforce: test.enforce}).ValidateCreate(t.Context(), pipeline(valid))
+			fleet := &fakeChecker{err: test.err}
+			warnings, err := pipelineValidator(Options{Checker: fleet, Enforce: test.enforce}).ValidateCreate(t.Context(), pipelineWithContents(validContents))
 			g.Expect(fleet.requests).To(Equal(1))
 			if test.warning == nil {
 				g.Expect(warnings).To(BeEmpty())
@@ -94,25 +94,25 @@ func TestRemoteValidation(t *testing.T) {
 func TestRemoteValidationTimesOutAfterTwoSeconds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		began := time.Now()
-		warnings, err := pipelineValidator(Options{Checker: &checker{hangs: true}, Enforce: true}).ValidateCreate(t.Context(), pipeline(valid))
-		g.Expect(time.Since(began)).To(Equal(2 * time.Second))
+		start := time.Now()
+		warnings, err := pipelineValidator(Options{Checker: &fakeChecker{hangs: true}, Enforce: true}).ValidateCreate(t.Context(), pipelineWithContents(validContents))
+		g.Expect(time.Since(start)).To(Equal(2 * time.Second))
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(warnings).To(ConsistOf(match.Substrings("spec.contents:", "not validate", "deadline exceeded")))
 	})
 }
 
 func TestRemoteValidationRunsWhenAMirrorIsAdopted(t *testing.T) {
-	mirror, adopted := pipeline(valid), pipeline(valid)
+	mirror, adopted := pipelineWithContents(validContents), pipelineWithContents(validContents)
 	mirror.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}
 	adopted.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeAdopt}
-	_, err := pipelineValidator(Options{Checker: &checker{err: rejection}, Enforce: true}).ValidateUpdate(t.Context(), mirror, adopted)
+	_, err := pipelineValidator(Options{Checker: &fakeChecker{err: rejection}, Enforce: true}).ValidateUpdate(t.Context(), mirror, adopted)
 	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Fleet Management rejected the configuration")))
 }
 
 func TestRemoteValidationIsSkippedIfNothingRelevantChanged(t *testing.T) {
 	changed := func(change func(*fleetmanagementv1alpha1.Pipeline)) *fleetmanagementv1alpha1.Pipeline {
-		p := pipeline(valid)
+		p := pipelineWithContents(validContents)
 		change(p)
 		return p
 	}
@@ -121,32 +121,32 @@ func TestRemoteValidationIsSkippedIfNothingRelevantChanged(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		// old is nil for a new object.
-		old, now *fleetmanagementv1alpha1.Pipeline
+		old, obj *fleetmanagementv1alpha1.Pipeline
 		names    Names
 		want     int
 	}{
-		"new Pipeline":         {now: pipeline(valid), want: 1},
-		"new paused Pipeline":  {now: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true }), want: 1},
-		"contents":             {old: pipeline(valid), now: pipeline("logging { }"), want: 1},
-		"matchers":             {old: pipeline(valid), now: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Matchers = []string{"os=linux"} }), want: 1},
-		"name":                 {old: pipeline(valid), now: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Name = "other" }), want: 1},
-		"annotation":           {old: pipeline(valid), now: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Annotations = map[string]string{"a": "b"} })},
-		"paused":               {old: pipeline(valid), now: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true })},
-		"trailing white space": {old: pipeline(valid), now: pipeline(valid + "  \n\n")},
-		"new mirror":           {now: changed(mirror)},
-		"invalid Pipeline":     {now: pipeline("{{{")},
-		"name in use":          {now: pipeline(valid), names: names{by: "team-b/logs"}},
-		"Pipeline being deleted": {old: pipeline(valid), now: changed(func(p *fleetmanagementv1alpha1.Pipeline) {
+		"new Pipeline":        {obj: pipelineWithContents(validContents), want: 1},
+		"new paused Pipeline": {obj: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true }), want: 1},
+		"contents":            {old: pipelineWithContents(validContents), obj: pipelineWithContents("logging { }"), want: 1},
+		"matchers":            {old: pipelineWithContents(validContents), obj: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Matchers = []string{"os=linux"} }), want: 1},
+		"name":                {old: pipelineWithContents(validContents), obj: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Name = "other" }), want: 1},
+		"annotation":          {old: pipelineWithContents(validContents), obj: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Annotations = map[string]string{"a": "b"} })},
+		"paused":              {old: pipelineWithContents(validContents), obj: changed(func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true })},
+		"trailing whitespace": {old: pipelineWithContents(validContents), obj: pipelineWithContents(validContents + "  \n\n")},
+		"new mirror":          {obj: changed(mirror)},
+		"invalid Pipeline":    {obj: pipelineWithContents("{{{")},
+		"name in use":         {obj: pipelineWithContents(validContents), names: names{duplicate: "team-b/logs"}},
+		"Pipeline being deleted": {old: pipelineWithContents(validContents), obj: changed(func(p *fleetmanagementv1alpha1.Pipeline) {
 			p.Spec.Contents, p.DeletionTimestamp = "logging { }", &metav1.Time{}
 		})},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fleet := &checker{}
+			fleet := &fakeChecker{}
 			v := pipelineValidator(Options{Checker: fleet, Enforce: true, Names: test.names})
 			if test.old == nil {
-				_, _ = v.ValidateCreate(t.Context(), test.now)
+				_, _ = v.ValidateCreate(t.Context(), test.obj)
 			} else {
-				_, _ = v.ValidateUpdate(t.Context(), test.old, test.now)
+				_, _ = v.ValidateUpdate(t.Context(), test.old, test.obj)
 			}
 			NewWithT(t).Expect(fleet.requests).To(Equal(test.want))
 		})

@@ -22,9 +22,9 @@ import (
 
 // Names looks up Pipeline resources by their Fleet Management name.
 type Names interface {
-	// Taken looks for another Pipeline in this cluster that has the same Fleet Management name as p. It returns that Pipeline's namespace
-	// and name, or "" if there is none.
-	Taken(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (by string, err error)
+	// FindDuplicate returns the namespace and name of another Pipeline in this cluster that has the same Fleet Management name as p, or ""
+	// if there is none.
+	FindDuplicate(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (duplicate string, err error)
 }
 
 // SetupPipelineWebhook registers the validating webhook for Pipelines.
@@ -35,15 +35,15 @@ func SetupPipelineWebhook(mgr manager.Manager, o Options) error {
 func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 	return validator[*fleetmanagementv1alpha1.Pipeline]{
 		kind: "Pipeline", controllerOff: o.ControllerOff,
-		validate: func(old, now *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
-			return validation.Pipeline(old, now, o.Options)
+		validate: func(old, obj *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
+			return validation.Pipeline(old, obj, o.Options)
 		},
-		authorize: []authorize[*fleetmanagementv1alpha1.Pipeline]{pipelineTenancy.authorizer(o)},
-		validateExternal: func(ctx context.Context, old, now *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
-			if errs := checkName(ctx, old, now, o.Names); len(errs) > 0 {
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.Pipeline]{pipelineTenancy.authorizer(o)},
+		validateExternal: func(ctx context.Context, old, obj *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
+			if errs := checkName(ctx, old, obj, o.Names); len(errs) > 0 {
 				return nil, errs
 			}
-			return validateRemotely(ctx, old, now, o)
+			return validateRemotely(ctx, old, obj, o)
 		},
 	}
 }
@@ -54,21 +54,21 @@ func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, na
 	if names == nil || pipelines.IsMirror(p) || old != nil && sameName(old, p) && !pipelines.IsMirror(old) {
 		return nil
 	}
-	by, err := names.Taken(ctx, p)
+	duplicate, err := names.FindDuplicate(ctx, p)
 	if err != nil {
-		log.FromContext(ctx).V(1).Info("Cannot check whether a Pipeline's name is in use", "error", err.Error())
+		log.FromContext(ctx).V(1).Info("Failed to check whether a Pipeline's name is in use", "error", err.Error())
 		return nil
 	}
-	if by == "" {
+	if duplicate == "" {
 		return nil
 	}
-	return field.ErrorList{field.Invalid(field.NewPath("spec", "name"), nameOf(p),
-		fmt.Sprintf("Pipeline %s already uses this name in Fleet Management: choose a different name", by))}
+	return field.ErrorList{field.Invalid(field.NewPath("spec", "name"), pipelineName(p),
+		fmt.Sprintf("Pipeline %s already uses this name in Fleet Management: choose a different name", duplicate))}
 }
 
 func sameName(a, b *fleetmanagementv1alpha1.Pipeline) bool {
 	scope := fleetmanagementv1alpha1.AnnotationNameScope
-	return nameOf(a) == nameOf(b) && a.Annotations[scope] == b.Annotations[scope]
+	return pipelineName(a) == pipelineName(b) && a.Annotations[scope] == b.Annotations[scope]
 }
 
-func nameOf(p *fleetmanagementv1alpha1.Pipeline) string { return cmp.Or(p.Spec.Name, p.Name) }
+func pipelineName(p *fleetmanagementv1alpha1.Pipeline) string { return cmp.Or(p.Spec.Name, p.Name) }

@@ -22,7 +22,7 @@ func pipelineDiscoveryValidator(o Options) validator[*fleetmanagementv1alpha1.Pi
 	return validator[*fleetmanagementv1alpha1.PipelineDiscovery]{
 		kind: "PipelineDiscovery", controllerOff: o.ControllerOff,
 		validate: validation.PipelineDiscovery,
-		authorize: []authorize[*fleetmanagementv1alpha1.PipelineDiscovery]{
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.PipelineDiscovery]{
 			pipelineDiscoveryTenancy.authorizer(o), pipelineDiscoveryAccess.authorizer(o),
 		},
 	}

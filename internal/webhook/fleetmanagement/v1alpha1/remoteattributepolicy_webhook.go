@@ -22,9 +22,9 @@ func SetupRemoteAttributePolicyWebhook(mgr manager.Manager, o Options) error {
 func remoteAttributePolicyValidator(o Options) validator[*fleetmanagementv1alpha1.RemoteAttributePolicy] {
 	return validator[*fleetmanagementv1alpha1.RemoteAttributePolicy]{
 		kind: "RemoteAttributePolicy", controllerOff: o.ControllerOff,
-		validate: func(old, now *fleetmanagementv1alpha1.RemoteAttributePolicy) ([]string, field.ErrorList) {
-			return validation.RemoteAttributePolicy(old, now, o.Options)
+		validate: func(old, obj *fleetmanagementv1alpha1.RemoteAttributePolicy) ([]string, field.ErrorList) {
+			return validation.RemoteAttributePolicy(old, obj, o.Options)
 		},
-		authorize: []authorize[*fleetmanagementv1alpha1.RemoteAttributePolicy]{policyTenancy.authorizer(o)},
+		authorize: []authorizeFunc[*fleetmanagementv1alpha1.RemoteAttributePolicy]{policyTenancy.authorizer(o)},
 	}
 }

@@ -44,39 +44,39 @@ type tenantRule[T client.Object] struct {
 	// target, if set, returns a second namespace whose policies also apply, or "" if there is none.
 	target func(T) string
 	// check returns any rule violations. old is nil for a new object.
-	check func(old, now T, rules tenant.Rules) field.ErrorList
+	check func(old, obj T, rules tenant.Rules) field.ErrorList
 }
 
-// authorizer returns a check that enforces TenantPolicies. If the policies cannot be read, the check fails closed. If o.Tenancy is nil,
-// authorizer returns nil.
-func (r tenantRule[T]) authorizer(o Options) authorize[T] {
+// authorizer returns a check that enforces TenantPolicies and fails closed if they cannot be read. If o.Tenancy is nil, authorizer returns
+// nil.
+func (r tenantRule[T]) authorizer(o Options) authorizeFunc[T] {
 	if o.Tenancy == nil {
 		return nil
 	}
-	return func(ctx context.Context, old, now T) (field.ErrorList, error) {
-		if !isNew(old) && equality.Semantic.DeepEqual(r.relevant(old), r.relevant(now)) {
+	return func(ctx context.Context, old, obj T) (field.ErrorList, error) {
+		if !isNew(old) && equality.Semantic.DeepEqual(r.relevant(old), r.relevant(obj)) {
 			return nil, nil
 		}
 		request, err := admission.RequestFromContext(ctx)
 		if err != nil {
-			return nil, checkFailed("the requesting user", err)
+			return nil, newCheckError("the requesting user", err)
 		}
 		user := tenant.User{Name: request.UserInfo.Username, Groups: request.UserInfo.Groups}
 		if user.Name == o.Self && o.Self != "" {
 			return nil, nil
 		}
-		namespaces := []string{now.GetNamespace()}
-		if r.target != nil && r.target(now) != "" && r.target(now) != now.GetNamespace() {
-			namespaces = append(namespaces, r.target(now))
+		namespaces := []string{obj.GetNamespace()}
+		if r.target != nil && r.target(obj) != "" && r.target(obj) != obj.GetNamespace() {
+			namespaces = append(namespaces, r.target(obj))
 		}
 		ctx, cancel := context.WithTimeout(ctx, authorizeTimeout)
 		defer cancel()
 		for _, namespace := range namespaces {
 			rules, err := rulesFor(ctx, o.Tenancy, user, namespace)
 			if err != nil {
-				return nil, checkFailed("the TenantPolicies for namespace "+namespace, err)
+				return nil, newCheckError("the TenantPolicies for namespace "+namespace, err)
 			}
-			if errs := r.violations(old, now, rules); len(errs) > 0 {
+			if errs := r.findViolations(old, obj, rules); len(errs) > 0 {
 				return errs, nil
 			}
 		}
@@ -94,24 +94,24 @@ func rulesFor(ctx context.Context, tenancy Tenancy, user tenant.User, namespace 
 	return rules, err
 }
 
-func (r tenantRule[T]) violations(old, now T, rules tenant.Rules) field.ErrorList {
+func (r tenantRule[T]) findViolations(old, obj T, rules tenant.Rules) field.ErrorList {
 	if !rules.HasPolicies() {
 		return nil
 	}
 	if err := rules.InvalidPolicies(); err != nil {
-		return field.ErrorList{field.Forbidden(spec, err.Error()+": ask an administrator to fix it")}
+		return field.ErrorList{field.Forbidden(specPath, err.Error()+": ask an administrator to fix it")}
 	}
-	return r.check(old, now, rules)
+	return r.check(old, obj, rules)
 }
 
-// checkFailed returns the error for a check that could not be completed. The API server then rejects the request.
-func checkFailed(subject string, err error) error {
+// newCheckError returns the error for a check that could not be completed. The API server then rejects the request.
+func newCheckError(subject string, err error) error {
 	return apierrors.NewInternalError(fmt.Errorf("cannot check %s (try again later): %w", subject, err))
 }
 
-var spec = field.NewPath("spec")
+var specPath = field.NewPath("spec")
 
-func forbidden(path *field.Path, err error) field.ErrorList {
+func toFieldErrors(path *field.Path, err error) field.ErrorList {
 	if err == nil {
 		return nil
 	}
@@ -119,24 +119,24 @@ func forbidden(path *field.Path, err error) field.ErrorList {
 }
 
 func checkSelector(path *field.Path, matchers, ids []string, rules tenant.Rules) field.ErrorList {
-	return append(forbidden(path.Child("matchers"), rules.CheckMatchers(matchers)), forbidden(path.Child("collectorIDs"), rules.CheckIDs(ids))...)
+	return append(toFieldErrors(path.Child("matchers"), rules.CheckMatchers(matchers)), toFieldErrors(path.Child("collectorIDs"), rules.CheckIDs(ids))...)
 }
 
 // checkAttributeSelector checks the selector of a resource that sets attributes on collectors.
 func checkAttributeSelector(s fleetmanagementv1alpha1.PolicySelector, rules tenant.Rules) field.ErrorList {
-	path := spec.Child("selector")
-	return append(checkSelector(path, s.Matchers, s.CollectorIDs, rules), forbidden(path, rules.CheckUnknownCollectors())...)
+	path := specPath.Child("selector")
+	return append(checkSelector(path, s.Matchers, s.CollectorIDs, rules), toFieldErrors(path, rules.CheckUnknownCollectors())...)
 }
 
 // pipelineTenancy checks a Pipeline's matchers. An additional check applies if the Pipeline starts referring to an existing pipeline or
-// stops being a mirror. In those cases, the existing pipeline's matchers are unknown during admission.
+// stops being a mirror, because that pipeline's matchers are unknown during admission.
 var pipelineTenancy = tenantRule[*fleetmanagementv1alpha1.Pipeline]{
 	relevant: func(p *fleetmanagementv1alpha1.Pipeline) any { return []any{p.Spec, existingPipeline(p)} },
-	check: func(old, now *fleetmanagementv1alpha1.Pipeline, rules tenant.Rules) field.ErrorList {
-		errs := forbidden(spec.Child("matchers"), rules.CheckMatchers(now.Spec.Matchers))
-		existing, wasMirror := existingPipeline(now), old != nil && pipelines.IsMirror(old) && !pipelines.IsMirror(now)
+	check: func(old, obj *fleetmanagementv1alpha1.Pipeline, rules tenant.Rules) field.ErrorList {
+		errs := toFieldErrors(specPath.Child("matchers"), rules.CheckMatchers(obj.Spec.Matchers))
+		existing, wasMirror := existingPipeline(obj), old != nil && pipelines.IsMirror(old) && !pipelines.IsMirror(obj)
 		if wasMirror || existing != nil && (old == nil || !slices.Equal(existing, existingPipeline(old))) {
-			errs = append(errs, forbidden(spec, rules.CheckUnknownPipeline())...)
+			errs = append(errs, toFieldErrors(specPath, rules.CheckUnknownPipeline())...)
 		}
 		return errs
 	},
@@ -150,27 +150,27 @@ func existingPipeline(p *fleetmanagementv1alpha1.Pipeline) []string {
 	if !mirror && !adopts && id == "" {
 		return nil
 	}
-	return []string{strconv.FormatBool(mirror), strconv.FormatBool(adopts), id, scope, nameOf(p)}
+	return []string{strconv.FormatBool(mirror), strconv.FormatBool(adopts), id, scope, pipelineName(p)}
 }
 
 var collectorTenancy = tenantRule[*fleetmanagementv1alpha1.Collector]{
 	relevant: func(c *fleetmanagementv1alpha1.Collector) any { return c.Spec },
-	check: func(old, now *fleetmanagementv1alpha1.Collector, rules tenant.Rules) field.ErrorList {
+	check: func(old, obj *fleetmanagementv1alpha1.Collector, rules tenant.Rules) field.ErrorList {
 		var previous map[string]string
 		if old != nil {
 			previous = old.Spec.RemoteAttributes
 		}
 		var errs field.ErrorList
-		if reason := checkCollector(old, now, rules); reason != "" {
-			errs = append(errs, field.Forbidden(spec.Child("id"), reason))
+		if reason := checkCollector(old, obj, rules); reason != "" {
+			errs = append(errs, field.Forbidden(specPath.Child("id"), reason))
 		}
-		for _, key := range slices.Sorted(maps.Keys(now.Spec.RemoteAttributes)) {
-			value := now.Spec.RemoteAttributes[key]
+		for _, key := range slices.Sorted(maps.Keys(obj.Spec.RemoteAttributes)) {
+			value := obj.Spec.RemoteAttributes[key]
 			if before, existed := previous[key]; existed && before == value {
 				continue
 			}
 			if reason := rules.CheckAttribute(key, value); reason != "" {
-				errs = append(errs, field.Forbidden(spec.Child("remoteAttributes").Key(key), reason))
+				errs = append(errs, field.Forbidden(specPath.Child("remoteAttributes").Key(key), reason))
 			}
 		}
 		return errs
@@ -179,14 +179,14 @@ var collectorTenancy = tenantRule[*fleetmanagementv1alpha1.Collector]{
 
 // checkCollector returns the reason the collector is forbidden, or "" if it is allowed. Attributes are read from the status, which users
 // cannot change in the same request. If the collector is not registered yet, only its ID is known.
-func checkCollector(old, now *fleetmanagementv1alpha1.Collector, rules tenant.Rules) string {
+func checkCollector(old, obj *fleetmanagementv1alpha1.Collector, rules tenant.Rules) string {
 	switch {
 	case old != nil && old.Status.Registered:
-		return rules.CheckCollector(now.Spec.ID, func(key string) string { return valueWithoutCandor(old.Status, key) })
-	case len(now.Spec.RemoteAttributes) == 0 && now.Spec.Name == "" && now.Spec.Enabled == nil:
-		return rules.CheckCollectorID(now.Spec.ID)
+		return rules.CheckCollector(obj.Spec.ID, func(key string) string { return valueWithoutCandor(old.Status, key) })
+	case len(obj.Spec.RemoteAttributes) == 0 && obj.Spec.Name == "" && obj.Spec.Enabled == nil:
+		return rules.CheckCollectorID(obj.Spec.ID)
 	default:
-		return rules.CheckUnknownCollector(now.Spec.ID)
+		return rules.CheckUnknownCollector(obj.Spec.ID)
 	}
 }
 
@@ -210,11 +210,11 @@ func valueWithoutCandor(status fleetmanagementv1alpha1.CollectorStatus, key stri
 // policyTenancy and syncTenancy check all attributes, even unchanged ones, because a new selector can apply them to different collectors.
 var policyTenancy = tenantRule[*fleetmanagementv1alpha1.RemoteAttributePolicy]{
 	relevant: func(p *fleetmanagementv1alpha1.RemoteAttributePolicy) any { return p.Spec },
-	check: func(_, now *fleetmanagementv1alpha1.RemoteAttributePolicy, rules tenant.Rules) field.ErrorList {
-		errs := checkAttributeSelector(now.Spec.Selector, rules)
-		for _, key := range slices.Sorted(maps.Keys(now.Spec.Attributes)) {
-			if reason := rules.CheckAttribute(key, now.Spec.Attributes[key]); reason != "" {
-				errs = append(errs, field.Forbidden(spec.Child("attributes").Key(key), reason))
+	check: func(_, obj *fleetmanagementv1alpha1.RemoteAttributePolicy, rules tenant.Rules) field.ErrorList {
+		errs := checkAttributeSelector(obj.Spec.Selector, rules)
+		for _, key := range slices.Sorted(maps.Keys(obj.Spec.Attributes)) {
+			if reason := rules.CheckAttribute(key, obj.Spec.Attributes[key]); reason != "" {
+				errs = append(errs, field.Forbidden(specPath.Child("attributes").Key(key), reason))
 			}
 		}
 		return errs
@@ -223,11 +223,11 @@ var policyTenancy = tenantRule[*fleetmanagementv1alpha1.RemoteAttributePolicy]{
 
 var syncTenancy = tenantRule[*fleetmanagementv1alpha1.ExternalAttributeSync]{
 	relevant: func(s *fleetmanagementv1alpha1.ExternalAttributeSync) any { return s.Spec },
-	check: func(_, now *fleetmanagementv1alpha1.ExternalAttributeSync, rules tenant.Rules) field.ErrorList {
-		errs := checkAttributeSelector(now.Spec.Selector, rules)
-		for _, key := range slices.Sorted(maps.Keys(now.Spec.Mapping.AttributeFields)) {
+	check: func(_, obj *fleetmanagementv1alpha1.ExternalAttributeSync, rules tenant.Rules) field.ErrorList {
+		errs := checkAttributeSelector(obj.Spec.Selector, rules)
+		for _, key := range slices.Sorted(maps.Keys(obj.Spec.Mapping.AttributeFields)) {
 			if reason := rules.CheckUnknownValue(key); reason != "" {
-				errs = append(errs, field.Forbidden(spec.Child("mapping", "attributeFields").Key(key), reason))
+				errs = append(errs, field.Forbidden(specPath.Child("mapping", "attributeFields").Key(key), reason))
 			}
 		}
 		return errs
@@ -237,8 +237,8 @@ var syncTenancy = tenantRule[*fleetmanagementv1alpha1.ExternalAttributeSync]{
 var collectorDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.CollectorDiscovery]{
 	relevant: func(d *fleetmanagementv1alpha1.CollectorDiscovery) any { return d.Spec },
 	target:   func(d *fleetmanagementv1alpha1.CollectorDiscovery) string { return d.Spec.TargetNamespace },
-	check: func(_, now *fleetmanagementv1alpha1.CollectorDiscovery, rules tenant.Rules) field.ErrorList {
-		return checkSelector(spec.Child("selector"), now.Spec.Selector.Matchers, now.Spec.Selector.CollectorIDs, rules)
+	check: func(_, obj *fleetmanagementv1alpha1.CollectorDiscovery, rules tenant.Rules) field.ErrorList {
+		return checkSelector(specPath.Child("selector"), obj.Spec.Selector.Matchers, obj.Spec.Selector.CollectorIDs, rules)
 	},
 }
 
@@ -247,6 +247,6 @@ var pipelineDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.PipelineDisco
 	relevant: func(d *fleetmanagementv1alpha1.PipelineDiscovery) any { return d.Spec },
 	target:   func(d *fleetmanagementv1alpha1.PipelineDiscovery) string { return d.Spec.TargetNamespace },
 	check: func(_, _ *fleetmanagementv1alpha1.PipelineDiscovery, rules tenant.Rules) field.ErrorList {
-		return forbidden(spec, rules.CheckWholeStack())
+		return toFieldErrors(specPath, rules.CheckWholeStack())
 	},
 }

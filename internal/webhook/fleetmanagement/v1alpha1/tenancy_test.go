@@ -27,8 +27,8 @@ import (
 
 const operator = "system:serviceaccount:candor:manager"
 
-// policies is a fake Tenancy that treats every namespace as unlabeled.
-type policies struct {
+// fakeTenancy is a fake Tenancy that treats every namespace as unlabeled.
+type fakeTenancy struct {
 	all []tenant.Policy
 	err error
 	// missing is a namespace that is reported as not found for the first missingRequests lookups.
@@ -37,7 +37,7 @@ type policies struct {
 	requests        []string
 }
 
-func (p *policies) RulesFor(_ context.Context, user tenant.User, namespace string) (tenant.Rules, error) {
+func (p *fakeTenancy) RulesFor(_ context.Context, user tenant.User, namespace string) (tenant.Rules, error) {
 	p.requests = append(p.requests, namespace)
 	if namespace == p.missing && p.missingRequests > 0 {
 		p.missingRequests--
@@ -46,14 +46,14 @@ func (p *policies) RulesFor(_ context.Context, user tenant.User, namespace strin
 	return tenant.ForUser(p.all, user, nil), p.err
 }
 
-// tenancy returns a Tenancy with a single policy, which applies to the user ann and to all service accounts. The policy requires the
+// newFakeTenancy returns a Tenancy with a single policy, which applies to the user ann and to all service accounts. The policy requires the
 // matcher team="a". It also allows setting the region attribute on non-Windows collectors whose ID starts with "a".
-func tenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicySpec)) *policies {
+func newFakeTenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicySpec)) *fakeTenancy {
 	t.Helper()
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
 	p.Spec = fleetmanagementv1alpha1.TenantPolicySpec{
 		Subjects:          []rbacv1.Subject{{Kind: "User", Name: "ann"}, {Kind: "Group", Name: "system:serviceaccounts"}},
-		NamespaceSelector: &metav1.LabelSelector{}, // so that the controllers check existing resources
+		NamespaceSelector: &metav1.LabelSelector{}, // makes the controllers check existing resources
 		RequiredMatchers:  []string{`team="a"`},
 		AllowedAttributes: []fleetmanagementv1alpha1.AllowedAttribute{{Key: "region", ValuePattern: "eu|us"}},
 		CollectorMatchers: []string{`collector.ID=~"a.*"`, `os!=windows`},
@@ -62,7 +62,7 @@ func tenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicy
 		change(&p.Spec)
 	}
 	compiled, _ := tenant.Compile(p)
-	return &policies{all: []tenant.Policy{compiled}}
+	return &fakeTenancy{all: []tenant.Policy{compiled}}
 }
 
 // requestFrom returns a context that carries an admission request from the named user.
@@ -73,35 +73,35 @@ func requestFrom(t *testing.T, name string, groups ...string) context.Context {
 	}})
 }
 
-func validate[T client.Object](ctx context.Context, v validator[T], old, now T) error {
+func validate[T client.Object](ctx context.Context, v validator[T], old, obj T) error {
 	if isNew(old) {
-		_, err := v.ValidateCreate(ctx, now)
+		_, err := v.ValidateCreate(ctx, obj)
 		return err
 	}
-	_, err := v.ValidateUpdate(ctx, old, now)
+	_, err := v.ValidateUpdate(ctx, old, obj)
 	return err
 }
 
-func meta() metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "team-a", Name: "x"} }
+func newObjectMeta() metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "team-a", Name: "x"} }
 
-func selector(matchers, ids []string) fleetmanagementv1alpha1.PolicySelector {
+func newSelector(matchers, ids []string) fleetmanagementv1alpha1.PolicySelector {
 	return fleetmanagementv1alpha1.PolicySelector{Matchers: matchers, CollectorIDs: ids}
 }
 
 func pipelineWithMatchers(matchers ...string) *fleetmanagementv1alpha1.Pipeline {
-	p := pipeline("logging { }")
+	p := pipelineWithContents("logging { }")
 	p.Spec.Matchers = matchers
 	return p
 }
 
-func attributePolicy(attributes map[string]string, selector fleetmanagementv1alpha1.PolicySelector) *fleetmanagementv1alpha1.RemoteAttributePolicy {
+func newAttributePolicy(attributes map[string]string, selector fleetmanagementv1alpha1.PolicySelector) *fleetmanagementv1alpha1.RemoteAttributePolicy {
 	return &fleetmanagementv1alpha1.RemoteAttributePolicy{
-		ObjectMeta: meta(), Spec: fleetmanagementv1alpha1.RemoteAttributePolicySpec{Attributes: attributes, Selector: selector},
+		ObjectMeta: newObjectMeta(), Spec: fleetmanagementv1alpha1.RemoteAttributePolicySpec{Attributes: attributes, Selector: selector},
 	}
 }
 
-func attributeSync(key string, selector fleetmanagementv1alpha1.PolicySelector) *fleetmanagementv1alpha1.ExternalAttributeSync {
-	return &fleetmanagementv1alpha1.ExternalAttributeSync{ObjectMeta: meta(), Spec: fleetmanagementv1alpha1.ExternalAttributeSyncSpec{
+func newAttributeSync(key string, selector fleetmanagementv1alpha1.PolicySelector) *fleetmanagementv1alpha1.ExternalAttributeSync {
+	return &fleetmanagementv1alpha1.ExternalAttributeSync{ObjectMeta: newObjectMeta(), Spec: fleetmanagementv1alpha1.ExternalAttributeSyncSpec{
 		Schedule: "1h", Selector: selector,
 		Source: fleetmanagementv1alpha1.ExternalSource{
 			Kind: fleetmanagementv1alpha1.SourceHTTP, HTTP: &fleetmanagementv1alpha1.HTTPSource{URL: "https://cmdb.example.com"},
@@ -111,28 +111,28 @@ func attributeSync(key string, selector fleetmanagementv1alpha1.PolicySelector) 
 }
 
 func newCollector(id string, attributes map[string]string) *fleetmanagementv1alpha1.Collector {
-	return &fleetmanagementv1alpha1.Collector{ObjectMeta: meta(), Spec: fleetmanagementv1alpha1.CollectorSpec{ID: id, RemoteAttributes: attributes}}
+	return &fleetmanagementv1alpha1.Collector{ObjectMeta: newObjectMeta(), Spec: fleetmanagementv1alpha1.CollectorSpec{ID: id, RemoteAttributes: attributes}}
 }
 
-func collectorDiscovery(target string, matchers, ids []string) *fleetmanagementv1alpha1.CollectorDiscovery {
-	return &fleetmanagementv1alpha1.CollectorDiscovery{ObjectMeta: meta(), Spec: fleetmanagementv1alpha1.CollectorDiscoverySpec{
+func newCollectorDiscovery(target string, matchers, ids []string) *fleetmanagementv1alpha1.CollectorDiscovery {
+	return &fleetmanagementv1alpha1.CollectorDiscovery{ObjectMeta: newObjectMeta(), Spec: fleetmanagementv1alpha1.CollectorDiscoverySpec{
 		TargetNamespace: target, Selector: fleetmanagementv1alpha1.CollectorDiscoverySelector{Matchers: matchers, CollectorIDs: ids},
 	}}
 }
 
-func pipelineDiscovery(target string) *fleetmanagementv1alpha1.PipelineDiscovery {
-	return &fleetmanagementv1alpha1.PipelineDiscovery{ObjectMeta: meta(), Spec: fleetmanagementv1alpha1.PipelineDiscoverySpec{TargetNamespace: target}}
+func newPipelineDiscovery(target string) *fleetmanagementv1alpha1.PipelineDiscovery {
+	return &fleetmanagementv1alpha1.PipelineDiscovery{ObjectMeta: newObjectMeta(), Spec: fleetmanagementv1alpha1.PipelineDiscoverySpec{TargetNamespace: target}}
 }
 
-// registered marks a Collector as registered and sets its local os attribute.
-func registered(c *fleetmanagementv1alpha1.Collector, os string) *fleetmanagementv1alpha1.Collector {
+// markRegistered marks a Collector as registered and sets its local os attribute.
+func markRegistered(c *fleetmanagementv1alpha1.Collector, os string) *fleetmanagementv1alpha1.Collector {
 	c.Status.Registered, c.Status.LocalAttributes = true, map[string]string{"os": os}
 	return c
 }
 
-// validating binds v to old and now, so that one test table can hold cases for different kinds.
-func validating[T client.Object](v func(Options) validator[T], old, now T) func(context.Context, Options) error {
-	return func(ctx context.Context, o Options) error { return validate(ctx, v(o), old, now) }
+// bindValidator binds v to old and obj, so that one test table can hold cases for different kinds.
+func bindValidator[T client.Object](v func(Options) validator[T], old, obj T) func(context.Context, Options) error {
+	return func(ctx context.Context, o Options) error { return validate(ctx, v(o), old, obj) }
 }
 
 func TestTenantPoliciesAreEnforced(t *testing.T) {
@@ -150,48 +150,48 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 		ids      = "spec.selector.collectorIDs: Forbidden: TenantPolicy a"
 	)
 	var (
-		noPipeline  *fleetmanagementv1alpha1.Pipeline
-		noCollector *fleetmanagementv1alpha1.Collector
-		noPolicy    *fleetmanagementv1alpha1.RemoteAttributePolicy
-		noSync      *fleetmanagementv1alpha1.ExternalAttributeSync
-		noDiscovery *fleetmanagementv1alpha1.CollectorDiscovery
-		noMirrors   *fleetmanagementv1alpha1.PipelineDiscovery
+		noPipeline           *fleetmanagementv1alpha1.Pipeline
+		noCollector          *fleetmanagementv1alpha1.Collector
+		noPolicy             *fleetmanagementv1alpha1.RemoteAttributePolicy
+		noSync               *fleetmanagementv1alpha1.ExternalAttributeSync
+		noCollectorDiscovery *fleetmanagementv1alpha1.CollectorDiscovery
+		noPipelineDiscovery  *fleetmanagementv1alpha1.PipelineDiscovery
 	)
 	for name, test := range map[string]struct {
 		validate func(context.Context, Options) error
 		want     []string
 	}{
-		"Pipeline with a required matcher":                      {validate: validating(pipelineValidator, noPipeline, pipelineWithMatchers("os=linux", "team = a"))},
-		"Pipeline with another matcher":                         {validating(pipelineValidator, noPipeline, pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden: TenantPolicy a", `team="a"`}},
-		"Pipeline without matchers":                             {validating(pipelineValidator, noPipeline, pipelineWithMatchers()), []string{"spec.matchers: Forbidden"}},
-		"mirror with another matcher":                           {validating(pipelineValidator, noPipeline, annotated(pipelineWithMatchers("team=b"), mode, mirror)), []string{"spec.matchers: Forbidden"}},
-		"annotation of another tenant's Pipeline":               {validate: validating(pipelineValidator, pipelineWithMatchers("team=b"), annotated(pipelineWithMatchers("team=b"), "a", "b"))},
-		"update of another tenant's Pipeline":                   {validating(pipelineValidator, pipelineWithMatchers("team=b"), paused), []string{"spec.matchers: Forbidden"}},
-		"another tenant's mirror that becomes managed":          {validating(pipelineValidator, annotated(pipelineWithMatchers("team=b"), mode, mirror), pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden"}},
-		"Collector with an allowed attribute":                   {validate: validating(collectorValidator, noCollector, newCollector("a-1", region))},
-		"Collector with another attribute":                      {validating(collectorValidator, noCollector, newCollector("a-1", team)), []string{"spec.remoteAttributes[team]: Forbidden: TenantPolicy a"}},
-		"Collector with another value":                          {validating(collectorValidator, noCollector, newCollector("a-1", attributes{"region": "eu-1"})), []string{"spec.remoteAttributes[region]: Forbidden: TenantPolicy a", "eu|us"}},
-		"Collector with another ID":                             {validating(collectorValidator, noCollector, newCollector("b-1", region)), []string{"spec.id: Forbidden: TenantPolicy a", "must match"}},
-		"Collector with an unchanged attribute of another user": {validate: validating(collectorValidator, newCollector("a-1", team), newCollector("a-1", attributes{"team": "b", "region": "eu"}))},
-		"registered Collector that matches":                     {validate: validating(collectorValidator, registered(newCollector("a-1", nil), "linux"), registered(newCollector("a-1", region), "linux"))},
-		"registered Collector that does not match":              {validating(collectorValidator, registered(newCollector("a-1", nil), "windows"), registered(newCollector("a-1", region), "windows")), []string{"spec.id: Forbidden"}},
-		"RemoteAttributePolicy with allowed attributes":         {validate: validating(remoteAttributePolicyValidator, noPolicy, attributePolicy(region, selector(a, nil)))},
-		"RemoteAttributePolicy with another matcher":            {validating(remoteAttributePolicyValidator, noPolicy, attributePolicy(region, selector([]string{"team=~a"}, nil))), []string{matchers}},
-		"RemoteAttributePolicy with collector IDs":              {validating(remoteAttributePolicyValidator, noPolicy, attributePolicy(region, selector(a, []string{"a-1"}))), []string{ids}},
-		"RemoteAttributePolicy with another attribute":          {validating(remoteAttributePolicyValidator, noPolicy, attributePolicy(team, selector(a, nil))), []string{"spec.attributes[team]: Forbidden"}},
-		"RemoteAttributePolicy with a changed selector":         {validating(remoteAttributePolicyValidator, attributePolicy(team, selector([]string{"os=linux"}, nil)), attributePolicy(team, selector(a, nil))), []string{"spec.attributes[team]: Forbidden"}},
-		"ExternalAttributeSync with allowed attributes":         {validate: validating(externalAttributeSyncValidator, noSync, attributeSync("region", selector(a, nil)))},
-		"ExternalAttributeSync with several violations":         {validating(externalAttributeSyncValidator, noSync, attributeSync("team", selector(nil, []string{"a-1"}))), []string{matchers, ids, "spec.mapping.attributeFields[team]: Forbidden"}},
-		"unchanged ExternalAttributeSync":                       {validate: validating(externalAttributeSyncValidator, attributeSync("team", selector(nil, []string{"a-1"})), attributeSync("team", selector(nil, []string{"a-1"})))},
-		"CollectorDiscovery with a required matcher":            {validate: validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", a, nil))},
-		"CollectorDiscovery with collector IDs":                 {validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", a, []string{"a-1"})), []string{ids}},
-		"CollectorDiscovery without a selector":                 {validating(collectorDiscoveryValidator, noDiscovery, collectorDiscovery("", nil, nil)), []string{matchers}},
-		"PipelineDiscovery":                                     {validating(pipelineDiscoveryValidator, noMirrors, pipelineDiscovery("")), []string{"spec: Forbidden: TenantPolicy a"}},
-		"unchanged PipelineDiscovery":                           {validate: validating(pipelineDiscoveryValidator, pipelineDiscovery(""), pipelineDiscovery(""))},
+		"Pipeline with a required matcher":                  {validate: bindValidator(pipelineValidator, noPipeline, pipelineWithMatchers("os=linux", "team = a"))},
+		"Pipeline with another matcher":                     {bindValidator(pipelineValidator, noPipeline, pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden: TenantPolicy a", `team="a"`}},
+		"Pipeline without matchers":                         {bindValidator(pipelineValidator, noPipeline, pipelineWithMatchers()), []string{"spec.matchers: Forbidden"}},
+		"mirror with another matcher":                       {bindValidator(pipelineValidator, noPipeline, annotated(pipelineWithMatchers("team=b"), mode, mirror)), []string{"spec.matchers: Forbidden"}},
+		"annotation of another tenant's Pipeline":           {validate: bindValidator(pipelineValidator, pipelineWithMatchers("team=b"), annotated(pipelineWithMatchers("team=b"), "a", "b"))},
+		"update of another tenant's Pipeline":               {bindValidator(pipelineValidator, pipelineWithMatchers("team=b"), paused), []string{"spec.matchers: Forbidden"}},
+		"another tenant's mirror that becomes managed":      {bindValidator(pipelineValidator, annotated(pipelineWithMatchers("team=b"), mode, mirror), pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden"}},
+		"Collector with an allowed attribute":               {validate: bindValidator(collectorValidator, noCollector, newCollector("a-1", region))},
+		"Collector with another attribute":                  {bindValidator(collectorValidator, noCollector, newCollector("a-1", team)), []string{"spec.remoteAttributes[team]: Forbidden: TenantPolicy a"}},
+		"Collector with another value":                      {bindValidator(collectorValidator, noCollector, newCollector("a-1", attributes{"region": "eu-1"})), []string{"spec.remoteAttributes[region]: Forbidden: TenantPolicy a", "eu|us"}},
+		"Collector with another ID":                         {bindValidator(collectorValidator, noCollector, newCollector("b-1", region)), []string{"spec.id: Forbidden: TenantPolicy a", "must match"}},
+		"Collector with another user's unchanged attribute": {validate: bindValidator(collectorValidator, newCollector("a-1", team), newCollector("a-1", attributes{"team": "b", "region": "eu"}))},
+		"registered Collector that matches":                 {validate: bindValidator(collectorValidator, markRegistered(newCollector("a-1", nil), "linux"), markRegistered(newCollector("a-1", region), "linux"))},
+		"registered Collector that does not match":          {bindValidator(collectorValidator, markRegistered(newCollector("a-1", nil), "windows"), markRegistered(newCollector("a-1", region), "windows")), []string{"spec.id: Forbidden"}},
+		"RemoteAttributePolicy with allowed attributes":     {validate: bindValidator(remoteAttributePolicyValidator, noPolicy, newAttributePolicy(region, newSelector(a, nil)))},
+		"RemoteAttributePolicy with another matcher":        {bindValidator(remoteAttributePolicyValidator, noPolicy, newAttributePolicy(region, newSelector([]string{"team=~a"}, nil))), []string{matchers}},
+		"RemoteAttributePolicy with collector IDs":          {bindValidator(remoteAttributePolicyValidator, noPolicy, newAttributePolicy(region, newSelector(a, []string{"a-1"}))), []string{ids}},
+		"RemoteAttributePolicy with another attribute":      {bindValidator(remoteAttributePolicyValidator, noPolicy, newAttributePolicy(team, newSelector(a, nil))), []string{"spec.attributes[team]: Forbidden"}},
+		"RemoteAttributePolicy with a changed selector":     {bindValidator(remoteAttributePolicyValidator, newAttributePolicy(team, newSelector([]string{"os=linux"}, nil)), newAttributePolicy(team, newSelector(a, nil))), []string{"spec.attributes[team]: Forbidden"}},
+		"ExternalAttributeSync with allowed attributes":     {validate: bindValidator(externalAttributeSyncValidator, noSync, newAttributeSync("region", newSelector(a, nil)))},
+		"ExternalAttributeSync with several violations":     {bindValidator(externalAttributeSyncValidator, noSync, newAttributeSync("team", newSelector(nil, []string{"a-1"}))), []string{matchers, ids, "spec.mapping.attributeFields[team]: Forbidden"}},
+		"unchanged ExternalAttributeSync":                   {validate: bindValidator(externalAttributeSyncValidator, newAttributeSync("team", newSelector(nil, []string{"a-1"})), newAttributeSync("team", newSelector(nil, []string{"a-1"})))},
+		"CollectorDiscovery with a required matcher":        {validate: bindValidator(collectorDiscoveryValidator, noCollectorDiscovery, newCollectorDiscovery("", a, nil))},
+		"CollectorDiscovery with collector IDs":             {bindValidator(collectorDiscoveryValidator, noCollectorDiscovery, newCollectorDiscovery("", a, []string{"a-1"})), []string{ids}},
+		"CollectorDiscovery without a selector":             {bindValidator(collectorDiscoveryValidator, noCollectorDiscovery, newCollectorDiscovery("", nil, nil)), []string{matchers}},
+		"PipelineDiscovery":                                 {bindValidator(pipelineDiscoveryValidator, noPipelineDiscovery, newPipelineDiscovery("")), []string{"spec: Forbidden: TenantPolicy a"}},
+		"unchanged PipelineDiscovery":                       {validate: bindValidator(pipelineDiscoveryValidator, newPipelineDiscovery(""), newPipelineDiscovery(""))},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			o := Options{Tenancy: tenancy(t), Self: operator}
+			o := Options{Tenancy: newFakeTenancy(t), Self: operator}
 			err := test.validate(requestFrom(t, "ann"), o)
 			if len(test.want) == 0 {
 				g.Expect(err).NotTo(HaveOccurred())
@@ -212,24 +212,24 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 }
 
 func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
-	now := pipelineWithMatchers("team=a")
+	obj := pipelineWithMatchers("team=a")
 	t.Run("policies cannot be listed", func(t *testing.T) {
 		g := NewWithT(t)
-		err := validate(requestFrom(t, "bob"), pipelineValidator(Options{Tenancy: &policies{err: errors.New("no cache")}}), nil, now)
+		err := validate(requestFrom(t, "bob"), pipelineValidator(Options{Tenancy: &fakeTenancy{err: errors.New("no cache")}}), nil, obj)
 		g.Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
 		g.Expect(err).To(MatchError(match.Substrings("team-a", "no cache")))
 	})
 	t.Run("request without a user", func(t *testing.T) {
 		g := NewWithT(t)
-		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: tenancy(t)}), nil, now)).To(MatchError(ContainSubstring("requesting user")))
+		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: newFakeTenancy(t)}), nil, obj)).To(MatchError(ContainSubstring("requesting user")))
 	})
-	t.Run("unknown user name of Candor", func(t *testing.T) {
+	t.Run("Candor's own username is unknown", func(t *testing.T) {
 		g := NewWithT(t)
-		g.Expect(validate(requestFrom(t, "", "system:serviceaccounts"), pipelineValidator(Options{Tenancy: tenancy(t)}), nil, pipelineWithMatchers())).NotTo(Succeed())
+		g.Expect(validate(requestFrom(t, "", "system:serviceaccounts"), pipelineValidator(Options{Tenancy: newFakeTenancy(t)}), nil, pipelineWithMatchers())).NotTo(Succeed())
 	})
 	t.Run("invalid policy", func(t *testing.T) {
 		g := NewWithT(t)
-		broken := tenancy(t, func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.RequiredMatchers = []string{"a==b"} })
+		broken := newFakeTenancy(t, func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.RequiredMatchers = []string{"a==b"} })
 		v := collectorValidator(Options{Tenancy: broken})
 		g.Expect(validate(requestFrom(t, "ann"), v, nil, newCollector("a-1", map[string]string{"region": "eu", "team": "a"}))).To(MatchError(And(
 			HavePrefix(`Collector.fleetmanagement.grafana.com "x" is invalid: spec: Forbidden`),
@@ -239,19 +239,19 @@ func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
 	t.Run("missing namespace", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			g := NewWithT(t)
-			began, all := time.Now(), tenancy(t)
+			start, all := time.Now(), newFakeTenancy(t)
 			all.missing, all.missingRequests = "team-b", 1000
-			err := validate(requestFrom(t, "bob"), collectorDiscoveryValidator(Options{Tenancy: all}), nil, collectorDiscovery("team-b", []string{"a=b"}, nil))
+			err := validate(requestFrom(t, "bob"), collectorDiscoveryValidator(Options{Tenancy: all}), nil, newCollectorDiscovery("team-b", []string{"a=b"}, nil))
 			g.Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
-			g.Expect(time.Since(began)).To(Equal(2 * time.Second))
+			g.Expect(time.Since(start)).To(Equal(2 * time.Second))
 		})
 	})
 	t.Run("new namespace", func(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			g := NewWithT(t)
-			all := tenancy(t)
+			all := newFakeTenancy(t)
 			all.missing, all.missingRequests = "team-a", 10
-			g.Expect(validate(requestFrom(t, "bob"), pipelineValidator(Options{Tenancy: all}), nil, now)).To(Succeed())
+			g.Expect(validate(requestFrom(t, "bob"), pipelineValidator(Options{Tenancy: all}), nil, obj)).To(Succeed())
 		})
 	})
 }
@@ -259,8 +259,8 @@ func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
 func TestPoliciesOfBothNamespacesApplyToADiscovery(t *testing.T) {
 	g := NewWithT(t)
 	for target, want := range map[string][]string{"": {"team-a"}, "team-a": {"team-a"}, "team-b": {"team-a", "team-b"}} {
-		all := tenancy(t)
-		g.Expect(validate(requestFrom(t, "bob"), pipelineDiscoveryValidator(Options{Tenancy: all}), nil, pipelineDiscovery(target))).To(Succeed())
+		all := newFakeTenancy(t)
+		g.Expect(validate(requestFrom(t, "bob"), pipelineDiscoveryValidator(Options{Tenancy: all}), nil, newPipelineDiscovery(target))).To(Succeed())
 		g.Expect(all.requests).To(Equal(want))
 	}
 }
@@ -269,5 +269,5 @@ func TestObjectsBeingDeletedAreNotChecked(t *testing.T) {
 	g := NewWithT(t)
 	deleted := pipelineWithMatchers("team=b")
 	deleted.Spec.Paused, deleted.DeletionTimestamp = true, &metav1.Time{}
-	g.Expect(validate(requestFrom(t, "ann"), pipelineValidator(Options{Tenancy: &policies{err: errors.New("no cache")}}), pipelineWithMatchers("team=b"), deleted)).To(Succeed())
+	g.Expect(validate(requestFrom(t, "ann"), pipelineValidator(Options{Tenancy: &fakeTenancy{err: errors.New("no cache")}}), pipelineWithMatchers("team=b"), deleted)).To(Succeed())
 }

@@ -26,19 +26,19 @@ func newPipeline(edits ...pipelineEdit) *fleetmanagementv1alpha1.Pipeline {
 	return p
 }
 
-func annotation(key, value string) pipelineEdit {
+func withAnnotation(key, value string) pipelineEdit {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Annotations[key] = value }
 }
 
-func adoptionPolicy(policy fleetmanagementv1alpha1.AdoptionPolicy) pipelineEdit {
+func withAdoptionPolicy(policy fleetmanagementv1alpha1.AdoptionPolicy) pipelineEdit {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.AdoptionPolicy = policy }
 }
 
-func specName(name string) pipelineEdit {
+func withName(name string) pipelineEdit {
 	return func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Name = name }
 }
 
-func grafanaSource(p *fleetmanagementv1alpha1.Pipeline) {
+func withGrafanaSource(p *fleetmanagementv1alpha1.Pipeline) {
 	p.Spec.Source = &fleetmanagementv1alpha1.PipelineSource{Type: fleetmanagementv1alpha1.SourceGrafana, Namespace: "g"}
 }
 
@@ -47,9 +47,9 @@ func withoutNamespaceSelector(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.N
 
 func TestValuesThatAreNotCheckedLaterAreRejected(t *testing.T) {
 	type attributes = map[string]string
-	mirrors := annotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)
-	pipelineID := func(id string) pipelineEdit { return annotation(fleetmanagementv1alpha1.AnnotationPipelineID, id) }
-	scope := annotation(fleetmanagementv1alpha1.AnnotationNameScope, fleetmanagementv1alpha1.NameScopeNone)
+	asMirror := withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)
+	pipelineID := func(id string) pipelineEdit { return withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id) }
+	scope := withAnnotation(fleetmanagementv1alpha1.AnnotationNameScope, fleetmanagementv1alpha1.NameScopeNone)
 	paused := func(p *fleetmanagementv1alpha1.Pipeline) { p.Spec.Paused = true }
 	disabled := newCollector("a-1", nil)
 	disabled.Spec.Enabled = ptr.To(false)
@@ -79,49 +79,49 @@ func TestValuesThatAreNotCheckedLaterAreRejected(t *testing.T) {
 		validate func(context.Context, Options) error
 		want     string
 	}{
-		"new Pipeline":                                     {anyCollector, validating(pipelineValidator, noPipeline, newPipeline()), ""},
-		"new mirror with an ID":                            {anyCollector, validating(pipelineValidator, noPipeline, newPipeline(mirrors, pipelineID("7"))), existing},
-		"new mirror with a name":                           {anyCollector, validating(pipelineValidator, noPipeline, newPipeline(mirrors, specName("theirs"))), existing},
-		"new mirror with the source Grafana":               {anyCollector, validating(pipelineValidator, noPipeline, newPipeline(grafanaSource)), existing},
-		"mirror with a changed ID":                         {anyCollector, validating(pipelineValidator, newPipeline(mirrors, pipelineID("7")), newPipeline(mirrors, pipelineID("8"))), existing},
-		"mirror with a changed name":                       {anyCollector, validating(pipelineValidator, newPipeline(mirrors), newPipeline(mirrors, specName("theirs"))), existing},
-		"mirror with an unrelated annotation":              {anyCollector, validating(pipelineValidator, newPipeline(mirrors, pipelineID("7")), newPipeline(mirrors, pipelineID("7"), annotation("a", "b"))), ""},
-		"mirror with a changed spec":                       {anyCollector, validating(pipelineValidator, newPipeline(mirrors), newPipeline(mirrors, paused)), ""},
-		"Pipeline that becomes a mirror":                   {anyCollector, validating(pipelineValidator, newPipeline(), newPipeline(mirrors)), existing},
-		"mirror that becomes managed":                      {anyCollector, validating(pipelineValidator, newPipeline(mirrors), newPipeline()), existing},
-		"mirror without its annotations":                   {anyCollector, validating(pipelineValidator, newPipeline(mirrors, pipelineID("7")), newPipeline()), existing},
-		"mirror with an ID that becomes managed":           {anyCollector, validating(pipelineValidator, newPipeline(mirrors, pipelineID("7")), newPipeline(pipelineID("7"))), existing},
-		"adoption of an unmanaged pipeline":                {anyCollector, validating(pipelineValidator, noPipeline, newPipeline(adoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged))), existing},
-		"adoption of an identical pipeline":                {anyCollector, validating(pipelineValidator, noPipeline, newPipeline(adoptionPolicy(fleetmanagementv1alpha1.AdoptIfIdentical))), ""},
-		"Pipeline with a new ID":                           {anyCollector, validating(pipelineValidator, newPipeline(), newPipeline(pipelineID("7"))), existing},
-		"adoption with a changed name scope":               {anyCollector, validating(pipelineValidator, newPipeline(adoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged)), newPipeline(adoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged), scope)), existing},
-		"adoption that was allowed before":                 {anyCollector, validating(pipelineValidator, newPipeline(adoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged)), newPipeline(adoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged), paused)), ""},
-		"Collector with an allowed ID":                     {byID, validating(collectorValidator, noCollector, newCollector("a-1", region)), ""},
-		"Collector without attributes":                     {byOS, validating(collectorValidator, noCollector, newCollector("b-1", nil)), ""},
-		"Collector with an attribute":                      {byOS, validating(collectorValidator, noCollector, newCollector("b-1", region)), collector},
-		"disabled Collector":                               {byOS, validating(collectorValidator, noCollector, disabled), collector},
-		"first attribute before registration":              {byOS, validating(collectorValidator, newCollector("b-1", nil), newCollector("b-1", region)), collector},
-		"registered Collector with an allowed attribute":   {byOS, validating(collectorValidator, registered(newCollector("b-1", nil), "linux"), registered(newCollector("b-1", region), "linux")), ""},
-		"RemoteAttributePolicy with restricted collectors": {byID, validating(remoteAttributePolicyValidator, noPolicy, attributePolicy(region, selector(mine, nil))), collectors},
-		"RemoteAttributePolicy without restrictions":       {anyCollector, validating(remoteAttributePolicyValidator, noPolicy, attributePolicy(region, selector(mine, nil))), ""},
-		"ExternalAttributeSync with restricted collectors": {byID, validating(externalAttributeSyncValidator, noSync, attributeSync("region", selector(mine, nil))), collectors},
-		"ExternalAttributeSync with restricted values":     {anyCollector, validating(externalAttributeSyncValidator, noSync, attributeSync("region", selector(mine, nil))), values},
+		"new Pipeline":                                     {anyCollector, bindValidator(pipelineValidator, noPipeline, newPipeline()), ""},
+		"new mirror with an ID":                            {anyCollector, bindValidator(pipelineValidator, noPipeline, newPipeline(asMirror, pipelineID("7"))), existing},
+		"new mirror with a name":                           {anyCollector, bindValidator(pipelineValidator, noPipeline, newPipeline(asMirror, withName("theirs"))), existing},
+		"new mirror with a Grafana source":                 {anyCollector, bindValidator(pipelineValidator, noPipeline, newPipeline(withGrafanaSource)), existing},
+		"mirror with a changed ID":                         {anyCollector, bindValidator(pipelineValidator, newPipeline(asMirror, pipelineID("7")), newPipeline(asMirror, pipelineID("8"))), existing},
+		"mirror with a changed name":                       {anyCollector, bindValidator(pipelineValidator, newPipeline(asMirror), newPipeline(asMirror, withName("theirs"))), existing},
+		"mirror with an unrelated annotation":              {anyCollector, bindValidator(pipelineValidator, newPipeline(asMirror, pipelineID("7")), newPipeline(asMirror, pipelineID("7"), withAnnotation("a", "b"))), ""},
+		"mirror with a changed spec":                       {anyCollector, bindValidator(pipelineValidator, newPipeline(asMirror), newPipeline(asMirror, paused)), ""},
+		"Pipeline that becomes a mirror":                   {anyCollector, bindValidator(pipelineValidator, newPipeline(), newPipeline(asMirror)), existing},
+		"mirror that becomes managed":                      {anyCollector, bindValidator(pipelineValidator, newPipeline(asMirror), newPipeline()), existing},
+		"mirror without its annotations":                   {anyCollector, bindValidator(pipelineValidator, newPipeline(asMirror, pipelineID("7")), newPipeline()), existing},
+		"mirror with an ID that becomes managed":           {anyCollector, bindValidator(pipelineValidator, newPipeline(asMirror, pipelineID("7")), newPipeline(pipelineID("7"))), existing},
+		"adoption of an unmanaged pipeline":                {anyCollector, bindValidator(pipelineValidator, noPipeline, newPipeline(withAdoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged))), existing},
+		"adoption of an identical pipeline":                {anyCollector, bindValidator(pipelineValidator, noPipeline, newPipeline(withAdoptionPolicy(fleetmanagementv1alpha1.AdoptIfIdentical))), ""},
+		"Pipeline with a new ID":                           {anyCollector, bindValidator(pipelineValidator, newPipeline(), newPipeline(pipelineID("7"))), existing},
+		"adoption with a changed name scope":               {anyCollector, bindValidator(pipelineValidator, newPipeline(withAdoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged)), newPipeline(withAdoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged), scope)), existing},
+		"previously allowed adoption":                      {anyCollector, bindValidator(pipelineValidator, newPipeline(withAdoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged)), newPipeline(withAdoptionPolicy(fleetmanagementv1alpha1.AdoptIfUnmanaged), paused)), ""},
+		"Collector with an allowed ID":                     {byID, bindValidator(collectorValidator, noCollector, newCollector("a-1", region)), ""},
+		"Collector without attributes":                     {byOS, bindValidator(collectorValidator, noCollector, newCollector("b-1", nil)), ""},
+		"Collector with an attribute":                      {byOS, bindValidator(collectorValidator, noCollector, newCollector("b-1", region)), collector},
+		"disabled Collector":                               {byOS, bindValidator(collectorValidator, noCollector, disabled), collector},
+		"first attribute before registration":              {byOS, bindValidator(collectorValidator, newCollector("b-1", nil), newCollector("b-1", region)), collector},
+		"registered Collector with an allowed attribute":   {byOS, bindValidator(collectorValidator, markRegistered(newCollector("b-1", nil), "linux"), markRegistered(newCollector("b-1", region), "linux")), ""},
+		"RemoteAttributePolicy with restricted collectors": {byID, bindValidator(remoteAttributePolicyValidator, noPolicy, newAttributePolicy(region, newSelector(mine, nil))), collectors},
+		"RemoteAttributePolicy without restrictions":       {anyCollector, bindValidator(remoteAttributePolicyValidator, noPolicy, newAttributePolicy(region, newSelector(mine, nil))), ""},
+		"ExternalAttributeSync with restricted collectors": {byID, bindValidator(externalAttributeSyncValidator, noSync, newAttributeSync("region", newSelector(mine, nil))), collectors},
+		"ExternalAttributeSync with restricted values":     {anyCollector, bindValidator(externalAttributeSyncValidator, noSync, newAttributeSync("region", newSelector(mine, nil))), values},
 		"ExternalAttributeSync without restrictions": {func(s *fleetmanagementv1alpha1.TenantPolicySpec) {
 			anyCollector(s)
 			everyValue(s)
-		}, validating(externalAttributeSyncValidator, noSync, attributeSync("region", selector(mine, nil))), ""},
+		}, bindValidator(externalAttributeSyncValidator, noSync, newAttributeSync("region", newSelector(mine, nil))), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			err := test.validate(requestFrom(t, "ann"), Options{Tenancy: tenancy(t, withoutNamespaceSelector, test.policy), Self: operator})
+			err := test.validate(requestFrom(t, "ann"), Options{Tenancy: newFakeTenancy(t, withoutNamespaceSelector, test.policy), Self: operator})
 			if test.want == "" {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
 				g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 				g.Expect(err).To(MatchError(match.Substrings(test.want+": cannot check", "namespaceSelector")))
 			}
-			g.Expect(test.validate(requestFrom(t, "ann"), Options{Tenancy: tenancy(t, test.policy), Self: operator})).To(Succeed(), "resources that the controller checks again are allowed")
-			g.Expect(test.validate(requestFrom(t, operator, "system:serviceaccounts"), Options{Tenancy: tenancy(t, withoutNamespaceSelector, test.policy), Self: operator})).To(Succeed())
+			g.Expect(test.validate(requestFrom(t, "ann"), Options{Tenancy: newFakeTenancy(t, test.policy), Self: operator})).To(Succeed(), "allowed if the controller checks the resource later")
+			g.Expect(test.validate(requestFrom(t, operator, "system:serviceaccounts"), Options{Tenancy: newFakeTenancy(t, withoutNamespaceSelector, test.policy), Self: operator})).To(Succeed())
 		})
 	}
 }

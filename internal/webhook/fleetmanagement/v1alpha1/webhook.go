@@ -22,7 +22,7 @@ import (
 // Options configures the webhooks.
 type Options struct {
 	validation.Options
-	// ControllerOff is true if the controller for this kind is disabled. The webhook then returns a warning for each request.
+	// ControllerOff is true if the controller for this kind is disabled. The webhook then warns about every create and update.
 	ControllerOff bool
 	// Names detects duplicate pipeline names. If it is nil, names are not checked.
 	Names Names
@@ -41,20 +41,20 @@ type Options struct {
 	Access Access
 }
 
-// authorize checks whether the requesting user may create or update an object, and returns any violations. old is nil for a new object. A
-// non-nil error means that the check could not be completed.
-type authorize[T client.Object] func(ctx context.Context, old, now T) (field.ErrorList, error)
+// authorizeFunc checks whether the requesting user may create or update an object, and returns any violations. old is nil for a new object.
+// A non-nil error means that the check could not be completed.
+type authorizeFunc[T client.Object] func(ctx context.Context, old, obj T) (field.ErrorList, error)
 
-// validator implements admission.Validator for a kind. On create, each check is called with old set to nil.
+// validator implements admission.Validator for one kind. On create, each check is called with old set to nil.
 type validator[T client.Object] struct {
 	kind          string
 	controllerOff bool
 	// validate checks the object itself. The checks below run only if validate returns no errors.
-	validate func(old, now T) ([]string, field.ErrorList)
+	validate func(old, obj T) ([]string, field.ErrorList)
 	// authorize lists the authorization checks in the order they run. Nil entries are skipped.
-	authorize []authorize[T]
+	authorize []authorizeFunc[T]
 	// validateExternal, if set, checks the object against other resources or against Fleet Management.
-	validateExternal func(ctx context.Context, old, now T) ([]string, field.ErrorList)
+	validateExternal func(ctx context.Context, old, obj T) ([]string, field.ErrorList)
 }
 
 func (v validator[T]) register(mgr manager.Manager, object T) error {
@@ -65,36 +65,36 @@ func (v validator[T]) register(mgr manager.Manager, object T) error {
 }
 
 // ValidateCreate implements admission.Validator.
-func (v validator[T]) ValidateCreate(ctx context.Context, now T) (admission.Warnings, error) {
+func (v validator[T]) ValidateCreate(ctx context.Context, obj T) (admission.Warnings, error) {
 	var none T
-	return v.check(ctx, none, now)
+	return v.check(ctx, none, obj)
 }
 
 // ValidateUpdate implements admission.Validator.
-func (v validator[T]) ValidateUpdate(ctx context.Context, old, now T) (admission.Warnings, error) {
-	return v.check(ctx, old, now)
+func (v validator[T]) ValidateUpdate(ctx context.Context, old, obj T) (admission.Warnings, error) {
+	return v.check(ctx, old, obj)
 }
 
-func (v validator[T]) check(ctx context.Context, old, now T) (admission.Warnings, error) {
-	warnings, errs := v.validate(old, now)
-	if now.GetDeletionTimestamp() != nil {
-		return v.response(now, warnings, errs)
+func (v validator[T]) check(ctx context.Context, old, obj T) (admission.Warnings, error) {
+	warnings, errs := v.validate(old, obj)
+	if obj.GetDeletionTimestamp() != nil {
+		return v.buildResponse(obj, warnings, errs)
 	}
 	for _, authorize := range v.authorize {
 		if len(errs) > 0 || authorize == nil {
 			continue
 		}
 		var err error
-		if errs, err = authorize(ctx, old, now); err != nil {
+		if errs, err = authorize(ctx, old, obj); err != nil {
 			return warnings, err
 		}
 	}
 	if len(errs) == 0 && v.validateExternal != nil {
 		var more []string
-		more, errs = v.validateExternal(ctx, old, now)
+		more, errs = v.validateExternal(ctx, old, obj)
 		warnings = append(warnings, more...)
 	}
-	return v.response(now, warnings, errs)
+	return v.buildResponse(obj, warnings, errs)
 }
 
 // isNew reports whether old is nil, which means that the object is being created.
@@ -108,12 +108,12 @@ func (v validator[T]) ValidateDelete(context.Context, T) (admission.Warnings, er
 	return nil, nil
 }
 
-func (v validator[T]) response(now T, warnings admission.Warnings, errs field.ErrorList) (admission.Warnings, error) {
-	if v.controllerOff && now.GetDeletionTimestamp() == nil {
+func (v validator[T]) buildResponse(obj T, warnings admission.Warnings, errs field.ErrorList) (admission.Warnings, error) {
+	if v.controllerOff && obj.GetDeletionTimestamp() == nil {
 		warnings = append(warnings, "the controller for this kind is disabled: ask an administrator to enable it")
 	}
 	if len(errs) == 0 {
 		return warnings, nil
 	}
-	return warnings, apierrors.NewInvalid(fleetmanagementv1alpha1.GroupVersion.WithKind(v.kind).GroupKind(), now.GetName(), errs)
+	return warnings, apierrors.NewInvalid(fleetmanagementv1alpha1.GroupVersion.WithKind(v.kind).GroupKind(), obj.GetName(), errs)
 }

@@ -16,20 +16,20 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// lookup is a fake Names or CollectorIDs that returns the same result for every object.
-type lookup[T any] struct {
-	by  string
-	err error
+// fakeLookup is a fake Names or CollectorIDs that returns the same result for every object.
+type fakeLookup[T any] struct {
+	duplicate string
+	err       error
 }
 
-func (l lookup[T]) Taken(context.Context, T) (string, error) { return l.by, l.err }
+func (l fakeLookup[T]) FindDuplicate(context.Context, T) (string, error) { return l.duplicate, l.err }
 
 type (
-	names = lookup[*fleetmanagementv1alpha1.Pipeline]
-	ids   = lookup[*fleetmanagementv1alpha1.Collector]
+	names = fakeLookup[*fleetmanagementv1alpha1.Pipeline]
+	ids   = fakeLookup[*fleetmanagementv1alpha1.Collector]
 )
 
-func pipeline(contents string) *fleetmanagementv1alpha1.Pipeline {
+func pipelineWithContents(contents string) *fleetmanagementv1alpha1.Pipeline {
 	return &fleetmanagementv1alpha1.Pipeline{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "logs"},
 		Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: contents},
@@ -37,18 +37,18 @@ func pipeline(contents string) *fleetmanagementv1alpha1.Pipeline {
 }
 
 func TestPipelineNamesMustBeUnique(t *testing.T) {
-	mirror := pipeline("loki.echo \"a\" { }")
+	mirror := pipelineWithContents("loki.echo \"a\" { }")
 	mirror.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}
 	for name, test := range map[string]struct {
 		names    Names
 		pipeline *fleetmanagementv1alpha1.Pipeline
 		want     string
 	}{
-		"unique name":       {names: names{}, pipeline: pipeline("loki.echo \"a\" { }")},
-		"name in use":       {names: names{by: "team-b/logs"}, pipeline: pipeline("loki.echo \"a\" { }"), want: `spec.name: Invalid value: "logs": Pipeline team-b/logs`},
-		"unavailable cache": {names: names{by: "team-b/logs", err: errors.New("the cache is not ready")}, pipeline: pipeline("loki.echo \"a\" { }")},
-		"mirror":            {names: names{by: "team-b/logs"}, pipeline: mirror},
-		"disabled check":    {pipeline: pipeline("loki.echo \"a\" { }")},
+		"unique name":       {names: names{}, pipeline: pipelineWithContents("loki.echo \"a\" { }")},
+		"name in use":       {names: names{duplicate: "team-b/logs"}, pipeline: pipelineWithContents("loki.echo \"a\" { }"), want: `spec.name: Invalid value: "logs": Pipeline team-b/logs`},
+		"unavailable cache": {names: names{duplicate: "team-b/logs", err: errors.New("the cache is not ready")}, pipeline: pipelineWithContents("loki.echo \"a\" { }")},
+		"mirror":            {names: names{duplicate: "team-b/logs"}, pipeline: mirror},
+		"disabled check":    {pipeline: pipelineWithContents("loki.echo \"a\" { }")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -63,7 +63,7 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 	}
 	t.Run("rejects a rename to a name in use", func(t *testing.T) {
 		g := NewWithT(t)
-		v, before, after := pipelineValidator(Options{Names: names{by: "team-b/logs"}}), pipeline("loki.echo \"a\" { }"), pipeline("loki.echo \"a\" { }")
+		v, before, after := pipelineValidator(Options{Names: names{duplicate: "team-b/logs"}}), pipelineWithContents("loki.echo \"a\" { }"), pipelineWithContents("loki.echo \"a\" { }")
 		warnings, err := v.ValidateUpdate(t.Context(), before, after)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(warnings).To(BeEmpty(), "the name did not change")
@@ -72,7 +72,7 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 		g.Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs")))
 	})
 	t.Run("rejects a mirror that becomes managed while another Pipeline manages the pipeline", func(t *testing.T) {
-		v, managed := pipelineValidator(Options{Names: names{by: "team-b/logs"}}), pipeline("loki.echo \"a\" { }")
+		v, managed := pipelineValidator(Options{Names: names{duplicate: "team-b/logs"}}), pipelineWithContents("loki.echo \"a\" { }")
 		_, err := v.ValidateUpdate(t.Context(), mirror, managed)
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs")))
 	})
@@ -85,8 +85,8 @@ func TestDuplicateCollectorIDsCauseAWarning(t *testing.T) {
 		warns bool
 	}{
 		"unique ID":         {ids: ids{}},
-		"duplicate ID":      {ids: ids{by: "team-b/edge"}, warns: true},
-		"unavailable cache": {ids: ids{by: "team-b/edge", err: errors.New("the cache is not ready")}},
+		"duplicate ID":      {ids: ids{duplicate: "team-b/edge"}, warns: true},
+		"unavailable cache": {ids: ids{duplicate: "team-b/edge", err: errors.New("the cache is not ready")}},
 		"disabled check":    {},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -105,15 +105,15 @@ func TestDuplicateCollectorIDsCauseAWarning(t *testing.T) {
 func TestDisabledControllersCauseAWarning(t *testing.T) {
 	g := NewWithT(t)
 	v := pipelineValidator(Options{ControllerOff: true})
-	warnings, err := v.ValidateCreate(t.Context(), pipeline("loki.echo \"a\" { }"))
+	warnings, err := v.ValidateCreate(t.Context(), pipelineWithContents("loki.echo \"a\" { }"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(warnings).To(ConsistOf(match.Substrings("controller", "disabled")))
-	warnings, err = v.ValidateCreate(t.Context(), pipeline("{{{"))
+	warnings, err = v.ValidateCreate(t.Context(), pipelineWithContents("{{{"))
 	g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "the Pipeline is validated")
 	g.Expect(warnings).To(ConsistOf(match.Substrings("controller", "disabled")))
-	deleted := pipeline("{{{")
+	deleted := pipelineWithContents("{{{")
 	deleted.DeletionTimestamp = &metav1.Time{}
-	warnings, err = v.ValidateUpdate(t.Context(), pipeline("{{{"), deleted)
+	warnings, err = v.ValidateUpdate(t.Context(), pipelineWithContents("{{{"), deleted)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(warnings).To(BeEmpty(), "the Pipeline is being deleted")
 	warnings, err = v.ValidateDelete(t.Context(), deleted)

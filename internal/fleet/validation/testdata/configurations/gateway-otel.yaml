@@ -1,4 +1,4 @@
-# Receives every signal, drops health checks, samples traces and exports all of it by OTLP.
+# Receives every signal, drops health checks, samples traces and exports everything over OTLP.
 receivers:
   otlp:
     protocols:

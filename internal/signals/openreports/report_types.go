@@ -12,21 +12,21 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// Reports returns the class for the "openreports" provider. Each entry is a rule that failed for a workload or another resource.
-func Reports() signals.Class {
-	return class("openreports", schema.GroupVersionKind{Group: "openreports.io", Version: "v1alpha1", Kind: "Report"}, "reports",
+// Reports returns the report type for the "openreports" provider. Each entry is a rule that failed for a workload or another resource.
+func Reports() signals.ReportType {
+	return newReportType("openreports", schema.GroupVersionKind{Group: "openreports.io", Version: "v1alpha1", Kind: "Report"}, "reports",
 		"install a tool that writes Reports, such as Kyverno with --openreportsEnabled (https://openreports.io)")
 }
 
-// PolicyReports returns the class for the "policyreport" provider. PolicyReport is the predecessor of Report.
-func PolicyReports() signals.Class {
-	return class("policyreport", schema.GroupVersionKind{Group: "wgpolicyk8s.io", Version: "v1alpha2", Kind: "PolicyReport"}, "policyreports",
+// PolicyReports returns the report type for the "policyreport" provider. PolicyReport is the predecessor of Report.
+func PolicyReports() signals.ReportType {
+	return newReportType("policyreport", schema.GroupVersionKind{Group: "wgpolicyk8s.io", Version: "v1alpha2", Kind: "PolicyReport"}, "policyreports",
 		"install a tool that writes PolicyReports, such as Kyverno (https://kyverno.io)")
 }
 
-func class(provider string, kind schema.GroupVersionKind, plural, install string) signals.Class {
+func newReportType(provider string, kind schema.GroupVersionKind, plural, install string) signals.ReportType {
 	r := reader{kind: kind}
-	return signals.Class{
+	return signals.ReportType{
 		Provider: provider, Kind: kind, CRD: plural + "." + kind.Group, Install: install,
 		One: "failed rule", Many: "failed rules", NoFix: true, IsCombined: true,
 		Fields: fields, Compact: packed.Transform(kind, r.compact), Subjects: r.subjects, Translate: r.translate,

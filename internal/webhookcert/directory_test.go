@@ -28,25 +28,25 @@ func newPEM(t *testing.T, name string) (cert, key []byte) {
 	return cert, key
 }
 
-// mount writes files to folder the way the kubelet does. Each file is a symlink into ..data, which is itself a symlink. mount swaps ..data
-// atomically and then deletes the previous files.
-func mount(t *testing.T, folder, version string, files map[string][]byte) {
+// mount writes files to directory the way the kubelet does. Each file is a symlink into ..data, which is itself a symlink. mount swaps
+// ..data atomically and then deletes the previous files.
+func mount(t *testing.T, directory, version string, files map[string][]byte) {
 	t.Helper()
 	g := NewWithT(t)
-	g.Expect(os.Mkdir(filepath.Join(folder, version), 0o700)).To(Succeed())
+	g.Expect(os.Mkdir(filepath.Join(directory, version), 0o700)).To(Succeed())
 	for name, content := range files {
-		g.Expect(os.WriteFile(filepath.Join(folder, version, name), content, 0o600)).To(Succeed())
+		g.Expect(os.WriteFile(filepath.Join(directory, version, name), content, 0o600)).To(Succeed())
 	}
-	old, _ := os.Readlink(filepath.Join(folder, "..data"))
-	g.Expect(os.Symlink(version, filepath.Join(folder, "..new"))).To(Succeed())
-	g.Expect(os.Rename(filepath.Join(folder, "..new"), filepath.Join(folder, "..data"))).To(Succeed())
+	old, _ := os.Readlink(filepath.Join(directory, "..data"))
+	g.Expect(os.Symlink(version, filepath.Join(directory, "..new"))).To(Succeed())
+	g.Expect(os.Rename(filepath.Join(directory, "..new"), filepath.Join(directory, "..data"))).To(Succeed())
 	for name := range files {
-		if _, err := os.Lstat(filepath.Join(folder, name)); err != nil {
-			g.Expect(os.Symlink(filepath.Join("..data", name), filepath.Join(folder, name))).To(Succeed())
+		if _, err := os.Lstat(filepath.Join(directory, name)); err != nil {
+			g.Expect(os.Symlink(filepath.Join("..data", name), filepath.Join(directory, name))).To(Succeed())
 		}
 	}
 	if old != "" {
-		g.Expect(os.RemoveAll(filepath.Join(folder, old))).To(Succeed())
+		g.Expect(os.RemoveAll(filepath.Join(directory, old))).To(Succeed())
 	}
 }
 
@@ -61,32 +61,32 @@ func currentName(c *Certificate) func() string {
 	}
 }
 
-func TestDirectoryIsReloaded(t *testing.T) {
+func TestCertificateIsReloadedWhenFilesChange(t *testing.T) {
 	g := NewWithT(t)
 	c, recorded, _ := newCertificate()
-	folder := t.TempDir()
+	directory := t.TempDir()
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error)
-	go func() { done <- (&Folder{Path: folder, Certificate: c}).Start(ctx) }()
+	go func() { done <- (&Directory{Path: directory, Certificate: c}).Start(ctx) }()
 
-	g.Eventually(recorded.all).Should(HaveExactElements(ContainSubstring(folder + "/tls.crt: no such file")))
+	g.Eventually(recorded.snapshot).Should(HaveExactElements(ContainSubstring(directory + "/tls.crt: no such file")))
 	g.Expect(c.Check(nil)).To(MatchError(ContainSubstring("no such file")))
 
 	cert, _ := newPEM(t, "first")
 	_, key := newPEM(t, "other")
-	mount(t, folder, "..1", map[string][]byte{certFile: cert, keyFile: key})
-	g.Eventually(recorded.all, "10s").Should(HaveLen(2))
-	g.Expect(c.Check(nil)).To(MatchError(match.Substrings(folder, "private key does not match")))
+	mount(t, directory, "..1", map[string][]byte{certFile: cert, keyFile: key})
+	g.Eventually(recorded.snapshot, "10s").Should(HaveLen(2))
+	g.Expect(c.Check(nil)).To(MatchError(match.Substrings(directory, "private key does not match")))
 
 	cert, key = newPEM(t, "first")
-	mount(t, folder, "..2", map[string][]byte{certFile: cert, keyFile: key})
+	mount(t, directory, "..2", map[string][]byte{certFile: cert, keyFile: key})
 	g.Eventually(currentName(c), "10s").Should(Equal("first"))
 	g.Expect(c.Check(nil)).To(Succeed())
 
 	cert, key = newPEM(t, "second")
-	mount(t, folder, "..3", map[string][]byte{certFile: cert, keyFile: key})
+	mount(t, directory, "..3", map[string][]byte{certFile: cert, keyFile: key})
 	g.Eventually(currentName(c), "20s").Should(Equal("second"))
-	g.Expect(recorded.all()).To(HaveLen(3), "OnChange is not called for a renewal")
+	g.Expect(recorded.snapshot()).To(HaveLen(3), "OnChange is not called for a renewal")
 
 	cancel()
 	g.Eventually(done).Should(Receive(Succeed()))
@@ -95,13 +95,13 @@ func TestDirectoryIsReloaded(t *testing.T) {
 func TestCustomFileNames(t *testing.T) {
 	g := NewWithT(t)
 	c, _, _ := newCertificate()
-	folder := t.TempDir()
+	directory := t.TempDir()
 	cert, key := newPEM(t, "renamed")
-	mount(t, folder, "..1", map[string][]byte{"server.pem": cert, "server-key.pem": key})
+	mount(t, directory, "..1", map[string][]byte{"server.pem": cert, "server-key.pem": key})
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan error)
 	go func() {
-		done <- (&Folder{Path: folder, CertFile: "server.pem", KeyFile: "server-key.pem", Certificate: c}).Start(ctx)
+		done <- (&Directory{Path: directory, CertFile: "server.pem", KeyFile: "server-key.pem", Certificate: c}).Start(ctx)
 	}()
 	g.Eventually(currentName(c), "10s").Should(Equal("renamed"))
 	cancel()

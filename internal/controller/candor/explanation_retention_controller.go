@@ -25,16 +25,15 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=delete
 
-// ExplanationUsageReconciler counts the Findings that use each Explanation and deletes unused Explanations once they expire. It also
-// handles the candor.dev/retry annotation. If an Explanation's LLM requests are interrupted too many times, the reconciler marks the
-// Explanation as failed.
-type ExplanationUsageReconciler struct {
+// ExplanationRetentionReconciler counts the Findings that use each Explanation and deletes unused Explanations once they expire. It also
+// handles the candor.dev/retry annotation, and marks an Explanation as failed if its LLM requests are interrupted too many times.
+type ExplanationRetentionReconciler struct {
 	Client client.Client
 	Clock  clock.PassiveClock
 }
 
 // Reconcile implements reconcile.ObjectReconciler.
-func (r *ExplanationUsageReconciler) Reconcile(ctx context.Context, e *candorv1alpha1.Explanation) (ctrl.Result, error) {
+func (r *ExplanationRetentionReconciler) Reconcile(ctx context.Context, e *candorv1alpha1.Explanation) (ctrl.Result, error) {
 	var findings candorv1alpha1.FindingList
 	if err := r.Client.List(ctx, &findings, client.MatchingFields{indexExplanation: e.Name}, client.UnsafeDisableDeepCopy); err != nil {
 		return ctrl.Result{}, fmt.Errorf("listing the Findings that use the Explanation: %w", err)
@@ -46,7 +45,7 @@ func (r *ExplanationUsageReconciler) Reconcile(ctx context.Context, e *candorv1a
 		e.Status.LastUsedTime = metav1.NewTime(now)
 	}
 	e.Status.Findings = count
-	deadline := explanation.Refresh(e, now)
+	deadline := explanation.UpdateReadyCondition(e, now)
 
 	var err error
 	expiration := explanation.ExpirationTime(e)
@@ -63,20 +62,20 @@ func (r *ExplanationUsageReconciler) Reconcile(ctx context.Context, e *candorv1a
 	return ctrl.Result{RequeueAfter: earliest(untilTime(expiration, now), untilTime(deadline, now))}, nil
 }
 
-// SetupWithManager registers the explanation-usage controller.
-func (r *ExplanationUsageReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
-	explanationOf := func(_ context.Context, o client.Object) []reconcile.Request {
+// SetupWithManager registers the explanation-retention controller.
+func (r *ExplanationRetentionReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
+	requestsForFinding := func(_ context.Context, o client.Object) []reconcile.Request {
 		if name := explanationName(o.(*candorv1alpha1.Finding)); name != "" {
 			return []reconcile.Request{{NamespacedName: client.ObjectKey{Name: name}}}
 		}
 		return nil
 	}
-	err := ctrl.NewControllerManagedBy(mgr).Named("explanation-usage").WithOptions(options).
+	err := ctrl.NewControllerManagedBy(mgr).Named("explanation-retention").WithOptions(options).
 		For(&candorv1alpha1.Explanation{}).
-		Watches(&candorv1alpha1.Finding{}, enqueueAfter(countDelay, explanationOf), builder.WithPredicates(explanationReferenceChanged)).
+		Watches(&candorv1alpha1.Finding{}, enqueueAfter(countDelay, requestsForFinding), builder.WithPredicates(explanationReferenceChanged)).
 		Complete(reconcile.AsReconciler(r.Client, r))
 	if err != nil {
-		return fmt.Errorf("setting up the explanation-usage controller: %w", err)
+		return fmt.Errorf("setting up the explanation-retention controller: %w", err)
 	}
 	return nil
 }

@@ -1,0 +1,57 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"k8s.io/utils/clock"
+)
+
+// Watchdog detects that the leader's process was suspended, for example because its virtual machine was paused. Another replica might have
+// become the leader in the meantime, and leader election would not detect this until the renew deadline.
+type Watchdog struct {
+	Clock clock.WithTicker
+	// Limit is the longest suspension that the leader can safely continue from.
+	Limit time.Duration
+
+	mu        sync.Mutex
+	lastCheck time.Time
+	err       error
+}
+
+// Start implements manager.Runnable. It stops the manager after a suspension.
+func (w *Watchdog) Start(ctx context.Context) error {
+	ticker := w.Clock.NewTicker(100 * time.Millisecond)
+	defer ticker.Stop()
+	for {
+		if err := w.Check(); err != nil {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-ticker.C():
+		}
+	}
+}
+
+// Check returns an error if the process has been suspended. Call it before sending a request that cannot be undone, because controllers can
+// resume before Start has stopped the manager. A nil Watchdog never returns an error.
+func (w *Watchdog) Check() error {
+	if w == nil {
+		return nil
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	now := w.Clock.Now().Round(0) // Round strips the monotonic clock, which can stop during a suspension
+	if !w.lastCheck.IsZero() && now.Sub(w.lastCheck) > w.Limit {
+		w.err = errors.New("the process was suspended, and another replica might have become the leader")
+	}
+	w.lastCheck = now
+	return w.err
+}

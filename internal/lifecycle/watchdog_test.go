@@ -1,0 +1,38 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package lifecycle
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	clocktesting "k8s.io/utils/clock/testing"
+)
+
+func TestWatchdogStopsTheManagerAfterASuspension(t *testing.T) {
+	g, c := NewWithT(t), clocktesting.NewFakeClock(time.Now())
+	watchdog := &Watchdog{Clock: c, Limit: 30 * time.Second}
+	g.Expect(watchdog.Check()).To(Succeed())
+	ended := make(chan error, 1)
+	go func() { ended <- watchdog.Start(t.Context()) }()
+	g.Eventually(c.HasWaiters).Should(BeTrue())
+
+	c.Step(time.Minute)
+	g.Eventually(ended).Should(Receive(MatchError(ContainSubstring("suspended"))))
+	g.Expect(watchdog.Check()).NotTo(Succeed(), "controllers that resume later also get the error")
+}
+
+func TestWatchdogIgnoresShortDelays(t *testing.T) {
+	g, c := NewWithT(t), clocktesting.NewFakeClock(time.Now())
+	watchdog := &Watchdog{Clock: c, Limit: 30 * time.Second}
+	for range 5 {
+		g.Expect(watchdog.Check()).To(Succeed())
+		c.Step(30 * time.Second)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	g.Expect(watchdog.Start(ctx)).To(Succeed())
+}
