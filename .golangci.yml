@@ -25,7 +25,7 @@ linters:
   - unparam
   - unused
   settings:
-    # The layers, from top to bottom: app, controller and webhook; the domains signals and fleet; shared packages.
+    # Imports go in one direction: app, then controllers and webhooks, then signals and fleet, then the shared packages.
     depguard:
       rules:
         api:

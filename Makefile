@@ -70,7 +70,7 @@ KIND := $(call tool,kind)
 VALE := $(call tool,vale)
 # The virtual environment for the documentation site is recreated whenever requirements.txt changes.
 SITE := $(TOOLS)/site-$(firstword $(shell cksum hack/site/requirements.txt))
-# llama.cpp and a small model.
+# The llama tool consists of llama.cpp and a small model. Its version is a checksum of the files in hack/tools/llama.
 VERSION_llama := $(firstword $(shell cat hack/tools/llama/* | cksum))
 LLAMA := $(call tool,llama)
 CRANE := $(call tool,crane)
@@ -85,7 +85,7 @@ LDFLAGS_operator-sdk = $(foreach v,Version GitVersion ImageVersion,-X $(SDK_VERS
 TAGS_operator-sdk = containers_image_openpgp
 TAGS_scorecard-test = containers_image_openpgp
 TAGS_opm = containers_image_openpgp
-# Vale's parsers are written in C.
+# Vale requires cgo because its parsers are written in C.
 CGO_vale = 1
 
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'

@@ -20,7 +20,7 @@ mkdir -p "$out"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# read_labels DOCKERFILE sets labels to the crane mutate flags that set an image's labels.
+# read_labels DOCKERFILE converts the LABEL instructions in DOCKERFILE to crane mutate flags and stores them in the labels array.
 read_labels() {
   local label
   labels=()

@@ -438,7 +438,7 @@ spec:
               deadlineStartTime:
                 description: |-
                   deadlineStartTime is the time from which the deadline is calculated. If unset, firstSeenTime is used. The start time resets when the
-                  problem recurs, and is postponed by however long the Finding was suppressed.
+                  problem recurs. When a suppression ends, the start time moves forward by the duration of the suppression.
                 format: date-time
                 type: string
               dueTime:

@@ -185,8 +185,8 @@ func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Req
 	}
 }
 
-// requireProxy wraps proxy so that a request fails if no proxy is selected. Otherwise, the request would connect directly to the server,
-// and the connection would be checked by ProxyGuard instead of Guard.
+// requireProxy wraps proxy so that a request fails if no proxy is selected. Otherwise, the client would connect directly to the server, and
+// ProxyGuard would check the connection instead of Guard.
 func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	return func(request *http.Request) (*url.URL, error) {
 		address, err := proxy(request)

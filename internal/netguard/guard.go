@@ -133,7 +133,7 @@ func parseCIDRs(option string, cidrs []string, check func(netip.Prefix) error) (
 		case err != nil:
 			err = errors.New("is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8")
 		case embeddedIPv4(prefix.Addr()) != prefix.Addr():
-			err = errors.New("represents IPv4 addresses: use an IPv4 network")
+			err = errors.New("is an IPv6 range with embedded IPv4 addresses: use the equivalent IPv4 CIDR")
 		case prefix != prefix.Masked():
 			err = fmt.Errorf("has host bits set: use %s", prefix.Masked())
 		default:

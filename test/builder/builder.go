@@ -103,7 +103,7 @@ func Vulnerabilities(n int, severity string) []any {
 	return entries
 }
 
-// Check returns an entry for a ConfigAuditReport or an RbacAssessmentReport.
+// Check returns a check result for use in a ConfigAuditReport or an RbacAssessmentReport.
 func Check(id, severity string, success bool, message string) map[string]any {
 	return map[string]any{
 		"checkID": id, "severity": severity, "success": success, "title": id, "description": id, "remediation": "",

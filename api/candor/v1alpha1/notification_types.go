@@ -49,8 +49,8 @@ const (
 	EventDigest EventType = "Digest"
 )
 
-// SinkOfWebhook is the name of the sink defined by spec.webhook.
-const SinkOfWebhook = "webhook"
+// WebhookSinkName is the name of the sink defined by spec.webhook.
+const WebhookSinkName = "webhook"
 
 // Sink is a destination for notifications.
 // +kubebuilder:validation:XValidation:rule="has(self.url) != has(self.urlSecretRef)",message="set exactly one of url and urlSecretRef; use urlSecretRef if the URL contains a secret"

@@ -29,7 +29,7 @@ var update = flag.Bool("update", false, "update the files in testdata")
 
 var formats = map[sinkserver.Format]candorv1alpha1.Sink{
 	sinkserver.Webhook:      {Name: "hook", Type: candorv1alpha1.SinkWebhook},
-	sinkserver.SingleEvent:  {Name: candorv1alpha1.SinkOfWebhook, Type: candorv1alpha1.SinkWebhook},
+	sinkserver.SingleEvent:  {Name: candorv1alpha1.WebhookSinkName, Type: candorv1alpha1.SinkWebhook},
 	sinkserver.Slack:        {Name: "hook", Type: candorv1alpha1.SinkSlack},
 	sinkserver.CloudEvents:  {Name: "hook", Type: candorv1alpha1.SinkCloudEvents},
 	sinkserver.Alertmanager: {Name: "hook", Type: candorv1alpha1.SinkAlertmanager},

@@ -144,7 +144,7 @@ func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
 
 func (t Target) eventMessages(events []Event, now time.Time) []Message {
 	size := maxEvents
-	if t.Sink.Type == candorv1alpha1.SinkCloudEvents || t.Sink.Name == candorv1alpha1.SinkOfWebhook {
+	if t.Sink.Type == candorv1alpha1.SinkCloudEvents || t.Sink.Name == candorv1alpha1.WebhookSinkName {
 		size = 1
 	}
 	var messages []Message

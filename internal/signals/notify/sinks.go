@@ -21,7 +21,7 @@ func SinksOf(p *candorv1alpha1.SignalPolicy) []candorv1alpha1.Sink {
 	}
 	sinks := slices.Clone(p.Spec.Sinks)
 	if p.Spec.Webhook != nil {
-		sinks = append(sinks, candorv1alpha1.Sink{Name: candorv1alpha1.SinkOfWebhook, Type: candorv1alpha1.SinkWebhook, URL: p.Spec.Webhook.URL})
+		sinks = append(sinks, candorv1alpha1.Sink{Name: candorv1alpha1.WebhookSinkName, Type: candorv1alpha1.SinkWebhook, URL: p.Spec.Webhook.URL})
 	}
 	return sinks
 }

@@ -39,7 +39,7 @@ func (m Message) webhookBody() any {
 			webhookHeader
 			*ExhaustedBudget
 		}{header, m.Budget}
-	case m.Sink.Name == candorv1alpha1.SinkOfWebhook:
+	case m.Sink.Name == candorv1alpha1.WebhookSinkName:
 		return m.Events[0]
 	default:
 		return struct {
