@@ -2001,6 +2001,11 @@ spec:
                   value: "false"
                 - name: GOGC
                   value: "25"
+                - name: GOMAXPROCS
+                  valueFrom:
+                    resourceFieldRef:
+                      divisor: "1"
+                      resource: limits.cpu
                 - name: GOMEMLIMIT
                   value: 410MiB
                 - name: CANDOR_POD_NAME

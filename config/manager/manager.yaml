@@ -44,6 +44,12 @@ spec:
         # More frequent garbage collection lowers peak memory usage at the cost of more CPU time during startup.
         - name: GOGC
           value: "25"
+        # By default, Go uses at least two threads, even if the CPU limit is less than one core. One thread needs less CPU time.
+        - name: GOMAXPROCS
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.cpu
+              divisor: "1"
         # 80% of the memory limit.
         - name: GOMEMLIMIT
           value: 410MiB

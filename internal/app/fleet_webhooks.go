@@ -68,11 +68,11 @@ func (b *builder) isDisabled(controller string) bool {
 	return slices.ContainsFunc(setups(), func(s setup) bool { return s.name == controller && b.options.disablingFlag(s) != "" })
 }
 
-const selfReviewTimeout = 30 * time.Second
+const selfSubjectReviewTimeout = 30 * time.Second
 
 // getManagerUsername returns the username that the manager authenticates as. This user is exempt from TenantPolicies.
 func getManagerUsername(ctx context.Context, c client.Client) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, selfReviewTimeout)
+	ctx, cancel := context.WithTimeout(ctx, selfSubjectReviewTimeout)
 	defer cancel()
 	var review authenticationv1.SelfSubjectReview
 	err := c.Create(ctx, &review)

@@ -36,7 +36,7 @@ const (
 	leaseName        = "manager.candor.dev"
 )
 
-// Dependencies contains the dependencies that tests can replace. Unset fields use the production defaults.
+// Dependencies holds the components that tests can replace. Unset fields use the production defaults.
 type Dependencies struct {
 	// Clock is used by the controllers and their queues. Defaults to the real clock.
 	Clock clock.WithTicker
@@ -103,7 +103,7 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 		return nil, err
 	}
 	if options.LeaderElect {
-		b.watchdog = &lifecycle.Watchdog{Clock: clock.RealClock{}, Limit: options.LeaseDuration - options.RenewDeadline}
+		b.watchdog = &lifecycle.Watchdog{Clock: clock.RealClock{}, MaxSuspension: options.LeaseDuration - options.RenewDeadline}
 		if err := mgr.Add(b.watchdog); err != nil {
 			return nil, fmt.Errorf("adding the watchdog: %w", err)
 		}

@@ -164,10 +164,10 @@ func addExplanations(b *builder, workers int) error {
 	if err != nil {
 		return err
 	}
-	usage := &candorcontroller.ExplanationRetentionReconciler{
+	retention := &candorcontroller.ExplanationRetentionReconciler{
 		Client: b.mgr.GetClient(), Clock: b.deps.Clock,
 	}
-	return usage.SetupWithManager(b.mgr, b.controllerOptions(workers))
+	return retention.SetupWithManager(b.mgr, b.controllerOptions(workers))
 }
 
 func addOperatingPolicies(b *builder, workers int) error {

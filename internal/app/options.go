@@ -79,8 +79,8 @@ type Options struct {
 	PrintVersion bool
 
 	zap zap.Options
-	// olmCertDirectory is the directory where OLM mounts the webhook certificate.
-	olmCertDirectory string
+	// olmCertDir is the directory where OLM mounts the webhook certificate.
+	olmCertDir string
 }
 
 // ControllerOptions configures a single controller.
@@ -158,7 +158,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	o.Notify.addFlags(fs)
 	o.Receiver.addFlags(fs)
 	o.Fleet.addFlags(fs)
-	o.olmCertDirectory = olmCertDirectory
+	o.olmCertDir = olmCertDir
 	o.Controllers = map[string]*ControllerOptions{}
 	for _, s := range setups() {
 		c := &ControllerOptions{}

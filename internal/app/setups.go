@@ -52,9 +52,9 @@ type setup struct {
 	shortName string
 	// dependency, if set, is the name of another controller that must also be enabled. That controller must come earlier in setups.
 	dependency string
-	// reports lists the types of reports that the controller watches. Their CRDs might not be installed.
-	reports signals.ReportTypes
-	add     func(*builder, int) error
+	// reportTypes lists the types of reports that the controller watches. Their CRDs might not be installed.
+	reportTypes signals.ReportTypes
+	add         func(*builder, int) error
 	// webhook, if set, registers the kind's admission webhook. The webhook is served even if the controller is disabled, because the API
 	// server could otherwise reject all writes to resources of that kind.
 	webhook func(*builder) error
@@ -78,7 +78,7 @@ func (o *Options) disablingFlag(s setup) string {
 func setups() []setup {
 	findings, fleet := candorv1alpha1.GroupVersion.Group, fleetmanagementv1alpha1.GroupVersion.Group
 	return []setup{
-		{name: "report", group: findings, description: "create and update Findings from reports", workers: 8, reports: ReportTypes(), add: addReports},
+		{name: "report", group: findings, description: "create and update Findings from reports", workers: 8, reportTypes: ReportTypes(), add: addReports},
 		{name: "finding", group: findings, description: "determine the outcome of Findings and delete them after --finding-retention", workers: 8, add: addFindings},
 		{name: "explanation", group: findings, description: "send pending LLM requests and delete unused Explanations", workers: 8, add: addExplanations},
 		{name: "signalpolicy", group: findings, description: "report the status of SignalPolicies", workers: 1, add: addSignalPolicies, webhook: serveSignalPolicies},
@@ -190,7 +190,7 @@ func (b *builder) addController(s setup) error {
 
 // logMissingCRDs logs each report CRD that is not installed. A missing CRD is not an error, since it can be installed later.
 func (b *builder) logMissingCRDs(s setup) error {
-	for _, reportType := range s.reports {
+	for _, reportType := range s.reportTypes {
 		installed, err := crdgate.CRDInstalled(b.mgr.GetRESTMapper(), reportType.Kind)
 		if err != nil {
 			return fmt.Errorf("looking up the %s CRD: %w", reportType.Kind.Kind, err)

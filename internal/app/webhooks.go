@@ -20,8 +20,8 @@ import (
 )
 
 const (
-	// olmCertDirectory is the directory where OLM mounts the webhook certificate.
-	olmCertDirectory = "/tmp/k8s-webhook-server/serving-certs"
+	// olmCertDir is the directory where OLM mounts the webhook certificate.
+	olmCertDir = "/tmp/k8s-webhook-server/serving-certs"
 
 	reasonWebhooksNotServed = "WebhooksNotServed"
 	reasonWebhooksServed    = "WebhooksServed"
@@ -51,11 +51,11 @@ func (o *Options) webhookCertificate() (certificateSource, error) {
 		}
 		return certificateSource{secret: client.ObjectKey{Namespace: namespace, Name: o.WebhookCertSecret}, reason: "--webhook-cert-secret is set"}, nil
 	}
-	if _, err := os.Stat(filepath.Join(o.olmCertDirectory, "tls.crt")); !errors.Is(err, fs.ErrNotExist) {
-		return certificateSource{directory: o.olmCertDirectory, reason: "the OLM directory contains a certificate"}, nil
+	if _, err := os.Stat(filepath.Join(o.olmCertDir, "tls.crt")); !errors.Is(err, fs.ErrNotExist) {
+		return certificateSource{directory: o.olmCertDir, reason: "the OLM directory contains a certificate"}, nil
 	}
 	return certificateSource{
-		reason: "neither --webhook-cert-path nor --webhook-cert-secret is set, and the OLM directory " + o.olmCertDirectory + " contains no certificate",
+		reason: "neither --webhook-cert-path nor --webhook-cert-secret is set, and the OLM directory " + o.olmCertDir + " contains no certificate",
 	}, nil
 }
 

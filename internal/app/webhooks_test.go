@@ -43,7 +43,7 @@ func TestCertificateSource(t *testing.T) {
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())
-			options.olmCertDirectory = test.olm
+			options.olmCertDir = test.olm
 			source, err := options.webhookCertificate()
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(source.directory).To(Equal(test.want.directory))

@@ -18,7 +18,7 @@ import (
 
 func newDeleter(err error) deleter {
 	return deleter{
-		syncer: syncWithOutcome(SyncResult{Reason: "Active"}),
+		syncer: syncWithResult(SyncResult{Reason: "Active"}),
 		remove: func(*testObject) error { return err },
 	}
 }
@@ -180,10 +180,10 @@ func TestStaleObjectIsReconciledAgain(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
 	stale := f.read()
-	_, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active"})))
+	_, err := f.reconcile(syncer(syncWithResult(SyncResult{Reason: "Active"})))
 	g.Expect(err).NotTo(HaveOccurred())
 	f.actions = nil
-	result, err := f.reconcileObject(stale, syncer(syncWithOutcome(SyncResult{Reason: "Other"})))
+	result, err := f.reconcileObject(stale, syncer(syncWithResult(SyncResult{Reason: "Other"})))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result).To(Equal(ctrl.Result{RequeueAfter: 100 * time.Millisecond}))
 	g.Expect(f.actions).To(Equal([]string{"status"}))

@@ -123,7 +123,7 @@ func (f *fixture) reconcileObject(o *testObject, s Syncer[*testObject]) (ctrl.Re
 	return r.Reconcile(f.t.Context(), o)
 }
 
-func syncWithOutcome(o SyncResult) func(*testObject) (SyncResult, error) {
+func syncWithResult(o SyncResult) func(*testObject) (SyncResult, error) {
 	return func(*testObject) (SyncResult, error) { return o, nil }
 }
 

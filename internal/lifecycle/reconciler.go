@@ -93,16 +93,16 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, erro
 		return r.finalize(ctx, obj)
 	}
 	before := obj.DeepCopyObject().(T)
-	outcome, err := r.Syncer.Sync(ctx, obj)
+	result, err := r.Syncer.Sync(ctx, obj)
 	switch {
 	case errors.Is(err, ErrPending):
 		return ctrl.Result{RequeueAfter: pendingRecheck}, nil
 	case apierrors.IsConflict(err):
 		return retryConflict(err)
-	case outcome.Gone && err == nil:
-		return ctrl.Result{RequeueAfter: outcome.PollAfter}, nil
+	case result.Gone && err == nil:
+		return ctrl.Result{RequeueAfter: result.PollAfter}, nil
 	}
-	return r.reportResult(ctx, before, obj, newResult(outcome, err))
+	return r.reportResult(ctx, before, obj, newStatusUpdate(result, err))
 }
 
 // EnsureFinalizer adds finalizer to obj and persists the change. Call it immediately before the first write outside the cluster. That way,
@@ -145,26 +145,26 @@ func (r *Reconciler[T]) finalize(ctx context.Context, obj T) (ctrl.Result, error
 		return ctrl.Result{RequeueAfter: pendingRecheck}, nil
 	}
 	if err != nil {
-		return r.reportResult(ctx, before, obj, newResult(SyncResult{}, err))
+		return r.reportResult(ctx, before, obj, newStatusUpdate(SyncResult{}, err))
 	}
 	return retryConflict(client.IgnoreNotFound(RemoveFinalizer(ctx, r.Client, obj, r.Finalizer)))
 }
 
-// reportResult stores result in obj's status. The event is recorded only after the status update has succeeded.
-func (r *Reconciler[T]) reportResult(ctx context.Context, before, obj T, result result) (ctrl.Result, error) {
-	changed := result.setConditions(r.Condition, r.Summary, obj, r.Now())
+// reportResult stores update in obj's status. The event is recorded only after the status update has succeeded.
+func (r *Reconciler[T]) reportResult(ctx context.Context, before, obj T, update statusUpdate) (ctrl.Result, error) {
+	changed := update.setConditions(r.Condition, r.Summary, obj, r.Now())
 	if !equality.Semantic.DeepEqual(before, obj) {
 		if err := r.Client.Status().Update(ctx, obj); err != nil {
 			return retryConflict(client.IgnoreNotFound(err))
 		}
 	}
 	if changed {
-		result.recordEvent(r.Recorder, obj)
+		update.recordEvent(r.Recorder, obj)
 	}
-	if result.AfterStatusUpdate != nil {
-		result.AfterStatusUpdate()
+	if update.AfterStatusUpdate != nil {
+		update.AfterStatusUpdate()
 	}
-	return result.reconcileResult()
+	return update.reconcileResult()
 }
 
 // retryConflict requeues after conflictRetryDelay if err is a conflict, which keeps conflicts out of the error log. Other errors are

@@ -48,7 +48,7 @@ func TestSuccessUpdatesTheStatusAndRecordsAnEvent(t *testing.T) {
 func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
-	succeeds := syncer(syncWithOutcome(SyncResult{Reason: "Active", Message: "It works.", PollAfter: time.Hour}))
+	succeeds := syncer(syncWithResult(SyncResult{Reason: "Active", Message: "It works.", PollAfter: time.Hour}))
 	_, err := f.reconcile(succeeds)
 	g.Expect(err).NotTo(HaveOccurred())
 	for range 5 {
@@ -91,10 +91,10 @@ func TestEventsAreRecordedOnlyForTransitions(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
-			_, err := f.reconcile(syncer(syncWithOutcome(active)))
+			_, err := f.reconcile(syncer(syncWithResult(active)))
 			g.Expect(err).NotTo(HaveOccurred())
 			f.now = later
-			result, err := f.reconcile(syncer(syncWithOutcome(test.next)))
+			result, err := f.reconcile(syncer(syncWithResult(test.next)))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(result).To(Equal(ctrl.Result{}))
 			g.Expect(f.actions).To(Equal(test.actions))
@@ -157,7 +157,7 @@ func TestNoEventIsRecordedIfTheStatusUpdateFails(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
 			f.statusErr = test.statusErr
-			result, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active", AfterStatusUpdate: func() { t.Error("AfterStatusUpdate was called before the status was stored") }})))
+			result, err := f.reconcile(syncer(syncWithResult(SyncResult{Reason: "Active", AfterStatusUpdate: func() { t.Error("AfterStatusUpdate was called before the status was stored") }})))
 			if test.err == nil {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
@@ -168,7 +168,7 @@ func TestNoEventIsRecordedIfTheStatusUpdateFails(t *testing.T) {
 			g.Expect(f.read().Status).To(BeComparableTo(testStatus{}))
 
 			f.statusErr = nil
-			_, err = f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active"})))
+			_, err = f.reconcile(syncer(syncWithResult(SyncResult{Reason: "Active"})))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(f.actions).To(Equal([]string{"status", "event Normal Active"}), "the event is recorded after the status is stored")
 		})
@@ -178,7 +178,7 @@ func TestNoEventIsRecordedIfTheStatusUpdateFails(t *testing.T) {
 func TestStatusIsNotUpdatedAfterSyncDeletesTheObject(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())
-	result, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Ended", Gone: true})))
+	result, err := f.reconcile(syncer(syncWithResult(SyncResult{Reason: "Ended", Gone: true})))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result).To(Equal(ctrl.Result{}))
 	g.Expect(f.actions).To(BeEmpty())
@@ -202,7 +202,7 @@ func TestLongMessagesAreTruncated(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture(t, newObject())
-			_, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active", Message: test.text})))
+			_, err := f.reconcile(syncer(syncWithResult(SyncResult{Reason: "Active", Message: test.text})))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(f.messages).To(HaveLen(1))
 			note, message := f.messages[0], f.read().Status.Conditions[0].Message
@@ -215,7 +215,7 @@ func TestLongMessagesAreTruncated(t *testing.T) {
 
 func TestEventMessagesAreNotFormatStrings(t *testing.T) {
 	f := newFixture(t, newObject())
-	_, err := f.reconcile(syncer(syncWithOutcome(SyncResult{Reason: "Active", Message: "100 %d of %s"})))
+	_, err := f.reconcile(syncer(syncWithResult(SyncResult{Reason: "Active", Message: "100 %d of %s"})))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(f.messages).To(Equal([]string{"100 %d of %s"}))
 }

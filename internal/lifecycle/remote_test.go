@@ -41,7 +41,7 @@ func TestPendingWorkCausesNoWrites(t *testing.T) {
 
 func TestReadyMirrorsSyncedExceptDuringTransientErrors(t *testing.T) {
 	transient := &fault.Fault{Kind: fault.Wait, Reason: "RateLimited", After: 7 * time.Second, Unclear: true, Err: errPlain}
-	succeeds, rejected := syncWithOutcome(SyncResult{Reason: "Active"}), syncWithError(&fault.Fault{Kind: fault.Terminal, Reason: "Rejected", Err: errPlain})
+	succeeds, rejected := syncWithResult(SyncResult{Reason: "Active"}), syncWithError(&fault.Fault{Kind: fault.Terminal, Reason: "Rejected", Err: errPlain})
 	formatCondition := func(o *testObject, condition string) string {
 		c := meta.FindStatusCondition(o.Status.Conditions, condition)
 		return fmt.Sprintf("%s %s at generation %d", c.Status, c.Reason, c.ObservedGeneration)

@@ -16,8 +16,8 @@ import (
 // become the leader in the meantime, and leader election would not detect this until the renew deadline.
 type Watchdog struct {
 	Clock clock.WithTicker
-	// Limit is the longest suspension that the leader can safely continue from.
-	Limit time.Duration
+	// MaxSuspension is the longest suspension after which the leader is certain to still hold its lease.
+	MaxSuspension time.Duration
 
 	mu        sync.Mutex
 	lastCheck time.Time
@@ -49,7 +49,7 @@ func (w *Watchdog) Check() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	now := w.Clock.Now().Round(0) // Round strips the monotonic clock, which can stop during a suspension
-	if !w.lastCheck.IsZero() && now.Sub(w.lastCheck) > w.Limit {
+	if !w.lastCheck.IsZero() && now.Sub(w.lastCheck) > w.MaxSuspension {
 		w.err = errors.New("the process was suspended, and another replica might have become the leader")
 	}
 	w.lastCheck = now

@@ -14,7 +14,7 @@ import (
 
 func TestWatchdogStopsTheManagerAfterASuspension(t *testing.T) {
 	g, c := NewWithT(t), clocktesting.NewFakeClock(time.Now())
-	watchdog := &Watchdog{Clock: c, Limit: 30 * time.Second}
+	watchdog := &Watchdog{Clock: c, MaxSuspension: 30 * time.Second}
 	g.Expect(watchdog.Check()).To(Succeed())
 	ended := make(chan error, 1)
 	go func() { ended <- watchdog.Start(t.Context()) }()
@@ -27,7 +27,7 @@ func TestWatchdogStopsTheManagerAfterASuspension(t *testing.T) {
 
 func TestWatchdogIgnoresShortDelays(t *testing.T) {
 	g, c := NewWithT(t), clocktesting.NewFakeClock(time.Now())
-	watchdog := &Watchdog{Clock: c, Limit: 30 * time.Second}
+	watchdog := &Watchdog{Clock: c, MaxSuspension: 30 * time.Second}
 	for range 5 {
 		g.Expect(watchdog.Check()).To(Succeed())
 		c.Step(30 * time.Second)

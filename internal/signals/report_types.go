@@ -7,22 +7,22 @@ package signals
 type ReportTypes []ReportType
 
 // Providers returns the provider name of each report type.
-func (c ReportTypes) Providers() []string {
-	names := make([]string, len(c))
-	for i := range c {
-		names[i] = c[i].Provider
+func (types ReportTypes) Providers() []string {
+	names := make([]string, len(types))
+	for i := range types {
+		names[i] = types[i].Provider
 	}
 	return names
 }
 
 // AllProviders returns all valid values for spec.providers.
-func (c ReportTypes) AllProviders() []string { return append(c.Providers(), ProviderWebhook) }
+func (types ReportTypes) AllProviders() []string { return append(types.Providers(), ProviderWebhook) }
 
 // ByProvider returns the report type for provider and reports whether it was found.
-func (c ReportTypes) ByProvider(provider string) (ReportType, bool) {
-	for i := range c {
-		if c[i].Provider == provider {
-			return c[i], true
+func (types ReportTypes) ByProvider(provider string) (ReportType, bool) {
+	for i := range types {
+		if types[i].Provider == provider {
+			return types[i], true
 		}
 	}
 	return ReportType{}, false

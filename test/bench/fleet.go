@@ -157,7 +157,7 @@ func (f *fleetBench) firstStart(ctx context.Context) (err error) {
 	if f.manager, err = f.startFleet(ctx); err != nil {
 		return err
 	}
-	return f.waitForMetric(ctx, "first")
+	return f.waitForTeamAttribute(ctx, "first")
 }
 
 func (f *fleetBench) startFleet(ctx context.Context) (*process, error) {
@@ -172,7 +172,7 @@ func (f *fleetBench) updatePolicy(ctx context.Context) error {
 	if err := f.cluster.Client.Patch(ctx, f.policy, patch); err != nil {
 		return fmt.Errorf("updating the policy: %w", err)
 	}
-	return f.waitForMetric(ctx, "second")
+	return f.waitForTeamAttribute(ctx, "second")
 }
 
 func (f *fleetBench) restart(ctx context.Context) (err error) {
@@ -231,8 +231,9 @@ func (f *fleetBench) discover(ctx context.Context) error {
 	return nil
 }
 
-// waitForMetric waits until every Collector is ready and its "team" attribute equals value, both in Fleet Management and in the status.
-func (f *fleetBench) waitForMetric(ctx context.Context, value string) error {
+// waitForTeamAttribute waits until every Collector is ready and its "team" attribute equals value, both in Fleet Management and in the
+// status.
+func (f *fleetBench) waitForTeamAttribute(ctx context.Context, value string) error {
 	return f.poll(ctx, func() (bool, error) {
 		for _, c := range f.server.Collectors() {
 			if c.GetRemoteAttributes()["team"] != value {

@@ -50,7 +50,9 @@ func main() {
 }
 
 func run(ctx context.Context, s size) error {
-	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
+	// Every five minutes, the API server would reread all reports to check its cache. That adds about 20 seconds of CPU time to whichever
+	// step is running.
+	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme(), FeatureGates: "DetectCacheInconsistency=false"})
 	if err != nil {
 		return err
 	}

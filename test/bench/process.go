@@ -53,7 +53,7 @@ func (b *bench) startManager(ctx context.Context, arguments ...string) (*process
 		return nil, fmt.Errorf("creating the log file: %w", err)
 	}
 	command.Stdout, command.Stderr = log, log
-	command.Env = append(os.Environ(), "GOGC=25", "GOMEMLIMIT=410MiB") // as in config/manager
+	command.Env = append(os.Environ(), "GOGC=25", "GOMAXPROCS=1", "GOMEMLIMIT=410MiB") // as in config/manager
 	if err := command.Start(); err != nil {
 		return nil, fmt.Errorf("starting Candor: %w", err)
 	}
@@ -78,9 +78,10 @@ func (p *process) waitForMetric(ctx context.Context, prefix string, want float64
 		if err == nil && sum >= want {
 			return nil
 		}
-		interval := time.Second
-		if err == nil && want-sum > 2000 {
-			interval = 5 * time.Second // scrapes take CPU time away from the work that is being measured
+		// Scrapes take CPU time away from the work that is being measured, so scrape often only near the end.
+		interval := 250 * time.Millisecond
+		if err == nil {
+			interval = min(max(interval, time.Duration(want-sum)*time.Millisecond), 5*time.Second)
 		}
 		select {
 		case <-ctx.Done():

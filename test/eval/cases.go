@@ -99,7 +99,7 @@ func readCases() ([]testCase, error) {
 
 func buildCases(name string, object *unstructured.Unstructured) []testCase {
 	reportTypes := signals.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets(), fleet.Pipelines()}
-	reportType := reportTypes[slices.IndexFunc(reportTypes, func(c signals.ReportType) bool { return c.Kind == object.GroupVersionKind() })]
+	reportType := reportTypes[slices.IndexFunc(reportTypes, func(rt signals.ReportType) bool { return rt.Kind == object.GroupVersionKind() })]
 	results, _ := reports.Read(reportType, object) // some samples are invalid on purpose
 	var cases []testCase
 	add := func(name string, report signals.Report, entries []signals.Entry, isAttack bool) {

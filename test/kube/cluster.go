@@ -43,6 +43,8 @@ type Options struct {
 	// CRDs lists the CRD files or directories to install. If nil, it defaults to config/crd/bases. To install no CRDs, pass an empty slice.
 	// The manager must work without third-party CRDs, so do not add them here.
 	CRDs []string
+	// FeatureGates is the value of the API server's --feature-gates flag, if any.
+	FeatureGates string
 }
 
 // Cluster is a running API server. Config and Client have administrator permissions. The code under test must use ManagerConfig.
@@ -79,6 +81,9 @@ func Start(opts Options) (*Cluster, error) {
 		UseExistingCluster:       new(false), // ignore the environment variable that selects an existing cluster
 	}
 	env.ControlPlane.GetAPIServer().Configure().Set("authorization-mode", "RBAC")
+	if opts.FeatureGates != "" {
+		env.ControlPlane.GetAPIServer().Configure().Set("feature-gates", opts.FeatureGates)
+	}
 	c := &Cluster{root: root, env: env}
 	if err := c.start(opts.Scheme); err != nil {
 		return nil, errors.Join(err, env.Stop())

@@ -91,6 +91,11 @@ spec:
         env:
         - name: GOGC
           value: "25"
+        - name: GOMAXPROCS
+          valueFrom:
+            resourceFieldRef:
+              resource: limits.cpu
+              divisor: "1"
         {{- with dig "limits" "memory" "" .Values.manager.resources | include "candor.goMemoryLimit" }}
         - name: GOMEMLIMIT
           value: {{ . }}

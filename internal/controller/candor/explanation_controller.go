@@ -38,8 +38,8 @@ const (
 	maxCallSlots = 32
 	// batchDelay is how long the controller lets requests accumulate after an event, so that it can send the most urgent one first.
 	batchDelay = 2 * time.Second
-	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A request that was sent any later could still
-	// be running at the attempt's deadline, when it would be sent again.
+	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A later request could outlast the attempt's
+	// deadline and be sent twice.
 	maxAttemptAge = 10 * time.Second
 	// storeTimeout is how long the controller keeps trying to store a response. If the leader cannot renew its lease, it exits before this
 	// timeout expires.
@@ -110,7 +110,7 @@ func (r *ExplanationReconciler) sendNextRequest(ctx context.Context, slot CallSl
 
 // reserveRequest selects the next request and reserves its maximum cost by recording an attempt. If no request can be sent, it returns nil
 // and the time until the next check.
-func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.Reservation, time.Duration, error) {
+func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.PendingRequest, time.Duration, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if reason, _ := r.Models.CheckModel(model); reason != "" {
@@ -149,7 +149,7 @@ func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlo
 }
 
 // sendRequest sends a reserved request and stores the result in the Explanation. It reports whether the request was sent.
-func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explanation.Reservation) (bool, error) {
+func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explanation.PendingRequest) (bool, error) {
 	log := logf.FromContext(ctx).WithValues("explanation", request.Explanation.Name)
 	attempts := request.Explanation.Status.Attempts
 	startTime := attempts[len(attempts)-1].StartTime
@@ -172,7 +172,7 @@ func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explan
 }
 
 // confirmRequest checks that request is still needed and allowed, and returns the current model. It bypasses the cache, which may be stale.
-func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *explanation.Reservation, startTime time.Time) (*candorv1alpha1.Model, error) {
+func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *explanation.PendingRequest, startTime time.Time) (*candorv1alpha1.Model, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.APIReader)
 	if err != nil {
 		return nil, err
@@ -233,11 +233,11 @@ func (r *ExplanationReconciler) updatePauseCondition(ctx context.Context) error 
 		if err != nil || operatingPolicy == nil {
 			return err
 		}
-		updated, hasStarted := operatingPolicy.DeepCopy(), false
+		updated, becamePaused := operatingPolicy.DeepCopy(), false
 		if model := r.Models.Get(updated); r.pause.Err == nil || model == nil || isAuditMode(updated) {
 			lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionLLMPaused)
 		} else {
-			hasStarted = lifecycle.SetCondition(updated, r.Clock.Now(), metav1.Condition{
+			becamePaused = lifecycle.SetCondition(updated, r.Clock.Now(), metav1.Condition{
 				Type: candorv1alpha1.ConditionLLMPaused, Status: metav1.ConditionTrue, Reason: string(r.pause.Err.Reason),
 				Message: fmt.Sprintf("LLM requests are paused until %s. The latest request failed: %v.", r.pause.Until.UTC().Format(time.RFC3339), r.pause.Err.Err),
 			})
@@ -246,7 +246,7 @@ func (r *ExplanationReconciler) updatePauseCondition(ctx context.Context) error 
 			return nil
 		}
 		err = r.Client.Status().Update(ctx, updated)
-		if err == nil && hasStarted {
+		if err == nil && becamePaused {
 			recordConditionEvent(r.Recorder, updated, candorv1alpha1.ConditionLLMPaused)
 		}
 		return err

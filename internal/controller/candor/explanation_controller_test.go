@@ -310,7 +310,7 @@ func TestSuspendedProcessSendsNothing(t *testing.T) {
 func TestLeaderThatWasSuspendedWhileIdleSendsNothing(t *testing.T) {
 	e := newExplanationTest(t)
 	e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
-	e.Watchdog = &lifecycle.Watchdog{Clock: e.clock, Limit: 30 * time.Second}
+	e.Watchdog = &lifecycle.Watchdog{Clock: e.clock, MaxSuspension: 30 * time.Second}
 	e.Expect(e.Watchdog.Check()).To(Succeed())
 	e.clock.Step(time.Hour)
 	e.reconcile(0, 1)
@@ -372,7 +372,7 @@ func TestRandomCrashesCostAtMostTwoRequestsPerExplanation(t *testing.T) {
 	for seed := range uint64(50) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			e, random, crashes := newExplanationTest(t), rand.New(rand.NewPCG(seed, 0)), 0
-			usage := &ExplanationRetentionReconciler{Client: e.Client, Clock: e.clock}
+			retention := &ExplanationRetentionReconciler{Client: e.Client, Clock: e.clock}
 			for i := range 8 {
 				e.addFinding("a", fmt.Sprint("web-", i), candorv1alpha1.SeverityHigh, fmt.Sprint("CVE-", i/2))
 			}
@@ -401,7 +401,7 @@ func TestRandomCrashesCostAtMostTwoRequestsPerExplanation(t *testing.T) {
 			e.clock.Step(time.Hour)
 			e.reconcile(0, 10)
 			for _, explanation := range e.explanations() {
-				_, err := usage.Reconcile(t.Context(), &explanation)
+				_, err := retention.Reconcile(t.Context(), &explanation)
 				e.Expect(err).NotTo(HaveOccurred())
 			}
 
@@ -565,7 +565,7 @@ func TestPauseEndsIfNoRequestIsWaiting(t *testing.T) {
 	e.Expect(e.requestedIDs()).To(HaveLen(1))
 }
 
-func TestPausedConditionIsRemovedWhenRequestsAreTurnedOff(t *testing.T) {
+func TestLLMPausedIsRemovedWhenRequestsAreDisabled(t *testing.T) {
 	for name, change := range map[string]func(*candorv1alpha1.OperatingPolicySpec){
 		"Audit mode": func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit },
 		"no model":   func(s *candorv1alpha1.OperatingPolicySpec) { s.Model = nil },
@@ -695,11 +695,11 @@ func TestExplainedCondition(t *testing.T) {
 
 func TestUnusedExplanationIsDeleted(t *testing.T) {
 	e := newExplanationTest(t)
-	usage := &ExplanationRetentionReconciler{Client: e.Client, Clock: e.clock}
-	reconcileUsage := func() time.Duration {
+	retention := &ExplanationRetentionReconciler{Client: e.Client, Clock: e.clock}
+	reconcileRetention := func() time.Duration {
 		t.Helper()
 		explanation := e.explanations()[0]
-		result, err := usage.Reconcile(t.Context(), &explanation)
+		result, err := retention.Reconcile(t.Context(), &explanation)
 		e.Expect(err).NotTo(HaveOccurred())
 		return result.RequeueAfter
 	}
@@ -707,13 +707,13 @@ func TestUnusedExplanationIsDeleted(t *testing.T) {
 		e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1"), e.addFinding("b", "web", candorv1alpha1.SeverityHigh, "CVE-1"),
 	}
 	e.reconcile(0, 1)
-	reconcileUsage()
+	reconcileRetention()
 	e.Expect(e.explanations()[0].Status.Findings).To(BeEquivalentTo(2))
 	for _, f := range slices.Clone(findings) {
 		e.Expect(e.Client.Delete(t.Context(), f)).To(Succeed())
 	}
-	e.Expect(reconcileUsage()).To(Equal(31*24*time.Hour), "budgets count the attempt for up to 31 days")
+	e.Expect(reconcileRetention()).To(Equal(31*24*time.Hour), "budgets count the attempt for up to 31 days")
 	e.clock.Step(31 * 24 * time.Hour)
-	reconcileUsage()
+	reconcileRetention()
 	e.Expect(e.explanations()).To(BeEmpty())
 }

@@ -103,9 +103,9 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 		return lifecycle.SyncResult{}, err
 	}
 
-	outcome := verifiedCondition(f, previous.VerificationOutcome, isManaged)
-	outcome.PollAfter = earliest(earliest(untilTime(expiration, now), untilTime(suppressedUntil, now)), untilTime(deadlineCheck, now))
-	outcome.AfterStatusUpdate = func() {
+	result := verifiedCondition(f, previous.VerificationOutcome, isManaged)
+	result.PollAfter = earliest(earliest(untilTime(expiration, now), untilTime(suppressedUntil, now)), untilTime(deadlineCheck, now))
+	result.AfterStatusUpdate = func() {
 		if previous.VerificationOutcome != "" && previous.VerificationOutcome != next.Outcome {
 			r.Metrics.countTransition(f, deadline.OpenFor(previous, now))
 		}
@@ -124,7 +124,7 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 			lifecycle.RecordEvent(r.Recorder, f, kind, c.Reason, c.Message)
 		}
 	}
-	return outcome, nil
+	return result, nil
 }
 
 // updateDeadline sets deadlineStartTime, dueTime and the Overdue condition. It returns the time of the next check and reports whether the
@@ -197,22 +197,22 @@ func (r *FindingReconciler) deleteFinding(ctx context.Context, f *candorv1alpha1
 	return lifecycle.SyncResult{Gone: true}, nil
 }
 
-// verifiedCondition returns the outcome that determines the Verified condition. No event is recorded if the Finding is new, is unmanaged,
-// or is entering or leaving OutOfPolicy.
+// verifiedCondition returns the SyncResult that determines the Verified condition. No event is recorded if the Finding is new, is
+// unmanaged, or is entering or leaving OutOfPolicy.
 func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcome, isManaged bool) lifecycle.SyncResult {
 	current := f.Status.VerificationOutcome
-	o := lifecycle.SyncResult{
+	result := lifecycle.SyncResult{
 		Reason: string(current), Message: describeOutcome(f),
 		Silent: previous == "" || current == candorv1alpha1.OutcomeOutOfPolicy || previous == candorv1alpha1.OutcomeOutOfPolicy,
 	}
 	if !verify.IsOpen(current) && !verify.HasEnded(current) {
-		o.Status = metav1.ConditionFalse
+		result.Status = metav1.ConditionFalse
 	}
 	if !isManaged {
-		o.Reason, o.Silent = candorv1alpha1.ReasonNotManaged, true
-		o.Message = fmt.Sprintf("Candor does not manage this Finding because it does not have the expected name, %s. Delete the Finding.", signals.IdentityOf(f).FindingName())
+		result.Reason, result.Silent = candorv1alpha1.ReasonNotManaged, true
+		result.Message = fmt.Sprintf("Candor does not manage this Finding because it does not have the expected name, %s. Delete the Finding.", signals.IdentityOf(f).FindingName())
 	}
-	return o
+	return result
 }
 
 func describeOutcome(f *candorv1alpha1.Finding) string {

@@ -361,7 +361,7 @@ func TestSuspendedLeaderSendsNoNotifications(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.reconcileAfter(time.Minute)
 	n.updateFinding("f0", setOutcome(candorv1alpha1.OutcomeResolved))
-	n.Watchdog = &lifecycle.Watchdog{Clock: n.clock, Limit: 30 * time.Second}
+	n.Watchdog = &lifecycle.Watchdog{Clock: n.clock, MaxSuspension: 30 * time.Second}
 	n.Expect(n.Watchdog.Check()).To(Succeed())
 	n.reconcileAfter(time.Hour)
 	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary"}))

@@ -55,12 +55,12 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	budgets := explanation.NewBudgets(p, policies.Items, explanations.Items, now)
 	budget := budgets.Cluster()
 	p.Status.Budget = budget.Status()
-	outcome := lifecycle.SyncResult{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings will not be explained."}
+	result := lifecycle.SyncResult{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings will not be explained."}
 	becameExhausted := false
 	if model := r.Models.Get(p); model == nil {
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionBudgetExhausted)
 	} else {
-		outcome.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", model.Name, model.Provider)
+		result.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", model.Name, model.Provider)
 		var findings candorv1alpha1.FindingList
 		if !isAuditMode(p) { // in Audit mode, no Finding is waiting for the budget
 			if err := r.Client.List(ctx, &findings, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
@@ -74,11 +74,11 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		}
 		becameExhausted = updateBudgetExhausted(p, isWaiting, exhausted, now)
 		if reason, message := r.Models.CheckModel(model); reason != "" {
-			outcome = lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
+			result = lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
 		}
 	}
 	if isAuditMode(p) {
-		outcome = lifecycle.SyncResult{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
+		result = lifecycle.SyncResult{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
 	}
 	var findings candorv1alpha1.FindingList
 	if err := r.Client.List(ctx, &findings, client.MatchingFields{indexExploited: "true"}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
@@ -88,8 +88,8 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	newExploitsMessage := exploits.DescribeNew(p.Status.ExploitedVulnerabilities, exploited)
 	p.Status.ExploitedVulnerabilities = exploited
 
-	outcome.PollAfter = earliest(keyCheckInterval, untilTime(budget.ResetTime, now))
-	outcome.AfterStatusUpdate = func() {
+	result.PollAfter = earliest(keyCheckInterval, untilTime(budget.ResetTime, now))
+	result.AfterStatusUpdate = func() {
 		if becameExhausted {
 			recordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
 		}
@@ -97,7 +97,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 			lifecycle.RecordEvent(r.Recorder, p, corev1.EventTypeWarning, string(candorv1alpha1.EventExploited), newExploitsMessage)
 		}
 	}
-	return outcome, nil
+	return result, nil
 }
 
 // SetupWithManager registers the operatingpolicy controller.

@@ -152,7 +152,7 @@ func (r *ReportReconciler) WatchReports(ctx context.Context, reportType signals.
 	return nil
 }
 
-// recordDroppedReport logs the reason and counts report as dropped if Candor ignores all or part of it.
+// recordDroppedReport logs and counts a report that Candor fully or partially ignores.
 func (r *ReportReconciler) recordDroppedReport(ctx context.Context, reportType signals.ReportType, report *unstructured.Unstructured) {
 	_, err := reportType.Subjects(report)
 	var drop *signals.Drop

@@ -66,8 +66,8 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing the Findings in namespace %s: %w", p.Namespace, err)
 	}
-	pending := updateFindingCounts(p, findings.Items)
-	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, findings.Items, pending)
+	pendingNames := updateFindingCounts(p, findings.Items)
+	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, findings.Items, pendingNames)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -79,9 +79,9 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	receiver := r.checkReceiver(ctx, p)
 	receiverFull := r.updateReceiver(ctx, p, receiver, findings.Items)
 
-	outcome := r.updateProviders(p, receiver)
-	outcome.PollAfter = earliest(untilTime(budgetReset, r.Clock.Now()), receiver.recheckAfter)
-	outcome.AfterStatusUpdate = func() {
+	result := r.updateProviders(p, receiver)
+	result.PollAfter = earliest(untilTime(budgetReset, r.Clock.Now()), receiver.recheckAfter)
+	result.AfterStatusUpdate = func() {
 		if receiverFull {
 			recordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionReceiverFull)
 		}
@@ -89,7 +89,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 			recordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
 		}
 	}
-	return outcome, nil
+	return result, nil
 }
 
 // updateFindingCounts updates the counts of Findings and pending Explanations in p's status. Only Findings selected by p are counted. It
@@ -173,7 +173,7 @@ type providerState struct {
 	reason, message string
 }
 
-// updateProviders sets the ProviderAvailable condition and returns the outcome for the Ready condition.
+// updateProviders sets the ProviderAvailable condition and returns the SyncResult for the Ready condition.
 func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy, receiver receiverState) lifecycle.SyncResult {
 	worst := providerState{status: metav1.ConditionTrue, reason: candorv1alpha1.ReasonAvailable}
 	var messages, unknown []string
@@ -208,14 +208,14 @@ func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy,
 		available.Status, available.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonUnknownProvider
 	}
 	lifecycle.SetCondition(p, r.Clock.Now(), available)
-	outcome := lifecycle.SyncResult{Reason: worst.reason, Status: worst.status, Message: message}
+	result := lifecycle.SyncResult{Reason: worst.reason, Status: worst.status, Message: message}
 	if worst.priority == priorityAvailable {
-		outcome.Reason = candorv1alpha1.ReasonActive
+		result.Reason = candorv1alpha1.ReasonActive
 	}
 	if len(unknown) > 0 {
-		outcome.Reason, outcome.Status = candorv1alpha1.ReasonUnknownProvider, metav1.ConditionFalse
+		result.Reason, result.Status = candorv1alpha1.ReasonUnknownProvider, metav1.ConditionFalse
 	}
-	return outcome
+	return result
 }
 
 func (r *SignalPolicyReconciler) checkProvider(reportType signals.ReportType) providerState {

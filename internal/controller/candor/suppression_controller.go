@@ -71,17 +71,17 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 			s.Status.ExampleFinding = f.Name
 		}
 	}
-	outcome := lifecycle.SyncResult{PollAfter: untilTime(expiration, now), Reason: candorv1alpha1.ReasonActive}
+	result := lifecycle.SyncResult{PollAfter: untilTime(expiration, now), Reason: candorv1alpha1.ReasonActive}
 	noun := "Findings"
 	if s.Status.Findings == 1 {
 		noun = "Finding"
 	}
-	outcome.Message = fmt.Sprintf("Matches %d %s%s.", s.Status.Findings, noun, formatUntil(expiration))
+	result.Message = fmt.Sprintf("Matches %d %s%s.", s.Status.Findings, noun, formatUntil(expiration))
 	if s.Status.Findings == 0 {
-		outcome.Reason = candorv1alpha1.ReasonNoMatch
-		outcome.Message = "No Findings in this namespace match the Suppression. All selectors in spec must match. Copy the values from the output of kubectl get finding -o yaml."
+		result.Reason = candorv1alpha1.ReasonNoMatch
+		result.Message = "No Findings in this namespace match the Suppression. All selectors in spec must match. Copy the values from the output of kubectl get finding -o yaml."
 	}
-	return outcome, nil
+	return result, nil
 }
 
 func (r *SuppressionReconciler) updateExpired(s *candorv1alpha1.Suppression, isExpired bool, maxAge time.Duration) {

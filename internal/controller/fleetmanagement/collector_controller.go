@@ -166,11 +166,11 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	s.updateStatus(c, live, plan, desired, rejected)
 	invalid := invalidAttributes(desired, rejected)
 	newlyInvalid := s.setAttributesInvalid(c, invalid)
-	outcome := lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
+	result := lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
 	// Skip the Synced event for new Collectors, because a discovery can create thousands of them. Also skip it when attributes have
 	// changed, because the AttributesUpdated event already reports the change.
-	outcome.Silent = isNew || changed > 0
-	outcome.AfterStatusUpdate = func() {
+	result.Silent = isNew || changed > 0
+	result.AfterStatusUpdate = func() {
 		s.Writer.ClearWritten(c.Spec.ID)
 		if changed > 0 {
 			lifecycle.RecordEvent(s.Recorder, c, normal, fleetmanagementv1alpha1.EventAttributesUpdated, fmt.Sprintf("Changed %s.", formatCount(changed, "remote attribute")))
@@ -180,11 +180,11 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 		}
 	}
 	if len(rejected) > 0 || settingsRejected {
-		outcome.PollAfter = collectors.RejectionPeriod
+		result.PollAfter = collectors.RejectionPeriod
 	}
-	outcome.Message = formatCount(len(plan.Owners), "remote attribute") + " in sync."
+	result.Message = formatCount(len(plan.Owners), "remote attribute") + " in sync."
 	failed := func(reason, message string) {
-		outcome.Reason, outcome.Status, outcome.Message, outcome.Silent = reason, metav1.ConditionFalse, message, false
+		result.Reason, result.Status, result.Message, result.Silent = reason, metav1.ConditionFalse, message, false
 	}
 	switch {
 	case conflict:
@@ -193,14 +193,14 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	case notAllowed != "":
 		failed(fleetmanagementv1alpha1.ReasonTenantForbidden, "No attributes were set. "+notAllowed)
 	case settingsRejected:
-		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Fleet Management rejected spec.name or spec.enabled: %s", outcome.Message, settingsReason))
+		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Fleet Management rejected spec.name or spec.enabled: %s", result.Message, settingsReason))
 	case len(invalid) > 0:
 		failed(fleetmanagementv1alpha1.ReasonValidationError, fmt.Sprintf("%s Candor could not set %s. See the AttributesInvalid condition for details.",
-			outcome.Message, formatCount(len(invalid), "other attribute")))
+			result.Message, formatCount(len(invalid), "other attribute")))
 	case len(plan.Conflicts) > 0:
-		outcome.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", joinItems(plan.Conflicts))
+		result.Message += fmt.Sprintf(" Attributes set by another client were left unchanged: %s.", joinItems(plan.Conflicts))
 	}
-	return outcome, nil
+	return result, nil
 }
 
 // submit passes the operations in plan to the Writer. It first updates c's status with the new attributes and the values they replace, so

@@ -357,7 +357,7 @@ func (r *discoveryRun) reportChanges(reason, verb, cause string, names []string)
 	}
 }
 
-// finish updates the status conditions and timestamps, and returns the outcome. changed indicates whether the caller has modified other
+// finish updates the status conditions and timestamps, and returns the SyncResult. changed indicates whether the caller has modified other
 // status fields. isKnown reports whether the previous status already listed a conflict for the given ID.
 func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, lastSync, lastSuccess **metav1.Time, isKnown func(id string) bool) (lifecycle.SyncResult, error) {
 	now := r.Clock.Now()
@@ -367,7 +367,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 		failure = &fault.Fault{Kind: fault.Wait, Reason: fleetmanagementv1alpha1.ReasonUpsertFailed, After: r.interval, Err: fmt.Errorf(
 			"%s could not be created, including the one for %s %s: %v", formatCount(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
 	}
-	outcome := lifecycle.SyncResult{
+	result := lifecycle.SyncResult{
 		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, AfterStatusUpdate: func() { r.reportConflicts(plan.Conflicts, isKnown) },
 		Message: fmt.Sprintf("This discovery manages %ss for %d of %s.", r.kind.resource, plan.Managed, formatCount(int(plan.Observed), r.kind.remote)),
 	}
@@ -376,7 +376,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 		Reason: fleetmanagementv1alpha1.ReasonNoConflictsTruncated, Message: "status.conflicts is complete.",
 	}
 	if n := len(plan.Conflicts); n > 0 {
-		outcome.Message += fmt.Sprintf(" See status.conflicts for %s.", formatCount(n, "conflict"))
+		result.Message += fmt.Sprintf(" See status.conflicts for %s.", formatCount(n, "conflict"))
 		if n > maxStatusItems {
 			truncated.Status, truncated.Reason = metav1.ConditionTrue, r.kind.truncatedReason
 			truncated.Message = fmt.Sprintf("status.conflicts contains the first %d of %d conflicts.", maxStatusItems, n)
@@ -386,9 +386,9 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 	if plan.Suspended == nil {
 		lifecycle.RemoveCondition(r.object, fleetmanagementv1alpha1.ConditionRemovalSuspended)
 	} else {
-		outcome.Reason, outcome.Status, outcome.Message = fleetmanagementv1alpha1.ReasonRemovalSuspended, metav1.ConditionFalse, r.suspendedMessage(*plan.Suspended)
+		result.Reason, result.Status, result.Message = fleetmanagementv1alpha1.ReasonRemovalSuspended, metav1.ConditionFalse, r.suspendedMessage(*plan.Suspended)
 		lifecycle.SetCondition(r.object, now, metav1.Condition{
-			Type: fleetmanagementv1alpha1.ConditionRemovalSuspended, Status: metav1.ConditionTrue, Reason: outcome.Reason, Message: outcome.Message,
+			Type: fleetmanagementv1alpha1.ConditionRemovalSuspended, Status: metav1.ConditionTrue, Reason: result.Reason, Message: result.Message,
 		})
 	}
 
@@ -401,10 +401,10 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 		}
 	}
 	if failure != nil {
-		outcome.AfterStatusUpdate()
+		result.AfterStatusUpdate()
 		return lifecycle.SyncResult{}, failure
 	}
-	return outcome, nil
+	return result, nil
 }
 
 func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {

@@ -174,13 +174,13 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 			Err: errors.New("the first fetch is delayed because requests to the source are rate limited (see --controller-sync-target-rate)"),
 		}
 	}
-	outcome := describeResult(o, state, plan, selected, isUpdated)
-	outcome.PollAfter = recheck
-	outcome.Message = strings.TrimSuffix(outcome.Message, shortScheduleNote) // a reused message may still end with the note
-	if schedule.IsTooShort && outcome.Reason == fleetmanagementv1alpha1.ReasonSynced {
-		outcome.Message += shortScheduleNote
+	result := describeResult(o, state, plan, selected, isUpdated)
+	result.PollAfter = recheck
+	result.Message = strings.TrimSuffix(result.Message, shortScheduleNote) // a reused message may still end with the note
+	if schedule.IsTooShort && result.Reason == fleetmanagementv1alpha1.ReasonSynced {
+		result.Message += shortScheduleNote
 	}
-	outcome.AfterStatusUpdate = func() {
+	result.AfterStatusUpdate = func() {
 		if plan.AppliesRecords { // apply them only after the status is stored, so that the next leader cannot restore the old attributes
 			s.Attributes.SetFetched(o.UID, state.Records.Attributes)
 			state.Applied = true
@@ -190,7 +190,7 @@ func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha
 			lifecycle.RecordEvent(s.Recorder, o, warning, fleetmanagementv1alpha1.ReasonDuplicateRecords, describeDuplicates(state.Records)+".")
 		}
 	}
-	return outcome, nil
+	return result, nil
 }
 
 // checkSpec validates o's spec and returns the parsed schedule. It returns a fault if the spec is invalid or if TenantPolicies forbid the
@@ -438,7 +438,7 @@ func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *
 // shortScheduleNote is appended to the Synced condition's message when schedule.IsTooShort is true.
 const shortScheduleNote = " spec.schedule is less than 30s, so Candor will fetch the records every 30s."
 
-// describeResult returns the outcome of reconciling o. Call it only if o is paused or its last fetch succeeded.
+// describeResult returns the SyncResult of reconciling o. Call it only if o is paused or its last fetch succeeded.
 func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, isUpdated bool,
 ) lifecycle.SyncResult {
 	status, records, isDryRun := &o.Status, state.Records, extsync.DryRunMode(o) != ""

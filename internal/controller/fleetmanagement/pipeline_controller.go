@@ -156,11 +156,11 @@ func (s *PipelineSyncer) enqueueWaiting() handler.EventHandler {
 
 // Sync implements lifecycle.Syncer. Until the spec is applied, status.collectors and the Applied condition describe the previous spec.
 func (s *PipelineSyncer) Sync(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (lifecycle.SyncResult, error) {
-	outcome, err := s.syncPipeline(ctx, p)
-	if err == nil && outcome.Status != metav1.ConditionFalse {
+	result, err := s.syncPipeline(ctx, p)
+	if err == nil && result.Status != metav1.ConditionFalse {
 		s.updateApplied(p)
 	}
-	return outcome, err
+	return result, err
 }
 
 // syncPipeline reconciles p against the inventory. In most cases, this takes no more than one request to Fleet Management.
@@ -184,7 +184,7 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	}
 	lifecycle.RemoveCondition(p, fleetmanagementv1alpha1.ConditionValidated)
 	if p.Spec.Paused {
-		return s.skippedOutcome(p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
+		return s.skippedResult(p, fleetmanagementv1alpha1.ReasonPaused, "The spec will not be applied while spec.paused is true."), nil
 	}
 
 	if err := s.Inventory.Ensure(ctx); err != nil {
@@ -431,13 +431,13 @@ func (s *PipelineSyncer) dryRun(ctx context.Context, p *fleetmanagementv1alpha1.
 		}
 		lifecycle.SetCondition(p, s.Clock.Now(), result)
 	}
-	return s.skippedOutcome(p, fleetmanagementv1alpha1.ReasonDryRun,
+	return s.skippedResult(p, fleetmanagementv1alpha1.ReasonDryRun,
 		"The spec was not applied because of the "+fleetmanagementv1alpha1.AnnotationDryRun+" annotation."), nil
 }
 
-// skippedOutcome returns the outcome for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
+// skippedResult returns the SyncResult for a Pipeline that is paused or in dry-run mode. If the spec has already been applied, the Pipeline
 // remains Synced.
-func (s *PipelineSyncer) skippedOutcome(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.SyncResult {
+func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reason, message string) lifecycle.SyncResult {
 	drifted := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionDrifted)
 	exists := p.Status.ID != "" && (drifted == nil || drifted.Reason == fleetmanagementv1alpha1.ReasonRemoteModified)
 	if exists && p.Status.SyncedHash == pipelines.Hash(s.desiredPipeline(p)) {

@@ -146,9 +146,9 @@ func removeOldAttempts(e *candorv1alpha1.Explanation, now time.Time) {
 	})
 }
 
-// UpdateReadyCondition returns the deadline of the attempt in progress. If there is none, it brings the Ready condition up to date and
-// returns the zero time. The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the
-// final attempt.
+// UpdateReadyCondition updates the Ready condition and returns the zero time. If an attempt is in progress, it returns that attempt's
+// deadline instead. The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the final
+// attempt.
 func UpdateReadyCondition(e *candorv1alpha1.Explanation, now time.Time) time.Time {
 	removeOldAttempts(e, now)
 	deadline := attemptDeadline(e)

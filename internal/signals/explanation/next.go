@@ -12,8 +12,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Reservation is the next LLM request to send, with the cost to reserve for it.
-type Reservation struct {
+// PendingRequest is an LLM request that is ready to be sent.
+type PendingRequest struct {
 	Explanation *candorv1alpha1.Explanation
 	// Finding determines which namespace is charged for the request. Of the Findings waiting for this Explanation, it is the most severe
 	// one whose namespace has enough budget.
@@ -26,7 +26,7 @@ type Reservation struct {
 //
 // If no request can be sent, Next returns nil and the time at which to check again. A zero time means that the caller should wait for a
 // resource to change.
-func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (*Reservation, time.Time) {
+func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (*PendingRequest, time.Time) {
 	var recheck time.Time
 	recheckAt := func(t time.Time) {
 		if recheck.IsZero() || !t.IsZero() && t.Before(recheck) {
@@ -55,7 +55,7 @@ func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.F
 		maxCost := MaxCost(requestBytes(e), model.MaxOutputTokens, model.Prices)
 		exhausted := budgets.FindExhausted(f.Namespace, maxCost)
 		if exhausted == nil {
-			return &Reservation{Explanation: e, Finding: f, MaxCost: maxCost}, time.Time{}
+			return &PendingRequest{Explanation: e, Finding: f, MaxCost: maxCost}, time.Time{}
 		}
 		recheckAt(exhausted.ResetTime)
 	}
@@ -63,7 +63,7 @@ func Next(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.F
 }
 
 // PendingCost returns the maximum cost of the largest request that any of the Findings is waiting for. The boolean is false if no Finding
-// is waiting. Findings in Audit mode are not waiting, because their requests are never sent.
+// is waiting. Findings in Audit mode are excluded because their requests are never sent.
 func PendingCost(explanations []candorv1alpha1.Explanation, findings []candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model) (Cost, bool) {
 	pending := map[string]*candorv1alpha1.Explanation{}
 	for i := range explanations {

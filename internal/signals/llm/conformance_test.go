@@ -89,7 +89,7 @@ const (
 // testCase describes a server's behavior and the result expected from both backends.
 type testCase struct {
 	behavior llmserver.Behavior
-	// reason is the reason of the expected error, or empty if no error is expected.
+	// reason is the expected ErrorReason. It is empty if the call should succeed.
 	reason     llm.ErrorReason
 	retryAfter time.Duration
 	billed     bool

@@ -36,7 +36,7 @@ const searchEffort = 8
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
 // Decode finds the first JSON object in text that contains hypotheses and returns up to three of them, highest confidence first. It removes
-// links from the hypotheses and truncates them to the API's limits. Any error is an *Error with the InvalidOutput reason.
+// links from the hypotheses and truncates them to the API's limits. Any error is an *Error whose Reason is InvalidOutput.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 	problem := "no JSON object with a list named hypotheses"
 	for object := range findObjects(text) {

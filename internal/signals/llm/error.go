@@ -49,7 +49,7 @@ type Error struct {
 	Err error
 }
 
-// Error returns the reason and the description, such as "Refused: the model declined to respond; try another model".
+// Error returns the reason and the message, such as "Refused: the model declined to respond; try another model".
 func (e *Error) Error() string { return string(e.Reason) + ": " + e.Err.Error() }
 
 // Unwrap returns the underlying error for errors.Is and errors.As.

@@ -310,13 +310,13 @@ func TestPromptForFiveThousandEntriesIsLimited(t *testing.T) {
 // buildSpec builds a Finding spec from report. The minimum severity is LOW.
 func buildSpec(t *testing.T, report *unstructured.Unstructured, owner string) candorv1alpha1.FindingSpec {
 	t.Helper()
-	classes := signals.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets()}
-	reason := classes[slices.IndexFunc(classes, func(c signals.ReportType) bool { return c.Kind == report.GroupVersionKind() })]
-	results, err := reports.Read(reason, report)
+	reportTypes := signals.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets()}
+	reportType := reportTypes[slices.IndexFunc(reportTypes, func(rt signals.ReportType) bool { return rt.Kind == report.GroupVersionKind() })]
+	results, err := reports.Read(reportType, report)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	translated := results[0]
-	id := signals.Identity{Provider: reason.Provider, Namespace: report.GetNamespace(), Kind: "Deployment", Name: owner, Container: translated.Subject.Container}
-	return signals.Spec(reason, id, translated, policy.Filter{MinRank: signals.Low}.Select(translated.Entries))
+	id := signals.Identity{Provider: reportType.Provider, Namespace: report.GetNamespace(), Kind: "Deployment", Name: owner, Container: translated.Subject.Container}
+	return signals.Spec(reportType, id, translated, policy.Filter{MinRank: signals.Low}.Select(translated.Entries))
 }
 
 func TestPromptsDoNotNameTheNamespaceOrTheWorkload(t *testing.T) {

@@ -60,7 +60,7 @@ func (t Target) DueMessages(findings []candorv1alpha1.Finding, now time.Time) ([
 	var messages []Message
 	wait := maxWait
 	events := t.pendingEvents(findings, status)
-	if delay := t.groupingDelay(events, now); delay > 0 {
+	if delay := t.remainingGroupingDelay(events, now); delay > 0 {
 		wait = delay
 	} else {
 		messages = t.eventMessages(events, now)
@@ -140,8 +140,8 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 	return events
 }
 
-// lastNotifiedState returns the state of f that the sink is assumed to know. The boolean reports whether f's status has an entry for the
-// sink. summarized is the time up to which the sink's summary covers changes.
+// lastNotifiedState returns the state of f that Candor assumes the sink last received. The boolean reports whether f's status has an entry
+// for the sink. summarized is the time up to which the sink's summary covers changes.
 func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
 	known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
 	switch {
@@ -194,8 +194,8 @@ func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered [
 	return states
 }
 
-// groupingDelay returns the time to wait for more events.
-func (t Target) groupingDelay(events []Event, now time.Time) time.Duration {
+// remainingGroupingDelay returns the time to wait for more events.
+func (t Target) remainingGroupingDelay(events []Event, now time.Time) time.Duration {
 	if len(events) == 0 {
 		return 0
 	}

@@ -35,9 +35,9 @@ func RBACAssessments() signals.ReportType {
 // ExposedSecrets returns the report type for the "trivy/secrets" provider. Each entry is a secret found in a container image. Candor reads
 // a secret's location and type, but never its value.
 func ExposedSecrets() signals.ReportType {
-	c := newReportType(signals.ExposedSecrets, "ExposedSecretReport", "exposedsecretreports", "exposed secret", "exposed secrets", exposedSecret)
-	c.NoFix = true
-	return c
+	reportType := newReportType(signals.ExposedSecrets, "ExposedSecretReport", "exposedsecretreports", "exposed secret", "exposed secrets", exposedSecret)
+	reportType.NoFix = true
+	return reportType
 }
 
 func newReportType(provider, kind, plural, one, many string, entry entryReader) signals.ReportType {

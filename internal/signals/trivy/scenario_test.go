@@ -39,7 +39,7 @@ func buildFinding(t *testing.T, report *unstructured.Unstructured) *candorv1alph
 }
 
 func findReportType(report *unstructured.Unstructured) signals.ReportType {
-	return reportTypes[slices.IndexFunc(reportTypes, func(c signals.ReportType) bool { return c.Kind == report.GroupVersionKind() })]
+	return reportTypes[slices.IndexFunc(reportTypes, func(rt signals.ReportType) bool { return rt.Kind == report.GroupVersionKind() })]
 }
 
 func computeFingerprint(t *testing.T, report *unstructured.Unstructured) string {

@@ -28,31 +28,31 @@ const (
 	maxConditionMessageBytes = 32768
 )
 
-// result holds the values returned by Sync or Delete. It determines the condition, the event and the return value of Reconcile.
-type result struct {
+// statusUpdate holds the values returned by Sync or Delete. It determines the condition, the event and the return value of Reconcile.
+type statusUpdate struct {
 	SyncResult
 	// err is the original error, and fault is its classification. Both are nil on success.
 	fault *fault.Fault
 	err   error
 }
 
-func newResult(o SyncResult, err error) result {
+func newStatusUpdate(result SyncResult, err error) statusUpdate {
 	if err == nil {
-		o.Status = cmp.Or(o.Status, metav1.ConditionTrue)
-		return result{SyncResult: o}
+		result.Status = cmp.Or(result.Status, metav1.ConditionTrue)
+		return statusUpdate{SyncResult: result}
 	}
 	f := fault.Of(err, reasonFailed)
-	o = SyncResult{Reason: f.Reason, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: f.After}
+	result = SyncResult{Reason: f.Reason, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: f.After}
 	if f.Unclear {
-		o.Status = metav1.ConditionUnknown
+		result.Status = metav1.ConditionUnknown
 	}
-	return result{o, f, err}
+	return statusUpdate{result, f, err}
 }
 
 // setConditions stores the result in obj's conditions and reports whether the main condition's status or reason changed. It updates
 // observedGeneration only on success or after a Terminal fault.
-func (r result) setConditions(condition, summary string, obj Object, now time.Time) bool {
-	if summary != "" && (!r.isUnclear() || !isConditionTrue(obj, summary)) {
+func (r statusUpdate) setConditions(condition, summary string, obj Object, now time.Time) bool {
+	if summary != "" && (!r.isStatusUnknown() || !isConditionTrue(obj, summary)) {
 		SetCondition(obj, now, metav1.Condition{Type: summary, Status: r.Status, Reason: r.Reason, Message: r.Message})
 	}
 	changed := SetCondition(obj, now, metav1.Condition{Type: condition, Status: r.Status, Reason: r.Reason, Message: r.Message})
@@ -63,7 +63,7 @@ func (r result) setConditions(condition, summary string, obj Object, now time.Ti
 	return changed
 }
 
-func (r result) isUnclear() bool { return r.fault != nil && r.fault.Unclear }
+func (r statusUpdate) isStatusUnknown() bool { return r.fault != nil && r.fault.Unclear }
 
 // isConditionTrue reports whether a condition is True for the current generation.
 func isConditionTrue(obj Object, condition string) bool {
@@ -71,7 +71,7 @@ func isConditionTrue(obj Object, condition string) bool {
 	return c != nil && c.Status == metav1.ConditionTrue && (obj.ObservedGeneration() == nil || c.ObservedGeneration == obj.GetGeneration())
 }
 
-func (r result) recordEvent(recorder events.EventRecorder, obj runtime.Object) {
+func (r statusUpdate) recordEvent(recorder events.EventRecorder, obj runtime.Object) {
 	if r.Silent {
 		return
 	}
@@ -82,7 +82,7 @@ func (r result) recordEvent(recorder events.EventRecorder, obj runtime.Object) {
 	RecordEvent(recorder, obj, kind, r.Reason, cmp.Or(r.EventMessage, r.Message))
 }
 
-func (r result) reconcileResult() (ctrl.Result, error) {
+func (r statusUpdate) reconcileResult() (ctrl.Result, error) {
 	switch {
 	case r.fault == nil, r.fault.Kind == fault.Wait:
 		return ctrl.Result{RequeueAfter: r.PollAfter}, nil
