@@ -7,6 +7,7 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
+	"os"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -103,7 +104,10 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 		return nil, err
 	}
 	if options.LeaderElect {
-		b.watchdog = &lifecycle.Watchdog{Clock: clock.RealClock{}, MaxSuspension: options.LeaseDuration - options.RenewDeadline}
+		b.watchdog = &lifecycle.Watchdog{Clock: clock.RealClock{}, MaxSuspension: options.LeaseDuration - options.RenewDeadline, Exit: func(err error) {
+			mgr.GetLogger().Error(err, "Exiting")
+			os.Exit(1)
+		}}
 		if err := mgr.Add(b.watchdog); err != nil {
 			return nil, fmt.Errorf("adding the watchdog: %w", err)
 		}

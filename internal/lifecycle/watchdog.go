@@ -18,18 +18,22 @@ type Watchdog struct {
 	Clock clock.WithTicker
 	// MaxSuspension is the longest suspension after which the leader is certain to still hold its lease.
 	MaxSuspension time.Duration
+	// Exit terminates the process. A graceful shutdown would let running reconciliations finish, and would release the lease even if
+	// another replica now holds it.
+	Exit func(error)
 
 	mu        sync.Mutex
 	lastCheck time.Time
 	err       error
 }
 
-// Start implements manager.Runnable. It stops the manager after a suspension.
+// Start implements manager.Runnable. It calls Exit after a suspension.
 func (w *Watchdog) Start(ctx context.Context) error {
 	ticker := w.Clock.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()
 	for {
 		if err := w.Check(); err != nil {
+			w.Exit(err)
 			return err
 		}
 		select {
@@ -41,7 +45,7 @@ func (w *Watchdog) Start(ctx context.Context) error {
 }
 
 // Check returns an error if the process has been suspended. Call it before sending a request that cannot be undone, because controllers can
-// resume before Start has stopped the manager. A nil Watchdog never returns an error.
+// resume before Start has called Exit. A nil Watchdog never returns an error.
 func (w *Watchdog) Check() error {
 	if w == nil {
 		return nil

@@ -12,16 +12,16 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
-func TestWatchdogStopsTheManagerAfterASuspension(t *testing.T) {
+func TestWatchdogExitsAfterASuspension(t *testing.T) {
 	g, c := NewWithT(t), clocktesting.NewFakeClock(time.Now())
-	watchdog := &Watchdog{Clock: c, MaxSuspension: 30 * time.Second}
+	exited := make(chan error, 1)
+	watchdog := &Watchdog{Clock: c, MaxSuspension: 30 * time.Second, Exit: func(err error) { exited <- err }}
 	g.Expect(watchdog.Check()).To(Succeed())
-	ended := make(chan error, 1)
-	go func() { ended <- watchdog.Start(t.Context()) }()
+	go func() { _ = watchdog.Start(t.Context()) }()
 	g.Eventually(c.HasWaiters).Should(BeTrue())
 
 	c.Step(time.Minute)
-	g.Eventually(ended).Should(Receive(MatchError(ContainSubstring("suspended"))))
+	g.Eventually(exited).Should(Receive(MatchError(ContainSubstring("suspended"))))
 	g.Expect(watchdog.Check()).NotTo(Succeed(), "controllers that resume later also get the error")
 }
 

@@ -47,10 +47,10 @@ func Clean(text string, limit int) string {
 	return text
 }
 
-// FormatWorkloads formats a workload count, for example "2 workloads".
-func FormatWorkloads(n int) string {
+// FormatCount formats a number followed by a noun that has a regular plural, for example "1 workload" or "2 workloads".
+func FormatCount[N int | int32 | int64](n N, noun string) string {
 	if n == 1 {
-		return "1 workload"
+		return "1 " + noun
 	}
-	return fmt.Sprintf("%d workloads", n)
+	return fmt.Sprintf("%d %ss", n, noun)
 }

@@ -113,13 +113,13 @@ func (r *ExplanationReconciler) sendNextRequest(ctx context.Context, slot CallSl
 func (r *ExplanationReconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.PendingRequest, time.Duration, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if id := r.Models.computeID(model); id != r.pausedModel {
+		r.pause, r.pausedModel = llm.Pause{}, id
+	}
 	if reason, _ := r.Models.CheckModel(model); reason != "" {
 		return nil, keyCheckInterval, nil
 	}
 	now := r.Clock.Now()
-	if id := r.Models.computeID(model); id != r.pausedModel {
-		r.pause, r.pausedModel = llm.Pause{}, id
-	}
 	if r.pause.Err != nil && slot > 0 {
 		return nil, keyCheckInterval, nil // after the pause, slot 0 probes the LLM provider with a single request
 	} else if now.Before(r.pause.Until) {

@@ -567,8 +567,9 @@ func TestPauseEndsIfNoRequestIsWaiting(t *testing.T) {
 
 func TestLLMPausedIsRemovedWhenRequestsAreDisabled(t *testing.T) {
 	for name, change := range map[string]func(*candorv1alpha1.OperatingPolicySpec){
-		"Audit mode": func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit },
-		"no model":   func(s *candorv1alpha1.OperatingPolicySpec) { s.Model = nil },
+		"Audit mode":                 func(s *candorv1alpha1.OperatingPolicySpec) { s.Mode = candorv1alpha1.ModeAudit },
+		"a model without an API key": func(s *candorv1alpha1.OperatingPolicySpec) { s.Model.Name = "claude-sonnet-5" },
+		"no model":                   func(s *candorv1alpha1.OperatingPolicySpec) { s.Model = nil },
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := newExplanationTest(t)
@@ -580,6 +581,7 @@ func TestLLMPausedIsRemovedWhenRequestsAreDisabled(t *testing.T) {
 			p, err := getOperatingPolicy(t.Context(), e.Client)
 			e.Expect(err).NotTo(HaveOccurred())
 			change(&p.Spec)
+			e.apiKey = ""
 			e.Expect(e.Client.Update(t.Context(), p)).To(Succeed())
 			e.reconcile(0, 1)
 			e.Expect(e.pauseReason()).To(BeEmpty())

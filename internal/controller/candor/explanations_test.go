@@ -202,6 +202,22 @@ var _ = Describe("Explanation controller", func() {
 		expectBudgets("False/" + candorv1alpha1.ReasonWithinBudget)
 	})
 
+	It("stops reporting the cluster's budget as exhausted if only a namespace's budget is", func(ctx SpecContext) {
+		startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) {
+			s.Budget = &candorv1alpha1.Budget{MaxCalls: new(int32(0))}
+			s.DefaultNamespaceBudget = s.Budget
+		})
+		newTeam(ctx).scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		clusterBudget := func() string {
+			settleExplanations(ctx)
+			return condition(ctx, newOperatingPolicy(), candorv1alpha1.ConditionBudgetExhausted)()
+		}
+		Eventually(clusterBudget).Should(Equal("True/" + candorv1alpha1.ReasonLimitReached))
+
+		Expect(cluster.Client.Patch(ctx, newOperatingPolicy(), client.RawPatch(types.MergePatchType, []byte(`{"spec":{"budget":{"maxCalls":10}}}`)))).To(Succeed())
+		Eventually(clusterBudget).Should(Equal("False/" + candorv1alpha1.ReasonWithinBudget))
+	})
+
 	It("shows a SignalPolicy's budget on the other policies in the namespace", func(ctx SpecContext) {
 		startLLM(ctx)
 		t := newTeam(ctx)

@@ -246,7 +246,10 @@ func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key Si
 		if err != nil {
 			return fmt.Errorf("encoding a patch: %w", err)
 		}
-		// The patch has no resourceVersion, so it cannot fail with a conflict.
+		// The patch has no resourceVersion, so it would overwrite the state stored by a new leader.
+		if err := r.Watchdog.Check(); err != nil {
+			return err
+		}
 		patched := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: f.Name}}
 		if err := r.Client.Status().Patch(ctx, patched, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {
 			errs = append(errs, fmt.Errorf("recording the notification for Finding %s/%s: %w", f.Namespace, f.Name, err))

@@ -343,6 +343,32 @@ func TestEachEscalationIsSentWithItsOwnKey(t *testing.T) {
 	n.Expect(n.writes).To(Equal(6), "the state from the summary, and one write per change")
 }
 
+func TestEscalationAfterAnotherEscalationHasItsOwnKey(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	n.reconcileAfter(time.Minute)
+	for _, severity := range []candorv1alpha1.Severity{"CRITICAL", "MEDIUM", "HIGH", "CRITICAL"} {
+		n.updateFinding("f0", setSeverity(severity))
+		n.reconcileAfter(time.Minute)
+	}
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary", "f0 FindingEscalated", "f0 FindingEscalated", "f0 FindingEscalated"}))
+	n.Expect(n.server.Requests()[3].Key()).NotTo(Equal(n.server.Requests()[1].Key()))
+}
+
+func TestLeaderThatWasSuspendedDuringADeliveryDoesNotRecordIt(t *testing.T) {
+	n := newNotificationTest(t, 0)
+	n.reconcileAfter(time.Minute)
+	n.createFinding("f0")
+	n.clock.Step(time.Minute)
+	n.Watchdog = &lifecycle.Watchdog{Clock: n.clock, MaxSuspension: 30 * time.Second}
+	n.server.RespondTo(func(*sinkserver.Request) sinkserver.Response {
+		n.clock.Step(time.Hour)
+		return nil
+	})
+	n.reconcileAfter(0)
+	n.Expect(n.receivedMessages()).To(Equal([]string{"f0 FindingCreated"}))
+	n.Expect(n.writes).To(Equal(1), "only the state before the delivery is stored")
+}
+
 func TestResentEscalationKeepsItsKeyIfTheFindingWasBrieflyStale(t *testing.T) {
 	n := newNotificationTest(t, 1)
 	n.reconcileAfter(time.Minute)

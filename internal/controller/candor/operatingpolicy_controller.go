@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -71,6 +72,10 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		cost, isWaiting := explanation.PendingCost(explanations.Items, findings.Items, budgets, model)
 		if !budget.Allows(cost) {
 			exhausted = &budget
+		} else {
+			// Findings that are waiting for their namespace's budget must not keep the cluster's condition True.
+			unblocked := slices.DeleteFunc(findings.Items, func(f candorv1alpha1.Finding) bool { return budgets.FindExhausted(f.Namespace, cost) != nil })
+			_, isWaiting = explanation.PendingCost(explanations.Items, unblocked, budgets, model)
 		}
 		becameExhausted = updateBudgetExhausted(p, isWaiting, exhausted, now)
 		if reason, message := r.Models.CheckModel(model); reason != "" {

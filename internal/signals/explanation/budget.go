@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/signals"
 	"github.com/candor-dev/candor/internal/signals/llm"
 )
 
@@ -62,7 +63,7 @@ func (b Budget) Allows(cost Cost) bool { return b.Used.plus(cost).fits(b.Limit) 
 
 // String returns a description of the budget, for example "the cluster: 200 requests and 1000000 tokens in 24h".
 func (b Budget) String() string {
-	text := fmt.Sprintf("%s: %d requests and %d tokens", b.Owner, b.Limit.Calls, b.Limit.Tokens)
+	text := fmt.Sprintf("%s: %s and %d tokens", b.Owner, signals.FormatCount(b.Limit.Calls, "request"), b.Limit.Tokens)
 	if b.Limit.Money != unlimited {
 		text += fmt.Sprintf(" at a cost of %s", cmp.Or(formatAmount(b.Limit.Money), "0"))
 	}

@@ -214,7 +214,14 @@ type FindingState struct {
 func (m Message) StatesAfterDelivery() []FindingState {
 	var states []FindingState
 	for _, e := range m.Events {
-		states = append(states, FindingState{e.Finding, e.UID, e.State})
+		known, current := parseState(e.NotifiedState), parseState(e.State)
+		if current.severity() != "" {
+			current.lastDecrease = known.lastDecrease
+			if signals.RankOf(current.status) < signals.RankOf(known.status) {
+				current.lastDecrease = formatTime(e.Time)
+			}
+		}
+		states = append(states, FindingState{e.Finding, e.UID, candorv1alpha1.NotifiedState(current.String())})
 	}
 	return states
 }

@@ -132,7 +132,7 @@ func describeExploited(events []Event) []string {
 		if more := len(names) - maxSlackWorkloads; more > 0 {
 			shown += fmt.Sprintf(" and %d more", more)
 		}
-		texts = append(texts, fmt.Sprintf("*%s* has known exploits and affects %s: %s", escapeSlack(id, maxSlackName), signals.FormatWorkloads(len(names)), shown))
+		texts = append(texts, fmt.Sprintf("*%s* has known exploits and affects %s: %s", escapeSlack(id, maxSlackName), signals.FormatCount(len(names), "workload"), shown))
 	}
 	if more := len(ids) - maxSlackEvents; more > 0 {
 		texts = append(texts, fmt.Sprintf("%d more exploited vulnerabilities", more))
@@ -198,11 +198,11 @@ func (b *ExhaustedBudget) formatForSlack() string {
 	if b.ResetTime != nil {
 		text += " at " + formatTime(b.ResetTime.Time)
 	}
-	return fmt.Sprintf("%s. Usage: %s.", text, describeUsage(b.BudgetStatus))
+	return fmt.Sprintf("%s. Usage in this namespace: %s.", text, describeUsage(b.BudgetStatus))
 }
 
 func describeUsage(b candorv1alpha1.BudgetStatus) string {
-	text := fmt.Sprintf("%d requests, %d tokens", b.Calls, b.Tokens)
+	text := fmt.Sprintf("%s, %d tokens", signals.FormatCount(b.Calls, "request"), b.Tokens)
 	if b.Cost != "" {
 		text += fmt.Sprintf(", cost %s", b.Cost)
 	}
