@@ -7,7 +7,6 @@ import (
 	"context"
 	"crypto/tls"
 	"fmt"
-	"os"
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
@@ -47,11 +46,13 @@ type Dependencies struct {
 	Registry Registry
 	// Tracer creates spans. If it is nil, tracing is disabled.
 	Tracer trace.TracerProvider
+	// Exit ends the process without a graceful shutdown. If it is nil, a suspension of the leader is not detected.
+	Exit func(error)
 	// SkipNameValidation allows several managers to run in one process even though their controllers have the same names.
 	SkipNameValidation bool
 }
 
-// Run runs the manager until ctx is done.
+// Run runs the manager until ctx is done. If Run returns an error, controllers may still be running, so the caller must exit.
 func Run(ctx context.Context, options Options) error {
 	cfg, err := ctrl.GetConfig()
 	if err != nil {
@@ -62,7 +63,8 @@ func Run(ctx context.Context, options Options) error {
 	if err != nil {
 		return err
 	}
-	mgr, err := New(ctx, cfg, options, Dependencies{Tracer: tracer})
+	ended := make(chan error, 2) // receives from the watchdog and from the manager
+	mgr, err := New(ctx, cfg, options, Dependencies{Tracer: tracer, Exit: func(err error) { ended <- err }})
 	if err != nil {
 		return err
 	}
@@ -70,7 +72,8 @@ func Run(ctx context.Context, options Options) error {
 	for _, name := range options.UnknownVariables {
 		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "name", name)
 	}
-	if err := mgr.Start(ctx); err != nil {
+	go func() { ended <- mgr.Start(ctx) }()
+	if err := <-ended; err != nil {
 		return fmt.Errorf("running the manager: %w", err)
 	}
 	if err := flush(); err != nil {
@@ -103,11 +106,8 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 	if err != nil {
 		return nil, err
 	}
-	if options.LeaderElect {
-		b.watchdog = &lifecycle.Watchdog{Clock: clock.RealClock{}, MaxSuspension: options.LeaseDuration - options.RenewDeadline, Exit: func(err error) {
-			mgr.GetLogger().Error(err, "Exiting")
-			os.Exit(1)
-		}}
+	if options.LeaderElect && deps.Exit != nil {
+		b.watchdog = &lifecycle.Watchdog{Clock: clock.RealClock{}, MaxSuspension: options.LeaseDuration - options.RenewDeadline, Exit: deps.Exit}
 		if err := mgr.Add(b.watchdog); err != nil {
 			return nil, fmt.Errorf("adding the watchdog: %w", err)
 		}

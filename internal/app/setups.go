@@ -118,7 +118,7 @@ type builder struct {
 	fleet     *fleet
 	// reportLimit limits the memory used by each namespace's reports.
 	reportLimit *packed.Limit
-	// watchdog is nil if leader election is disabled.
+	// watchdog is nil if leader election is disabled or Dependencies.Exit is unset.
 	watchdog *lifecycle.Watchdog
 	// receiver is nil if the signal receiver is disabled.
 	receiver *candorcontroller.SignalReceiver
@@ -142,7 +142,7 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 		metrics:   candorcontroller.NewMetrics(mgr.GetCache()),
 		exploits:  &exploits.Store{},
 	}
-	// Start with empty data in case the operatingpolicy controller, which reads the sources, is disabled.
+	// Start with empty data, because the operatingpolicy controller, which reads the sources, might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
 	b.models, err = options.Models.newModels()
 	return b, err

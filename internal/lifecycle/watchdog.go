@@ -18,8 +18,8 @@ type Watchdog struct {
 	Clock clock.WithTicker
 	// MaxSuspension is the longest suspension after which the leader is certain to still hold its lease.
 	MaxSuspension time.Duration
-	// Exit terminates the process. A graceful shutdown would let running reconciliations finish, and would release the lease even if
-	// another replica now holds it.
+	// Exit terminates the process immediately. A graceful shutdown would let running reconciliations finish, and would release the lease
+	// even if another replica now holds it.
 	Exit func(error)
 
 	mu        sync.Mutex
@@ -34,7 +34,7 @@ func (w *Watchdog) Start(ctx context.Context) error {
 	for {
 		if err := w.Check(); err != nil {
 			w.Exit(err)
-			return err
+			return nil // an error would start a graceful shutdown
 		}
 		select {
 		case <-ctx.Done():
