@@ -1,4 +1,4 @@
-# Checks the Kubernetes API conventions in api/. This file is separate because in .golangci.yml, the linter would also analyze all
+# Checks the Kubernetes API conventions in api/. This file is separate because, in .golangci.yml, the linter would also analyze all
 # dependencies, which takes 15 minutes.
 version: "2"
 

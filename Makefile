@@ -3,7 +3,7 @@ SHELL := bash
 .DELETE_ON_ERROR:
 .DEFAULT_GOAL := help
 
-# The version of the next release. make manifests copies it to all other files that contain the version.
+# The version of the next release. "make manifests" updates all other files that contain the version.
 VERSION ?= 0.2.0
 IMAGE := ghcr.io/candor-dev/candor
 IMG ?= $(IMAGE):v$(VERSION)
@@ -34,20 +34,20 @@ GRYPE ?= grype
 comma := ,
 CONTAINER_TOOL ?= docker
 KUBECTL ?= kubectl
-# The directory in config/ that deploy, undeploy and build-installer use: default, default-certmanager, signals or fleet.
+# The directory in config/ for the deploy, undeploy and build-installer targets: default, default-certmanager, signals or fleet.
 VARIANT ?= default
-# The demo that make demo runs: findings or fleet.
+# The demo that "make demo" runs: findings or fleet.
 TOUR ?= findings
-# Tests skip go vet because make lint runs it.
+# Tests skip "go vet" because "make lint" runs it.
 TESTFLAGS ?= -timeout 30m -vet=off
-# These suites spend most of their time waiting, so make test splits them across several processes, each with its own API server.
+# These suites spend most of their time waiting, so "make test" splits them across several processes, each with its own API server.
 PARALLEL_SUITES := '^(TestControllers|TestFleetManagement)$$'
 
 # Every build uses the same flags so that Go compiles each package only once. The race detector requires CGO_ENABLED=1.
 export CGO_ENABLED ?= 0
 # Omitting debug information saves about a quarter of the compile time.
 export GOFLAGS ?= -trimpath -gcflags=all=-dwarf=false
-# Less garbage collection speeds up the compiler and the API servers in tests.
+# Collecting garbage less often speeds up the compiler and the API servers in tests.
 test test-long: export GOGC ?= 300
 
 GO_BUILD = GOGC=400 CGO_ENABLED=$(or $(CGO_$(@F)),0) go build -trimpath -buildvcs=false

@@ -1,4 +1,4 @@
-# The documentation site. make site builds it and checks all links.
+# Configuration for the documentation site. `make site` builds the site and checks all links.
 site_name: Candor
 site_url: https://candor-dev.github.io/candor/
 site_description: Stable security findings for Kubernetes, and GitOps for Grafana Fleet Management

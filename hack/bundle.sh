@@ -17,7 +17,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 csv=bundle/manifests/candor.clusterserviceversion.yaml
 
-# Mirrors require digests, so a bundle without them cannot be installed from a mirror.
+# A bundle can be installed from a mirror registry only if it refers to its images by digest.
 disconnected=false
 case $IMG in *@sha256:*) disconnected=true ;; esac
 replaces='/^  replaces: /d'
@@ -37,7 +37,7 @@ cp PROJECT "$work"
 cat "$work/manifests.yaml" | (cd "$work" && "$OPERATOR_SDK" generate bundle -q --package candor --version "$VERSION" \
   --channels "$CHANNELS" --default-channel "$DEFAULT_CHANNEL")
 
-# operator-sdk sets createdAt to the current time and adds only the images in RELATED_IMAGE_ variables to relatedImages.
+# operator-sdk sets createdAt to the current time and adds an image to relatedImages only if it is in a RELATED_IMAGE_ variable.
 created=${CREATED_AT:+\"$CREATED_AT\"}
 created=${created:-$(sed -n 's/^    createdAt: //p' config/manifests/bases/candor.clusterserviceversion.yaml)}
 mv "$work/$csv" "$work/generated.yaml"

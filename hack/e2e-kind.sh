@@ -2,8 +2,8 @@
 # Runs the end-to-end tests on a new kind cluster with OLM, then deletes the cluster. Requires docker and kubectl. KIND and OPERATOR_SDK are
 # the paths to kind and operator-sdk.
 #
-#   hack/e2e-kind.sh                     creates the cluster, builds the images and runs make e2e
-#   hack/e2e-kind.sh catalog NAME DIR    creates the CatalogSource NAME for the file-based catalog DIR; the tests call this
+#   hack/e2e-kind.sh                     creates the cluster, builds the images and runs "make e2e"
+#   hack/e2e-kind.sh catalog NAME DIR    creates the CatalogSource NAME for the file-based catalog DIR; used by the tests
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -20,7 +20,7 @@ mkdir -p "$out"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# read_labels DOCKERFILE converts the LABEL instructions in DOCKERFILE to crane mutate flags and stores them in the labels array.
+# read_labels DOCKERFILE converts the LABEL instructions in DOCKERFILE to "crane mutate" flags and stores them in the labels array.
 read_labels() {
   local label
   labels=()
@@ -30,7 +30,7 @@ read_labels() {
 }
 
 # push_image NAME TAG BASE FLAG... pushes an image for all platforms. Each image contains the files in $work/NAME/PLATFORM on top of BASE,
-# which can be empty. The flags are passed to crane mutate.
+# which can be empty. The flags are passed to "crane mutate".
 push_image() {
   local name=$1 tag=$2 base=$3 repository=$REGISTRY/$1 platform image manifests=()
   shift 3

@@ -807,8 +807,8 @@ spec:
         version: v1
       specDescriptors:
       - description: |-
-          allowEmptyResults controls what happens when the source returns no records. If true, Candor removes all attributes set by this
-          resource without waiting for approval.
+          allowEmptyResults controls what happens when the source returns no records. If this field is true and the result is empty, Candor
+          removes all attributes set by this resource without waiting for approval.
         displayName: Allow empty results
         path: allowEmptyResults
         x-descriptors:
@@ -838,8 +838,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
-          onDuplicate defines what happens if multiple records have the same collector ID. Last uses the last record, First uses the first
-          record, and Fail rejects all records. Defaults to Last.
+          onDuplicate defines what happens if multiple records have the same collector ID. With Last, Candor uses the last record. With First,
+          it uses the first record. With Fail, it rejects all records. Defaults to Last.
         displayName: On duplicate
         path: onDuplicate
         x-descriptors:
@@ -1294,9 +1294,9 @@ spec:
         version: v1
       specDescriptors:
       - description: |-
-          adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. Never disables adoption. IfIdentical adopts an
-          unmanaged pipeline only if it matches the spec. IfUnmanaged adopts any unmanaged pipeline and updates it to match the spec. A
-          pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
+          adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor does not adopt the pipeline.
+          With IfIdentical, Candor adopts an unmanaged pipeline only if it matches the spec. With IfUnmanaged, Candor adopts any unmanaged
+          pipeline and updates it to match the spec. A pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
         displayName: Adoption policy
         path: adoptionPolicy
         x-descriptors:
@@ -1343,8 +1343,8 @@ spec:
         displayName: Matchers
         path: matchers
       - description: |-
-          name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
-          the existing pipeline. Defaults to metadata.name.
+          name is the name of the pipeline in Fleet Management. The name must be unique within the stack. If you change this field, Candor
+          renames the existing pipeline. Defaults to metadata.name.
         displayName: Name
         path: name
         x-descriptors:
@@ -1458,8 +1458,8 @@ spec:
         displayName: Explanations
         path: explanations
       - description: |-
-          mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, it records them in Explanations
-          but does not send them. In Disabled mode, it does not create Explanations. Defaults to Active.
+          mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, Candor records the requests in
+          Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
         displayName: Mode
         path: explanations.mode
         x-descriptors:
@@ -1636,8 +1636,8 @@ spec:
         displayName: Example
         path: exampleFinding
       - description: |-
-          expirationTime is the time when the Suppression expires: at spec.expiresAt or when it reaches the OperatingPolicy's maximum age,
-          whichever comes first.
+          expirationTime is the time when the Suppression expires. The Suppression expires at spec.expiresAt or when it reaches the maximum age
+          set in the OperatingPolicy, whichever comes first.
         displayName: Expires
         path: expirationTime
       - description: findings is the number of Findings that are fully or partially

@@ -229,8 +229,8 @@ spec:
                 type: string
               expirationTime:
                 description: |-
-                  expirationTime is the time when the Suppression expires: at spec.expiresAt or when it reaches the OperatingPolicy's maximum age,
-                  whichever comes first.
+                  expirationTime is the time when the Suppression expires. The Suppression expires at spec.expiresAt or when it reaches the maximum age
+                  set in the OperatingPolicy, whichever comes first.
                 format: date-time
                 type: string
               findings:

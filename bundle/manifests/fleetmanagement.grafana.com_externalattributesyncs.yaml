@@ -71,8 +71,8 @@ spec:
             properties:
               allowEmptyResults:
                 description: |-
-                  allowEmptyResults controls what happens when the source returns no records. If true, Candor removes all attributes set by this
-                  resource without waiting for approval.
+                  allowEmptyResults controls what happens when the source returns no records. If this field is true and the result is empty, Candor
+                  removes all attributes set by this resource without waiting for approval.
                 type: boolean
               mapping:
                 description: |-
@@ -135,8 +135,8 @@ spec:
               onDuplicate:
                 default: Last
                 description: |-
-                  onDuplicate defines what happens if multiple records have the same collector ID. Last uses the last record, First uses the first
-                  record, and Fail rejects all records. Defaults to Last.
+                  onDuplicate defines what happens if multiple records have the same collector ID. With Last, Candor uses the last record. With First,
+                  it uses the first record. With Fail, it rejects all records. Defaults to Last.
                 enum:
                 - Last
                 - First
@@ -309,7 +309,7 @@ spec:
           status:
             description: |-
               status is the result of the last fetch. After a restart, Candor restores the attributes from the status, so any user who can update
-              it can set attributes on collectors.
+              the status can set attributes on collectors.
             properties:
               attributesApplied:
                 description: attributesApplied is the total number of attributes that

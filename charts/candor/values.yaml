@@ -1,5 +1,6 @@
 # `make manifests` generates values.schema.json and the table in README.md from this file. Each value with a comment gets a row in the
-# table. Comment either a map or each of its keys. If you comment the map, the schema allows any keys in it.
+# table. Add a comment either to a map or to each of its keys.
+# If the map has the comment, the schema allows any keys in the map.
 
 # Prefix for all resource names. Defaults to the release name. If the release name does not contain `candor`, the chart appends
 # `-candor`.
@@ -42,7 +43,7 @@ fleetManagement:
   baseUrl: ""
   # ID of the Grafana Cloud stack.
   username: ""
-  # Grafana Cloud access policy token. Prefer `existingSecret`, because Helm stores the token in the release history.
+  # Grafana Cloud access policy token. Prefer `existingSecret`, because Helm stores this value in the release history.
   password: ""
   # Secret with the Fleet Management credentials. Defaults to `candor-fleet`. You can create the Secret later. Ignored if `baseUrl` is
   # set.

@@ -44,7 +44,7 @@ spec:
         # More frequent garbage collection lowers peak memory usage at the cost of more CPU time during startup.
         - name: GOGC
           value: "25"
-        # By default, Go uses at least two threads, even if the CPU limit is less than one core. One thread needs less CPU time.
+        # By default, Go uses at least two threads, even if the CPU limit is less than one core. A single thread uses less CPU time.
         - name: GOMAXPROCS
           valueFrom:
             resourceFieldRef:

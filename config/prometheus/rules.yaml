@@ -51,7 +51,7 @@ spec:
         description: "Candor dropped reports from {{ $labels.provider }} in the last hour. Reason: {{ $labels.reason }}."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorReportsDropped.md
 
-    # Each test request briefly lifts the pause, so the expression looks back 5 minutes. Waiting 30 minutes rides out short outages.
+    # Each test request briefly lifts the pause, so the expression looks back 5 minutes. The 30-minute wait ignores short outages.
     - alert: CandorModelPaused
       expr: max by (namespace) (max_over_time(candor_llm_paused{job="candor"}[5m])) == 1
       for: 30m
@@ -79,7 +79,7 @@ spec:
         description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.model }} failed in the last hour."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorModelFailing.md
 
-    # A request can use up to 12,000 tokens, so the budget can be exhausted before it reaches 0.
+    # A request can use up to 12,000 tokens, so the budget can be exhausted before the metric reaches 0.
     - alert: CandorBudgetExhausted
       expr: |
         max by (namespace, unit) (candor_budget_remaining{job="candor", unit="calls"}) == 0
@@ -124,7 +124,7 @@ spec:
         description: "{{ $value }} {{ $labels.sink_type }} sinks have not been ready for 30 minutes. Once they recover, Candor will send all changes since the last notification."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorNotificationsFailing.md
 
-    # Conflicts alone cause an error rate of less than 10%. Waiting 30 minutes rides out short API server outages.
+    # Conflicts alone cause an error rate of less than 10%. The 30-minute wait ignores short API server outages.
     - alert: CandorReconcileErrors
       expr: |
         sum by (namespace, controller) (rate(controller_runtime_reconcile_errors_total{job="candor"}[15m]))

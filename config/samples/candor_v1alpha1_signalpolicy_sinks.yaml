@@ -1,5 +1,5 @@
 # Sends notifications about critical Findings to Slack, and about all selected Findings to Alertmanager. The URLs are stored in the "slack"
-# and "alertmanager" Secrets. A Role must allow Candor to read them: see docs/guides/findings/notify.md.
+# and "alertmanager" Secrets. A Role must allow Candor to read the Secrets: see docs/guides/findings/notify.md.
 apiVersion: candor.dev/v1alpha1
 kind: SignalPolicy
 metadata:

@@ -1,4 +1,4 @@
-# Suppresses a Finding in this namespace until its content changes. To get the fingerprint, run:
+# Suppresses a Finding in this namespace until the Finding's content changes. To get the fingerprint, run:
 #   kubectl get finding NAME -o jsonpath='{.status.fingerprint}'
 apiVersion: candor.dev/v1alpha1
 kind: Suppression

@@ -126,7 +126,8 @@ func (s schema) object(key string) schema { value, _ := s[key].(map[string]any);
 // kubernetesTypes lists the properties that have standard Kubernetes types. Their fields are omitted because Kubernetes documents them.
 var kubernetesTypes = []string{"conditions", "namespaceSelector", "subjects"}
 
-// appendFields recursively appends a row to t for each property of s. If only is set, other top-level properties are skipped.
+// appendFields recursively appends a row to t for each property of s. If names are passed in "only", all other top-level properties are
+// skipped.
 func (s schema) appendFields(t table, path string, only ...string) table {
 	properties := s.object("properties")
 	if len(only) == 0 {

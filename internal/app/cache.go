@@ -116,8 +116,8 @@ func filterCachedKeys(all map[string]string) map[string]string {
 	return kept
 }
 
-// reportMemoryLimit returns the number of bytes available for each namespace's reports. The limit is a quarter of GOMEMLIMIT, so it has no
-// effect if GOMEMLIMIT is not set.
+// reportMemoryLimit returns the number of bytes available for each namespace's reports. The limit is a quarter of GOMEMLIMIT, so there is
+// no limit if GOMEMLIMIT is not set.
 func reportMemoryLimit() int { return int(debug.SetMemoryLimit(-1) / 4) }
 
 func releaseDeletedReports(ctx context.Context, reports cache.Cache, kind schema.GroupVersionKind, limit *packed.Limit) error {

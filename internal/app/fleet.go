@@ -17,7 +17,7 @@ import (
 
 // FleetOptions contains the options for Grafana Fleet Management.
 type FleetOptions struct {
-	// CredentialsDir is the mount path of the candor-fleet Secret. Its files are read for each request, so changes do not require a
+	// CredentialsDir is the mount path of the candor-fleet Secret. The files are read for each request, so changes do not require a
 	// restart.
 	CredentialsDir string
 	// CAFile is the path to a PEM file with additional CA certificates.

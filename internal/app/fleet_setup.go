@@ -177,8 +177,8 @@ func addCollectorDiscoveries(b *builder, workers int) error {
 	return fleetcontroller.SetupCollectorDiscoveries(b.mgr, b.controllerOptions(workers), s)
 }
 
-// addExternalSyncs adds the ExternalAttributeSync controller, which only fetches attributes. Listing collectors and setting their
-// attributes is left to the collector controller.
+// addExternalSyncs adds the ExternalAttributeSync controller, which only fetches attributes. The collector controller lists the collectors
+// and sets their attributes.
 func addExternalSyncs(b *builder, workers int) error {
 	o, f := b.options.Fleet.Sources, b.fleet
 	selector, err := o.parseSelector()

@@ -13,8 +13,8 @@ import (
 // Registry is the Prometheus registry that Candor's metrics are added to.
 type Registry = prometheus.Registerer
 
-// registerMetrics adds collectors to registry, replacing any that an earlier manager in this process registered. A nil registry defaults to
-// the metrics endpoint's registry.
+// registerMetrics adds collectors to registry, replacing any that an earlier manager in this process registered. If registry is nil, the
+// metrics endpoint's registry is used.
 func registerMetrics(registry Registry, collectors []prometheus.Collector) error {
 	if registry == nil {
 		registry = metrics.Registry

@@ -127,8 +127,8 @@ func (o *ModelOptions) newModels() (*candorcontroller.Models, error) {
 	}, nil
 }
 
-// checkBaseURL returns an error if baseURL is malformed or guard rejects it. Host names are not resolved here; their addresses are checked
-// at dial time.
+// checkBaseURL returns an error if baseURL is malformed or is rejected by guard. Host names are not resolved here; their addresses are
+// checked at dial time.
 func checkBaseURL(guard *netguard.Guard, baseURL string) error {
 	if baseURL == "" {
 		return nil

@@ -90,7 +90,7 @@ func addNotifications(b *builder, workers int) error {
 	}
 	return r.SetupWithManager(b.mgr, controller.TypedOptions[candorcontroller.SinkKey]{
 		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[candorcontroller.SinkKey](b.deps.Clock),
-		// Back off more than the other controllers do. If a delivery succeeded but could not be recorded, each retry sends a duplicate.
+		// Use a longer backoff than the other controllers. If a delivery succeeded but could not be recorded, each retry sends a duplicate.
 		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[candorcontroller.SinkKey](5*time.Second, 5*time.Minute),
 	})
 }

@@ -20,7 +20,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-// flushTimeout is the maximum time for sending the remaining spans during shutdown.
+// flushTimeout is the maximum time allowed for sending the remaining spans during shutdown.
 const flushTimeout = 5 * time.Second
 
 // tracingVariables are the environment variables that enable tracing. Candor only checks whether they are set. The OpenTelemetry SDK reads

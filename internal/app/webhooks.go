@@ -27,8 +27,8 @@ const (
 	reasonWebhooksServed    = "WebhooksServed"
 )
 
-// certificateSource describes where the webhook certificate comes from. The certificate is either read from directory or issued by the
-// manager and stored in secret. If both fields are empty, the webhooks are disabled.
+// certificateSource describes where the webhook certificate comes from. The certificate is either read from a directory or issued by the
+// manager and stored in a Secret. If both fields are empty, the webhooks are disabled.
 type certificateSource struct {
 	directory string
 	secret    client.ObjectKey

@@ -45,7 +45,7 @@ type State struct {
 	Err error
 }
 
-// retryDelay is the delay before a failed check of the CRD is retried. Successful checks are not repeated on a timer.
+// retryDelay is the delay before a failed check of the CRD is retried. Successful checks are not repeated periodically.
 const retryDelay = 5 * time.Second
 
 // Gate watches a CRD. While the CRD is established, the Gate also watches the CRD's custom resources.

@@ -43,8 +43,8 @@ type Options struct {
 	Proxy func(*http.Request) (*url.URL, error)
 	// ProxyGuard checks connections to the proxy. Defaults to Guard.
 	ProxyGuard *netguard.Guard
-	// MaxRedirects is the maximum number of consecutive redirects to follow. Guard checks each target. The client refuses a redirect if the
-	// request has a body or the redirect is from https to http. Credentials are never forwarded to another origin.
+	// MaxRedirects is the maximum number of consecutive redirects to follow. Guard checks each redirect target. The client refuses a
+	// redirect if the request has a body or the redirect is from https to http. Credentials are never forwarded to another origin.
 	MaxRedirects int
 	// CABundle contains PEM certificates that are trusted in addition to the system roots.
 	CABundle []byte
@@ -171,7 +171,7 @@ func (b limitedBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// hideProxyErrors wraps proxy and replaces its errors with a generic one, because they can contain the proxy password.
+// hideProxyErrors wraps proxy and replaces its errors with a generic one, because the original errors can contain the proxy password.
 func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	if proxy == nil {
 		return nil

@@ -42,7 +42,7 @@ func (f *Fault) Error() string { return f.Err.Error() }
 // Unwrap returns the cause.
 func (f *Fault) Unwrap() error { return f.Err }
 
-// Of returns the Fault in err's chain. If there is none, it wraps err in a Retry fault with the given reason.
+// Of returns the Fault in err's chain. If there is none, Of wraps err in a Retry fault with the given reason.
 func Of(err error, reason string) *Fault {
 	var f *Fault
 	if errors.As(err, &f) {

@@ -59,7 +59,7 @@ type deleter struct {
 
 func (d deleter) Delete(_ context.Context, o *testObject) error { return d.remove(o) }
 
-// fixture holds one object and records the writes and events that result from reconciling it.
+// fixture holds one object and records the writes and events that result from reconciling that object.
 type fixture struct {
 	t       *testing.T
 	actions []string

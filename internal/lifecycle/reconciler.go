@@ -29,7 +29,7 @@ const (
 )
 
 // ErrPending is returned by Sync and Delete while another goroutine is still doing the work. That goroutine triggers a reconciliation when
-// it is done. Until then, the status does not change.
+// it finishes. Until then, the status does not change.
 var ErrPending = errors.New("the operation is still in progress")
 
 // Object is a custom resource with conditions in its status.
@@ -150,7 +150,7 @@ func (r *Reconciler[T]) finalize(ctx context.Context, obj T) (ctrl.Result, error
 	return retryConflict(client.IgnoreNotFound(RemoveFinalizer(ctx, r.Client, obj, r.Finalizer)))
 }
 
-// reportResult stores update in obj's status. The event is recorded only after the status update has succeeded.
+// reportResult applies the given update to obj's status. The event is recorded only after the status update has succeeded.
 func (r *Reconciler[T]) reportResult(ctx context.Context, before, obj T, update statusUpdate) (ctrl.Result, error) {
 	changed := update.setConditions(r.Condition, r.Summary, obj, r.Now())
 	if !equality.Semantic.DeepEqual(before, obj) {

@@ -72,8 +72,8 @@ func (s *Source) Watch(options metav1.ListOptions) (watch.Interface, error) {
 	return s.WatchWithContext(context.Background(), options)
 }
 
-// ListWithContext implements cache.ListerWatcherWithContext. It ignores the requested resourceVersion, because the API server would
-// otherwise not paginate the list.
+// ListWithContext implements cache.ListerWatcherWithContext. It ignores the requested resourceVersion, because passing it would stop the
+// API server from paginating the list.
 func (s *Source) ListWithContext(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
 	options.ResourceVersion, options.ResourceVersionMatch = "", ""
 	pages := pager.New(s.listPage)

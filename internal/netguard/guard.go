@@ -35,8 +35,8 @@ const (
 
 // Options configures exceptions to the profile. Deny takes precedence over Allow.
 type Options struct {
-	// Allow lists the CIDRs to allow. To override a blocked network, a CIDR must lie entirely within it. This prevents a broad CIDR from
-	// accidentally allowing a cloud metadata service.
+	// Allow lists the CIDRs to allow. A CIDR overrides a block only if it lies entirely within the blocked network. This prevents a broad
+	// CIDR from accidentally allowing a cloud metadata service.
 	Allow []string
 	// Deny lists the CIDRs to block.
 	Deny []string
@@ -147,7 +147,8 @@ func parseCIDRs(option string, cidrs []string, check func(netip.Prefix) error) (
 	return prefixes, errors.Join(errs...)
 }
 
-// checkAllowListEntry rejects a CIDR that contains a blocked network but does not lie within one. Such a CIDR would have no effect.
+// checkAllowListEntry rejects a CIDR that contains a blocked network but does not itself lie within any blocked network. Such a CIDR would
+// have no effect.
 func checkAllowListEntry(allowed netip.Prefix) error {
 	var smaller *network
 	for _, network := range blocked {
@@ -162,5 +163,5 @@ func checkAllowListEntry(allowed netip.Prefix) error {
 	if smaller == nil {
 		return nil
 	}
-	return fmt.Errorf("contains the blocked network %s (%s): list each network to allow separately", smaller.Prefix, smaller.kind)
+	return fmt.Errorf("contains the blocked network %s (%s): list each allowed network separately", smaller.Prefix, smaller.kind)
 }

@@ -74,7 +74,7 @@ func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Search all namespaces")
 }
 
-// connect returns a client that authenticates as the user, along with the selected namespace. With --all-namespaces, the namespace is
+// connect returns the selected namespace and a client that authenticates as the user. With --all-namespaces, the namespace is
 // empty.
 func (o *options) connect() (client.Client, string, error) {
 	config, err := o.config.ClientConfig()

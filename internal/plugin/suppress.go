@@ -85,8 +85,8 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	return cmd
 }
 
-// NewSuppression returns a Suppression for f's current content. Its name includes part of the fingerprint, so f can be suppressed again
-// after its content changes. See parseUntil for the format of until.
+// NewSuppression returns a Suppression for f's current content. The Suppression's name includes part of the fingerprint, so f can be
+// suppressed again after its content changes. See parseUntil for the format of until.
 func NewSuppression(f *candorv1alpha1.Finding, reason, category, until string, now time.Time) (*candorv1alpha1.Suppression, error) {
 	if strings.TrimSpace(reason) == "" {
 		return nil, errors.New("set --reason to explain why you are suppressing the Finding")

@@ -14,7 +14,7 @@ import (
 const (
 	// maxTopEntries is the maximum number of entries in a Finding.
 	maxTopEntries = 25
-	// maxSpecBytes is the maximum JSON-encoded size of a spec. It keeps a Finding, including its status, below 16 KiB.
+	// maxSpecBytes is the maximum JSON-encoded size of a spec. This limit keeps a Finding, including its status, below 16 KiB.
 	maxSpecBytes = 6<<10 + 512
 	// maxMessageBytes is the maximum length of a message in a Finding.
 	maxMessageBytes = 256
@@ -59,7 +59,7 @@ func (e Evidence) Fixable() int32 {
 	return n
 }
 
-// topEntries returns up to maxTopEntries of the most severe entries, stopping when their JSON encoding would exceed maxBytes. In each
+// topEntries returns the most severe entries, up to maxTopEntries. It stops when their JSON encoding would exceed maxBytes. In each
 // message, it replaces subjectName (such as a ReplicaSet's name) with workloadName.
 func (e Evidence) topEntries(subjectName, workloadName string, maxBytes int) []candorv1alpha1.Entry {
 	top := make([]candorv1alpha1.Entry, 0, min(maxTopEntries, len(e.Entries)))
@@ -106,7 +106,7 @@ func Truncate(text string, limit int) string {
 	return text[:end] + mark
 }
 
-// TruncateJSON shortens text so that its JSON encoding, in which an escaped character takes up to six bytes, is at most limit bytes long.
+// TruncateJSON shortens text so that its JSON encoding is at most limit bytes long. An escaped character takes up to six bytes.
 // The limit must be at least 32.
 func TruncateJSON(text string, limit int) string {
 	for {

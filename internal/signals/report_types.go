@@ -18,7 +18,7 @@ func (types ReportTypes) Providers() []string {
 // AllProviders returns all valid values for spec.providers.
 func (types ReportTypes) AllProviders() []string { return append(types.Providers(), ProviderWebhook) }
 
-// ByProvider returns the report type for provider and reports whether it was found.
+// ByProvider returns the report type for provider and reports whether one was found.
 func (types ReportTypes) ByProvider(provider string) (ReportType, bool) {
 	for i := range types {
 		if types[i].Provider == provider {

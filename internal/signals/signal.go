@@ -13,8 +13,8 @@ import (
 // Vulnerabilities is the provider for Trivy Operator's VulnerabilityReports.
 const Vulnerabilities = "trivy"
 
-// ExposedSecrets is the provider for Trivy Operator's ExposedSecretReports. Its entries contain the locations of secrets, which must never
-// be sent to an LLM.
+// ExposedSecrets is the provider for Trivy Operator's ExposedSecretReports. Its entries contain the locations of secrets. These locations
+// must never be sent to an LLM.
 const ExposedSecrets = "trivy/secrets"
 
 // Signal describes a problem independently of the report format.

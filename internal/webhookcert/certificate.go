@@ -26,8 +26,8 @@ var errNoCertificate = errors.New("the webhook certificate is not available yet"
 // Certificate holds the webhook server's certificate and the most recent error from loading or renewing it.
 type Certificate struct {
 	Clock clock.PassiveClock
-	// OnChange is called whenever the recorded error changes. Its argument is nil when the first certificate becomes available or the error
-	// is cleared. OnChange runs with the lock held, so it must not call the Certificate's methods.
+	// OnChange is called whenever the recorded error changes. It is called with nil when the first certificate becomes available or the
+	// error is cleared. OnChange runs with the lock held, so it must not call the Certificate's methods.
 	OnChange func(err error)
 
 	mu      sync.Mutex

@@ -29,7 +29,7 @@ const (
 
 	caLifetime          = 10 * 365 * 24 * time.Hour
 	certificateLifetime = 365 * 24 * time.Hour
-	// renewBefore is how long before expiry a certificate is renewed.
+	// renewBefore is the remaining lifetime at which a certificate is renewed.
 	renewBefore = 90 * 24 * time.Hour
 	// maxClockSkew is how far the API server's clock may lag behind the manager's.
 	maxClockSkew = time.Hour
@@ -47,7 +47,7 @@ var serverAuth = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
 type Own struct {
 	// Client must not use a cache, because the manager does not have permission to list Secrets.
 	Client client.Client
-	// Secret identifies the Secret that stores the certificates. It must already exist, but may be empty.
+	// Secret identifies the Secret that stores the certificates. The Secret must already exist, but may be empty.
 	Secret client.ObjectKey
 	// Service is the name of the webhook Service, which is in the same namespace as the Secret.
 	Service string

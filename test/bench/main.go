@@ -26,7 +26,7 @@ type size struct {
 	reports, namespaces, entries, workers int
 	// collectors is the number of collectors in the Fleet Management benchmark. If it is 0, the Findings benchmark runs instead.
 	collectors int
-	// pprof is the address of Candor's pprof endpoint, or 0 to disable the endpoint.
+	// pprof is the address of Candor's pprof endpoint, or "0" to disable the endpoint.
 	pprof string
 }
 
@@ -50,8 +50,8 @@ func main() {
 }
 
 func run(ctx context.Context, s size) error {
-	// Every five minutes, the API server would reread all reports to check its cache. That adds about 20 seconds of CPU time to whichever
-	// step is running.
+	// By default, the API server rereads all reports every five minutes to check its cache. That adds about 20 seconds of CPU time to
+	// whichever step is running.
 	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme(), FeatureGates: "DetectCacheInconsistency=false"})
 	if err != nil {
 		return err

@@ -78,7 +78,7 @@ func (p *process) waitForMetric(ctx context.Context, prefix string, want float64
 		if err == nil && sum >= want {
 			return nil
 		}
-		// Scrapes take CPU time away from the work that is being measured, so scrape often only near the end.
+		// Scrapes take CPU time away from the work that is being measured, so scrape frequently only when the work is almost done.
 		interval := 250 * time.Millisecond
 		if err == nil {
 			interval = min(max(interval, time.Duration(want-sum)*time.Millisecond), 5*time.Second)

@@ -116,7 +116,7 @@ func (b *bench) report(i int) *unstructured.Unstructured {
 	return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries)
 }
 
-// createFindings creates the same Findings as Candor would, but in a namespace without a SignalPolicy.
+// createFindings creates the same Findings that Candor would create, but in a namespace without a SignalPolicy.
 func (b *bench) createFindings(ctx context.Context) error {
 	b.baseline = make([]*candorv1alpha1.Finding, b.size.reports)
 	for i := range b.baseline {

@@ -200,7 +200,8 @@ func Superseded(report *unstructured.Unstructured) {
 	report.SetAnnotations(map[string]string{"trivy-operator.aquasecurity.github.io/report-ttl": "0s"})
 }
 
-// HashNamed replaces the report's resource name label with a hash label. Trivy Operator does this when a name is not a valid label value.
+// HashNamed replaces the label that holds the scanned resource's name with a hash label. Trivy Operator does this when a name is not a
+// valid label value.
 func HashNamed(report *unstructured.Unstructured) {
 	labels, annotations := report.GetLabels(), report.GetAnnotations()
 	annotations["trivy-operator.resource.name"] = labels["trivy-operator.resource.name"]

@@ -16,7 +16,7 @@ import (
 // condaVersion is the version of conda-forge's kubernetes-server package.
 const condaVersion = "1.34.3"
 
-// installFromConda installs conda-forge's kube-apiserver in dir. It builds etcd from source because conda-forge's version is too old to
+// installFromConda installs conda-forge's kube-apiserver in dir. It builds etcd from source because conda-forge's etcd is too old to
 // support streaming lists. If the package cannot be installed, the error wraps errUnavailable.
 func installFromConda(ctx context.Context, p pins, dir string) error {
 	prefix := filepath.Join(dir, "conda")

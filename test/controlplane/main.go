@@ -5,8 +5,8 @@
 //
 //	export KUBEBUILDER_ASSETS=$(go run -C test/controlplane .)
 //
-// The binaries are cached. On a cache miss, the command tries the envtest release, then conda-forge, and then a build from source. To force
-// a download or a source build, set CANDOR_CONTROLPLANE to "download" or "build".
+// The binaries are cached. On a cache miss, the command first tries to download the envtest release, then falls back to conda-forge, and
+// finally builds from source. To force a download or a source build, set CANDOR_CONTROLPLANE to "download" or "build".
 //
 // The command imports only the standard library so that "go run" starts quickly. It writes the path to standard output and everything else
 // to standard error.

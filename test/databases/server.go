@@ -23,8 +23,8 @@ import (
 type server struct {
 	dir  string
 	port int
-	// credential identifies the user that the process runs as, or nil for the current user. The databases refuse to run as root, so
-	// "nobody" is used when the tests run as root.
+	// credential identifies the user that the process runs as. If it is nil, the process runs as the current user. The databases refuse to
+	// run as root, so "nobody" is used when the tests run as root.
 	credential *syscall.Credential
 
 	process *os.Process
@@ -90,7 +90,7 @@ func (s *server) run(ctx context.Context, program string, args ...string) error 
 	return nil
 }
 
-// start launches program and waits until the string ready appears on its standard error.
+// start launches program and waits until the program's standard error contains the value of ready.
 func (s *server) start(ctx context.Context, ready, program string, args ...string) error {
 	command := s.command(context.WithoutCancel(ctx), program, args...)
 	killWithParent(command.SysProcAttr)

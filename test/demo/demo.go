@@ -37,7 +37,7 @@ type demo struct {
 	*terminal
 	cluster *kube.Cluster
 	dir     string
-	// started is when "make demo" was invoked.
+	// started is the time when "make demo" was invoked.
 	started  time.Time
 	requests *kube.Counter
 	llm      *llmserver.Server

@@ -91,7 +91,7 @@ func (d *demo) showFindings(ctx context.Context) error {
 	return d.rollOutFix(ctx, "team-a", 3)
 }
 
-// showPriorities prints the output of kubectl candor top.
+// showPriorities prints the output of "kubectl candor top".
 func (d *demo) showPriorities(ctx context.Context) error {
 	d.printStep("The kubectl plugin shows what to fix first.")
 	findings, err := d.listFindings(ctx)
@@ -124,7 +124,7 @@ func (d *demo) printFindings(ctx context.Context) error {
 	return d.printTable(ctx, d.cluster.Config, "kubectl get findings -A", "/apis/candor.dev/v1alpha1/findings")
 }
 
-// waitForFindings waits until at least count Findings satisfy matches.
+// waitForFindings waits until the matches function returns true for at least count Findings.
 func (d *demo) waitForFindings(ctx context.Context, what string, count int, matches func(candorv1alpha1.Finding) bool) error {
 	return d.waitFor(ctx, what, func(ctx context.Context) (bool, error) {
 		findings, err := d.listFindings(ctx)

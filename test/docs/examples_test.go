@@ -118,7 +118,7 @@ func pagesInOrder(t *testing.T) []string {
 	return pages
 }
 
-// findExamples returns the objects that a page applies. It looks for them in YAML blocks, here documents and references to config/samples.
+// findExamples returns the objects that a page applies. It looks for them in YAML blocks, shell heredocs and references to config/samples.
 func findExamples(t *testing.T, file string, blocks []string) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured
@@ -181,8 +181,8 @@ func ensureNamespace(t *testing.T, c client.Client, object *unstructured.Unstruc
 	return true
 }
 
-// commandDeletes reports whether command deletes object. command holds the submatches of the deletion regexp. Kinds are ignored because
-// commands may abbreviate them.
+// commandDeletes reports whether command deletes object. command is a regexp match for a delete command: the full text, followed by the
+// kind, name and namespace. Kinds are ignored because commands may abbreviate them.
 func commandDeletes(command []string, object *unstructured.Unstructured) bool {
 	kind, name, namespace := command[1], command[2], command[3]
 	if kind == "namespace" {

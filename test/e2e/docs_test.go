@@ -110,10 +110,10 @@ func readScript(files ...string) string {
 	return script.String()
 }
 
-// shellCommand matches a line together with its here document or its continuation lines.
+// shellCommand matches a line together with its heredoc or its continuation lines.
 var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
 
-// withoutCommands returns script without the commands that contain any of the given strings.
+// withoutCommands returns a copy of script that omits every command containing any of the given strings.
 func withoutCommands(script string, texts []string) string {
 	return shellCommand.ReplaceAllStringFunc(script, func(command string) string {
 		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(command, text) }) {

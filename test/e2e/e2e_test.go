@@ -186,7 +186,7 @@ func managerPod(ctx context.Context) *corev1.Pod {
 
 const unknownProvider = `unknown provider "nobody"`
 
-// triggerWarning submits a SignalPolicy with an unknown provider as a dry run and returns kubectl's output.
+// triggerWarning uses a dry run to submit a SignalPolicy with an unknown provider, and returns kubectl's output.
 func triggerWarning(ctx context.Context, namespace string) (string, error) {
 	cmd := exec.CommandContext(ctx, kubectlName(), "-n", namespace, "create", "--dry-run=server", "-f", "-")
 	cmd.Stdin = strings.NewReader(`{"apiVersion":"candor.dev/v1alpha1","kind":"SignalPolicy","metadata":{"name":"odd"},"spec":{"providers":["nobody"]}}`)

@@ -85,7 +85,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		return all
 	}
 
-	It("report a missing Role and work as soon as it exists", func(ctx SpecContext) {
+	It("report a missing Role and work as soon as the Role exists", func(ctx SpecContext) {
 		Eventually(policyCondition).WithContext(ctx).WithArguments("Notifying", "message").Should(ContainSubstring("kubectl -n " + namespace + " create role"))
 		Eventually(policyCondition).WithContext(ctx).WithArguments("Receiving", "message").Should(ContainSubstring("kubectl -n " + namespace + " create role"))
 		kubectl(ctx, "-n", namespace, "create", "role", "candor-secrets", "--verb=get", "--resource=secrets", "--resource-name=hook", "--resource-name=signals")

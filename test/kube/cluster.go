@@ -57,7 +57,8 @@ type Cluster struct {
 	webhooks []*envtest.WebhookInstallOptions
 }
 
-// Start runs the etcd and kube-apiserver binaries in KUBEBUILDER_ASSETS. RBAC is enforced, and client-side rate limiting is disabled.
+// Start runs the etcd and kube-apiserver binaries from the KUBEBUILDER_ASSETS directory. RBAC is enforced, and client-side rate limiting is
+// disabled.
 func Start(opts Options) (*Cluster, error) {
 	assets, err := checkAssetsDir(os.Getenv(assetsVariable))
 	if err != nil {

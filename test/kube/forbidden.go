@@ -40,7 +40,7 @@ func (l *ForbiddenLog) record(line string) {
 	l.lines = append(l.lines, line)
 }
 
-// forbiddenSink is a LogSink that records lines containing "forbidden", including debug messages that next discards.
+// forbiddenSink is a LogSink that records lines containing "forbidden", including debug messages that the wrapped sink discards.
 type forbiddenSink struct {
 	next   logr.LogSink // nil for logr.Discard
 	log    *ForbiddenLog
@@ -54,7 +54,7 @@ func (s *forbiddenSink) Init(info logr.RuntimeInfo) {
 	}
 }
 
-// Enabled returns false above level 5, where client-go logs every request and response.
+// Enabled returns false above level 5 because client-go logs every request and response at those levels.
 func (*forbiddenSink) Enabled(level int) bool { return level <= 5 }
 
 func (s *forbiddenSink) Info(level int, message string, values ...any) {

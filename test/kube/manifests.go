@@ -31,7 +31,7 @@ type kustomization struct {
 	CommonAnnotations json.RawMessage `json:"commonAnnotations"`
 }
 
-// readKustomization parses kustomization.yaml in dir. If strict is true, it rejects unknown fields because they could affect permissions.
+// readKustomization parses kustomization.yaml in dir. If strict is true, unknown fields are rejected because they could affect permissions.
 func readKustomization(dir string, strict bool) (kustomization, error) {
 	path := filepath.Join(dir, "kustomization.yaml")
 	content, err := os.ReadFile(path)

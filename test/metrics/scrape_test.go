@@ -15,7 +15,8 @@ import (
 
 const samples = 90
 
-// simulateScrapes simulates repeated scrapes of pod. Gauges stay constant, and each counter grows by its value in f on every scrape.
+// simulateScrapes simulates repeated scrapes of pod. Gauges stay constant, and on every scrape, each counter increases by the value that it
+// has in f.
 func (f families) simulateScrapes(pod string) memoryStorage {
 	var m memoryStorage
 	for name, family := range f {

@@ -26,8 +26,8 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// This test follows the tutorial, except that it creates the report itself because Trivy Operator is not installed. "make e2e" runs it
-// against the cluster in KUBECONFIG, using the image in E2E_IMG.
+// This test follows the tutorial, except that it creates the report itself because Trivy Operator is not installed. "make e2e" runs the
+// test against the cluster in KUBECONFIG, using the image in E2E_IMG.
 func TestTutorialCreatesAFindingOnARealCluster(t *testing.T) {
 	image := os.Getenv("E2E_IMG")
 	if image == "" {

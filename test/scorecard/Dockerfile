@@ -1,4 +1,5 @@
-# Custom bundle tests for Operator SDK's scorecard. `make docker-build-scorecard` builds the binary first.
+# Builds the image that runs custom bundle tests for Operator SDK's scorecard.
+# `make docker-build-scorecard` builds the binary first.
 FROM scratch
 COPY LICENSE /licenses/LICENSE
 COPY bin/candor-scorecard /bin/candor-scorecard

@@ -6,8 +6,9 @@ package v1alpha1
 // Condition types. True is the normal status, except for ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
 // LLMPaused, Expired, Suppressed and Overdue.
 const (
-	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the entire spec. On an Explanation, it
-	// is True when the LLM has returned at least one hypothesis. On a sink, it is True when no notifications are awaiting delivery.
+	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the entire spec. On an Explanation,
+	// the condition is True when the LLM has returned at least one hypothesis. On a sink, the condition is True when no notifications are
+	// awaiting delivery.
 	ConditionReady = "Ready"
 	// ConditionProviderAvailable is True when Candor is watching reports from all selected providers. Used on SignalPolicy.
 	ConditionProviderAvailable = "ProviderAvailable"
@@ -36,7 +37,7 @@ const (
 	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The reason is set to the outcome. Used on
 	// Finding.
 	ConditionVerified = "Verified"
-	// ConditionSuppressed is True when a Suppression matches the whole Finding, or when every entry is suppressed.
+	// ConditionSuppressed is True when a Suppression matches the whole Finding, or when all of the Finding's entries are suppressed.
 	// Used on Finding.
 	ConditionSuppressed = "Suppressed"
 	// ConditionExplained is True when the hypotheses explain the Finding's current content. The condition is absent if no model is
@@ -46,8 +47,8 @@ const (
 	ConditionOverdue = "Overdue"
 )
 
-// ReasonFailed means that an error occurred and no more specific reason applies. On an Explanation or in the Explained condition, it means
-// that the LLM returned no valid response and Candor will not retry.
+// ReasonFailed means that an error occurred and no more specific reason applies. On an Explanation or in the Explained condition, this
+// reason means that the LLM returned no valid response and Candor will not retry.
 const ReasonFailed = "Failed"
 
 // ReasonNoEffect means that the fields listed in the FieldsWithoutEffect condition's message have no effect.
@@ -121,8 +122,8 @@ const (
 	OutcomeResolved Outcome = "Resolved"
 	// OutcomeWorkloadGone means that the workload was deleted.
 	OutcomeWorkloadGone Outcome = "WorkloadGone"
-	// OutcomeStale means that no valid report was received within the --evidence-grace period. For the webhook provider, it means that the
-	// signal was not sent again within spec.webhookReceiver.staleAfterHours.
+	// OutcomeStale means that no valid report was received within the --evidence-grace period. For the webhook provider, this outcome means
+	// that the signal was not sent again within spec.webhookReceiver.staleAfterHours.
 	OutcomeStale Outcome = "Stale"
 	// OutcomeOutOfPolicy means that the problem is no longer selected by any SignalPolicy.
 	OutcomeOutOfPolicy Outcome = "OutOfPolicy"
@@ -198,7 +199,7 @@ const (
 	// ReasonCurrent means that the data from all sources is current.
 	ReasonCurrent = "Current"
 	// ReasonOutdated means that the KEV catalog is more than 30 days old, or the EPSS scores are more than 7 days old. Candor still uses
-	// the data, so recent exploits may be missing from Findings.
+	// the data, but recent exploits may be missing from Findings.
 	ReasonOutdated = "Outdated"
 	// ReasonDownloadFailed means that a source could not be read. Candor retries the download and uses the previous data in the meantime.
 	ReasonDownloadFailed = "DownloadFailed"
@@ -216,7 +217,7 @@ const (
 
 // Reasons for the Ready condition of the OperatingPolicy, in addition to Active.
 const (
-	// ReasonAudit means that spec.mode is Audit, so nothing is sent to the LLM provider.
+	// ReasonAudit means that the OperatingPolicy's spec.mode is Audit, so nothing is sent to the LLM provider.
 	ReasonAudit = "Audit"
 	// ReasonNoKey means that the API key for the model is missing.
 	ReasonNoKey = "NoKey"

@@ -59,7 +59,8 @@ type ExplanationAttempt struct {
 	// +required
 	StartTime metav1.Time `json:"startTime"`
 
-	// deadlineTime is the time after which the attempt no longer counts as in progress, even if Candor stopped before the response arrived.
+	// deadlineTime is the time after which the attempt no longer counts as in progress. This deadline matters if Candor stops before the
+	// response arrives.
 	// +required
 	DeadlineTime metav1.Time `json:"deadlineTime"`
 

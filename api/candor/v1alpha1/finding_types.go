@@ -189,7 +189,8 @@ type FindingStatus struct {
 	// +optional
 	DueTime metav1.Time `json:"dueTime,omitzero"`
 
-	// exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when it changes to a later date.
+	// exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when this field changes to a later
+	// date.
 	// +optional
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`

@@ -164,8 +164,8 @@ const (
 // ExplanationPolicy configures LLM explanations. If several SignalPolicies in a namespace select the same provider, the most restrictive
 // settings apply.
 type ExplanationPolicy struct {
-	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, it records them in Explanations
-	// but does not send them. In Disabled mode, it does not create Explanations. Defaults to Active.
+	// mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, Candor records the requests in
+	// Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Active","urn:alm:descriptor:com.tectonic.ui:select:Audit","urn:alm:descriptor:com.tectonic.ui:select:Disabled"}
 	// +optional
 	// +kubebuilder:default=Active
@@ -315,7 +315,7 @@ type BudgetStatus struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// resetTime is the time when the oldest request leaves the window and its share of the budget becomes available again.
+	// resetTime is the time when the oldest request leaves the window and no longer counts against the budget.
 	// +optional
 	ResetTime *metav1.Time `json:"resetTime,omitempty"`
 }

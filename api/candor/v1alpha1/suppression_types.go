@@ -113,8 +113,8 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Findings int32 `json:"findings"`
 
-	// expirationTime is the time when the Suppression expires: at spec.expiresAt or when it reaches the OperatingPolicy's maximum age,
-	// whichever comes first.
+	// expirationTime is the time when the Suppression expires. The Suppression expires at spec.expiresAt or when it reaches the maximum age
+	// set in the OperatingPolicy, whichever comes first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Expires"
 	// +optional
 	ExpirationTime *metav1.Time `json:"expirationTime,omitempty"`

@@ -161,7 +161,7 @@ type CollectorStatus struct {
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
 
-	// updatedAt is the time when the collector was last updated in Fleet Management. Candor refreshes this field at the same time as
+	// updatedAt is the time when the collector was last updated in Fleet Management. Candor refreshes this field whenever it refreshes
 	// lastPing.
 	// +optional
 	UpdatedAt *metav1.Time `json:"updatedAt,omitempty"`

@@ -68,8 +68,8 @@ const (
 	ReasonPaused = "Paused"
 	// ReasonDryRun means that Candor is not applying changes because the dry-run annotation is set.
 	ReasonDryRun = "DryRun"
-	// ReasonNameInUse means that another pipeline with the same name exists in Fleet Management and cannot be adopted. See the message for
-	// details.
+	// ReasonNameInUse means that a pipeline with the same name already exists in Fleet Management and cannot be adopted. See the message
+	// for details.
 	ReasonNameInUse = "NameInUse"
 	// ReasonManagedElsewhere means that the pipeline matches the spec but is managed by a Pipeline in another cluster.
 	ReasonManagedElsewhere = "ManagedElsewhere"
@@ -108,8 +108,8 @@ const (
 	// ReasonErrorsUnattributed means that collectors are rejecting their configuration with an error that does not mention the pipeline.
 	// Another pipeline may be the cause.
 	ReasonErrorsUnattributed = "ErrorsUnattributed"
-	// ReasonStateNotReported means that no collector reports whether it is running the pipeline. State reporting requires version 2 of the
-	// Fleet Management API and Alloy 1.12 or later.
+	// ReasonStateNotReported means that no collector has reported whether it is running the pipeline. State reporting requires version 2 of
+	// the Fleet Management API and Alloy 1.12 or later.
 	ReasonStateNotReported = "StateNotReported"
 )
 
@@ -121,14 +121,14 @@ const (
 	ReasonAttributesRefused = "AttributesRefused"
 	// ReasonMatched means that the selector matches at least one collector.
 	ReasonMatched = "Matched"
-	// ReasonNoMatch means that no collectors match. On an ExternalAttributeSync, it can also mean that no record applies to a selected
-	// collector.
+	// ReasonNoMatch means that no collectors match. On an ExternalAttributeSync, this reason can also mean that no record applies to a
+	// selected collector.
 	ReasonNoMatch = "NoMatch"
 	// ReasonListFailed means that Candor could not read the Collectors or TenantPolicies. Candor retries the request.
 	ReasonListFailed = "ListFailed"
 	// ReasonMatchedIDsTruncated means that the selector matches more than 1,000 collectors.
 	ReasonMatchedIDsTruncated = "MatchedIDsTruncated"
-	// ReasonNotTruncated means that status.matchedCollectorIDs or status.ownedKeys is complete.
+	// ReasonNotTruncated means that the list in status.matchedCollectorIDs or status.ownedKeys is complete.
 	ReasonNotTruncated = "NotTruncated"
 )
 
@@ -176,8 +176,8 @@ const (
 
 // Reasons for the conditions of a TenantPolicy, and of resources that violate a TenantPolicy.
 const (
-	// ReasonParseError means that the policy is invalid. Until it is fixed, Candor rejects requests from its subjects and does not apply
-	// resources in the selected namespaces.
+	// ReasonParseError means that the policy is invalid. Until the policy is fixed, Candor rejects requests from the policy's subjects and
+	// does not apply resources in the selected namespaces.
 	ReasonParseError = "ParseError"
 	// ReasonNotEnforced means that the policy is valid but has no effect because --enable-tenant-policy-enforcement is not set.
 	ReasonNotEnforced = "NotEnforced"

@@ -196,15 +196,15 @@ type ExternalAttributeSyncSpec struct {
 	// +required
 	Mapping AttributeMapping `json:"mapping,omitzero"`
 
-	// onDuplicate defines what happens if multiple records have the same collector ID. Last uses the last record, First uses the first
-	// record, and Fail rejects all records. Defaults to Last.
+	// onDuplicate defines what happens if multiple records have the same collector ID. With Last, Candor uses the last record. With First,
+	// it uses the first record. With Fail, it rejects all records. Defaults to Last.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On duplicate",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Last","urn:alm:descriptor:com.tectonic.ui:select:First","urn:alm:descriptor:com.tectonic.ui:select:Fail"}
 	// +optional
 	// +kubebuilder:default=Last
 	OnDuplicate DuplicatePolicy `json:"onDuplicate,omitempty"`
 
-	// allowEmptyResults controls what happens when the source returns no records. If true, Candor removes all attributes set by this
-	// resource without waiting for approval.
+	// allowEmptyResults controls what happens when the source returns no records. If this field is true and the result is empty, Candor
+	// removes all attributes set by this resource without waiting for approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Allow empty results",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	AllowEmptyResults bool `json:"allowEmptyResults,omitempty"`
@@ -334,7 +334,7 @@ type ExternalAttributeSync struct {
 	Spec ExternalAttributeSyncSpec `json:"spec,omitzero"`
 
 	// status is the result of the last fetch. After a restart, Candor restores the attributes from the status, so any user who can update
-	// it can set attributes on collectors.
+	// the status can set attributes on collectors.
 	// +optional
 	Status ExternalAttributeSyncStatus `json:"status,omitempty"`
 }

@@ -31,8 +31,8 @@ const (
 	AnnotationSkipRemoteDelete = "fleetmanagement.grafana.com/skip-remote-delete"
 )
 
-// Labels and annotations that a discovery sets on the resources it creates. They are used instead of owner references because the resources
-// must outlive the discovery.
+// Labels and annotations that a discovery sets on the resources it creates. Owner references are not used because the resources must
+// outlive the discovery.
 const (
 	LabelPipelineDiscoveryName      = "fleetmanagement.grafana.com/pipeline-discovery-name"
 	LabelPipelineDiscoveryNamespace = "fleetmanagement.grafana.com/pipeline-discovery-namespace"

@@ -78,8 +78,8 @@ type PipelineSource struct {
 // PipelineSpec contains a configuration and selects the collectors that receive it.
 // +kubebuilder:validation:XValidation:rule="(has(self.configType) && self.configType == 'OpenTelemetryCollector') || !self.contents.substring(0, size(self.contents) < 4096 ? size(self.contents) : 4096).matches('^(\\\\s|#[^\\\\n]*\\\\n)*(receivers|processors|exporters|connectors|extensions|service)\\\\s*:')",message="contents must not be YAML if configType is Alloy: set configType to OpenTelemetryCollector"
 type PipelineSpec struct {
-	// name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
-	// the existing pipeline. Defaults to metadata.name.
+	// name is the name of the pipeline in Fleet Management. The name must be unique within the stack. If you change this field, Candor
+	// renames the existing pipeline. Defaults to metadata.name.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Name",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
@@ -127,9 +127,9 @@ type PipelineSpec struct {
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. Never disables adoption. IfIdentical adopts an
-	// unmanaged pipeline only if it matches the spec. IfUnmanaged adopts any unmanaged pipeline and updates it to match the spec. A
-	// pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
+	// adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor does not adopt the pipeline.
+	// With IfIdentical, Candor adopts an unmanaged pipeline only if it matches the spec. With IfUnmanaged, Candor adopts any unmanaged
+	// pipeline and updates it to match the spec. A pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Adoption policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Never","urn:alm:descriptor:com.tectonic.ui:select:IfIdentical","urn:alm:descriptor:com.tectonic.ui:select:IfUnmanaged"}
 	// +optional
 	// +kubebuilder:default=IfIdentical
@@ -264,7 +264,7 @@ type PipelineStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	SyncedName string `json:"syncedName,omitempty"`
 
-	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a mirror, it is the hash of the mirrored pipeline.
+	// syncedHash is the SHA-256 hash of the pipeline that was last applied. For a mirror, this field is the hash of the mirrored pipeline.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	SyncedHash string `json:"syncedHash,omitempty"`
@@ -290,7 +290,7 @@ type PipelineStatus struct {
 	Drift *PipelineDrift `json:"drift,omitempty"`
 
 	// collectors summarizes the state of the collectors that receive the pipeline. Candor does not update the status for small changes, so
-	// each count can be off by up to 1% of the total.
+	// each count can differ from the actual value by up to 1% of the total.
 	// +optional
 	Collectors *PipelineCollectors `json:"collectors,omitempty"`
 

@@ -309,7 +309,7 @@ spec:
                 type: boolean
               updatedAt:
                 description: |-
-                  updatedAt is the time when the collector was last updated in Fleet Management. Candor refreshes this field at the same time as
+                  updatedAt is the time when the collector was last updated in Fleet Management. Candor refreshes this field whenever it refreshes
                   lastPing.
                 format: date-time
                 type: string

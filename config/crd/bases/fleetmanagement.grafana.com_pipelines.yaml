@@ -90,9 +90,9 @@ spec:
               adoptionPolicy:
                 default: IfIdentical
                 description: |-
-                  adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. Never disables adoption. IfIdentical adopts an
-                  unmanaged pipeline only if it matches the spec. IfUnmanaged adopts any unmanaged pipeline and updates it to match the spec. A
-                  pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
+                  adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor does not adopt the pipeline.
+                  With IfIdentical, Candor adopts an unmanaged pipeline only if it matches the spec. With IfUnmanaged, Candor adopts any unmanaged
+                  pipeline and updates it to match the spec. A pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
                 enum:
                 - Never
                 - IfIdentical
@@ -152,8 +152,8 @@ spec:
                 x-kubernetes-list-type: atomic
               name:
                 description: |-
-                  name is the name of the pipeline in Fleet Management. It must be unique within the stack. If you change this field, Candor renames
-                  the existing pipeline. Defaults to metadata.name.
+                  name is the name of the pipeline in Fleet Management. The name must be unique within the stack. If you change this field, Candor
+                  renames the existing pipeline. Defaults to metadata.name.
                 maxLength: 253
                 type: string
               paused:
@@ -209,7 +209,7 @@ spec:
               collectors:
                 description: |-
                   collectors summarizes the state of the collectors that receive the pipeline. Candor does not update the status for small changes, so
-                  each count can be off by up to 1% of the total.
+                  each count can differ from the actual value by up to 1% of the total.
                 properties:
                   applied:
                     description: |-
@@ -408,7 +408,8 @@ spec:
                 type: string
               syncedHash:
                 description: syncedHash is the SHA-256 hash of the pipeline that was
-                  last applied. For a mirror, it is the hash of the mirrored pipeline.
+                  last applied. For a mirror, this field is the hash of the mirrored
+                  pipeline.
                 maxLength: 64
                 type: string
               syncedName:

@@ -23,7 +23,7 @@ spec:
     - {port: 5353, protocol: UDP}
     - {port: 5353, protocol: TCP}
   # Port 443 is for Fleet Management, LLM providers, external sources and the API server's Service. The API server itself usually listens on
-  # port 6443. Selectors cannot match it, so all addresses are allowed except those of cloud metadata services.
+  # port 6443. Selectors cannot match the API server, so all addresses are allowed except those of cloud metadata services.
   - to:
     - ipBlock:
         cidr: 0.0.0.0/0

@@ -34,7 +34,7 @@ const (
 	indexExploited = "exploited"
 	// indexAttempted indexes Explanations with at least one attempt under the key "true". Other Explanations do not count towards a budget.
 	indexAttempted = "attempted"
-	// indexController indexes ReplicaSets and Jobs by their controller. Query it with listByInformerIndex.
+	// indexController indexes ReplicaSets and Jobs by their controller. Query this index with listByInformerIndex.
 	indexController = "controller"
 )
 
@@ -169,7 +169,7 @@ func isPlaceholder(entries []candorv1alpha1.Entry) bool {
 	return len(entries) == 1 && strings.HasPrefix(entries[0].ID, placeholderPrefix)
 }
 
-// reusePlaceholder keeps unchanged entries out of a patch. If evidence.Top matches the hash in the cached Finding's placeholder,
+// reusePlaceholder keeps unchanged entries out of a patch. If the hash of evidence.Top matches the cached Finding's placeholder,
 // reusePlaceholder sets evidence.Top to that placeholder.
 func reusePlaceholder(cached *candorv1alpha1.Finding, evidence *candorv1alpha1.Evidence) {
 	placeholder := placeholderFor(evidence.Top)

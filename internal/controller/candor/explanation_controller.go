@@ -38,10 +38,10 @@ const (
 	maxCallSlots = 32
 	// batchDelay is how long the controller lets requests accumulate after an event, so that it can send the most urgent one first.
 	batchDelay = 2 * time.Second
-	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A later request could outlast the attempt's
-	// deadline and be sent twice.
+	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A request sent any later could outlast the
+	// attempt's deadline and be sent twice.
 	maxAttemptAge = 10 * time.Second
-	// storeTimeout is how long the controller keeps trying to store a response. If the leader cannot renew its lease, it exits before this
+	// storeTimeout is how long the controller keeps trying to store a response. A leader that cannot renew its lease exits before this
 	// timeout expires.
 	storeTimeout = 2 * time.Minute
 	// keyCheckInterval is how often the API key is checked. Polling is necessary because changes to the mounted Secret do not trigger
@@ -192,7 +192,7 @@ func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *exp
 	case !explanation.IsRequested(&f, policies.Items, model) || explanationName(&f) != request.Explanation.Name:
 		return nil, errors.New("the Finding no longer needs this explanation")
 	case r.Clock.Now().Round(0).Sub(startTime) > maxAttemptAge: // Round strips the monotonic clock, which can stop during suspension
-		return nil, errors.New("the attempt was recorded too long ago")
+		return nil, errors.New("too much time has passed since the attempt was recorded")
 	}
 	return model, r.Watchdog.Check()
 }

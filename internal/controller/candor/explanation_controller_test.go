@@ -150,7 +150,7 @@ func (e *explanationTest) refreshExplainedReason(f *candorv1alpha1.Finding) stri
 	return ""
 }
 
-// reconcile reconciles slot the given number of times and returns the last requeue delay.
+// reconcile calls Reconcile for slot the given number of times and returns the last requeue delay.
 func (e *explanationTest) reconcile(slot CallSlot, times int) time.Duration {
 	e.Helper()
 	var delay time.Duration

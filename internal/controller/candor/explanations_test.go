@@ -202,7 +202,7 @@ var _ = Describe("Explanation controller", func() {
 		expectBudgets("False/" + candorv1alpha1.ReasonWithinBudget)
 	})
 
-	It("stops reporting the cluster's budget as exhausted if only a namespace's budget is", func(ctx SpecContext) {
+	It("stops reporting the cluster's budget as exhausted if only a namespace's budget is exhausted", func(ctx SpecContext) {
 		startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) {
 			s.Budget = &candorv1alpha1.Budget{MaxCalls: new(int32(0))}
 			s.DefaultNamespaceBudget = s.Budget
@@ -236,7 +236,7 @@ var _ = Describe("Explanation controller", func() {
 		Eventually(callsLeft).Should(BeEquivalentTo(3))
 	})
 
-	It("requests identical content in 50 namespaces once, even if the leader changes during the request", Label("long"), func(ctx SpecContext) {
+	It("sends one request for identical content in 50 namespaces, even if the leader changes during the request", Label("long"), func(ctx SpecContext) {
 		manager.Stop()
 		replica := options
 		replica.LeaderElect, replica.LeaderElectionNamespace, replica.RetryPeriod = true, "candor-system", 100*time.Millisecond

@@ -39,14 +39,14 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=update;patch
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// maxReasonBytes is the maximum number of bytes of a Suppression's reason to copy to a Finding.
+// maxReasonBytes is the maximum length, in bytes, of the Suppression reason that is copied to a Finding.
 const maxReasonBytes = 256
 
 // FindingReconciler writes all of Finding.status except notifiedStates. It also creates Explanations as needed and deletes closed Findings
 // whose retention period has elapsed.
 type FindingReconciler struct {
 	Client client.Client
-	// APIReader is used to read a Finding's entries, because the cache omits them.
+	// APIReader reads a Finding's entries, which the cache omits.
 	APIReader client.Reader
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock

@@ -44,8 +44,8 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update
 
 const (
-	// recordTimeout is the maximum time for sending a message and recording its delivery. Shutting down the manager does not interrupt
-	// these steps.
+	// recordTimeout is the maximum time allowed for sending a message and recording its delivery. Shutting down the manager does not
+	// interrupt these steps.
 	recordTimeout = time.Minute
 	// maxShortRetryDelay caps the retry delay for Alertmanager sinks and for sinks that have rejected a message.
 	maxShortRetryDelay = 5 * time.Minute
@@ -70,7 +70,7 @@ type NotificationReconciler struct {
 	Watchdog  *lifecycle.Watchdog
 	// Cluster is the cluster name shown in messages.
 	Cluster string
-	// GroupingDelay is how long to wait for more changes to group into one message.
+	// GroupingDelay is how long to collect changes before sending them in one message.
 	GroupingDelay time.Duration
 	// DigestInterval is the time between digests. Zero disables digests.
 	DigestInterval time.Duration
@@ -79,7 +79,7 @@ type NotificationReconciler struct {
 	retries sync.Map
 }
 
-// scheduledRetry holds the time of the next delivery attempt. It is ignored once the SignalPolicy's generation changes.
+// scheduledRetry holds the time of the next delivery attempt. That time is ignored once the SignalPolicy's generation changes.
 type scheduledRetry struct {
 	at         time.Time
 	generation int64
@@ -196,7 +196,7 @@ func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to De
 	return rejection
 }
 
-// deliverMessage sends a message and records the delivery in the status of the sink and the Findings.
+// deliverMessage sends a message and records the delivery in the sink's status and in each Finding's status.
 func (r *NotificationReconciler) deliverMessage(ctx context.Context, key SinkKey, to Destination, message notify.Message, status *candorv1alpha1.SinkStatus) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout)
 	defer cancel()
@@ -246,7 +246,7 @@ func (r *NotificationReconciler) storeNotifiedStates(ctx context.Context, key Si
 		if err != nil {
 			return fmt.Errorf("encoding a patch: %w", err)
 		}
-		// The patch has no resourceVersion, so it would overwrite the state stored by a new leader.
+		// Check leadership first. The patch has no resourceVersion, so it could overwrite the state stored by a new leader.
 		if err := r.Watchdog.Check(); err != nil {
 			return err
 		}

@@ -137,8 +137,8 @@ func (n *notificationTest) reconcileAfter(d time.Duration) time.Duration {
 	return result.RequeueAfter
 }
 
-// receivedMessages returns one string for each message that the sink received: the message's events, such as "f0 FindingCreated", or its
-// kind if it has no events.
+// receivedMessages returns one string for each message that the sink received. The string lists the message's events, such as "f0
+// FindingCreated". If the message has no events, the string is the message's kind.
 func (n *notificationTest) receivedMessages() []string {
 	var messages []string
 	for _, r := range n.server.Requests() {

@@ -167,8 +167,8 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	return ctrl.Result{RequeueAfter: requeueAfter}, nil
 }
 
-// enqueueWorkloadOfPod enqueues the workload that a pod belongs to. The event handlers do not resolve pods, because reading a pod requires
-// a request to the API server.
+// enqueueWorkloadOfPod enqueues the workload that a pod belongs to. The event handlers do not look up a pod's workload, because reading a
+// pod requires a request to the API server.
 func (r *ReportReconciler) enqueueWorkloadOfPod(ctx context.Context, id signals.Identity) error {
 	pod := objectRef{id.Kind, id.Name}
 	workload, exists, err := r.Workloads.resolve(ctx, id.Namespace, pod)

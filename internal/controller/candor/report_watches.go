@@ -167,8 +167,8 @@ func (r *ReportReconciler) recordDroppedReport(ctx context.Context, reportType s
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
 }
 
-// watchProviders enqueues a provider's identities when its reports have been listed or its CRD has been removed. At any other time, Candor
-// cannot determine which reports are missing.
+// watchProviders enqueues a provider's identities when its reports have been listed or its CRD has been removed. While the provider is in
+// any other state, Candor cannot determine which reports are missing.
 func (r *ReportReconciler) watchProviders(ctx context.Context, _ identityQueue) error {
 	for provider, gate := range r.Providers.Gates {
 		gate.AddEventHandler(func(state crdgate.State) {
@@ -256,8 +256,8 @@ func (r *ReportReconciler) identitiesForOperatingPolicy(ctx context.Context, _ *
 	return ids
 }
 
-// identitiesForIntermediate returns a function that maps a ReplicaSet or Job to the affected identities. This is needed because a report
-// can arrive before its ReplicaSet or Job is in the cache.
+// identitiesForIntermediate returns a function that maps a ReplicaSet or Job to the affected identities. The mapping is needed because a
+// report can arrive before its ReplicaSet or Job is in the cache.
 func (r *ReportReconciler) identitiesForIntermediate(kind string) func(context.Context, *metav1.PartialObjectMetadata) []signals.Identity {
 	return func(ctx context.Context, object *metav1.PartialObjectMetadata) []signals.Identity {
 		self := objectRef{kind, object.Name}
@@ -292,8 +292,8 @@ func (r *ReportReconciler) identitiesForReports(ctx context.Context, index, key 
 	return ids
 }
 
-// resolveSubjects maps subjects to the identities of their workloads. It skips ReplicaSets and Jobs that are not in the cache. If one of
-// them arrives later, its own event enqueues the identity.
+// resolveSubjects maps subjects to the identities of their workloads. It skips subjects that refer to a ReplicaSet or Job that is not in
+// the cache. If one of them arrives later, its own event enqueues the identity.
 func (r *ReportReconciler) resolveSubjects(ctx context.Context, reportType signals.ReportType, subjects []signals.Subject) []signals.Identity {
 	var ids []signals.Identity
 	for _, subject := range subjects {
@@ -313,7 +313,7 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, reportType signa
 	return ids
 }
 
-// indexSubject indexes reports by their subjects. Query it with listByInformerIndex.
+// indexSubject indexes reports by their subjects. Query this index with listByInformerIndex.
 const indexSubject = "subject"
 
 // anyPod is a placeholder subject under which every report about a pod is also indexed.

@@ -32,7 +32,7 @@ const (
 	maxValueBytes = 8 << 10
 )
 
-// Secrets reads and caches tenant Secrets. It gets each Secret by name and never lists or watches them. A Role in the Secret's namespace
+// Secrets reads and caches tenant Secrets. It gets each Secret by name and never lists or watches Secrets. A Role in the Secret's namespace
 // must grant Candor access.
 type Secrets struct {
 	reader client.Reader

@@ -59,7 +59,7 @@ func (r *SignalReceiver) GetCredentials(ctx context.Context, name types.Namespac
 	return credentials, err
 }
 
-// getPolicy returns the named SignalPolicy, or nil if it is missing or does not accept signals.
+// getPolicy returns the named SignalPolicy, or nil if the policy does not exist or does not accept signals.
 func (r *SignalReceiver) getPolicy(ctx context.Context, name types.NamespacedName) (*candorv1alpha1.SignalPolicy, error) {
 	var p candorv1alpha1.SignalPolicy
 	err := r.Client.Get(ctx, name, &p, client.DisableReadYourWritesConsistency)
@@ -224,7 +224,7 @@ func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal re
 	return desired, receiver.Updated
 }
 
-// signalTime returns the time of f's latest signal, or the zero time if it is unknown. A timestamp too far in the future is ignored,
+// signalTime returns the time of f's latest signal, or the zero time if that time is unknown. A timestamp too far in the future is ignored,
 // because it would cause all subsequent signals to be rejected as late.
 func signalTime(f *candorv1alpha1.Finding, now time.Time) time.Time {
 	if f == nil {

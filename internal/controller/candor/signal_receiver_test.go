@@ -174,7 +174,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		Eventually(outcome(deploymentFinding)).Should(Equal(candorv1alpha1.OutcomeResolved))
 	})
 
-	It("writes a repeated signal once", func(ctx SpecContext) {
+	It("writes the Finding only once when a signal is repeated", func(ctx SpecContext) {
 		results := map[string]int{}
 		Expect(t.writesDuring(ctx, func() {
 			for i := range 100 {

@@ -68,8 +68,8 @@ type SinkError struct {
 // Error implements error.
 func (e *SinkError) Error() string { return e.Message }
 
-// retryDelay returns the time until the next attempt. The delay normally equals failingFor, the time since the first failure, so it doubles
-// with each attempt up to maxRetryDelay. Misconfigured sinks are retried at a fixed interval.
+// retryDelay returns the time until the next attempt. The delay normally equals failingFor, the time since the first failure. As a result,
+// the delay doubles with each attempt, up to maxRetryDelay. Misconfigured sinks are retried at a fixed interval.
 func (e *SinkError) retryDelay(failingFor time.Duration) time.Duration {
 	if e.Reason == candorv1alpha1.ReasonSinkMisconfigured {
 		return secretRecheck

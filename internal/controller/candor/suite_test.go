@@ -244,7 +244,7 @@ func settle(ctx context.Context) {
 	}
 }
 
-// abandonedWork is the amount of work that previous managers left unfinished. The metrics still include it.
+// abandonedWork is the amount of work that previous managers left unfinished. The metrics still include this work.
 var abandonedWork float64
 
 // countWork returns the number of queued requests plus busy workers.

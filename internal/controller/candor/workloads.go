@@ -176,8 +176,8 @@ const (
 	workloadUnknown
 )
 
-// readState reads workload from the API server and returns its state. reportKind is the kind of the provider's reports. It is only needed
-// for Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
+// readState reads workload from the API server and returns its state. reportKind is the kind of the provider's reports. This argument is
+// needed only for Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
 func (r *WorkloadResolver) readState(ctx context.Context, namespace string, workload objectRef, reportKind schema.GroupVersionKind) (workloadState, error) {
 	gvk, isKnown := signals.WorkloadKinds[workload.kind]
 	if workload.kind == reportKind.Kind {

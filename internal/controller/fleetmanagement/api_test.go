@@ -21,7 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/validation"
 )
 
-// rejectedBy specifies whether the CRD and the webhook reject a resource.
+// rejectedBy specifies whether a resource is rejected by both the CRD and the webhook, by the webhook only, or by neither.
 type rejectedBy string
 
 const (

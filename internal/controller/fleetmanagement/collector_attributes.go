@@ -41,7 +41,7 @@ func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagement
 }
 
 // buildLayers returns one layer for each resource that defines attributes for c. unknown lists the ExternalAttributeSyncs whose attributes
-// must not change yet, so their layers are built from c's status.
+// must not change yet. Their layers are built from c's status.
 func (s *CollectorSyncer) buildLayers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
 ) (layers []attributes.Layer, unknown []string, err error) {
 	layers = []attributes.Layer{{

@@ -20,8 +20,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// The manager can stop between a fetch and the update of a Collector's status. After the restart, it must rely on the collector's remote
-// attributes and the stored statuses.
+// The manager can stop between a fetch and the update of a Collector's status. After a restart, the manager must rely on the collector's
+// remote attributes and the stored statuses.
 func TestRestartDuringAttributeUpdateChangesNothing(t *testing.T) {
 	owned := func(value string, previous *string) []fleetmanagementv1alpha1.AttributeOwner {
 		return []fleetmanagementv1alpha1.AttributeOwner{{

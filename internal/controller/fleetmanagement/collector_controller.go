@@ -294,7 +294,7 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 }
 
 // checkDuplicate returns a fault if another Collector has the same ID and takes precedence over c. A Collector that owns attributes wins
-// over one that does not, and ties go to the older one. A Collector that TenantPolicies forbid never wins.
+// over one that does not, and ties go to the older one. A Collector that is forbidden by TenantPolicies never wins.
 func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) error {
 	same, err := s.listByID(ctx, c.Spec.ID)
 	if err != nil {
@@ -436,7 +436,7 @@ func describeNewTies(c *fleetmanagementv1alpha1.Collector, desired attributes.Me
 			return o.Key == tie.Key && o.OwnerKind == tie.Kind && o.OwnerName == tie.Winner
 		})
 		if !recorded {
-			ties = append(ties, fmt.Sprintf("%q: %s %s wins over %s", truncate(tie.Key, 100), tie.Kind, tie.Winner, strings.Join(tie.Others, ", ")))
+			ties = append(ties, fmt.Sprintf("%q: %s %s takes precedence over %s", truncate(tie.Key, 100), tie.Kind, tie.Winner, strings.Join(tie.Others, ", ")))
 		}
 	}
 	return ties

@@ -111,7 +111,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(3)))
 	})
 
-	It("deletes a Collector when its collector is deleted, unless its spec was edited", func(ctx SpecContext) {
+	It("deletes an unedited Collector when its collector is deleted, but keeps an edited one", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(5)...)
 		env.createDiscovery(ctx, withCollectorRemoval)
@@ -134,7 +134,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		eventually(env, env.eventNotes(ctx, "Pruned")).Should(And(ContainElement(ContainSubstring("c02")), ContainElement(ContainSubstring("c04"))))
 	})
 
-	It("keeps a Collector if a lookup finds the collector that the list omitted", func(ctx SpecContext) {
+	It("keeps a Collector if a lookup finds the collector that the list response omitted", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(3)...)
 		env.createDiscovery(ctx, withCollectorRemoval)
@@ -160,7 +160,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(env.fleet.Count("GetCollector")).To(Equal(1))
 	})
 
-	It("needs approval if half or all of the collectors are missing", func(ctx SpecContext) {
+	It("requires approval if half or all of the collectors are missing", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(20)...)
 		env.createDiscovery(ctx)

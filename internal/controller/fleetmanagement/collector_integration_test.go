@@ -452,7 +452,7 @@ var _ = Describe("A Collector during failures", func() {
 		Expect(env.collectorReady(ctx, "edge")()).NotTo(HavePrefix("True"), "the new spec is not applied")
 	})
 
-	It("reports missing credentials, and is synced once they exist", func(ctx SpecContext) {
+	It("reports missing credentials, and syncs once they are available", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.removeCredentials()
 		env.create(ctx, env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"})))

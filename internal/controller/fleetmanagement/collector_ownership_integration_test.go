@@ -188,7 +188,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.fleet.Count(listCollectors)).To(Equal(2))
 	})
 
-	It("are read again if another client changed them after the last list", func(ctx SpecContext) {
+	It("are read again if another client changed them after the last list request", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"team": "team-b"})
 		env.create(ctx, env.newCollector("edge", "edge-1"))
 		env.startManager(ctx)
@@ -367,7 +367,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		Expect(env.fleet.Collector("edge-1").GetName()).To(Equal("good"))
 	})
 
-	It("restores attributes, even if the last list omitted the collector", func(ctx SpecContext) {
+	It("restores attributes, even if the last list response omitted the collector", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"team": "team-b"})
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "team-a"}))
 		env.create(ctx, edge)

@@ -189,8 +189,8 @@ func (r *discoveryRun) missingNamespaceError() error {
 	}
 }
 
-// wrapRequestError wraps err in a fault whose message starts with action. The fault uses the given reason unless err has one that is more
-// specific than SyncFailed.
+// wrapRequestError wraps err in a fault whose message starts with action. The fault uses the given reason unless err has a reason that is
+// more specific than SyncFailed.
 func wrapRequestError(err error, reason, action string) error {
 	f := *fault.Of(err, reason)
 	if f.Reason == fleetmanagementv1alpha1.ReasonSyncFailed {
@@ -357,8 +357,8 @@ func (r *discoveryRun) reportChanges(reason, verb, cause string, names []string)
 	}
 }
 
-// finish updates the status conditions and timestamps, and returns the SyncResult. changed indicates whether the caller has modified other
-// status fields. isKnown reports whether the previous status already listed a conflict for the given ID.
+// finish updates the status conditions and timestamps, and returns the SyncResult. The changed argument indicates whether the caller has
+// modified other status fields. isKnown reports whether the previous status already listed a conflict for the given ID.
 func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, lastSync, lastSuccess **metav1.Time, isKnown func(id string) bool) (lifecycle.SyncResult, error) {
 	now := r.Clock.Now()
 	if failure == nil && len(plan.Rejected) > 0 {
@@ -417,15 +417,15 @@ func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 		fleetmanagementv1alpha1.AnnotationApproveRemoval, s.Token, r.kind.remote)
 }
 
-// reportConflicts records an event for each new conflict, up to maxConflictEvents. Setting the existing resource as each event's related
-// object prevents the recorder from merging the events.
+// reportConflicts records an event for each new conflict, up to maxConflictEvents. Each event has the existing resource as its related
+// object, so that the recorder does not merge the events.
 func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
 	conflicts = slices.DeleteFunc(slices.Clone(truncateForStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
 	for _, c := range conflicts[:min(len(conflicts), maxConflictEvents)] {
 		message := fmt.Sprintf("%s %s/%s already refers to %s %s or has a conflicting name. Candor will not change the existing resource.", r.kind.resource, r.namespace, c.Name, r.kind.remote, c.ID)
 		switch c.Reason {
 		case fleetmanagementv1alpha1.ConflictOwnedByOther:
-			message += " It was created by another discovery."
+			message += " Another discovery created that resource."
 		case fleetmanagementv1alpha1.ConflictName:
 			message = fmt.Sprintf("Candor cannot create a %s for %s %s because no valid name is available.", r.kind.resource, r.kind.remote, c.ID)
 		}

@@ -76,7 +76,7 @@ func (env *discoveryEnvironment) reconcileDiscovery() {
 	env.reconcile(env.discovery)
 }
 
-// discoverAgain advances the clock until the next discovery, and waits for its results.
+// discoverAgain advances the clock until the discovery's next poll, and waits for the results.
 func (env *discoveryEnvironment) discoverAgain() {
 	GinkgoHelper()
 	env.waitUntilIdle()

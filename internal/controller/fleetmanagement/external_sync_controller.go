@@ -99,7 +99,7 @@ func NewExternalSyncSyncer(config ExternalSyncConfig) *ExternalSyncSyncer {
 	}
 }
 
-// SetupExternalSyncs adds the external-sync controller to the manager. It requires the collector controller.
+// SetupExternalSyncs adds the external-sync controller to the manager. The collector controller must also be enabled.
 func SetupExternalSyncs(mgr manager.Manager, options controller.Options, s *ExternalSyncSyncer) error {
 	enqueueSelecting := s.Selectors.enqueueSelecting(s.Client, &fleetmanagementv1alpha1.ExternalAttributeSyncList{})
 	b := builderFor(mgr, options, "external-sync", &fleetmanagementv1alpha1.ExternalAttributeSync{}).
@@ -117,8 +117,8 @@ func SetupExternalSyncs(mgr manager.Manager, options controller.Options, s *Exte
 		func(o *fleetmanagementv1alpha1.ExternalAttributeSync) *metav1.Time { return o.Status.LastSuccessTime }), "external-sync")
 }
 
-// Sync implements lifecycle.Syncer. It fetches the records when they are due and assigns their attributes to collectors. During a dry run,
-// or while a removal is awaiting approval, the new records are not applied.
+// Sync implements lifecycle.Syncer. It fetches the records when a fetch is due and assigns their attributes to collectors. During a dry
+// run, or while a removal is awaiting approval, the new records are not applied.
 func (s *ExternalSyncSyncer) Sync(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync) (lifecycle.SyncResult, error) {
 	schedule, err := s.checkSpec(ctx, o)
 	if err != nil {
@@ -218,8 +218,8 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	return schedule, wrapForbidden(rules.CheckSelector(o.Spec.Selector.Matchers, o.Spec.Selector.CollectorIDs))
 }
 
-// listCollectors returns the Collectors in o's namespace, keyed by collector ID. They belong to the cache and must not be modified. For
-// each registered collector, selected indicates whether o's selector matches it.
+// listCollectors returns the Collectors in o's namespace, keyed by collector ID. The Collectors belong to the cache and must not be
+// modified. For each registered collector, selected indicates whether o's selector matches it.
 func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync,
 ) (existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool, err error) {
 	selector, err := s.Selectors.get(o)
@@ -258,7 +258,7 @@ func (s *ExternalSyncSyncer) loadState(o *fleetmanagementv1alpha1.ExternalAttrib
 }
 
 // fetch reads o's records from its source. If the source reports no changes, fetch returns the previous records. If the rate limit has been
-// reached, it returns only the delay until the next attempt.
+// reached, fetch returns only the delay until the next attempt.
 func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State,
 	existing map[string]*fleetmanagementv1alpha1.Collector,
 ) (records *extsync.Records, delay time.Duration, err error) {
@@ -391,8 +391,8 @@ func updateOwnedKeys(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *ex
 	return true, 0
 }
 
-// updateStalled sets or removes the Stalled condition. An existing condition is kept while the sync is paused, and after a restart until
-// the records have been fetched again.
+// updateStalled sets or removes the Stalled condition. An existing condition is kept while the sync is paused. After a restart, the
+// condition is also kept until the records have been fetched again.
 func updateStalled(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, now time.Time,
 ) {
 	isDecided := plan.Desired != nil && (plan.HasNewRecords || state.Applied)

@@ -334,7 +334,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		eventually(env, env.remoteAttributes(collectorID(0))).Should(Equal(map[string]string{"team": "y"}))
 	})
 
-	It("needs approval to remove the attributes of 1,500 collectors, even after a restart", Label("long"), func(ctx SpecContext) {
+	It("requires approval to remove the attributes of 1,500 collectors, even after a restart", Label("long"), func(ctx SpecContext) {
 		const n = 1500
 		env.inventory.respondWith(200, hostRecords(n, "x"))
 		env.createCollectors(ctx, n)
@@ -387,7 +387,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.countFetches()).To(Equal(2))
 	})
 
-	It("needs approval if a change to the selector or the collectors removes many attributes", func(ctx SpecContext) {
+	It("requires approval if a change to the selector or the collectors removes many attributes", func(ctx SpecContext) {
 		const n = 6
 		env.inventory.respondWith(200, hostRecords(n, "x"))
 		env.createCollectors(ctx, n)
@@ -521,7 +521,7 @@ var _ = Describe("An ExternalAttributeSync's source", func() {
 		Expect(env.getSync(ctx, "cmdb").Status.Sample).To(BeEmpty())
 	})
 
-	It("is read with the current Secret, if a Role allows it", func(ctx SpecContext) {
+	It("is read with the current Secret, if a Role grants access to the Secret", func(ctx SpecContext) {
 		env.missingPermission = "secrets"
 		env.inventory.respondWith(200, hostRecords(1, "x"))
 		env.createCollectors(ctx, 1)

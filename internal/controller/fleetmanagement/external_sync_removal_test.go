@@ -16,7 +16,7 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// approvalToken returns the approval token in a sync's message.
+// approvalToken returns the approval token in a sync's condition message.
 func (e *externalSyncTest) approvalToken(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	e.Helper()
 	groups := regexp.MustCompile(`approve-removal annotation to "([0-9a-f]{8})"\.$`).FindStringSubmatch(syncedMessage(o))

@@ -86,7 +86,7 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("follows Fleet Management if it is read-only", func(ctx SpecContext) {
+	It("mirrors its pipeline if it is read-only", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing", setContents("logging {}"))
 		env.createMigratedPipeline(ctx, "one", id, "ReadOnly", withName("existing"), withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly),
@@ -112,8 +112,8 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 	})
 })
 
-// createMigrated creates o as fleet-management-operator would have left it. It adds finalizer, calls setStatus and sets the given
-// conditions to True.
+// createMigrated creates o as fleet-management-operator would have left it. The function adds the given finalizer, calls setStatus and sets
+// the given conditions to True.
 func createMigrated(ctx context.Context, o lifecycle.Object, finalizer string, setStatus func(), conditions ...string) {
 	GinkgoHelper()
 	if finalizer != "" {

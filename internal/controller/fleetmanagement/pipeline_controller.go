@@ -194,8 +194,8 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	if err != nil && fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonValidationError {
 		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: rejectedRetryDelay,
-			// Keep the response out of the event. It may contain secrets from spec.contents, and events are more widely readable than
-			// Pipelines.
+			// Keep the response out of the event. The response may contain secrets from spec.contents, and events are more widely readable
+			// than Pipelines.
 			EventMessage: "Fleet Management rejected the pipeline. See the Synced condition.",
 		}, nil
 	}
@@ -254,7 +254,7 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 		}
 		if decision.Action == pipelines.Update && !input.Owns(*decision.Live) {
 			if id := decision.Live.ID; id != reread {
-				// Another cluster may have adopted the pipeline since the last list.
+				// Another cluster may have adopted the pipeline since the pipelines were last listed.
 				if err := s.readPipeline(ctx, id); err != nil {
 					return decision, err
 				}
@@ -443,7 +443,7 @@ func (s *PipelineSyncer) skippedResult(p *fleetmanagementv1alpha1.Pipeline, reas
 	if exists && p.Status.SyncedHash == pipelines.Hash(s.desiredPipeline(p)) {
 		return lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, Message: appliedMessage(p), Silent: true}
 	}
-	// Skip the event for a paused Pipeline, because updatePaused has already recorded one.
+	// Do not record an event for a paused Pipeline, because updatePaused has already recorded one.
 	return lifecycle.SyncResult{Reason: reason, Message: message, Status: metav1.ConditionFalse, Silent: reason == fleetmanagementv1alpha1.ReasonPaused}
 }
 
@@ -525,8 +525,8 @@ func (s *PipelineSyncer) releasePipeline(ctx context.Context, input pipelines.In
 	case err == nil:
 		s.Inventory.Put(released)
 	case !s.GCOrphans && fault.Of(err, "").Kind == fault.Terminal:
-		// Fleet Management no longer accepts the contents, so the metadata cannot be removed. Leaving it is safe because GCOrphans is
-		// disabled.
+		// Fleet Management no longer accepts the contents, so the metadata cannot be removed. Leaving the metadata in place is safe because
+		// GCOrphans is disabled.
 		return nil
 	}
 	return fault.IgnoreNotFound(err)

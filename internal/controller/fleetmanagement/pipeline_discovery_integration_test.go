@@ -20,7 +20,7 @@ import (
 )
 
 var _ = Describe("A PipelineDiscovery", func() {
-	It("creates read-only Pipelines that follow Fleet Management", func(ctx SpecContext) {
+	It("creates read-only Pipelines that mirror the pipelines in Fleet Management", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		env.addRemotePipeline("one")
 		id := env.addRemotePipeline("Two words", disable)
@@ -128,7 +128,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.resourceNames(ctx)()).To(Equal([]string{"other"}))
 	})
 
-	It("adopts the current contents instead of the contents in the last list", func(ctx SpecContext) {
+	It("adopts the current contents instead of the cached contents", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		id := env.addRemotePipeline("one")
 		env.startManager(ctx)
@@ -281,7 +281,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		expectUnchanged(ctx, env, names)
 	})
 
-	It("suspends the removal if the list is empty", func(ctx SpecContext) {
+	It("suspends the removal if Fleet Management lists no pipelines", func(ctx SpecContext) {
 		env, names := adoptPipelines(ctx, 3)
 		all := env.fleet.Pipelines()
 		for _, p := range all {
@@ -293,7 +293,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		env.expectNoRequests(func() { env.reconcileDiscovery() })
 	})
 
-	It("needs approval if half of the pipelines are missing", func(ctx SpecContext) {
+	It("requires approval if half of the pipelines are missing", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(20)
 		env.createDiscovery(ctx, withPipelineRemoval)
@@ -321,7 +321,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		eventually(env, env.eventNotes(ctx, "PipelinePruned")).Should(HaveLen(1))
 	})
 
-	It("needs no approval if maxShrinkPercent allows the removal", func(ctx SpecContext) {
+	It("does not require approval if maxShrinkPercent allows the removal", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(20)
 		env.createDiscovery(ctx, withPipelineRemoval, func(o *fleetmanagementv1alpha1.PipelineDiscovery) { o.Spec.MaxShrinkPercent = new(int32(50)) })
@@ -377,7 +377,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		Entry("with 429", fleetserver.PlainText(http.StatusTooManyRequests, "too many requests", map[string]string{"Retry-After": "60"}), "Unknown/RateLimited"),
 	)
 
-	It("keeps Pipelines if a lookup finds the pipeline that the list omitted", func(ctx SpecContext) {
+	It("keeps Pipelines if a lookup finds the pipeline that the list response omitted", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(3)
 		env.createDiscovery(ctx, withPipelineRemoval)

@@ -247,7 +247,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		Entry("with many matchers", func(p *pipelinev1.Pipeline) { p.Matchers = slices.Repeat([]string{"a=b"}, 101) }, "spec.matchers"),
 	)
 
-	It("truncates a long source", func(ctx SpecContext) {
+	It("truncates a long source namespace", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing", func(p *pipelinev1.Pipeline) {
 			p.Source = &pipelinev1.PipelineSource{Type: 3, Namespace: strings.Repeat("ü", 600)}

@@ -144,7 +144,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 	}, errorEntries())
 
-	It("caused by an invalid spec is retried when the spec changes, not after each list", func(ctx SpecContext) {
+	It("caused by an invalid spec is retried when the spec changes, not after each list request", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{
 			Procedure: "CreatePipeline", Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "invalid component"),
@@ -209,7 +209,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Entry("with a restart", true),
 	)
 
-	It("caused by missing permissions delays a deletion until they are granted", func(ctx SpecContext) {
+	It("caused by missing permissions delays a deletion until the permissions are granted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))

@@ -322,7 +322,7 @@ service:
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("has no finalizer without credentials, and can be deleted", func(ctx SpecContext) {
+	It("has no finalizer if credentials are missing, and can be deleted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.removeCredentials()
 		env.startManager(ctx)

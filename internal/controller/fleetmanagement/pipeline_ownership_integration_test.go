@@ -386,7 +386,7 @@ var _ = Describe("A Pipeline with an outdated list of pipelines", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("deletes its pipeline, even if the list omits it", func(ctx SpecContext) {
+	It("deletes its pipeline, even if the list response omits the pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -398,7 +398,7 @@ var _ = Describe("A Pipeline with an outdated list of pipelines", func() {
 		Expect(env.remotePipelineNames()).To(BeEmpty())
 	})
 
-	It("does not recreate its pipeline if the list omits it", func(ctx SpecContext) {
+	It("does not recreate its pipeline if the list response omits the pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -411,7 +411,7 @@ var _ = Describe("A Pipeline with an outdated list of pipelines", func() {
 	})
 })
 
-// returnEmptyList makes Fleet Management omit all pipelines from the list.
+// returnEmptyList makes Fleet Management omit all pipelines from list responses.
 func returnEmptyList(env *environment) {
 	GinkgoHelper()
 	none, err := proto.Marshal(&pipelinev1.Pipelines{})

@@ -70,7 +70,7 @@ func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error
 	}
 }
 
-// pipelinePoller lists the pipelines and the collectors at regular intervals, and enqueues all Pipelines after each list.
+// pipelinePoller lists the pipelines and the collectors at regular intervals, and enqueues all Pipelines after each list request.
 type pipelinePoller struct {
 	*PipelineSyncer
 	// orphaned maps a pipeline's ID to the number of consecutive polls for which it has been orphaned.
@@ -128,7 +128,7 @@ func (s *PipelineSyncer) Recovered() {
 	signal(s.recovered)
 }
 
-// ensureListed refreshes the inventory if it is older than age. After a refresh, it enqueues all Pipelines.
+// ensureListed refreshes an inventory that is older than age. After a refresh, ensureListed enqueues all Pipelines.
 func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) error {
 	listed, err := s.Inventory.EnsureWithin(ctx, age)
 	if listed {
@@ -147,7 +147,7 @@ func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alph
 	}
 	for i := range list.Items {
 		p := &list.Items[i]
-		// Rejected Pipelines are retried after rejectedRetryDelay, not after each list.
+		// Rejected Pipelines are retried after rejectedRetryDelay, not after each list request.
 		if !isRejected(p) {
 			s.queue.add(client.ObjectKeyFromObject(p))
 		}

@@ -34,7 +34,7 @@ type PolicySyncer struct {
 	// Client reads from a cache.
 	Client    client.Reader
 	Selectors *Selectors
-	// CheckListed returns an error if the collectors have not been listed yet. It may be nil.
+	// CheckListed returns an error if the collectors have not been listed yet. This field may be nil.
 	CheckListed func() error
 	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
 	Tenancy *Tenancy

@@ -88,7 +88,7 @@ var _ = Describe("A RemoteAttributePolicy", func() {
 		eventually(env, env.eventNotes(ctx, "NoMatch")).Should(HaveLen(1))
 	})
 
-	It("keeps attributes while its selector is invalid, and reports the matcher", func(ctx SpecContext) {
+	It("keeps attributes while its selector is invalid, and reports the invalid matcher", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, nil)
 		team := env.newPolicy("team", []string{"env=prod"}, map[string]string{"team": "a"})
 		env.create(ctx, team, env.newCollector("edge", "edge-1"))

@@ -88,7 +88,7 @@ func (s selector) matches(f facts) bool {
 	})
 }
 
-// facts are the properties of a collector that a selector can match.
+// facts holds the collector properties that selectors are matched against.
 type facts struct {
 	id         string
 	registered bool
@@ -128,8 +128,8 @@ func factsFromFleet(live fleetclient.Collector, owned []fleetmanagementv1alpha1.
 	return facts{id: live.ID, registered: true, local: live.LocalAttributes, others: withPreviousValues(others, owned)}
 }
 
-// withPreviousValues returns the attributes in others, plus the original value of each attribute that Candor has overwritten. It does not
-// modify others.
+// withPreviousValues returns the attributes in others, plus the original value of each attribute that Candor has overwritten. The others
+// map is not modified.
 func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner) map[string]string {
 	var all map[string]string
 	for _, owner := range owned {

@@ -44,7 +44,7 @@ func builderFor(mgr manager.Manager, options controller.Options, name string, ob
 	return lifecycle.BuilderFor(mgr, options, name, object, predicate.AnnotationChangedPredicate{})
 }
 
-// reconcilerFor wraps s in a reconciler that counts reconciliations by reason. If set, timestamp returns the reference time for
+// reconcilerFor wraps s in a reconciler that counts reconciliations by reason. If timestamp is not nil, it returns the reference time for
 // fleet_resource_sync_age_seconds.
 func reconcilerFor[T lifecycle.Object](mgr manager.Manager, c clock.PassiveClock, s lifecycle.Syncer[T], kind, finalizer string, m *Metrics,
 	timestamp func(T) *metav1.Time,

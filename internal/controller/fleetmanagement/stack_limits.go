@@ -32,7 +32,7 @@ type StackLimits struct {
 	api     LimitsAPI
 	clock   clock.WithTicker
 	metrics *Metrics
-	// recovered triggers an update of the limits.
+	// recovered signals that the limits must be fetched again.
 	recovered chan struct{}
 }
 

@@ -40,7 +40,7 @@ import (
 // All specs share an API server. Each spec has its own namespace, manager and fake Fleet Management server.
 var cluster *suite.Cluster
 
-// make test runs this suite in several processes.
+// `make test` runs this suite in several processes.
 func TestFleetManagement(t *testing.T) { suite.Run(t, "Controllers for fleetmanagement.grafana.com") }
 
 var _ = BeforeSuite(func(ctx SpecContext) { cluster = suite.Start(ctx) })
@@ -332,7 +332,7 @@ func (env *environment) removeCredentials() {
 	Expect(os.RemoveAll(env.options.Fleet.CredentialsDir)).To(Succeed())
 }
 
-// metric returns a function that reads one of the manager's metrics. labels holds name-value pairs.
+// metric returns a function that reads one of the manager's metrics. The labels argument holds name-value pairs.
 func (env *environment) metric(name string, labels ...string) func() float64 {
 	return func() float64 {
 		env.waitUntilIdle()

@@ -118,7 +118,7 @@ func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers 
 	return wrapForbidden(rules.CheckMatchers(matchers))
 }
 
-// checkAdoption returns a fault if Pipelines in namespace are not allowed to adopt live.
+// checkAdoption returns a fault if Pipelines in namespace are not allowed to adopt the given remote pipeline.
 func (t *Tenancy) checkAdoption(ctx context.Context, namespace string, live fleetclient.Pipeline) error {
 	rules, err := t.Rules(ctx, namespace)
 	if err != nil {

@@ -33,7 +33,7 @@ import (
 	"github.com/candor-dev/candor/test/suite"
 )
 
-// editorRole is a ClusterRole that allows all verbs on fleetmanagement.grafana.com.
+// editorRole is a ClusterRole that allows all verbs in the fleetmanagement.grafana.com API group.
 const editorRole = "fleet-editor"
 
 // newEditor returns a client for a user with the editor role in the given namespaces. If no namespaces are given, the role applies to all
@@ -158,7 +158,7 @@ var _ = Describe("The Fleet Management webhooks", Ordered, ContinueOnFailure, fu
 		Eventually(func() error { return cluster.Client.Create(ctx, newPipeline("logging { }"), client.DryRunAll) }).Should(Succeed())
 	})
 
-	It("reject invalid Alloy configuration, and report the position or a fix", func(ctx SpecContext) {
+	It("reject invalid Alloy configuration, and report the error's position or suggest a fix", func(ctx SpecContext) {
 		err := cluster.Client.Create(ctx, newPipeline("invalid {{{"))
 		Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
 		Expect(err).To(MatchError(ContainSubstring("spec.contents: Invalid value: line 1, column 10")))
@@ -279,7 +279,7 @@ var _ = Describe("A discovery that targets another namespace", func() {
 		return env, target
 	}
 
-	It("requires permission to create the resources there", func(ctx SpecContext) {
+	It("requires permission to create the resources in that namespace", func(ctx SpecContext) {
 		env, target := start(ctx)
 		user := newEditor(ctx, "carl", env.namespace)
 		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, "", nil, nil))).Should(Succeed(), "the discovery's own namespace")
@@ -477,7 +477,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 	})
 })
 
-// failRequests returns a transport wrapper that responds with status 500 if the request path contains part.
+// failRequests returns a transport wrapper that responds with status 500 if the request path contains the given substring.
 func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 	return func(next http.RoundTripper) http.RoundTripper {
 		return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {

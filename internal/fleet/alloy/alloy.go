@@ -18,8 +18,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/lint"
 )
 
-// Check returns up to lint.MaxProblems syntax errors found in contents. It does not validate components or their arguments, which vary
-// between Alloy versions.
+// Check returns the syntax errors in contents, up to a maximum of lint.MaxProblems. It does not validate components or their arguments,
+// which vary between Alloy versions.
 func Check(contents string) []lint.Problem {
 	src := []byte(contents)
 	tokens := scan(src)
@@ -67,8 +67,8 @@ const maxKeyLength = 120
 // yamlKey matches the start of a YAML mapping. It never matches a valid Alloy configuration.
 var yamlKey = regexp.MustCompile(`\A(?:\x{FEFF}|\s|#[^\n]*(?:\n|\z)|---[^\n]*(?:\n|\z))*("?[A-Za-z_][\w./-]*"?)\s*:(?:\s|\z)`)
 
-// describeSyntaxErrors adds an excerpt of the offending line to each problem. If contents looks like YAML, it instead returns a single
-// problem that points to spec.configType.
+// describeSyntaxErrors adds an excerpt of the offending line to each problem. If contents looks like YAML, describeSyntaxErrors instead
+// returns a single problem that refers to spec.configType.
 func describeSyntaxErrors(contents string, problems []lint.Problem) []lint.Problem {
 	if key := yamlKey.FindStringSubmatch(contents); key != nil {
 		first := problems[0]

@@ -41,8 +41,8 @@ type Plan struct {
 	live  map[string]string
 }
 
-// Diff plans the changes needed to bring a collector's live remote attributes in line with desired. owned is the previous plan's Owners. To
-// release all attributes, pass an empty Merged.
+// Diff plans the changes needed to bring a collector's live remote attributes in line with the desired attributes. The owned argument is
+// the previous plan's Owners. To release all attributes, pass an empty Merged.
 //
 // Diff ignores attributes that are neither desired nor owned. If an owned attribute is no longer desired, Diff removes it or restores its
 // previous value, unless another client has changed it.
@@ -124,7 +124,7 @@ func (p *Plan) release(record fleetmanagementv1alpha1.AttributeOwner, live map[s
 }
 
 // OwnersAhead returns the owners to record before Ops is sent, and reports whether they differ from the recorded owners. The result
-// includes every attribute that Ops adds or overwrites, so Candor can still release them after a crash.
+// includes every attribute that Ops adds or overwrites, so Candor can still release those attributes after a crash.
 func (p Plan) OwnersAhead() (owners []fleetmanagementv1alpha1.AttributeOwner, differ bool) {
 	owners = slices.Clone(p.owned)
 	for _, o := range p.Owners {

@@ -50,7 +50,7 @@ type Limits struct {
 // DefaultLimits returns the limits documented by Grafana.
 func DefaultLimits() Limits { return Limits{Key: 100, Value: 150, Total: 100} }
 
-// WithValue returns a copy of l with Value set to characters. If characters is zero, Value is unchanged.
+// WithValue returns a copy of l with Value set to the given number of characters. If the number is zero, Value is unchanged.
 func (l Limits) WithValue(characters int) Limits {
 	l.Value = cmp.Or(characters, l.Value)
 	return l

@@ -67,7 +67,7 @@ type Options struct {
 
 // Client calls Fleet Management. It leaves retries to the controllers. A Client is safe for concurrent use.
 //
-// All errors are *fault.Fault values. Those from failed requests wrap an *Error.
+// All errors are *fault.Fault values. Errors from failed requests wrap an *Error.
 type Client struct {
 	options Options
 	limiter *rate.Limiter
@@ -132,7 +132,7 @@ func (c *Client) Available() error {
 // Bind returns a context that is bound to the current stack, along with the stack's identifier. Pipeline and collector IDs are only valid
 // within a stack, so requests made with the returned context fail with ErrOtherStack once the credentials point to another stack.
 //
-// If the credentials are unavailable, Bind uses the last known stack. If no stack is known, it returns ctx and an empty string.
+// If the credentials are unavailable, Bind uses the last known stack. If no stack is known, Bind returns ctx and an empty string.
 func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string) {
 	_, _ = c.readCredentials()
 	c.mu.Lock()
@@ -277,8 +277,8 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	}
 }
 
-// beginPause starts or extends the pause for key. If the error class is unchanged, it keeps the original cause so that condition messages
-// stay stable across attempts.
+// beginPause starts or extends the pause for key. If the error class is unchanged, beginPause keeps the original cause so that condition
+// messages stay stable across attempts.
 func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 	if last, exists := c.pauses[key]; exists && last.cause.class == cause.class {
 		cause = last.cause

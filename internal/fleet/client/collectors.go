@@ -101,7 +101,7 @@ func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 	}
 }
 
-// stringPool interns the strings in collector states, which saves memory because thousands of collectors report the same ones.
+// stringPool interns the strings in collector states. Interning saves memory because thousands of collectors report the same strings.
 type stringPool map[string]string
 
 func (t stringPool) intern(text string) string {
@@ -143,8 +143,8 @@ func truncateError(message string) string {
 	return message[:end]
 }
 
-// listUnpaged lists all collectors in a single request to version 1 of the API. It decodes them one at a time because a fully decoded list
-// takes several times as much memory as the response.
+// listUnpaged lists all collectors in a single request to version 1 of the API. It decodes the collectors one at a time because a fully
+// decoded list takes several times as much memory as the response.
 func (c *Client) listUnpaged(ctx context.Context, visit func(Collector)) error {
 	request, err := proto.Marshal(&collectorv1.ListCollectorsRequest{})
 	if err != nil {

@@ -68,8 +68,8 @@ func DirectoryCredentials(dir string, fallback Credentials) func() (Credentials,
 	}
 }
 
-// readDirectory reads the credential files in dir. If the volume is updated during the read, it starts over to avoid pairing a new username
-// with an old password.
+// readDirectory reads the credential files in dir. If the volume is updated during the read, readDirectory starts over to avoid pairing a
+// new username with an old password.
 func readDirectory(dir string) (Credentials, error) {
 	if dir == "" {
 		return Credentials{}, nil
@@ -96,7 +96,7 @@ func readFiles(dir string) (Credentials, error) {
 	return read, nil
 }
 
-// checkComplete checks that all fields of c are set. The arguments name the source and its fields in the error message.
+// checkComplete checks that all fields of c are set. The arguments are the names that the error message uses for the source and its fields.
 func (c Credentials) checkComplete(where, baseURL, username, password string) error {
 	var missing []string
 	for _, field := range []struct{ name, value string }{{baseURL, c.BaseURL}, {username, c.Username}, {password, c.Password}} {

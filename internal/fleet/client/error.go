@@ -134,8 +134,8 @@ func (e *Error) toFault() *fault.Fault {
 	return f
 }
 
-// tooLargeMessage appears in the error message for an oversized request. The resource_exhausted code alone is ambiguous because Fleet
-// Management also uses it for rate limiting.
+// tooLargeMessage is the text that identifies the error for an oversized request. The resource_exhausted code alone is ambiguous because
+// Fleet Management also uses it for rate limiting.
 const tooLargeMessage = "larger than configured max"
 
 func classifyCode(code, message string) class {

@@ -53,7 +53,7 @@ func (f *fixture) readCredentials() (client.Credentials, error) {
 	return f.credentials, f.credentialsErr
 }
 
-// setCredentials applies change to the fixture's credentials and makes Options.Credentials return err.
+// setCredentials applies the given change to the fixture's credentials and makes Options.Credentials return err.
 func (f *fixture) setCredentials(change func(*client.Credentials), err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -129,8 +129,8 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	return nil
 }
 
-// compact returns a memory-efficient equivalent of attributes: it reuses known if the two maps are equal, and otherwise returns a copy with
-// interned keys.
+// compact returns a memory-efficient equivalent of the attributes map. If that map equals the known map, compact reuses the known map.
+// Otherwise, it returns a copy with interned keys.
 func compact(attributes, known map[string]string, keys map[string]string) map[string]string {
 	if len(attributes) == 0 {
 		return nil

@@ -59,7 +59,7 @@ type Rejection struct {
 	Until time.Time
 }
 
-// settingsOp encodes s as an Op so that it can be stored in a Rejection. The empty key distinguishes it from attribute operations.
+// settingsOp encodes s as an Op so that it can be stored in a Rejection. The empty key distinguishes this Op from attribute operations.
 func settingsOp(s Settings) client.Op {
 	enabled := ""
 	if s.Enabled != nil {
@@ -104,7 +104,7 @@ type group struct {
 	key string
 	ops []client.Op
 	ids map[string]bool
-	// ticks is the group's age in flush intervals. It jumps to maxTicks if the group does not grow for a whole interval. grew is true if
+	// ticks is the group's age in flush intervals. It is set to maxTicks if the group does not grow for a whole interval. grew is true if
 	// the group has grown in the current interval.
 	ticks int
 	grew  bool
@@ -213,7 +213,7 @@ func (w *Writer) Written(id string) map[string]string {
 	return maps.Clone(w.written[id])
 }
 
-// ClearWritten clears the attributes that Written returns. Call it once they are recorded in the Collector's status.
+// ClearWritten clears the attributes that Written returns. Call it after those attributes are recorded in the Collector's status.
 func (w *Writer) ClearWritten(id string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -347,7 +347,7 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 		return
 	case kind == fault.Terminal && len(ids) > 2:
 		// Most rejections are caused by the operation rather than by a collector. Try two collectors individually, and if both attempts are
-		// rejected, assume that the rest would be too.
+		// rejected, assume that the remaining collectors would also be rejected.
 		w.write(ctx, ids[:1], ops)
 		w.write(ctx, ids[1:2], ops)
 		rejected := w.isRejected(ids[0], ops[0]) && w.isRejected(ids[1], ops[0])

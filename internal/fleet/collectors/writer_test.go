@@ -135,8 +135,8 @@ func numberedIDs(n int) []string {
 
 func addOp(key, value string) client.Op { return client.Op{Kind: client.OpAdd, Key: key, Value: value} }
 
-// startWriter starts a Writer whose Cache contains all collectors in f. done returns the IDs passed to Writer.Done so far. Call it in a
-// synctest bubble.
+// startWriter starts a Writer whose Cache contains all collectors in f. The returned done function lists the IDs passed to Writer.Done so
+// far. Call startWriter in a synctest bubble.
 func startWriter(t *testing.T, f *fakeFleet) (w *Writer, done func() []string) {
 	t.Helper()
 	cache := &Cache{List: f.list, Clock: clock.RealClock{}}

@@ -19,8 +19,8 @@ import (
 const (
 	// DefaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	DefaultMaxShrinkPercent = 20
-	// removalAllowance is the number of resources that can be removed at once without approval, even if they exceed MaxShrinkPercent. The
-	// allowance does not apply if MaxShrinkPercent is 0 or Fleet Management returns an empty list.
+	// removalAllowance is the number of resources that can be removed at once without approval, even if the removal exceeds
+	// MaxShrinkPercent. The allowance does not apply if MaxShrinkPercent is 0 or Fleet Management returns an empty list.
 	removalAllowance = 5
 	// tokenLength is the length of an approval token in characters.
 	tokenLength = 8
@@ -219,8 +219,8 @@ func (in Input) precedence(r *Resource) int {
 	}
 }
 
-// planRebinds plans Rebind changes for the resources in removed whose pipelines were recreated under the same name. It returns the
-// remaining resources.
+// planRebinds plans Rebind changes for those resources in the removed slice whose pipelines were recreated under the same name. It returns
+// the remaining resources.
 func (in Input) planRebinds(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
 	unused := map[string][]string{} // IDs by name
 	for _, remote := range remotes {
@@ -244,7 +244,8 @@ func (in Input) planRebinds(plan *Plan, removed []*Resource, remotes []Remote, b
 	})
 }
 
-// planRemovals plans Delete and MarkStale changes for the resources in removed. A large removal is suspended until a user approves it.
+// planRemovals plans Delete and MarkStale changes for the resources in the removed slice. A large removal is suspended until a user
+// approves it.
 func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothingListed bool) {
 	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.shouldDelete(r) })
 	var ids []string
@@ -278,7 +279,7 @@ func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothing
 
 func (in Input) shouldDelete(r *Resource) bool { return in.DeleteRemoved && !r.Edited }
 
-// needsApproval reports whether removing n out of total resources requires approval. An empty list from Fleet Management is treated as
+// needsApproval reports whether removing n of the total resources requires approval. An empty list from Fleet Management is treated as
 // suspect because it is more likely to indicate an error than a deliberate removal.
 func (in Input) needsApproval(n, total int, nothingListed bool) bool {
 	switch {

@@ -37,13 +37,13 @@ type Plan struct {
 	// HasNewRecords is true if Desired is based on records that have not been applied yet. AppliesRecords is true if this plan applies
 	// them.
 	HasNewRecords, AppliesRecords bool
-	// Removal describes the current attributes that applying Desired would remove.
+	// Removal describes the attributes that collectors would lose if Desired were applied.
 	Removal       Removal
 	NeedsApproval bool
 }
 
-// NewPlan compares the collectors' current attributes with the latest records. selected must have an entry for every registered collector
-// ID, set to true if the selector matches that collector.
+// NewPlan compares the collectors' current attributes with the latest records. The selected map must have an entry for every registered
+// collector ID, set to true if the selector matches that collector.
 func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, current Attributes, selected map[string]bool, now time.Time,
 ) Plan {
 	if sync.Spec.Paused {
@@ -105,8 +105,8 @@ type Removal struct {
 	Token string
 }
 
-// newRemoval compares the old and new attributes and describes those that would be lost. blocked is the time when the sync started waiting
-// for approval. It is hashed into the token so that an old token cannot approve a later removal.
+// newRemoval compares the old and new attributes and describes the attributes that would be lost. The blocked argument is the time when the
+// sync started waiting for approval. That time is hashed into the token so that an old token cannot approve a later removal.
 func newRemoval(before, after Attributes, maxPercent int, blocked time.Time) Removal {
 	type attribute struct{ id, key string }
 	var lost []attribute

@@ -50,7 +50,7 @@ type Records struct {
 	Attributes Attributes
 	// Size is the approximate memory usage of Attributes, in bytes.
 	Size int64
-	// Version identifies the records in conditional requests. It is empty if the source does not support them.
+	// Version identifies the records in conditional requests. It is empty if the source does not support conditional requests.
 	Version string
 	// Count is the number of records.
 	Count int
@@ -71,7 +71,7 @@ type Records struct {
 	Sample []fleetmanagementv1alpha1.OwnedKeys
 }
 
-// NewRecords returns an empty set of records. exists reports whether a Collector with the given ID exists.
+// NewRecords returns an empty set of records. The exists function reports whether a Collector with the given ID exists.
 func NewRecords(mapping fleetmanagementv1alpha1.AttributeMapping, onDuplicate fleetmanagementv1alpha1.DuplicatePolicy, exists func(id string) bool,
 ) *Records {
 	return &Records{mapping: mapping, onDuplicate: onDuplicate, exists: exists, hashes: map[uint64]struct{}{}, Attributes: Attributes{}}

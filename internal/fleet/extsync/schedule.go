@@ -32,7 +32,7 @@ var parser = cron.NewParser(cron.Minute | cron.Hour | cron.Dom | cron.Month | cr
 
 // Schedule determines when records are fetched. Use ParseSchedule to create one.
 type Schedule struct {
-	// interval is zero for a cron expression.
+	// interval is the time between fetches. It is zero for a cron expression.
 	interval time.Duration
 	cron     cron.Schedule
 	zone     *time.Location

@@ -99,7 +99,7 @@ func (s *State) CorrectTimes(now time.Time, interval time.Duration) {
 	}
 }
 
-// IsDue reports whether to fetch the records now. next is the time returned by NextFetch.
+// IsDue reports whether to fetch the records now. The next argument is the time returned by NextFetch.
 func (s *State) IsDue(sync *fleetmanagementv1alpha1.ExternalAttributeSync, now, next time.Time) bool {
 	requested, retry := fetchNowValue(sync), sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry]
 	switch {
@@ -137,7 +137,7 @@ func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	return stalled != nil && (stalled.ObservedGeneration != sync.Generation || wrongToken != "" && !strings.Contains(stalled.Message, wrongToken))
 }
 
-// NextFetch returns the time of the next fetch. collectors yields the IDs of the Collectors in the namespace.
+// NextFetch returns the time of the next fetch. The collectors iterator yields the IDs of the Collectors in the namespace.
 func (s *State) NextFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, schedule Schedule, collectors iter.Seq[string]) time.Time {
 	switch {
 	case s.LastFetch.IsZero():

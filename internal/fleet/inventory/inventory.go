@@ -46,7 +46,7 @@ func (i *Inventory[T]) Ensure(ctx context.Context) error {
 	return err
 }
 
-// EnsureWithin is like Ensure but uses age instead of MaxAge. listed is true if this call refreshed the cache.
+// EnsureWithin is like Ensure but uses the given age instead of MaxAge. The listed result is true if this call refreshed the cache.
 func (i *Inventory[T]) EnsureWithin(ctx context.Context, age time.Duration) (listed bool, err error) {
 	if i.isYoungerThan(age) {
 		return false, nil

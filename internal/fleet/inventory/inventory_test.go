@@ -19,7 +19,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 )
 
-// item is a fake Fleet Management resource. Its value doubles as its owner.
+// item is a fake Fleet Management resource. Its value is also used as its owner.
 type item struct{ id, name, value string }
 
 // fakeRemote simulates Fleet Management.

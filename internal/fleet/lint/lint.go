@@ -45,12 +45,12 @@ const (
 )
 
 var (
-	// secretName matches a name that suggests a secret, such as password, followed by = or :.
+	// secretName matches a name that suggests a secret, such as password, followed by "=" or ":".
 	secretName = regexp.MustCompile(`(?i)[\w.\-"']*(passw|passphrase|secret|token|credential|bearer|auth|private|api_?-?key|access_?-?key|` +
 		`account_?-?key|cookie|dsn|data_source|connection_?string)[\w.\-"']*\s*[:=]`)
 	userinfo = regexp.MustCompile(`://[^/\s"']*@`)
 	query    = regexp.MustCompile(`(://[^\s"'?]*\?)[^\s"']*`)
-	// quoted matches a quoted value. It also matches a block name with its label, so that the label is not treated as a value.
+	// quoted matches a quoted value. It also matches a block name followed by its label, so that the label is not treated as a value.
 	quoted = regexp.MustCompile("[A-Za-z_][\\w.]*\\s+\"[A-Za-z_]\\w*\"|\"(\\\\.|[^\"\\\\])*(\"|$)|'[^']*('|$)|`[^`]*(`|$)")
 )
 

@@ -152,7 +152,7 @@ func parseLiteral(text string) (value, rest string, err error) {
 	return value, text[end+1:], nil
 }
 
-// findClosingQuote returns the index of the closing quote, or -1 if there is none. text must start with the opening quote.
+// findClosingQuote returns the index of the closing quote, or -1 if there is none. The text must start with the opening quote.
 func findClosingQuote(text string) int {
 	for i := 1; i < len(text); i++ {
 		switch text[i] {

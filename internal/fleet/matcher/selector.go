@@ -34,7 +34,7 @@ func Compile(matchers, ids []string) (Selector, error) {
 }
 
 // Matches reports whether s selects the collector with the given ID. The attributes function looks up the collector's attributes and must
-// return an empty string for a missing key. It is never called with CollectorID.
+// return an empty string for a missing key. That function is never called with CollectorID.
 func (s Selector) Matches(id string, attributes func(key string) string) bool {
 	if s.ids[id] {
 		return true
@@ -51,8 +51,8 @@ func (s Selector) Matches(id string, attributes func(key string) string) bool {
 	return len(s.matchers) > 0
 }
 
-// Keys returns the sorted names of the attributes required by the matchers. wildcard is true if a collector can be selected without having
-// any particular attribute. This is the case if s lists IDs or if its matchers require no attributes.
+// Keys returns the sorted names of the attributes required by the matchers. The wildcard result is true if a collector can be selected
+// without having any particular attribute. This is the case if s lists IDs or if its matchers require no attributes.
 func (s Selector) Keys() (keys []string, wildcard bool) {
 	for _, m := range s.matchers {
 		if m.name != CollectorID && !m.Matches("") {

@@ -9,8 +9,8 @@ import "go.yaml.in/yaml/v3"
 // limit.
 const maxNodes = 1 << 20
 
-// expandedSize counts the nodes that n would have if its aliases were expanded. If the count exceeds maxNodes or an alias is recursive, it
-// returns maxNodes+1.
+// expandedSize counts the nodes that n would have if its aliases were expanded. If the count exceeds maxNodes or an alias is recursive,
+// expandedSize returns maxNodes+1.
 func expandedSize(n *yaml.Node, known map[*yaml.Node]int) int {
 	if n.Kind == yaml.AliasNode {
 		anchor := n.Alias

@@ -140,7 +140,7 @@ func checkKeys(n *yaml.Node) *lint.Problem {
 	return nil
 }
 
-// findTooDeep returns the first node whose depth exceeds levels, or nil if there is none. The root, n, is at depth 1.
+// findTooDeep returns the first node whose depth exceeds the given number of levels, or nil if there is none. The root, n, is at depth 1.
 func findTooDeep(n *yaml.Node, levels int) *yaml.Node {
 	if levels == 0 {
 		return n

@@ -156,7 +156,7 @@ func Managed(in Input) []fleetclient.Pipeline {
 	return managed
 }
 
-// ShouldOrphan reports whether live should remain in Fleet Management when in.Pipeline is deleted.
+// ShouldOrphan reports whether the live pipeline should remain in Fleet Management when in.Pipeline is deleted.
 func ShouldOrphan(in Input, live fleetclient.Pipeline) bool {
 	switch {
 	case IsMirror(in.Pipeline), CheckAnnotation(in.Pipeline, fleetmanagementv1alpha1.AnnotationImportMode, ImportModes...) != nil:
@@ -227,7 +227,8 @@ func (in Input) handleDrift(d Decision, want fleetclient.Pipeline, fields []stri
 	return d
 }
 
-// correctDrift plans a write that restores the desired pipeline. If another client keeps undoing the corrections, it pauses them instead.
+// correctDrift plans a write that restores the desired pipeline. If another client keeps undoing the corrections, correctDrift pauses drift
+// correction instead.
 func (in Input) correctDrift(d Decision, want fleetclient.Pipeline) Decision {
 	undoWindow := max(minUndoWindow, undoWindowChecks*in.CheckInterval)
 	now, undone := metav1.NewTime(in.Now.Truncate(time.Second)), int32(0)
@@ -280,14 +281,14 @@ func (in Input) owner() Owner {
 	return Owner{Cluster: in.Cluster, Namespace: in.Pipeline.Namespace, Name: in.Pipeline.Name}
 }
 
-// isOwned reports whether live has an owner. Owners in retired clusters do not count.
+// isOwned reports whether the live pipeline has an owner. Owners in retired clusters do not count.
 func (in Input) isOwned(live fleetclient.Pipeline) bool {
 	owner, owned := OwnerOf(live)
 	return owned && !slices.Contains(in.RetiredClusters, owner.Cluster)
 }
 
-// isApplied reports whether want has already been applied. If so, any difference in the live pipeline is drift. A status written by
-// fleet-management-operator has no hash, so isApplied falls back to the observed generation.
+// isApplied reports whether the desired pipeline has already been applied. If so, any difference in the live pipeline is drift. A status
+// written by fleet-management-operator has no hash, so isApplied falls back to the observed generation.
 func (in Input) isApplied(want fleetclient.Pipeline) bool {
 	status := in.Pipeline.Status
 	if status.SyncedHash == "" {
@@ -296,7 +297,7 @@ func (in Input) isApplied(want fleetclient.Pipeline) bool {
 	return status.SyncedHash == Hash(want)
 }
 
-// existedBefore reports whether live predates in.Pipeline.
+// existedBefore reports whether the live pipeline predates in.Pipeline.
 func (in Input) existedBefore(live fleetclient.Pipeline) bool {
 	_, owned := OwnerOf(live)
 	status := in.Pipeline.Status

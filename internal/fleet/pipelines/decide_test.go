@@ -213,7 +213,7 @@ func TestOnlyCreatedPipelinesAreDuplicates(t *testing.T) {
 	adopted := func(p *fleetclient.Pipeline) { *p = withOwner(*p, self, true) }
 	for name, test := range map[string]struct {
 		live fakeLive
-		// wantID is the ID of the pipeline that should end up being managed.
+		// wantID is the ID of the pipeline that the Pipeline is expected to manage.
 		wantID     string
 		duplicates []string
 	}{

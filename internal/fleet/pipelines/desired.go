@@ -29,7 +29,8 @@ const (
 	fieldPipeline = "pipeline"
 )
 
-// Desired builds the Fleet Management pipeline that p defines. The result has no ID or metadata. name must be p's EffectiveName.
+// Desired builds the Fleet Management pipeline that p defines. The result has no ID or metadata. The name argument must be p's
+// EffectiveName.
 func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipeline {
 	want := fleetclient.Pipeline{
 		Name: name, Contents: p.Spec.Contents, Enabled: p.Spec.Enabled == nil || *p.Spec.Enabled, ConfigType: p.Spec.ConfigType,

@@ -77,8 +77,8 @@ func DescribeConnectionError(err error) error {
 	}
 }
 
-// findError returns the outermost error in err's chain whose message starts with known's message. It returns nil if err does not wrap
-// known.
+// findError returns the outermost error in err's chain whose message starts with the message of the known error. It returns nil if err does
+// not wrap that error.
 func findError(err, known error) error {
 	if err == nil || !errors.Is(err, known) {
 		return nil

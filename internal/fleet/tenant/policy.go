@@ -67,7 +67,7 @@ func Compile(p *fleetmanagementv1alpha1.TenantPolicy) (Policy, error) {
 	return compiled, r.errs.ToAggregate()
 }
 
-// HasSubject reports whether the user or one of their groups is a subject of the policy.
+// HasSubject reports whether the user or any of the user's groups is a subject of the policy.
 func (p Policy) HasSubject(user User) bool {
 	return p.users[user.Name] || slices.ContainsFunc(user.Groups, func(group string) bool { return p.groups[group] })
 }

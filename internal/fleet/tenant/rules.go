@@ -17,7 +17,7 @@ import (
 const (
 	// maxListed is the maximum number of policies, matchers, keys or patterns to list in a message.
 	maxListed = 10
-	// maxLength is the maximum number of characters of a matcher, key or pattern to include in a message.
+	// maxLength is the maximum length, in characters, of a matcher, key or pattern included in a message.
 	maxLength = 100
 )
 
@@ -159,8 +159,8 @@ func (r Rules) allowedPatterns(key string) (reason string, patterns []pattern) {
 // CheckCollector checks whether attributes may be set on the collector with the given ID. It returns the reason for a denial, or an empty
 // string if the collector is allowed.
 //
-// The attributes function looks up the collector's attributes and must return an empty string for a missing key. It is never called with
-// matcher.CollectorID.
+// The attributes function looks up the collector's attributes and must return an empty string for a missing key. That function is never
+// called with matcher.CollectorID.
 func (r Rules) CheckCollector(id string, attributes func(key string) string) string {
 	return r.checkCollector(func(m matcher.Matcher) bool {
 		if m.Name() == matcher.CollectorID {

@@ -11,7 +11,7 @@ import (
 )
 
 // CheckUnknownPipeline checks whether a Pipeline may mirror or adopt an existing pipeline. That pipeline's matchers are unknown at
-// admission time, so the check passes only if no policies apply or if it can be deferred to reconciliation.
+// admission time, so the check passes only if it can be deferred to reconciliation or if no policies apply.
 func (r Rules) CheckUnknownPipeline() error {
 	if !r.HasPolicies() {
 		return nil

@@ -16,7 +16,7 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 		policies []change
 		// other, if set, configures an additional policy that has a namespaceSelector.
 		other change
-		// pipeline, collectors, collector and value are true if the corresponding check, such as CheckUnknownPipeline, should succeed.
+		// Each of these fields is true if the corresponding check, such as CheckUnknownPipeline, should succeed.
 		pipeline, collectors, collector, value bool
 	}{
 		"a policy with a namespaceSelector":           {[]change{bySite, withAllowed("tier", "gold")}, nil, true, true, true, true},

@@ -80,7 +80,7 @@ func policyRules(o Options) []rule[policy] {
 	}
 }
 
-// checkAttributes enforces the maximum number of attributes and validates those that are new or changed.
+// checkAttributes enforces the maximum number of attributes and validates new or changed attributes.
 func checkAttributes(path *field.Path, before, cur map[string]string, limits attributes.Limits, f *feedback) {
 	if len(cur) > limits.Total {
 		f.errs = append(f.errs, field.TooMany(path, len(cur), limits.Total))

@@ -50,7 +50,7 @@ func (f *feedback) require(path *field.Path, remedy string) {
 	f.errs = append(f.errs, field.Required(path, remedy))
 }
 
-// omitted replaces long or secret values in errors.
+// omitted is the placeholder for long or secret values in errors.
 var omitted = field.OmitValueType{}
 
 // rule checks one or more fields of a resource of type T.

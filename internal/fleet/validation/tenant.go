@@ -72,7 +72,7 @@ func specOrZero(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
 }
 
 // checkPolicyField rejects a list with more than limit items. Otherwise, it reports the errors that tenant.Validate finds under path.
-// Errors in items that are also in before are ignored.
+// It ignores errors in items that already appear in the before list.
 func checkPolicyField[T comparable](path *field.Path, before, items []T, limit int, p tenantPolicy, f *feedback) {
 	if len(items) > limit {
 		f.errs = append(f.errs, field.TooMany(path, len(items), limit))

@@ -146,9 +146,8 @@ func removeOldAttempts(e *candorv1alpha1.Explanation, now time.Time) {
 	})
 }
 
-// UpdateReadyCondition updates the Ready condition and returns the zero time. If an attempt is in progress, it returns that attempt's
-// deadline instead. The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the final
-// attempt.
+// UpdateReadyCondition updates the Ready condition. It returns the deadline of the attempt in progress, or the zero time if there is none.
+// The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the final attempt.
 func UpdateReadyCondition(e *candorv1alpha1.Explanation, now time.Time) time.Time {
 	removeOldAttempts(e, now)
 	deadline := attemptDeadline(e)
@@ -227,7 +226,7 @@ func updateTotals(e *candorv1alpha1.Explanation) {
 	e.Status.Tokens, e.Status.Cost = total.Tokens, formatAmount(total.Money)
 }
 
-// ExpirationTime returns the time when e can be deleted. If any Finding still uses e, it returns the zero time. Once a request has been
+// ExpirationTime returns the time when e can be deleted, or the zero time if a Finding still uses e. Once a request has been
 // sent, e is kept for MaxWindow after its last use, so that its attempts count towards the budgets and a rollback can reuse its response.
 func ExpirationTime(e *candorv1alpha1.Explanation) time.Time {
 	lastUsed := e.Status.LastUsedTime.Time

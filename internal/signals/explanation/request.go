@@ -21,9 +21,9 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// New returns the Explanation for an LLM request about f. Its name is derived from a hash of the request and f's retry annotation, so
-// identical requests are stored only once. If the Explanation is scoped to a single namespace or Finding, the hash also includes the
-// namespace or the Finding's UID.
+// New returns the Explanation for an LLM request about f. The Explanation's name is derived from a hash of the request and f's retry
+// annotation, so identical requests are stored only once. If the Explanation is scoped to a single namespace or Finding, the hash also
+// includes the namespace or the Finding's UID.
 func New(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model, request []byte) *candorv1alpha1.Explanation {
 	e := &candorv1alpha1.Explanation{Spec: candorv1alpha1.ExplanationSpec{
 		Subject: llm.Subject(f.Spec), Provider: string(model.Provider), Model: model.Name, PromptVersion: llm.PromptVersion, Request: string(request),
@@ -75,7 +75,7 @@ func IsRequested(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPoli
 // omittedPrefix marks the placeholder that OmitRequest stores instead of the request.
 const omittedPrefix = "omitted/"
 
-// OmitRequest replaces an Explanation's request with its size, to save memory.
+// OmitRequest saves memory by replacing an Explanation's request with the request's size.
 func OmitRequest(e *candorv1alpha1.Explanation) {
 	e.Spec.Request = omittedPrefix + strconv.Itoa(requestBytes(e))
 }

@@ -55,7 +55,7 @@ func compactErrors(pipeline *unstructured.Unstructured) string {
 	return packed.Header("") + packed.Lines(entries)
 }
 
-// pendingDetail is the drop detail for a Pipeline that has no errors but whose Finding cannot be resolved yet.
+// pendingDetail is the detail reported when a Pipeline has no errors but its Finding cannot be resolved yet.
 const pendingDetail = "the collectors have not yet reported whether they are running the pipeline"
 
 // isPending reports whether collectors could still reject a Pipeline. Errors are considered resolved only after the collectors have applied
@@ -100,7 +100,7 @@ func translate(pipeline *unstructured.Unstructured, subject signals.Subject) (si
 	}
 	report := signals.Report{Subject: subject, Name: pipeline.GetName(), Entries: entries}
 	if len(entries) > 0 {
-		report.Summary = "Collectors reject the pipeline: " + signals.Truncate(entries[0].Message, maxSummaryBytes)
+		report.Summary = "Collectors rejected the pipeline: " + signals.Truncate(entries[0].Message, maxSummaryBytes)
 	}
 	if more := len(entries) - 1; more > 0 {
 		report.Summary += fmt.Sprintf(" (and %d more)", more)

@@ -29,14 +29,15 @@ const (
 	maxHypothesesBytes = 3 << 10
 )
 
-// searchEffort bounds the work done by findObjects. The search stops once it has scanned searchEffort times the length of the response.
+// searchEffort bounds the work done by findObjects. The search stops once the number of bytes scanned reaches searchEffort times the length
+// of the response.
 const searchEffort = 8
 
 // actions lists the actions that a model can recommend.
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
-// Decode finds the first JSON object in text that contains hypotheses and returns up to three of them, highest confidence first. It removes
-// links from the hypotheses and truncates them to the API's limits. Any error is an *Error whose Reason is InvalidOutput.
+// Decode finds the first JSON object in text that contains hypotheses and returns up to three hypotheses, highest confidence first. It
+// removes links from the hypotheses and truncates them to the API's limits. Any error is an *Error whose Reason is InvalidOutput.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
 	problem := "no JSON object with a list named hypotheses"
 	for object := range findObjects(text) {

@@ -23,7 +23,7 @@ import (
 const (
 	// maxErrorBody is the maximum number of bytes to read from an error response.
 	maxErrorBody = 16 << 10
-	// maxQuoted is the maximum number of bytes of the LLM provider's response to include in an error.
+	// maxQuoted limits how many bytes of the LLM provider's response are included in an error.
 	maxQuoted = 200
 	// maxName is the maximum length of the model name in a response, in bytes.
 	maxName = 128
@@ -60,7 +60,7 @@ func (x *Exchange) Key() string { return x.key }
 // Post sends the request once and decodes the response into result. Any error is an *Error.
 func (x *Exchange) Post(ctx context.Context, path string, header http.Header, body []byte, result any) error {
 	var sent atomic.Bool
-	// The transport retries a request on a new connection only if the server did not process it.
+	// The transport retries a request on a new connection only if the server did not process the request.
 	trace := &httptrace.ClientTrace{GetConn: func(string) { sent.Store(false) }, WroteHeaders: func() { sent.Store(true) }}
 	request, err := http.NewRequestWithContext(httptrace.WithClientTrace(ctx, trace), http.MethodPost, x.base.JoinPath(path).String(), bytes.NewReader(body))
 	if err != nil {

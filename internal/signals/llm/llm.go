@@ -34,7 +34,7 @@ type Backend interface {
 type Options struct {
 	// BaseURL is the URL of the API. Defaults to the provider's public API.
 	BaseURL string
-	// Key returns the API key. Backends call it for each request, because the key can change.
+	// Key returns the API key. Backends call this function for each request, because the key can change.
 	Key func() string
 	// HTTP is the client used to send requests. It must limit the size of responses to MaxResponse.
 	HTTP *http.Client

@@ -32,7 +32,7 @@ func collectNames(source candorv1alpha1.Source, namespace string) names {
 	return all
 }
 
-// Reports about a whole workload do not list its containers, but their messages can still mention container names.
+// Reports about a whole workload do not list its containers, but the reports' messages can still mention container names.
 var (
 	quotedContainer = regexp.MustCompile(`(?i)\b(container )(?:'[^']*(?:'|$)|"[^"]*(?:"|$))`)
 	bareContainer   = regexp.MustCompile(

@@ -54,7 +54,7 @@ func (t Target) alertMessages(findings []candorv1alpha1.Finding, now time.Time) 
 		if severity != "" {
 			alerts = append(alerts, firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now))
 		}
-		// The severity is a label, so changing it creates a new alert. Resolve the previous one.
+		// The severity is a label, so changing it creates a new alert. Resolve the previous alert.
 		previous := parseSeverity(f.Status.PreviousState)
 		if previous != "" && previous != severity && timeRemaining(changed, alertLifetime, now) > 0 {
 			alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))

@@ -16,7 +16,7 @@ import (
 
 // Summary counts the open Findings that are relevant to a sink.
 type Summary struct {
-	// Open does not include suppressed Findings.
+	// Open is the number of open Findings, excluding suppressed ones.
 	Open       int                             `json:"open"`
 	BySeverity map[candorv1alpha1.Severity]int `json:"bySeverity"`
 	Suppressed int                             `json:"suppressed"`

@@ -76,8 +76,8 @@ type Event struct {
 	Resource         Resource                `json:"resource"`
 	Summary          string                  `json:"summary"`
 	Fingerprint      string                  `json:"fingerprint,omitempty"`
-	// Exploited lists the vulnerabilities with known exploits. Exploited events list only those added to the KEV catalog since the last
-	// notification.
+	// Exploited lists the vulnerabilities with known exploits. In an event of type Exploited, it lists only those added to the KEV catalog
+	// since the last notification.
 	Exploited []string `json:"exploited,omitempty"`
 	// DueTime is the time by which the problem should be resolved.
 	DueTime *time.Time `json:"dueTime,omitempty"`

@@ -40,7 +40,7 @@ type Request struct {
 	path        string
 }
 
-// Request returns the request for the message, in its sink's format.
+// Request returns the HTTP request that delivers the message in the sink's format.
 func (m Message) Request() (Request, error) {
 	r := Request{ContentType: contentTypeJSON, Key: m.Key}
 	var content any

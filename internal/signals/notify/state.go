@@ -38,8 +38,8 @@ type state struct {
 	exploited string
 	// deadline is the due date, followed by overdueMark if the Finding is overdue. The field is empty until the Finding is due soon.
 	deadline string
-	// lastDecrease is the time when the severity last decreased. Only states in status.notifiedStates have this field. It distinguishes
-	// repeated escalations to the same severity.
+	// lastDecrease is the time when the severity last decreased. Only states in status.notifiedStates have this field. The timestamp
+	// distinguishes between repeated escalations to the same severity.
 	lastDecrease string
 }
 

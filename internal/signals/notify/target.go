@@ -42,7 +42,7 @@ type Target struct {
 }
 
 // DueMessages returns the messages to send now and the time to wait before checking again. A new sink first receives a summary of the open
-// Findings. From then on, it is notified of changes.
+// Findings. From then on, the sink is notified of changes.
 func (t Target) DueMessages(findings []candorv1alpha1.Finding, now time.Time) ([]Message, time.Duration) {
 	if t.Sink.Type == candorv1alpha1.SinkAlertmanager {
 		return t.alertMessages(findings, now), alertInterval
@@ -140,8 +140,8 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 	return events
 }
 
-// lastNotifiedState returns the state of f that Candor assumes the sink last received. The boolean reports whether f's status has an entry
-// for the sink. summarized is the time up to which the sink's summary covers changes.
+// lastNotifiedState returns the last state of f that the sink is assumed to have received. The boolean reports whether f's status has an
+// entry for the sink. summarized is the cutoff time for the changes included in the sink's summary.
 func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
 	known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
 	switch {

@@ -35,7 +35,7 @@ type compactor struct {
 	drop *signals.Drop
 }
 
-// compact reduces a report to the data needed by subjects and translate: a header, the entries, and the objects.
+// compact reduces a report to the data that the subjects and translate methods need: a header, the entries, and the objects.
 func (r reader) compact(full *unstructured.Unstructured) string {
 	c := compactor{
 		namespace: full.GetNamespace(), scope: full.Object["scope"], offsets: map[signals.Entry]string{}, objects: map[object][]string{},

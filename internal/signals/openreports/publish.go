@@ -21,7 +21,7 @@ import (
 const (
 	// ownSource identifies Candor as the source in the Reports that it publishes.
 	ownSource = "candor"
-	// maxResults is the maximum number of results in a Report. It keeps the Report below 1 MiB.
+	// maxResults is the maximum number of results in a Report. This limit keeps the Report below 1 MiB.
 	maxResults = 500
 	// maxPublishedMessageBytes is the maximum JSON-encoded size of a message.
 	maxPublishedMessageBytes = 512
@@ -85,8 +85,8 @@ func urgency(f *candorv1alpha1.Finding) int {
 	}
 }
 
-// ResultOf converts f to a Report result. Suppressed Findings are reported as "skip". It returns nil if f is not open. It also returns nil
-// if f comes from a Report or PolicyReport, because other tools can read those directly.
+// ResultOf converts f to a Report result. Suppressed Findings are reported as "skip". ResultOf returns nil if f is not open. It also
+// returns nil if f comes from a Report or PolicyReport, because other tools can read those directly.
 func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 	source := f.Spec.Source
 	if !verify.IsOpen(f.Status.VerificationOutcome) || source.Provider == Reports().Provider || source.Provider == PolicyReports().Provider {

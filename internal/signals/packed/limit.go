@@ -21,7 +21,7 @@ const (
 )
 
 // Limit caps the memory used by each namespace's reports so that a tenant cannot exhaust the manager's memory. If a report would push its
-// namespace over the limit, Candor ignores it until it changes or the manager restarts.
+// namespace over the limit, Candor ignores the report until it changes or the manager restarts.
 type Limit struct {
 	bytes int
 

@@ -27,7 +27,7 @@ type Credentials struct {
 	Token []byte
 }
 
-// authenticate verifies a request's signature. If the request is unsigned, it verifies the bearer token instead. On success, it returns the
+// authenticate verifies a request's signature. For an unsigned request, it verifies the bearer token instead. On success, it returns the
 // signature's timestamp, if any, and an empty Reason. On failure, it returns the reason for rejecting the request.
 func authenticate(h http.Header, body []byte, credentials Credentials, now time.Time) (time.Time, Reason) {
 	signature, timestamp := strings.ToLower(h.Get(notify.HeaderSignature)), h.Get(notify.HeaderTimestamp)

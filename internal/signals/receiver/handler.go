@@ -25,7 +25,7 @@ const (
 	// maxBodyBytes is the maximum size of a request body. Together with the connection limit, it caps the combined size of in-flight
 	// request bodies at 32 MiB.
 	maxBodyBytes = 64 << 10
-	// rejectionTime is the minimum time taken to reject invalid credentials. It masks the time spent reading a Secret, which would
+	// rejectionTime is the minimum time taken to reject invalid credentials. The delay masks the time spent reading a Secret, which would
 	// otherwise reveal which SignalPolicies exist.
 	rejectionTime = 250 * time.Millisecond
 	// backendTimeout is the timeout for reading the credentials and writing the Finding.
@@ -110,7 +110,8 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 		return response{status: http.StatusBadRequest, Error: err.Error()}
 	}
 	if signal.Namespace != "" && signal.Namespace != policy.Namespace {
-		// Falco sends events from all namespaces. Events from outside the SignalPolicy's namespace must not count towards its rate limit.
+		// Falco sends events from all namespaces. Events from outside the SignalPolicy's namespace must not count towards the policy's rate
+		// limit.
 		h.Metrics.countReceived(signal.Format, Filtered)
 		return response{status: http.StatusAccepted, Result: Filtered}
 	}

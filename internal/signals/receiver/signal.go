@@ -26,7 +26,7 @@ type Signal struct {
 	Format Format
 	// Namespace is the object's namespace, or empty if the signal does not specify one.
 	Namespace string
-	// Kind and Name identify the affected object, which does not have to exist. A signal about a Pod applies to its workload.
+	// Kind and Name identify the affected object, which does not have to exist. A signal about a Pod applies to the Pod's workload.
 	Kind, Name string
 	// Container is optional.
 	Container string

@@ -24,7 +24,7 @@ func MaxAge(operating *candorv1alpha1.OperatingPolicy) time.Duration {
 	return time.Duration(operating.Spec.Suppression.MaxDays) * 24 * time.Hour
 }
 
-// ExpirationTime returns the time when s reaches spec.expiresAt or maxAge, whichever comes first. If s never expires, it returns the zero
+// ExpirationTime returns spec.expiresAt or the time when s reaches maxAge, whichever is earlier. If s never expires, it returns the zero
 // time.
 func ExpirationTime(s *candorv1alpha1.Suppression, maxAge time.Duration) time.Time {
 	var expiration time.Time

@@ -46,7 +46,7 @@ func compactReport(t *testing.T, reportType signals.ReportType, object any) any 
 	return slim
 }
 
-// expectFieldsSuffice asserts that full still compacts to slim when only reportType.Fields and the metadata are decoded.
+// expectFieldsSuffice asserts that compacting the full report still produces slim when only reportType.Fields and the metadata are decoded.
 func expectFieldsSuffice(t *testing.T, reportType signals.ReportType, full *unstructured.Unstructured, slim any) {
 	t.Helper()
 	g := NewWithT(t)

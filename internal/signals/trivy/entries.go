@@ -58,7 +58,8 @@ func describeSecret(category, title string) string {
 	return packed.Clean(category + ": " + title)
 }
 
-// readAll returns all entries in report. If any item is invalid, it fails instead of returning a partial list, which would hide problems.
+// readAll returns all entries in report. If any item is invalid, readAll fails instead of returning a partial list, which would hide
+// problems.
 func (r entryReader) readAll(report map[string]any) ([]signals.Entry, error) {
 	list, ok := report[r.list].([]any)
 	if !ok {

@@ -14,7 +14,7 @@ import (
 
 // Snapshot holds the inputs that Observe needs to determine whether a problem is present.
 type Snapshot struct {
-	// Selected is true if a SignalPolicy selects the provider. Filter combines all the SignalPolicies that do.
+	// Selected is true if a SignalPolicy selects the provider. Filter combines the filters of all such SignalPolicies.
 	Selected bool
 	Filter   policy.Filter
 	// Report is the report that the Finding is based on, or nil if there is no usable report.

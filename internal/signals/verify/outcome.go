@@ -40,13 +40,13 @@ func Next(state State, observed candorv1alpha1.Outcome) State {
 	return state
 }
 
-// HasEnded reports whether the problem is resolved or its workload was deleted. A stale problem has not ended because a later report may
-// still list it.
+// HasEnded reports whether the problem is resolved or its workload was deleted. A stale problem does not count as ended, since a later
+// report may still list it.
 func HasEnded(outcome candorv1alpha1.Outcome) bool {
 	return outcome == candorv1alpha1.OutcomeResolved || outcome == candorv1alpha1.OutcomeWorkloadGone
 }
 
-// IsOpen reports whether the problem is present.
+// IsOpen reports whether outcome is StillPresent or Recurred.
 func IsOpen(outcome candorv1alpha1.Outcome) bool {
 	return outcome == candorv1alpha1.OutcomeStillPresent || outcome == candorv1alpha1.OutcomeRecurred
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/prometheus/alertmanager/pkg/labels"
 )
 
-// Limits on attributes and matchers. Lengths are in characters.
+// These limits apply to attributes and matchers. Lengths are in characters.
 const (
 	maxAttributes    = 100
 	maxAttributeName = 100
@@ -53,8 +53,8 @@ func (a attributes) value(name string) string {
 
 type matchers []*labels.Matcher
 
-// parseMatcher is Alertmanager's parser, which accepts the syntax that Fleet Management documents. Values that contain special characters
-// must be quoted.
+// parseMatcher is Alertmanager's parser, which accepts the syntax described in the Fleet Management documentation. Values that contain
+// special characters must be quoted.
 var parseMatcher = compat.UTF8MatcherParser(slog.New(slog.DiscardHandler))
 
 func parseMatchers(given []string) (matchers, error) {

@@ -152,7 +152,7 @@ func TestBulkUpdateKeepsOtherFields(t *testing.T) {
 	NewWithT(t).Expect(proto.Equal(f.Collector("a"), want)).To(BeTrue())
 }
 
-// TestConcurrentClients finds data races in the server when run with -race.
+// TestConcurrentClients checks the server for data races when run with -race.
 func TestConcurrentClients(t *testing.T) {
 	f := start(t, fleetserver.Options{})
 	f.PutCollectors(50, func(i int) *collectorv1.Collector { return collector(strconv.Itoa(i), pairs{"n": "0"}) })

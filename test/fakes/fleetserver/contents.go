@@ -30,7 +30,7 @@ func checkPipeline(pipeline *pipelinev1.Pipeline) error {
 }
 
 // formatContents formats contents the way Fleet Management does, or returns an error if they are invalid. For Alloy configurations, it
-// preserves comments and block order. It is not idempotent.
+// preserves comments and block order. The formatting is not idempotent.
 func formatContents(configType pipelinev1.ConfigType, contents string) (string, error) {
 	if !utf8.ValidString(contents) {
 		return "", invalidArgument("pipeline contents are not UTF-8")

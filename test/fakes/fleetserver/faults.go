@@ -25,7 +25,7 @@ type Rule struct {
 	// AfterApplying makes the server process the request before it sends Respond. Use it to simulate a lost response.
 	AfterApplying bool
 	// Match selects the requests to which the rule applies. A nil Match selects all requests. Match must not modify the request or call the
-	// server. For GetLimits and version 2 of the API, its argument is a *structpb.Struct.
+	// server. For GetLimits and version 2 of the API, Match receives a *structpb.Struct.
 	Match func(proto.Message) bool
 }
 

@@ -31,8 +31,8 @@ type Call struct {
 	Request proto.Message
 }
 
-// Calls returns the requests received since the last Reset, oldest first. If procedures are given, it returns only the requests for those.
-// It panics if a procedure does not exist.
+// Calls returns the requests received since the last Reset, oldest first. If procedures are given, it returns only the requests for those
+// procedures. It panics if a procedure does not exist.
 func (s *Server) Calls(procedures ...string) []Call {
 	mustBeKnownProcedures(procedures...)
 	s.mutex.Lock()

@@ -56,7 +56,7 @@ func (p *pipelines) findTarget(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline,
 	return existing, nil
 }
 
-// setIDAndTimestamps fills in next's ID and timestamps. If existing is not nil, next inherits its ID and creation time.
+// setIDAndTimestamps fills in next's ID and timestamps. If existing is not nil, the ID and creation time are copied from existing.
 func (p *pipelines) setIDAndTimestamps(next, existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
 	next.CreatedAt, next.UpdatedAt = now, now
 	switch {

@@ -64,7 +64,7 @@ type Options struct {
 	Limits Limits
 }
 
-// Limits contains a stack's limits. GetLimits reports the nonzero ones, but the server does not enforce them.
+// Limits contains a stack's limits. GetLimits reports the nonzero limits, but the server does not enforce them.
 type Limits struct {
 	Collectors, Pipelines                            int64
 	RequestsPerSecondCollector, RequestsPerSecondAPI int64
@@ -203,7 +203,7 @@ type exchange struct {
 	http.ResponseWriter
 	server *Server
 	call   *Call
-	// disconnected is closed when the client disconnects. The request context can end earlier because of the timeout header.
+	// disconnected is closed when the client disconnects. The request context can be canceled earlier if the client sets a timeout header.
 	disconnected <-chan struct{}
 	status       int
 	override     func(http.ResponseWriter)

@@ -37,7 +37,7 @@ func Fenced() Behavior {
 	}
 }
 
-// Truncated cuts Good's response off halfway, as if the model had reached the token limit.
+// Truncated sends only the first half of Good's response, as if the model had reached the token limit.
 func Truncated() Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, call *Call) {
 		text := Hypotheses(call)
@@ -57,7 +57,8 @@ func Failure(status int, kind, code, message string) Behavior {
 	}
 }
 
-// RateLimited responds with a rate limit error. retryAfter is the value of the Retry-After header. If it is empty, the header is omitted.
+// RateLimited responds with a rate limit error. retryAfter is the value of the Retry-After header. If retryAfter is empty, the header is
+// omitted.
 func RateLimited(retryAfter string) Behavior {
 	failure := perProtocol(Failure(http.StatusTooManyRequests, "rate_limit_error", "", "This request would exceed your organization's rate limit"),
 		Failure(http.StatusTooManyRequests, "tokens", "rate_limit_exceeded", "Rate limit reached on tokens per min (TPM)"))

@@ -62,7 +62,7 @@ type Call struct {
 	Rejected string
 	// Model, System and User are the model name, system prompt and user prompt. They may be empty if the request was rejected.
 	Model, System, User string
-	// MaxTokens is the maximum length of the response in tokens, or zero if the request sets none.
+	// MaxTokens is the maximum length of the response in tokens, or zero if the request sets no limit.
 	MaxTokens int64
 
 	dialect dialect
@@ -75,7 +75,7 @@ type Stats struct {
 	Calls int
 	// Rejected is the number of rejected requests.
 	Rejected int
-	// ByKey counts requests by the SHA-256 of their body.
+	// ByKey counts requests by the SHA-256 hash of the request body.
 	ByKey map[string]int
 	// InputTokens and OutputTokens are the total token counts reported in responses.
 	InputTokens, OutputTokens int64

@@ -37,7 +37,7 @@ var checkHypotheses = []hypothesis{
 	{"The namespace enforces no Pod Security Standard", "%s violate the restricted profile, which would reject the pod.", 58, "Notify"},
 }
 
-// Hypotheses returns Good's response as JSON: one to three hypotheses, most likely first. They depend only on the request body.
+// Hypotheses returns Good's response as JSON: one to three hypotheses, most likely first. The result depends only on the request body.
 func Hypotheses(call *Call) string {
 	found := identifiers.FindAllString(call.User, -1)
 	slices.Sort(found)

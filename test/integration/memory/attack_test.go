@@ -133,7 +133,8 @@ func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 	g.Expect(manager.peakMiB(t)).To(BeNumerically("<", manager.limitMiB), "the kernel would kill the manager")
 }
 
-// inParallel calls create n times, using four workers. Sequential calls would be slow because each object takes almost a second to create.
+// inParallel calls the create function n times, using four workers. Sequential calls would be slow because each object takes almost a
+// second to create.
 func inParallel(g *WithT, n int, create func(i int) error) {
 	var all sync.WaitGroup
 	errs := make([]error, n)

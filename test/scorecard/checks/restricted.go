@@ -9,9 +9,9 @@ import (
 	"k8s.io/pod-security-admission/policy"
 )
 
-// checkRestricted checks that the pods comply with the "restricted" Pod Security Standard. They must also leave user and group IDs unset
-// because OpenShift's restricted-v2 SCC assigns them. Each container must use a read-only root file system and set resource requests and
-// limits.
+// checkRestricted checks that the pods comply with the "restricted" Pod Security Standard. The pods must also leave user and group IDs
+// unset because OpenShift's restricted-v2 SCC assigns them. Each container must use a read-only root file system and set resource requests
+// and limits.
 func checkRestricted(b *Bundle, n *notes) {
 	level := api.LevelVersion{Level: api.LevelRestricted, Version: api.LatestVersion()}
 	evaluator, err := policy.NewEvaluator(policy.DefaultChecks(), nil)

@@ -69,14 +69,14 @@ func configuredWebhooks() (map[string]admissionregistrationv1.ValidatingWebhook,
 	return found, nil
 }
 
-// withoutAddress removes the server's address because OLM sets it.
+// withoutAddress removes the webhook server's address because OLM sets it.
 func withoutAddress(w admissionregistrationv1.ValidatingWebhook) admissionregistrationv1.ValidatingWebhook {
 	w.ClientConfig = admissionregistrationv1.WebhookClientConfig{Service: &admissionregistrationv1.ServiceReference{Path: w.ClientConfig.Service.Path}}
 	return w
 }
 
-// withoutMatchConditions removes w's match conditions, which bundles do not support. If w had any, it also sets the failure policy to
-// Ignore so that an unavailable webhook cannot block updates.
+// withoutMatchConditions removes w's match conditions, which bundles do not support. If w had match conditions, the function also sets the
+// failure policy to Ignore so that an unavailable webhook cannot block updates.
 func withoutMatchConditions(w admissionregistrationv1.ValidatingWebhook) admissionregistrationv1.ValidatingWebhook {
 	if len(w.MatchConditions) > 0 {
 		w.MatchConditions, w.FailurePolicy = nil, new(admissionregistrationv1.Ignore)

@@ -147,9 +147,9 @@ spec:
                       pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                       type: string
                     deadlineTime:
-                      description: deadlineTime is the time after which the attempt
-                        no longer counts as in progress, even if Candor stopped before
-                        the response arrived.
+                      description: |-
+                        deadlineTime is the time after which the attempt no longer counts as in progress. This deadline matters if Candor stops before the
+                        response arrives.
                       format: date-time
                       type: string
                     message:

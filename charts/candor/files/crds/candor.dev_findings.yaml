@@ -473,8 +473,9 @@ spec:
                 - name
                 type: object
               exploitedDate:
-                description: exploitedDate is the most recent dateAdded in spec.evidence.exploited.
-                  Candor sends a notification when it changes to a later date.
+                description: |-
+                  exploitedDate is the most recent dateAdded in spec.evidence.exploited. Candor sends a notification when this field changes to a later
+                  date.
                 maxLength: 10
                 type: string
               fingerprint:

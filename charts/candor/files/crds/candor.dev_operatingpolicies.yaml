@@ -360,7 +360,7 @@ spec:
                     type: string
                   resetTime:
                     description: resetTime is the time when the oldest request leaves
-                      the window and its share of the budget becomes available again.
+                      the window and no longer counts against the budget.
                     format: date-time
                     type: string
                   tokens:

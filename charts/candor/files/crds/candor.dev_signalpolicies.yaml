@@ -168,8 +168,8 @@ spec:
                   mode:
                     default: Active
                     description: |-
-                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, it records them in Explanations
-                      but does not send them. In Disabled mode, it does not create Explanations. Defaults to Active.
+                      mode controls whether requests are sent to the LLM. In Active mode, Candor sends them. In Audit mode, Candor records the requests in
+                      Explanations but does not send them. In Disabled mode, Candor does not create Explanations. Defaults to Active.
                     enum:
                     - Active
                     - Audit
@@ -486,7 +486,7 @@ spec:
                     type: string
                   resetTime:
                     description: resetTime is the time when the oldest request leaves
-                      the window and its share of the budget becomes available again.
+                      the window and no longer counts against the budget.
                     format: date-time
                     type: string
                   tokens:

@@ -17,8 +17,9 @@ import (
 // maxElement is the maximum size of a single record, in bytes. The same limit applies to strings elsewhere in the response.
 const maxElement = 1 << 20
 
-// decode calls visit for each record in body, without buffering the whole response. Numbers keep their original notation. skipped is the
-// number of list elements that are not records. If decode returns an error, visit might have received only some of the records.
+// decode calls visit for each record in body, without buffering the whole response. Numbers keep their original notation. The skipped
+// result is the number of list elements that are not records. If decode returns an error, visit might have received only some of the
+// records.
 func decode(body io.Reader, path []string, visit func(source.Record)) (skipped int, err error) {
 	limited := &elementReader{Reader: body}
 	buffered := bufio.NewReader(limited)
@@ -109,8 +110,8 @@ func (d *decoder) findList(path []string) error {
 	return err
 }
 
-// finish consumes the part of the response that follows the records. objects is the number of enclosing objects that are still open. finish
-// returns an error if the response is truncated or has trailing data.
+// finish consumes the part of the response that follows the records. The objects argument is the number of enclosing objects that are still
+// open. finish returns an error if the response is truncated or has trailing data.
 func (d *decoder) finish(objects int) error {
 	if _, err := d.next(); err != nil { // the end of the list
 		return err

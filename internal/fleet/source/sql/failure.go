@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// maxMessage is the maximum number of bytes of a database message to include in an error.
+// maxMessage is the maximum length, in bytes, of a database message included in an error.
 const maxMessage = 200
 
 // describeError converts err to a fault that is safe to show to users. It omits driver messages, which can reveal usernames, database names

@@ -111,7 +111,7 @@ func (s *Source) Target() string { return s.target }
 // Close does nothing, because each fetch closes its connection.
 func (s *Source) Close() error { return nil }
 
-// Fetch implements source.Source. The known version is ignored because query results have no version.
+// Fetch implements source.Source. It ignores the previously fetched version because query results have no version.
 func (s *Source) Fetch(ctx context.Context, _ string, visit func(source.Record)) (source.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.fetch)
 	defer cancel()

@@ -16,8 +16,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
 )
 
-// remoteTimeout is the timeout for validation by Fleet Management, including time spent waiting for the rate limiter. It must be shorter
-// than the webhook's 5-second timeout.
+// remoteTimeout is the timeout for validation by Fleet Management, including time spent waiting for the rate limiter. This value must be
+// shorter than the webhook's 5-second timeout.
 const remoteTimeout = 2 * time.Second
 
 // Checker sends Pipelines to Fleet Management for validation.

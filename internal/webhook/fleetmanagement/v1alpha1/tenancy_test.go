@@ -31,7 +31,7 @@ const operator = "system:serviceaccount:candor:manager"
 type fakeTenancy struct {
 	all []tenant.Policy
 	err error
-	// missing is a namespace that is reported as not found for the first missingRequests lookups.
+	// missing is the name of a namespace for which the first missingRequests lookups return a not-found error.
 	missing         string
 	missingRequests int
 	requests        []string

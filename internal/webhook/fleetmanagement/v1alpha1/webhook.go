@@ -22,7 +22,8 @@ import (
 // Options configures the webhooks.
 type Options struct {
 	validation.Options
-	// ControllerOff is true if the controller for this kind is disabled. The webhook then warns about every create and update.
+	// ControllerOff is true if the controller for this kind is disabled. The webhook then returns a warning for every create and update
+	// request.
 	ControllerOff bool
 	// Names detects duplicate pipeline names. If it is nil, names are not checked.
 	Names Names
