@@ -62,7 +62,7 @@ spec:
         description: The LLM provider has been rejecting requests or failing to respond for 30 minutes. New Findings are not being explained.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorModelPaused.md
 
-    # A failure rate of a few percent is normal for any model. Fewer than 5 requests is too small a sample.
+    # A failure rate of a few percent is normal for any model. A sample of fewer than 5 requests is too small.
     - alert: CandorModelFailing
       expr: |
         sum by (namespace, model) (increase(candor_llm_calls_total{job="candor", outcome!="Succeeded"}[1h]))
