@@ -142,7 +142,8 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		kubectl(ctx, "-n", namespace, "wait", "--for=condition=Suppressed", "finding/"+name, "--timeout=1m")
 
 		By("reading the Report for other tools")
-		Eventually(kubectl).WithContext(ctx).WithArguments("-n", namespace, "get", "reports.openreports.io", "candor", "-o", `jsonpath={.results[?(@.rule=="`+name+`")].result}`).
+		Eventually(kubectl).WithContext(ctx).WithArguments("-n", namespace, "get", "reports.openreports.io", "candor", "--ignore-not-found",
+			"-o", `jsonpath={.results[?(@.rule=="`+name+`")].result}`).
 			Should(Equal("skip"))
 	})
 
