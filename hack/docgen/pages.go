@@ -90,7 +90,7 @@ func rbacPage() (string, error) {
 func apiPage() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
 	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also " +
-		"covers the fields of standard Kubernetes types. `[]` stands for each item in a list.\n"
+		"covers the fields of standard Kubernetes types. `[]` represents each item in a list.\n"
 	for _, file := range files {
 		var crd schema
 		if err := readYAML(file, &crd); err != nil {

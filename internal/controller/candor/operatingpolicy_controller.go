@@ -63,7 +63,8 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	} else {
 		result.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", model.Name, model.Provider)
 		var findings candorv1alpha1.FindingList
-		if !isAuditMode(p) { // in Audit mode, no Finding is waiting for the budget
+		hasPending := slices.ContainsFunc(explanations.Items, func(e candorv1alpha1.Explanation) bool { return explanation.IsPending(&e) })
+		if hasPending && !isAuditMode(p) { // otherwise, no Finding is waiting for the budget
 			if err := r.Client.List(ctx, &findings, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 				return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 			}
