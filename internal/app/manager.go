@@ -63,7 +63,7 @@ func Run(ctx context.Context, options Options) error {
 	if err != nil {
 		return err
 	}
-	ended := make(chan error, 2) // receives from the watchdog and from the manager
+	ended := make(chan error, 3) // one slot for the watchdog and for each goroutine below
 	mgr, err := New(ctx, cfg, options, Dependencies{Tracer: tracer, Exit: func(err error) { ended <- err }})
 	if err != nil {
 		return err
@@ -73,6 +73,13 @@ func Run(ctx context.Context, options Options) error {
 		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "name", name)
 	}
 	go func() { ended <- mgr.Start(ctx) }()
+	go func() {
+		// Start ignores ctx until the cache has synced, which never happens if the manager lacks a permission. No controller is running yet,
+		// so it is safe to exit. See https://github.com/kubernetes-sigs/controller-runtime/pull/3440.
+		if !mgr.GetCache().WaitForCacheSync(ctx) {
+			ended <- nil
+		}
+	}()
 	if err := <-ended; err != nil {
 		return fmt.Errorf("running the manager: %w", err)
 	}

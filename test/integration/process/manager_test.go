@@ -1,26 +1,33 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package memory
+// Package process runs the manager as a separate process to test its memory usage and how it responds to signals.
+package process
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing"
 
+	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/klog/v2"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	"github.com/candor-dev/candor/internal/app"
+	"github.com/candor-dev/candor/test/kube"
 )
 
 // runManagerVariable is the environment variable that makes the test binary run the manager.
@@ -44,23 +51,52 @@ func TestMain(m *testing.M) {
 	}
 }
 
+// startCluster starts an API server with the manager's CRDs and permissions.
+func startCluster(t *testing.T) *kube.Cluster {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("make test-long runs this test")
+	}
+	g := NewWithT(t)
+	ctrl.SetLogger(logr.Discard())
+	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { _ = cluster.Stop() })
+	g.Expect(cluster.InstallManagerRBAC(t.Context())).To(Succeed())
+	return cluster
+}
+
+// leaseHolder returns the identity of the leader. The identity is empty if the lease has been released.
+func leaseHolder(ctx context.Context, cluster *kube.Cluster) (string, error) {
+	var lease coordinationv1.Lease
+	err := cluster.Client.Get(ctx, client.ObjectKey{Namespace: system, Name: "manager.candor.dev"}, &lease)
+	return ptr.Deref(lease.Spec.HolderIdentity, ""), err
+}
+
 type process struct {
 	*exec.Cmd
 	// limitMiB is the memory limit of the manager's container.
 	limitMiB int
+	logFile  string
 	exited   chan struct{}
 }
 
 // startManager runs the manager in a child process until the test ends. It uses the flags and Go runtime settings from config/manager, plus
 // the given arguments.
-func startManager(t *testing.T, arguments ...string) *process {
+func startManager(t *testing.T, cluster *kube.Cluster, arguments ...string) *process {
 	t.Helper()
 	g := NewWithT(t)
 	container := managerContainer(t)
 	log, err := os.Create(filepath.Join(t.TempDir(), "manager.log"))
 	g.Expect(err).NotTo(HaveOccurred())
+	kubeconfig := filepath.Join(t.TempDir(), "kubeconfig")
+	g.Expect(cluster.ManagerKubeconfig(t.Context(), kubeconfig)).To(Succeed())
+	arguments = slices.Concat(container.Args, []string{
+		"--kubeconfig=" + kubeconfig, "--leader-election-namespace=" + system, "--pod-namespace=" + system,
+		"--health-probe-bind-address=0", "--metrics-bind-address=0",
+	}, arguments)
 	p := &process{
-		Cmd: exec.Command(os.Args[0], append(container.Args, arguments...)...), exited: make(chan struct{}),
+		Cmd: exec.Command(os.Args[0], arguments...), logFile: log.Name(), exited: make(chan struct{}),
 		limitMiB: int(container.Resources.Limits.Memory().Value() >> 20),
 	}
 	p.Stdout, p.Stderr, p.Env = log, log, append(os.Environ(), runManagerVariable+"=true")
@@ -76,10 +112,10 @@ func startManager(t *testing.T, arguments ...string) *process {
 		_ = p.Wait()
 	}()
 	t.Cleanup(func() {
-		_ = p.Process.Signal(syscall.SIGTERM)
+		_ = p.Process.Kill()
 		<-p.exited
 		if t.Failed() {
-			lines, _ := os.ReadFile(log.Name())
+			lines := p.logs()
 			t.Logf("The end of the manager's log:\n%s", lines[max(0, len(lines)-4096):])
 		}
 	})
@@ -98,6 +134,11 @@ func managerContainer(t *testing.T) corev1.Container {
 	}
 	t.Fatal("config/manager/manager.yaml has no Deployment")
 	return corev1.Container{}
+}
+
+func (p *process) logs() string {
+	content, _ := os.ReadFile(p.logFile)
+	return string(content)
 }
 
 func (p *process) hasExited() bool {

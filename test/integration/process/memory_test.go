@@ -1,8 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package memory tests that the manager stays within its container's memory limit while under attack from a tenant or a pod.
-package memory
+package process
 
 import (
 	"bytes"
@@ -21,24 +20,19 @@ import (
 	"testing"
 	"time"
 
-	"github.com/go-logr/logr"
 	. "github.com/onsi/gomega"
 	admissionv1 "k8s.io/api/admission/v1"
-	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	k8sruntime "k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
-	"github.com/candor-dev/candor/test/kube"
 )
 
 const (
@@ -49,19 +43,12 @@ const (
 )
 
 func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
-	if testing.Short() {
-		t.Skip("make test-long runs this load test")
-	}
 	if runtime.GOOS != "linux" {
 		t.Skip("reads the manager's memory usage from /proc")
 	}
 	g, ctx := NewWithT(t), t.Context()
 	g.SetDefaultEventuallyTimeout(eventuallyTimeout)
-	log.SetLogger(logr.Discard())
-	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme()})
-	g.Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() { _ = cluster.Stop() })
-	g.Expect(cluster.InstallManagerRBAC(ctx)).To(Succeed())
+	cluster := startCluster(t)
 	g.Expect(cluster.InstallOpenReportsCRDs(ctx, "policyreports")).To(Succeed())
 	for _, namespace := range []string{attacker, victim} {
 		g.Expect(cluster.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
@@ -81,14 +68,12 @@ func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 	certificates, host, port, err := cluster.InstallWebhooks(ctx, filepath.Join("..", "..", "..", "config", "webhook", "manifests.yaml"))
 	g.Expect(err).NotTo(HaveOccurred())
 	dir := t.TempDir()
-	g.Expect(cluster.ManagerKubeconfig(ctx, filepath.Join(dir, "kubeconfig"))).To(Succeed())
 	g.Expect(os.WriteFile(filepath.Join(dir, "ca.pem"), fleet.CA(), 0o600)).To(Succeed())
 	for name, content := range map[string]string{"base-url": fleet.URL(), "username": "1", "password": "x"} {
 		g.Expect(os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600)).To(Succeed())
 	}
-	manager := startManager(t,
-		"--kubeconfig="+filepath.Join(dir, "kubeconfig"), "--leader-election-namespace="+system, "--pod-namespace="+system,
-		"--health-probe-bind-address=0", "--metrics-bind-address=0", "--webhook-cert-path="+certificates, fmt.Sprint("--webhook-port=", port),
+	manager := startManager(t, cluster,
+		"--webhook-cert-path="+certificates, fmt.Sprint("--webhook-port=", port),
 		"--fleet-credentials-dir="+dir, "--fleet-ca-file="+filepath.Join(dir, "ca.pem"), "--external-source-allow-cidrs=127.0.0.0/8",
 	)
 
@@ -107,9 +92,8 @@ func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 		return findings.Items[0].Spec.Evidence.Top, nil
 	}
 	g.Eventually(entries).Should(HaveLen(1), "creates a Finding")
-	var lease coordinationv1.Lease
-	g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: system, Name: "manager.candor.dev"}, &lease)).To(Succeed())
-	holder := *lease.Spec.HolderIdentity
+	holder, err := leaseHolder(ctx, cluster)
+	g.Expect(err).NotTo(HaveOccurred())
 	requests.Wait()
 	for _, attributeSync := range syncs {
 		g.Eventually(func() (*metav1.Condition, error) {
@@ -126,8 +110,7 @@ func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 		Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: "logging {}", Matchers: []string{`env="prod"`}},
 	}
 	g.Eventually(func() error { return cluster.Client.Create(ctx, pipeline.DeepCopy(), client.DryRunAll) }).Should(Succeed(), "responds to admission requests")
-	g.Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(&lease), &lease)).To(Succeed())
-	g.Expect(*lease.Spec.HolderIdentity).To(Equal(holder), "keeps its lease")
+	g.Expect(leaseHolder(ctx, cluster)).To(Equal(holder), "keeps its lease")
 	g.Expect(manager.hasExited()).To(BeFalse())
 	t.Logf("The manager used %d of %d MiB.", manager.peakMiB(t), manager.limitMiB)
 	g.Expect(manager.peakMiB(t)).To(BeNumerically("<", manager.limitMiB), "the kernel would kill the manager")

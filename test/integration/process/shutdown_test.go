@@ -1,0 +1,62 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package process
+
+import (
+	"slices"
+	"syscall"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	rbacv1 "k8s.io/api/rbac/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+func TestLeaderReleasesTheLeaseOnShutdown(t *testing.T) {
+	cluster := startCluster(t)
+	g, ctx := NewWithT(t), t.Context()
+	manager := startManager(t, cluster)
+	g.Eventually(ctx, leaseHolder).WithArguments(cluster).WithTimeout(eventuallyTimeout).ShouldNot(BeEmpty())
+
+	g.Expect(manager.Process.Signal(syscall.SIGTERM)).To(Succeed())
+	g.Eventually(manager.exited, eventuallyTimeout).Should(BeClosed())
+	g.Expect(manager.ProcessState.ExitCode()).To(BeZero())
+	g.Expect(leaseHolder(ctx, cluster)).To(BeEmpty())
+}
+
+// A pod that starts while Candor is being uninstalled can lose its permissions before its cache has synced.
+func TestManagerShutsDownIfItsCacheCannotSync(t *testing.T) {
+	cluster := startCluster(t)
+	g, ctx := NewWithT(t), t.Context()
+	var role rbacv1.ClusterRole
+	g.Expect(cluster.Client.Get(ctx, client.ObjectKey{Name: "candor-manager-role"}, &role)).To(Succeed())
+	role.Rules = slices.DeleteFunc(role.Rules, func(r rbacv1.PolicyRule) bool { return slices.Contains(r.Resources, "findings") })
+	g.Expect(cluster.Client.Update(ctx, &role)).To(Succeed())
+	manager := startManager(t, cluster)
+	g.Eventually(manager.logs, eventuallyTimeout).Should(MatchRegexp("Failed to watch.*is forbidden"))
+
+	g.Expect(manager.Process.Signal(syscall.SIGTERM)).To(Succeed())
+	g.Eventually(manager.exited, eventuallyTimeout).Should(BeClosed())
+	g.Expect(manager.ProcessState.ExitCode()).To(BeZero())
+}
+
+func TestSuspendedLeaderExitsAndLeavesTheLeaseToTheNewLeader(t *testing.T) {
+	cluster := startCluster(t)
+	g, ctx := NewWithT(t), t.Context()
+	shortLease := []string{"--leader-election-lease-duration=20s", "--leader-election-renew-deadline=10s", "--leader-election-retry-period=1s"}
+	suspended := startManager(t, cluster, shortLease...)
+	g.Eventually(suspended.logs, eventuallyTimeout).Should(ContainSubstring("Starting workers"))
+	oldLeader, err := leaseHolder(ctx, cluster)
+	g.Expect(err).NotTo(HaveOccurred())
+
+	g.Expect(suspended.Process.Signal(syscall.SIGSTOP)).To(Succeed())
+	standby := startManager(t, cluster, shortLease...)
+	g.Eventually(standby.logs, eventuallyTimeout).Should(ContainSubstring("Starting workers"))
+	g.Expect(standby.Process.Signal(syscall.SIGSTOP)).To(Succeed(), "so that the new leader cannot reacquire a released lease")
+
+	g.Expect(suspended.Process.Signal(syscall.SIGCONT)).To(Succeed())
+	g.Eventually(suspended.exited, eventuallyTimeout).Should(BeClosed())
+	g.Expect(suspended.logs()).To(ContainSubstring("the process was suspended"))
+	g.Expect(leaseHolder(ctx, cluster)).NotTo(BeElementOf("", oldLeader))
+}
