@@ -182,7 +182,7 @@ test-suite-%:
 	@$(control_plane); go tool ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
 
 .PHONY: test-long
-test-long: ## Run the load and crash tests
+test-long: ## Run the load, crash and shutdown tests
 	@$(control_plane); go test $(TESTFLAGS) ./internal/app ./test/integration/...
 	@$(control_plane); go test $(TESTFLAGS) ./internal/controller/... -ginkgo.label-filter=long
 

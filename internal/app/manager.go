@@ -63,7 +63,7 @@ func Run(ctx context.Context, options Options) error {
 	if err != nil {
 		return err
 	}
-	ended := make(chan error, 3) // one slot for the watchdog and for each goroutine below
+	ended := make(chan error, 3) // buffered so that no sender blocks
 	mgr, err := New(ctx, cfg, options, Dependencies{Tracer: tracer, Exit: func(err error) { ended <- err }})
 	if err != nil {
 		return err
@@ -72,14 +72,17 @@ func Run(ctx context.Context, options Options) error {
 	for _, name := range options.UnknownVariables {
 		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "name", name)
 	}
+	// Start does not return until the cache has synced, even if ctx is canceled. If the manager lacks a list permission, the cache never
+	// syncs. Controllers start after the sync, so it is safe to exit earlier.
+	// See https://github.com/kubernetes-sigs/controller-runtime/pull/3440.
+	cancelEarlyExit := context.AfterFunc(ctx, func() {
+		ctrl.Log.Info("Shutting down before the cache has synced")
+		ended <- nil
+	})
+	if err := mgr.Add(afterCacheSync(func() { cancelEarlyExit() })); err != nil {
+		return fmt.Errorf("adding the shutdown handler: %w", err)
+	}
 	go func() { ended <- mgr.Start(ctx) }()
-	go func() {
-		// Start ignores ctx until the cache has synced, which never happens if the manager lacks a permission. No controller is running yet,
-		// so it is safe to exit. See https://github.com/kubernetes-sigs/controller-runtime/pull/3440.
-		if !mgr.GetCache().WaitForCacheSync(ctx) {
-			ended <- nil
-		}
-	}()
 	if err := <-ended; err != nil {
 		return fmt.Errorf("running the manager: %w", err)
 	}
@@ -88,6 +91,16 @@ func Run(ctx context.Context, options Options) error {
 	}
 	return nil
 }
+
+// afterCacheSync is a runnable that the manager calls on every replica, after the cache has synced.
+type afterCacheSync func()
+
+func (f afterCacheSync) Start(context.Context) error {
+	f()
+	return nil
+}
+
+func (afterCacheSync) NeedLeaderElection() bool { return false }
 
 // New returns a manager with the enabled controllers and webhooks.
 func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependencies) (manager.Manager, error) {

@@ -194,7 +194,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 	It("keeps the Findings after the documented uninstall steps until the CRDs are deleted", func(ctx SpecContext) {
 		commands := documentedScripts("uninstall", "Uninstall with OLM")
 		runShell(ctx, commands[0])
-		// A pod created during uninstallation can take more than two minutes to terminate.
+		// The timeout must be shorter than the termination grace period (300 seconds) to detect a manager that ignores SIGTERM.
 		Eventually(func(g Gomega) {
 			var pods corev1.PodList
 			g.Expect(cluster.List(ctx, &pods)).To(Succeed())

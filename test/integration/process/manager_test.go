@@ -66,8 +66,8 @@ func startCluster(t *testing.T) *kube.Cluster {
 	return cluster
 }
 
-// leaseHolder returns the identity of the leader. The identity is empty if the lease has been released.
-func leaseHolder(ctx context.Context, cluster *kube.Cluster) (string, error) {
+// getLeaseHolder returns the identity of the leader. The identity is empty if the lease has been released.
+func getLeaseHolder(ctx context.Context, cluster *kube.Cluster) (string, error) {
 	var lease coordinationv1.Lease
 	err := cluster.Client.Get(ctx, client.ObjectKey{Namespace: system, Name: "manager.candor.dev"}, &lease)
 	return ptr.Deref(lease.Spec.HolderIdentity, ""), err
@@ -115,7 +115,7 @@ func startManager(t *testing.T, cluster *kube.Cluster, arguments ...string) *pro
 		_ = p.Process.Kill()
 		<-p.exited
 		if t.Failed() {
-			lines := p.logs()
+			lines := p.readLog()
 			t.Logf("The end of the manager's log:\n%s", lines[max(0, len(lines)-4096):])
 		}
 	})
@@ -136,7 +136,7 @@ func managerContainer(t *testing.T) corev1.Container {
 	return corev1.Container{}
 }
 
-func (p *process) logs() string {
+func (p *process) readLog() string {
 	content, _ := os.ReadFile(p.logFile)
 	return string(content)
 }

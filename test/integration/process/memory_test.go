@@ -92,7 +92,7 @@ func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 		return findings.Items[0].Spec.Evidence.Top, nil
 	}
 	g.Eventually(entries).Should(HaveLen(1), "creates a Finding")
-	holder, err := leaseHolder(ctx, cluster)
+	holder, err := getLeaseHolder(ctx, cluster)
 	g.Expect(err).NotTo(HaveOccurred())
 	requests.Wait()
 	for _, attributeSync := range syncs {
@@ -110,7 +110,7 @@ func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 		Spec:       fleetmanagementv1alpha1.PipelineSpec{Contents: "logging {}", Matchers: []string{`env="prod"`}},
 	}
 	g.Eventually(func() error { return cluster.Client.Create(ctx, pipeline.DeepCopy(), client.DryRunAll) }).Should(Succeed(), "responds to admission requests")
-	g.Expect(leaseHolder(ctx, cluster)).To(Equal(holder), "keeps its lease")
+	g.Expect(getLeaseHolder(ctx, cluster)).To(Equal(holder), "keeps its lease")
 	g.Expect(manager.hasExited()).To(BeFalse())
 	t.Logf("The manager used %d of %d MiB.", manager.peakMiB(t), manager.limitMiB)
 	g.Expect(manager.peakMiB(t)).To(BeNumerically("<", manager.limitMiB), "the kernel would kill the manager")

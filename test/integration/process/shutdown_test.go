@@ -17,12 +17,13 @@ func TestLeaderReleasesTheLeaseOnShutdown(t *testing.T) {
 	cluster := startCluster(t)
 	g, ctx := NewWithT(t), t.Context()
 	manager := startManager(t, cluster)
-	g.Eventually(ctx, leaseHolder).WithArguments(cluster).WithTimeout(eventuallyTimeout).ShouldNot(BeEmpty())
+	g.Eventually(manager.readLog, eventuallyTimeout).Should(ContainSubstring("Starting workers"))
+	g.Expect(getLeaseHolder(ctx, cluster)).NotTo(BeEmpty())
 
 	g.Expect(manager.Process.Signal(syscall.SIGTERM)).To(Succeed())
 	g.Eventually(manager.exited, eventuallyTimeout).Should(BeClosed())
 	g.Expect(manager.ProcessState.ExitCode()).To(BeZero())
-	g.Expect(leaseHolder(ctx, cluster)).To(BeEmpty())
+	g.Expect(getLeaseHolder(ctx, cluster)).To(BeEmpty())
 }
 
 // A pod that starts while Candor is being uninstalled can lose its permissions before its cache has synced.
@@ -34,29 +35,31 @@ func TestManagerShutsDownIfItsCacheCannotSync(t *testing.T) {
 	role.Rules = slices.DeleteFunc(role.Rules, func(r rbacv1.PolicyRule) bool { return slices.Contains(r.Resources, "findings") })
 	g.Expect(cluster.Client.Update(ctx, &role)).To(Succeed())
 	manager := startManager(t, cluster)
-	g.Eventually(manager.logs, eventuallyTimeout).Should(MatchRegexp("Failed to watch.*is forbidden"))
+	g.Eventually(manager.readLog, eventuallyTimeout).Should(MatchRegexp("Failed to watch.*findings.candor.dev is forbidden"))
 
 	g.Expect(manager.Process.Signal(syscall.SIGTERM)).To(Succeed())
 	g.Eventually(manager.exited, eventuallyTimeout).Should(BeClosed())
 	g.Expect(manager.ProcessState.ExitCode()).To(BeZero())
 }
 
-func TestSuspendedLeaderExitsAndLeavesTheLeaseToTheNewLeader(t *testing.T) {
+func TestSuspendedLeaderExitsWithoutReleasingTheLease(t *testing.T) {
 	cluster := startCluster(t)
 	g, ctx := NewWithT(t), t.Context()
 	shortLease := []string{"--leader-election-lease-duration=20s", "--leader-election-renew-deadline=10s", "--leader-election-retry-period=1s"}
 	suspended := startManager(t, cluster, shortLease...)
-	g.Eventually(suspended.logs, eventuallyTimeout).Should(ContainSubstring("Starting workers"))
-	oldLeader, err := leaseHolder(ctx, cluster)
+	g.Eventually(suspended.readLog, eventuallyTimeout).Should(ContainSubstring("Starting workers"))
+	oldLeader, err := getLeaseHolder(ctx, cluster)
 	g.Expect(err).NotTo(HaveOccurred())
 
 	g.Expect(suspended.Process.Signal(syscall.SIGSTOP)).To(Succeed())
-	standby := startManager(t, cluster, shortLease...)
-	g.Eventually(standby.logs, eventuallyTimeout).Should(ContainSubstring("Starting workers"))
-	g.Expect(standby.Process.Signal(syscall.SIGSTOP)).To(Succeed(), "so that the new leader cannot reacquire a released lease")
+	newLeader := startManager(t, cluster, shortLease...)
+	g.Eventually(newLeader.readLog, eventuallyTimeout).Should(ContainSubstring("Starting workers"))
+	// Suspend the new leader too, so that it cannot reacquire a lease that the old leader has released.
+	g.Expect(newLeader.Process.Signal(syscall.SIGSTOP)).To(Succeed())
 
 	g.Expect(suspended.Process.Signal(syscall.SIGCONT)).To(Succeed())
 	g.Eventually(suspended.exited, eventuallyTimeout).Should(BeClosed())
-	g.Expect(suspended.logs()).To(ContainSubstring("the process was suspended"))
-	g.Expect(leaseHolder(ctx, cluster)).NotTo(BeElementOf("", oldLeader))
+	g.Expect(suspended.ProcessState.ExitCode()).To(Equal(1))
+	g.Expect(suspended.readLog()).To(ContainSubstring("the process was suspended"))
+	g.Expect(getLeaseHolder(ctx, cluster)).NotTo(BeElementOf("", oldLeader))
 }
