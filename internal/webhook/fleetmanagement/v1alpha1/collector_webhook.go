@@ -60,5 +60,5 @@ func checkID(ctx context.Context, c *fleetmanagementv1alpha1.Collector, ids Coll
 	case duplicate == "":
 		return nil
 	}
-	return []string{fmt.Sprintf("spec.id: the older Collector %s has the same ID, so this Collector has no effect: delete one of the two Collectors", duplicate)}
+	return []string{fmt.Sprintf("spec.id: Collector %s has the same ID, and only one Collector per ID takes effect: delete one of the two", duplicate)}
 }
