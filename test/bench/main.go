@@ -96,15 +96,24 @@ func (b *bench) runFindings(ctx context.Context) error {
 	}
 	defer b.sinks.Close()
 	fmt.Printf("%d reports of %d entries in %d namespaces, %d parallel requests\n", s.reports, s.entries, s.namespaces, s.workers)
-	for _, step := range []struct {
+	type step struct {
 		name string
 		do   func(context.Context) error
-	}{
-		{"load: namespaces, ReplicaSets, reports, policies", b.load},
-		{"baseline: create Findings without Candor", b.createFindings},
-		{"baseline: update the statuses of the Findings", b.updateStatuses},
-		{"baseline: delete the Findings", b.deleteFindings},
-		{"first start: process all reports", b.firstStart},
+	}
+	steps := []step{{"load: namespaces, ReplicaSets, reports, policies", b.load}}
+	// A garbage collection in the API server can change one measurement by 10%, so measure three rounds.
+	for round := range 3 {
+		if round > 0 {
+			steps = append(steps, step{"reset: stop Candor and delete the Findings", b.resetFindings})
+		}
+		steps = append(steps,
+			step{"baseline: create Findings without Candor", b.createFindings},
+			step{"baseline: update the statuses of the Findings", b.updateStatuses},
+			step{"baseline: delete the Findings", b.deleteFindings},
+			step{"first start: process all reports", b.firstStart},
+		)
+	}
+	steps = append(steps, []step{
 		{"notifications: send a summary to each sink", b.waitForSummaries},
 		{"restart: process unchanged reports", b.restart},
 		{"rescan: delete and recreate all reports", b.recreateReports},
@@ -112,7 +121,8 @@ func (b *bench) runFindings(ctx context.Context) error {
 		{"explanations: create Explanations in Audit mode", b.createExplanations},
 		{"exploit data: read EPSS scores", b.publishScores(1)},
 		{"exploit data: read new EPSS scores of 30 days", b.publishScores(30)},
-	} {
+	}...)
+	for _, step := range steps {
 		start, cpu := time.Now(), cpuTimes()
 		before, err := b.countRequests(ctx)
 		if err != nil {

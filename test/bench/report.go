@@ -98,11 +98,14 @@ func (b *bench) printStep(ctx context.Context, name string, duration time.Durati
 }
 
 func (b *bench) printSummary() {
-	n := float64(b.size.reports)
-	baseline := b.created + b.updated
-	fmt.Printf("\nbaseline: %.0f creates/s, %.0f status updates/s\n", n/b.created.Seconds(), n/b.updated.Seconds())
-	fmt.Printf("first start: %.1f s = %.2f x baseline (%.1f s); %.0f reports/s\n", b.firstStartTime.Seconds(),
-		b.firstStartTime.Seconds()/baseline.Seconds(), baseline.Seconds(), n/b.firstStartTime.Seconds())
+	fmt.Println()
+	var baselines, firstStarts float64
+	for i, r := range b.rounds {
+		baseline, firstStart := (r.createDuration + r.updateDuration).Seconds(), r.firstStartDuration.Seconds()
+		fmt.Printf("first start, round %d: %.1f s = %.2f x baseline (%.1f s)\n", i+1, firstStart, firstStart/baseline, baseline)
+		baselines, firstStarts = baselines+baseline, firstStarts+firstStart
+	}
+	fmt.Printf("first start, all rounds: %.2f x baseline; %.0f reports/s\n", firstStarts/baselines, float64(len(b.rounds)*b.size.reports)/firstStarts)
 	fmt.Printf("latency of %d updates at %d/s: %.2f s (p50), %.2f s (p99)\n", len(b.latencies), updateRate,
 		percentile(b.latencies, 50).Seconds(), percentile(b.latencies, 99).Seconds())
 	b.printNotifications()

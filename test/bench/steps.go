@@ -13,6 +13,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -38,16 +39,18 @@ type bench struct {
 	dir   string
 	sinks *sinkserver.Server
 
-	// baseline holds the Findings created directly by the benchmark. created and updated record how long it took to create and update them.
-	baseline         []*candorv1alpha1.Finding
-	created, updated time.Duration
-	firstStartTime   time.Duration
+	// baseline holds the Findings created directly by the benchmark.
+	baseline []*candorv1alpha1.Finding
+	rounds   []round
 	// latencies records how long each report update took to reach the Finding's status.
 	latencies []time.Duration
 	// scoreFiles is the number of EPSS files written so far.
 	scoreFiles int
 	peak       int
 }
+
+// round records how long it took to create and update the baseline's Findings, and how long the following first start took.
+type round struct{ createDuration, updateDuration, firstStartDuration time.Duration }
 
 // runInParallel calls do(i) for each i from 0 to n-1, with up to size.workers calls in parallel.
 func (b *bench) runInParallel(n int, do func(i int) error) error {
@@ -124,7 +127,7 @@ func (b *bench) createFindings(ctx context.Context) error {
 	}
 	start := time.Now()
 	err := b.runInParallel(len(b.baseline), func(i int) error { return b.managerClient.Create(ctx, b.baseline[i]) })
-	b.created = time.Since(start)
+	b.rounds = append(b.rounds, round{createDuration: time.Since(start)})
 	return err
 }
 
@@ -160,7 +163,7 @@ func (b *bench) updateStatuses(ctx context.Context) error {
 		}
 		return b.managerClient.Status().Update(ctx, f)
 	})
-	b.updated = time.Since(start)
+	b.rounds[len(b.rounds)-1].updateDuration = time.Since(start)
 	return err
 }
 
@@ -176,8 +179,23 @@ func (b *bench) firstStart(ctx context.Context) (err error) {
 		return err
 	}
 	err = b.manager.waitForMetric(ctx, `candor_findings{outcome="StillPresent"`, float64(b.size.reports))
-	b.firstStartTime = time.Since(start)
+	b.rounds[len(b.rounds)-1].firstStartDuration = time.Since(start)
 	return err
+}
+
+// resetFindings stops the manager, deletes its Findings and clears the status of each SignalPolicy.
+func (b *bench) resetFindings(ctx context.Context) error {
+	if err := b.manager.stop(); err != nil {
+		return err
+	}
+	b.manager = nil
+	return b.runInParallel(b.size.namespaces, func(i int) error {
+		p := &candorv1alpha1.SignalPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace(i), Name: "default"}}
+		if err := b.cluster.Client.Status().Patch(ctx, p, client.RawPatch(types.MergePatchType, []byte(`{"status":null}`))); err != nil {
+			return fmt.Errorf("clearing the status of a policy: %w", err)
+		}
+		return b.cluster.Client.DeleteAllOf(ctx, &candorv1alpha1.Finding{}, client.InNamespace(p.Namespace))
+	})
 }
 
 func (b *bench) restart(ctx context.Context) (err error) {
