@@ -181,6 +181,11 @@ PROCESSES_fleetmanagement := 4
 test-suite-%:
 	@$(control_plane); go tool ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
 
+.PHONY: golden
+golden: ## Update the messages in the testdata/messages.golden files
+	@$(control_plane); UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(PARALLEL_SUITES) \
+		$$(git grep -l --untracked '/test/golden"' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
+
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
 	@$(control_plane); go test $(TESTFLAGS) ./internal/app ./test/integration/...

@@ -13,18 +13,20 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestManagerUsername(t *testing.T) {
 	for name, test := range map[string]struct {
 		username string
 		err      error
-		want     string
+		valid    bool
 	}{
-		"a valid response":              {username: "system:serviceaccount:candor-system:candor-controller-manager"},
-		"a response without a username": {want: "no username"},
-		"an error":                      {err: errors.New("no such resource"), want: "no such resource"},
-		"an error with a username":      {username: "x", err: errors.New("late"), want: "late"},
+		"a valid response":              {username: "system:serviceaccount:candor-system:candor-controller-manager", valid: true},
+		"a response without a username": {},
+		"an error":                      {err: errors.New("no such resource")},
+		"an error with a username":      {username: "x", err: errors.New("late")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -35,8 +37,8 @@ func TestManagerUsername(t *testing.T) {
 				},
 			})
 			username, err := getManagerUsername(t.Context(), c)
-			if test.want != "" {
-				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			if !test.valid {
+				g.Expect(err).To(MatchError(golden.Message(t)))
 				g.Expect(username).To(BeEmpty())
 				return
 			}

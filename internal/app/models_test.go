@@ -11,6 +11,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestDefaultModel(t *testing.T) {
@@ -26,17 +27,17 @@ func TestDefaultModel(t *testing.T) {
 			candorv1alpha1.Model{Provider: candorv1alpha1.ModelProviderOpenAI, Name: "m", BaseURL: "http://ollama.models.svc:11434/v1"},
 			"",
 		},
-		"a provider without a model": {map[string]string{"CANDOR_LLM_PROVIDER": "openai"}, candorv1alpha1.Model{}, "--llm-model: required"},
-		"an unknown provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "gemini"}, candorv1alpha1.Model{}, "--llm-provider=gemini: must be anthropic or openai"},
-		"the ollama provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "ollama"}, candorv1alpha1.Model{}, "--llm-base-url to the Ollama URL followed by /v1"},
-		"a cloud metadata address":   {map[string]string{"CANDOR_LLM_PROVIDER": "openai", "CANDOR_LLM_MODEL": "m", "CANDOR_LLM_BASE_URL": "http://169.254.169.254/v1"}, candorv1alpha1.Model{}, "--llm-base-url: "},
+		"a provider without a model": {map[string]string{"CANDOR_LLM_PROVIDER": "openai"}, candorv1alpha1.Model{}, "--llm-model"},
+		"an unknown provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "gemini"}, candorv1alpha1.Model{}, "--llm-provider=gemini"},
+		"the ollama provider":        {map[string]string{"CANDOR_LLM_PROVIDER": "ollama"}, candorv1alpha1.Model{}, "/v1"},
+		"a cloud metadata address":   {map[string]string{"CANDOR_LLM_PROVIDER": "openai", "CANDOR_LLM_MODEL": "m", "CANDOR_LLM_BASE_URL": "http://169.254.169.254/v1"}, candorv1alpha1.Model{}, "--llm-base-url"},
 		"an invalid network":         {map[string]string{"CANDOR_LLM_DENY_CIDRS": "10.0.0.0/33"}, candorv1alpha1.Model{}, "10.0.0.0/33"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			options, err := parseOptions(test.env)
 			if test.err != "" {
-				g.Expect(err).To(MatchError(ContainSubstring(test.err)))
+				g.Expect(err).To(MatchError(And(ContainSubstring(test.err), golden.Message(t))))
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())

@@ -240,11 +240,12 @@ func unknownVariables(fs *flag.FlagSet, environ []string) []string {
 
 var flagNamePattern = regexp.MustCompile(`for (?:boolean )?(?:flag )?-([a-z0-9-]+)`)
 
-// addFlagUsage wraps a flag parsing error with the usage text of the offending flag.
+// addFlagUsage adds the valid values and the usage text of the offending flag to a flag parsing error.
 func addFlagUsage(fs *flag.FlagSet, err error) error {
 	if match := flagNamePattern.FindStringSubmatch(err.Error()); match != nil {
 		if f := fs.Lookup(match[1]); f != nil {
-			return fmt.Errorf("%w. --%s: %s Default: %s", err, f.Name, f.Usage, f.DefValue)
+			message := strings.Replace(err.Error(), f.Name+": parse error", "-"+f.Name+": must be "+describeValidValues(f.Value), 1)
+			return fmt.Errorf("%s. %s Default: %s", message, f.Usage, f.DefValue)
 		}
 	}
 	return fmt.Errorf("%w; use --help to list all flags", err)

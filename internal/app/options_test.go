@@ -7,13 +7,13 @@ import (
 	"bytes"
 	"flag"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func parseOptions(env map[string]string, args ...string) (Options, error) {
@@ -109,42 +109,20 @@ func TestFlagErrorsContainTheNameValueAndHelp(t *testing.T) {
 	for name, test := range map[string]struct {
 		env  map[string]string
 		args []string
-		want string
 	}{
-		"a word instead of a number": {
-			nil,
-			[]string{"--webhook-port=https"},
-			`invalid value "https" for flag -webhook-port: parse error. --webhook-port: Port for the admission webhooks. Default: 9443`,
-		},
-		"a number instead of a duration": {
-			nil,
-			[]string{"--evidence-grace=2"},
-			`invalid value "2" for flag -evidence-grace: parse error. --evidence-grace: How long a Finding can go without a report before it becomes Stale, from 0 to 24h. Default: 2h0m0s`,
-		},
-		"an invalid boolean": {
-			nil,
-			[]string{"--leader-elect=maybe"},
-			`invalid boolean value "maybe" for -leader-elect: parse error. --leader-elect: Elect a leader among the replicas. Only the leader runs controllers. Default: false`,
-		},
-		"an unknown flag":                {nil, []string{"--evidence-grase=2h"}, `flag provided but not defined: -evidence-grase; use --help to list all flags`},
-		"a flag without a value":         {nil, []string{"--webhook-port"}, `flag needs an argument: -webhook-port; use --help to list all flags`},
-		"an argument that is not a flag": {nil, []string{"--leader-elect", "false"}, `unexpected argument "false": specify flags as --name=value`},
-		"an invalid variable": {
-			map[string]string{"CANDOR_WEBHOOK_PORT": "https"}, nil, `environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port for the admission webhooks.`,
-		},
-		"two invalid variables": {
-			map[string]string{"CANDOR_WEBHOOK_PORT": "https", "CANDOR_LEADER_ELECT": "maybe"},
-			nil,
-			"environment variable CANDOR_LEADER_ELECT: \"maybe\" is not true or false: Elect a leader among the replicas. Only the leader runs controllers.\n" +
-				`environment variable CANDOR_WEBHOOK_PORT: "https" is not a whole number: Port for the admission webhooks.`,
-		},
-		"a value out of range": {
-			map[string]string{"CANDOR_WEBHOOK_PORT": "70000"}, nil, `--webhook-port=70000: must be between 1 and 65535`,
-		},
+		"a word instead of a number":     {args: []string{"--webhook-port=https"}},
+		"a number instead of a duration": {args: []string{"--evidence-grace=2"}},
+		"an invalid boolean":             {args: []string{"--leader-elect=maybe"}},
+		"an unknown flag":                {args: []string{"--evidence-grase=2h"}},
+		"a flag without a value":         {args: []string{"--webhook-port"}},
+		"an argument that is not a flag": {args: []string{"--leader-elect", "false"}},
+		"an invalid variable":            {env: map[string]string{"CANDOR_WEBHOOK_PORT": "https"}},
+		"two invalid variables":          {env: map[string]string{"CANDOR_WEBHOOK_PORT": "https", "CANDOR_LEADER_ELECT": "maybe"}},
+		"a value out of range":           {env: map[string]string{"CANDOR_WEBHOOK_PORT": "70000"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseOptions(test.env, test.args...)
-			NewWithT(t).Expect(err).To(MatchError(test.want))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }
@@ -158,94 +136,66 @@ func TestHelpListsEveryFlag(t *testing.T) {
 	g.Expect(help.String()).To(ContainSubstring("-kubeconfig"))
 }
 
+func TestValidFlagsAreAccepted(t *testing.T) {
+	for name, args := range map[string][]string{
+		"the minimum of some options and the maximum of others":  {"--evidence-grace=0", "--finding-retention=1m", "--webhook-port=65535", "--controller-report-max-concurrent=64"},
+		"the maximum of some options and the minimum of others":  {"--evidence-grace=24h", "--finding-retention=0", "--webhook-port=1", "--controller-report-max-concurrent=1"},
+		"the minimum notification window and digest interval":    {"--notification-window=0", "--digest-interval=1m"},
+		"the maximum notification window, with digests disabled": {"--notification-window=10m", "--digest-interval=0", "--notification-allow-cidrs=10.96.0.0/12,127.0.0.0/8"},
+		"a negative digest interval":                             {"--digest-interval=-1s"},
+		"one controller is enough":                               {"--enable-report-controller=false", "--enable-finding-controller=false", "--enable-signalpolicy-controller=false"},
+		"a valid remote validation mode":                         {"--webhook-remote-validate=enforce"},
+		"networks with spaces":                                   {"--external-source-allow-cidrs= 10.0.0.0/8 , 127.0.0.0/8,", "--external-source-deny-cidrs=10.1.0.0/16"},
+		"a rate of 0":                                            {"--fleet-api-rps=0", "--fleet-api-burst=-1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := parseOptions(nil, args...)
+			NewWithT(t).Expect(err).NotTo(HaveOccurred())
+		})
+	}
+}
+
 func TestAllInvalidFlagsAreReported(t *testing.T) {
 	var disableAll []string
 	for _, s := range setups() {
 		disableAll = append(disableAll, "--enable-"+s.name+"-controller=false")
 	}
-	const (
-		grace       = "must be between 0 and 24h"
-		retention   = "must be 0 (keep Findings forever) or at least 1m"
-		workers     = "must be between 1 and 64"
-		allDisabled = "all controllers are disabled: enable at least one with --enable-NAME-controller"
-	)
-	lease := func(lease, renew string) string {
-		return "--leader-election-lease-duration=" + lease + ": must be at least 1s and longer than --leader-election-renew-deadline=" + renew
-	}
-	retry := func(retry, renew string) string {
-		return "--leader-election-retry-period=" + retry +
-			": must be greater than 0 and less than --leader-election-renew-deadline=" + renew + " divided by 1.2"
-	}
-	for name, test := range map[string]struct {
-		args []string
-		want []string
-	}{
-		"the minimum of some options and the maximum of others":  {[]string{"--evidence-grace=0", "--finding-retention=1m", "--webhook-port=65535", "--controller-report-max-concurrent=64"}, nil},
-		"the maximum of some options and the minimum of others":  {[]string{"--evidence-grace=24h", "--finding-retention=0", "--webhook-port=1", "--controller-report-max-concurrent=1"}, nil},
-		"the minimum notification window and digest interval":    {[]string{"--notification-window=0", "--digest-interval=1m"}, nil},
-		"the maximum notification window, with digests disabled": {[]string{"--notification-window=10m", "--digest-interval=0", "--notification-allow-cidrs=10.96.0.0/12,127.0.0.0/8"}, nil},
-		"a negative digest interval":                             {[]string{"--digest-interval=-1s"}, nil},
-		"a window that is too long, and digests that are too frequent": {
-			[]string{"--notification-window=11m", "--digest-interval=59s"},
-			[]string{"--notification-window=11m0s: must be between 0s and 10m", "--digest-interval=59s: must be 0 or at least 1m"},
-		},
-		"an invalid network for sinks": {
-			[]string{"--notification-allow-cidrs=ten"},
-			[]string{`--notification-allow-cidrs=ten: allow: "ten" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`},
-		},
-		"a missing CA bundle for sinks":                         {[]string{"--notification-ca-bundle=/nowhere/ca.pem"}, []string{"--notification-ca-bundle: open /nowhere/ca.pem: no such file or directory"}},
-		"a negative grace period":                               {[]string{"--evidence-grace=-1s"}, []string{"--evidence-grace=-1s: " + grace}},
-		"a grace period of more than a day":                     {[]string{"--evidence-grace=24h1s"}, []string{"--evidence-grace=24h0m1s: " + grace}},
-		"a retention period of less than a minute":              {[]string{"--finding-retention=59s"}, []string{"--finding-retention=59s: " + retention}},
-		"a negative retention period":                           {[]string{"--finding-retention=-1h"}, []string{"--finding-retention=-1h0m0s: " + retention}},
-		"a port of 0":                                           {[]string{"--webhook-port=0"}, []string{"--webhook-port=0: must be between 1 and 65535"}},
-		"a lease that is as long as the renew deadline":         {[]string{"--leader-election-lease-duration=107s"}, []string{lease("1m47s", "1m47s")}},
-		"a retry period that is longer than the renew deadline": {[]string{"--leader-election-retry-period=108s"}, []string{retry("1m48s", "1m47s")}},
-		"a retry period of 0":                                   {[]string{"--leader-election-retry-period=0"}, []string{retry("0s", "1m47s")}},
-		"leader election without a namespace": {
-			[]string{"--leader-elect"}, []string{"--leader-elect=true: outside a cluster, set --leader-election-namespace to the namespace of the lease"},
-		},
-		"no workers":       {[]string{"--controller-report-max-concurrent=0"}, []string{"--controller-report-max-concurrent=0: " + workers}},
-		"too many workers": {[]string{"--controller-suppression-max-concurrent=65"}, []string{"--controller-suppression-max-concurrent=65: " + workers}},
-		"one controller is enough": {
-			[]string{"--enable-report-controller=false", "--enable-finding-controller=false", "--enable-signalpolicy-controller=false"}, nil,
-		},
-		"all controllers disabled": {
-			disableAll, []string{allDisabled},
-		},
-		"a short drift interval":                {[]string{"--drift-interval=1ms"}, []string{"--drift-interval=1ms: must be 0 or at least 1s"}},
-		"a collector poll interval of 0":        {[]string{"--collector-poll-interval=0"}, []string{"--collector-poll-interval=0s: must be at least 1s"}},
-		"an unknown drift policy":               {[]string{"--pipeline-drift-policy=correct"}, []string{"--pipeline-drift-policy=correct: must be Correct, Warn or Ignore"}},
-		"an unknown name scope":                 {[]string{"--pipeline-name-scope=ns"}, []string{`--pipeline-name-scope=ns: must be one of "none", "namespace" or "cluster"`}},
-		"an invalid remote validation mode":     {[]string{"--webhook-remote-validate=on"}, []string{`--webhook-remote-validate=on: must be one of "off", "warn" or "enforce"`}},
-		"a valid remote validation mode":        {[]string{"--webhook-remote-validate=enforce"}, nil},
-		"a maximum of 0 bytes for pipelines":    {[]string{"--max-pipeline-bytes=0"}, []string{"--max-pipeline-bytes=0: must be between 1 and 1048576"}},
-		"a maximum length that the API rejects": {[]string{"--attribute-value-max=1025"}, []string{"--attribute-value-max=1025: must be between 1 and 1024"}},
-		"an invalid allowed network":            {[]string{"--external-source-allow-cidrs=10.0.0.0/8,ten"}, []string{`--external-source-allow-cidrs=10.0.0.0/8,ten: allow: "ten" is not a valid CIDR: use a format such as 10.0.0.0/8 or fd00::/8`}},
-		"an invalid denied network":             {[]string{"--external-source-deny-cidrs=10.0.0.1/8"}, []string{`--external-source-deny-cidrs=10.0.0.1/8: deny: "10.0.0.1/8" has host bits set: use 10.0.0.0/8`}},
-		"networks with spaces":                  {[]string{"--external-source-allow-cidrs= 10.0.0.0/8 , 127.0.0.0/8,", "--external-source-deny-cidrs=10.1.0.0/16"}, nil},
-		"an invalid selector":                   {[]string{"--external-source-secret-label-selector=a=b=c"}, []string{"--external-source-secret-label-selector=a=b=c: must be a label selector: found '=', expected: ',' or 'end of string'"}},
-		"a negative rate":                       {[]string{"--controller-sync-target-rate=-1"}, []string{"--controller-sync-target-rate=-1: must not be negative"}},
-		"a burst of 0":                          {[]string{"--controller-sync-target-burst=0"}, []string{"--controller-sync-target-burst=0: must be at least 1"}},
-		"too many external sync workers":        {[]string{"--controller-sync-max-concurrent=65"}, []string{"--controller-sync-max-concurrent=65: must be between 1 and 64"}},
-		"a rate of 0":                           {[]string{"--fleet-api-rps=0", "--fleet-api-burst=-1"}, nil},
-		"several errors": {
-			append([]string{
-				"--evidence-grace=25h", "--finding-retention=1s", "--webhook-port=-1", "--leader-election-renew-deadline=1h", "--controller-finding-max-concurrent=-1",
-			}, disableAll...),
-			[]string{
-				"--evidence-grace=25h0m0s: " + grace, "--finding-retention=1s: " + retention, "--webhook-port=-1: must be between 1 and 65535",
-				lease("2m17s", "1h0m0s"), "--controller-finding-max-concurrent=-1: " + workers, allDisabled,
-			},
-		},
+	for name, args := range map[string][]string{
+		"a window that is too long, and digests that are too frequent": {"--notification-window=11m", "--digest-interval=59s"},
+		"an invalid network for sinks":                                 {"--notification-allow-cidrs=ten"},
+		"a missing CA bundle for sinks":                                {"--notification-ca-bundle=/nowhere/ca.pem"},
+		"a negative grace period":                                      {"--evidence-grace=-1s"},
+		"a grace period of more than a day":                            {"--evidence-grace=24h1s"},
+		"a retention period of less than a minute":                     {"--finding-retention=59s"},
+		"a negative retention period":                                  {"--finding-retention=-1h"},
+		"a port of 0":                                                  {"--webhook-port=0"},
+		"a lease that is as long as the renew deadline":                {"--leader-election-lease-duration=107s"},
+		"a retry period that is longer than the renew deadline":        {"--leader-election-retry-period=108s"},
+		"a retry period of 0":                                          {"--leader-election-retry-period=0"},
+		"leader election without a namespace":                          {"--leader-elect"},
+		"no workers":                                                   {"--controller-report-max-concurrent=0"},
+		"too many workers":                                             {"--controller-suppression-max-concurrent=65"},
+		"all controllers disabled":                                     disableAll,
+		"a short drift interval":                                       {"--drift-interval=1ms"},
+		"a collector poll interval of 0":                               {"--collector-poll-interval=0"},
+		"an unknown drift policy":                                      {"--pipeline-drift-policy=correct"},
+		"an unknown name scope":                                        {"--pipeline-name-scope=ns"},
+		"an invalid remote validation mode":                            {"--webhook-remote-validate=on"},
+		"a maximum of 0 bytes for pipelines":                           {"--max-pipeline-bytes=0"},
+		"a maximum length that the API rejects":                        {"--attribute-value-max=1025"},
+		"an invalid allowed network":                                   {"--external-source-allow-cidrs=10.0.0.0/8,ten"},
+		"an invalid denied network":                                    {"--external-source-deny-cidrs=10.0.0.1/8"},
+		"an invalid selector":                                          {"--external-source-secret-label-selector=a=b=c"},
+		"a negative rate":                                              {"--controller-sync-target-rate=-1"},
+		"a burst of 0":                                                 {"--controller-sync-target-burst=0"},
+		"too many external sync workers":                               {"--controller-sync-max-concurrent=65"},
+		"several errors": append([]string{
+			"--evidence-grace=25h", "--finding-retention=1s", "--webhook-port=-1", "--leader-election-renew-deadline=1h", "--controller-finding-max-concurrent=-1",
+		}, disableAll...),
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := parseOptions(nil, test.args...)
-			if test.want == nil {
-				NewWithT(t).Expect(err).NotTo(HaveOccurred())
-				return
-			}
-			NewWithT(t).Expect(err).To(MatchError(strings.Join(test.want, "\n")))
+			_, err := parseOptions(nil, args...)
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }

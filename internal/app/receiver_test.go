@@ -13,7 +13,6 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
-	"fmt"
 	"io"
 	"math/big"
 	"net"
@@ -21,6 +20,7 @@ import (
 	"os"
 	"path/filepath"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -29,42 +29,31 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/candor-dev/candor/internal/webhookcert"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestReceiverOptionsAreValidated(t *testing.T) {
 	directory := t.TempDir()
 	for name, test := range map[string]struct {
-		args []string
-		err  string
+		args  []string
+		valid bool
 	}{
-		"disabled by default":              {nil, ""},
-		"dedicated certificate":            {[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=" + directory}, ""},
-		"webhook certificate directory":    {[]string{"--signal-receiver-port=9444", "--webhook-cert-path=" + directory}, ""},
-		"webhook certificate Secret":       {[]string{"--signal-receiver-port=9444", "--webhook-cert-secret=own", "--pod-namespace=candor-system"}, ""},
-		"missing directory while disabled": {[]string{"--signal-receiver-cert-path=/missing"}, ""},
-		"no certificate": {
-			[]string{"--signal-receiver-port=9444"},
-			"--signal-receiver-port=9444: requires a certificate; set --signal-receiver-cert-path, --webhook-cert-path or --webhook-cert-secret",
-		},
-		"missing directory": {
-			[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=/missing"},
-			"--signal-receiver-cert-path=/missing: must be a directory containing tls.crt and tls.key",
-		},
-		"invalid port": {
-			[]string{"--signal-receiver-port=70000", "--signal-receiver-cert-path=" + directory},
-			"--signal-receiver-port=70000: must be between 0 and 65535",
-		},
-		"same port as the webhooks": {
-			[]string{"--signal-receiver-port=9443", "--signal-receiver-cert-path=" + directory},
-			"--signal-receiver-port=9443: must differ from --webhook-port",
-		},
+		"disabled by default":              {nil, true},
+		"dedicated certificate":            {[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=" + directory}, true},
+		"webhook certificate directory":    {[]string{"--signal-receiver-port=9444", "--webhook-cert-path=" + directory}, true},
+		"webhook certificate Secret":       {[]string{"--signal-receiver-port=9444", "--webhook-cert-secret=own", "--pod-namespace=candor-system"}, true},
+		"missing directory while disabled": {[]string{"--signal-receiver-cert-path=/missing"}, true},
+		"no certificate":                   {[]string{"--signal-receiver-port=9444"}, false},
+		"missing directory":                {[]string{"--signal-receiver-port=9444", "--signal-receiver-cert-path=/missing"}, false},
+		"invalid port":                     {[]string{"--signal-receiver-port=70000", "--signal-receiver-cert-path=" + directory}, false},
+		"same port as the webhooks":        {[]string{"--signal-receiver-port=9443", "--signal-receiver-cert-path=" + directory}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseOptions(nil, test.args...)
-			if test.err == "" {
+			if test.valid {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			} else {
-				NewWithT(t).Expect(err).To(MatchError(test.err))
+				NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 			}
 		})
 	}
@@ -171,7 +160,7 @@ func TestAPortInUseIsReportedWithItsFlag(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	defer listener.Close()
 	port := listener.Addr().(*net.TCPAddr).Port
-	g.Expect(newReceiverServer(port).Start(t.Context())).To(MatchError(HavePrefix(fmt.Sprintf("--signal-receiver-port=%d: cannot listen on the port: ", port))))
+	g.Expect(newReceiverServer(port).Start(t.Context())).To(And(MatchError(syscall.EADDRINUSE), MatchError(HavePrefix("--signal-receiver-port=%d:", port))))
 }
 
 func TestOneClientCannotBlockTheReceiverForOthers(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/reports"
 )
 
@@ -57,7 +58,7 @@ func TestAtLeastOneControllerMustBeEnabled(t *testing.T) {
 	for _, s := range setups() {
 		o.Controllers[s.name].Enabled = s.dependency != ""
 	}
-	NewWithT(t).Expect(o.Validate()).To(MatchError(ContainSubstring("all controllers are disabled")))
+	NewWithT(t).Expect(o.Validate()).To(MatchError(golden.Message(t)))
 }
 
 func TestEveryProviderHasInstallInstructions(t *testing.T) {
@@ -65,7 +66,7 @@ func TestEveryProviderHasInstallInstructions(t *testing.T) {
 	g.Expect(ReportTypes().Providers()).To(Equal([]string{"trivy", "trivy/config", "trivy/rbac", "trivy/secrets", "openreports", "policyreport", "fleet"}))
 	for _, reportType := range ReportTypes() {
 		g.Expect(reportType.CRD).To(HaveSuffix("." + reportType.Kind.Group))
-		g.Expect(reportType.Install).To(HavePrefix("install "))
+		g.Expect(reportType.Install).To(golden.Message(t, reportType.Provider))
 		g.Expect(reportType.Many).NotTo(BeEmpty())
 	}
 }

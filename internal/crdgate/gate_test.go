@@ -226,7 +226,7 @@ func TestUnavailableAPIServerDoesNotMeanAbsent(t *testing.T) {
 		cluster := newFakeCluster(t)
 		cluster.readErr = errUnavailable
 		for range 3 {
-			g.Expect(cluster.reconcile(t.Context())).To(MatchError(match.Substrings("CRD "+crdName, errUnavailable.Error())))
+			g.Expect(cluster.reconcile(t.Context())).To(MatchError(match.Substrings(crdName, errUnavailable.Error())))
 		}
 		g.Expect(cluster.State().Phase).To(Equal(Unreachable))
 		g.Expect(cluster.State().Err).To(MatchError(errUnavailable))
@@ -256,7 +256,7 @@ func TestFailedWatchIsRetried(t *testing.T) {
 			cluster := newFakeCluster(t)
 			cluster.setCRD("first")
 			change(cluster, errUnavailable)
-			g.Expect(cluster.reconcile(t.Context())).To(MatchError(match.Substrings("watch", crdName, errUnavailable.Error())))
+			g.Expect(cluster.reconcile(t.Context())).To(MatchError(match.Substrings(crdName, errUnavailable.Error())))
 			g.Expect(cluster.State()).To(Equal(State{Phase: Unreachable, Err: errUnavailable}))
 			g.Expect(cluster.hasCache()).To(BeFalse())
 			change(cluster, nil)

@@ -225,7 +225,7 @@ func Roots(bundle []byte) (*x509.CertPool, error) {
 	case total == 0:
 		return nil, errors.New("contains no PEM certificate: " + format)
 	case count != total:
-		return nil, fmt.Errorf("%d of %d PEM blocks are malformed: %s", total-count, total, format)
+		return nil, fmt.Errorf("contains malformed PEM blocks (%d of %d): %s", total-count, total, format)
 	}
 	return roots, nil
 }

@@ -24,6 +24,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 const maxBody = 1 << 20
@@ -96,9 +97,9 @@ func certificatePEM(s *httptest.Server) []byte {
 
 func TestNewClientRequiresAGuardAndMaxBody(t *testing.T) {
 	_, err := NewClient(Options{MaxBody: 1})
-	NewWithT(t).Expect(err).To(MatchError("Options.Guard is required"))
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Options.Guard")))
 	_, err = NewClient(Options{Guard: newAdministratorGuard(t, netguard.Options{})})
-	NewWithT(t).Expect(err).To(MatchError("Options.MaxBody must be positive"))
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Options.MaxBody")))
 }
 
 func TestInvalidCABundlesAreRejected(t *testing.T) {
@@ -106,25 +107,28 @@ func TestInvalidCABundlesAreRejected(t *testing.T) {
 	corrupt := strings.Replace(valid, "\n", "\n!", 1)
 	invalid := string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: []byte("no certificate")}))
 	key := string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: []byte("secret")}))
-	for name, test := range map[string]struct{ bundle, want string }{
-		"empty":                            {"", ""},
-		"one certificate":                  {valid, ""},
-		"two certificates with comments":   {"# first\n" + valid + "\n# second\n" + valid + "# end\n", ""},
-		"text without PEM":                 {"no certificate", "no PEM certificate"},
-		"a newline":                        {"\n", "no PEM certificate"},
-		"a truncated certificate":          {valid[:len(valid)/2], "1 of 1 PEM blocks"},
-		"corrupt first certificate":        {corrupt + valid, "1 of 2 PEM blocks"},
-		"truncated second certificate":     {valid + valid[:len(valid)/2], "1 of 2 PEM blocks"},
-		"a PEM block with invalid content": {valid + invalid, "certificate 2 is not valid: "},
-		"a private key":                    {valid + key, `block 2 has type "PRIVATE KEY"`},
+	for name, test := range map[string]struct {
+		bundle string
+		valid  bool
+	}{
+		"empty":                            {"", true},
+		"one certificate":                  {valid, true},
+		"two certificates with comments":   {"# first\n" + valid + "\n# second\n" + valid + "# end\n", true},
+		"text without PEM":                 {"no certificate", false},
+		"a newline":                        {"\n", false},
+		"a truncated certificate":          {valid[:len(valid)/2], false},
+		"corrupt first certificate":        {corrupt + valid, false},
+		"truncated second certificate":     {valid + valid[:len(valid)/2], false},
+		"a PEM block with invalid content": {valid + invalid, false},
+		"a private key":                    {valid + key, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := NewClient(Options{Guard: newAdministratorGuard(t, netguard.Options{}), CABundle: []byte(test.bundle), MaxBody: maxBody})
-			if test.want == "" {
+			if test.valid {
 				NewWithT(t).Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(test.want)))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }
@@ -161,17 +165,17 @@ func TestTLS12IsRequired(t *testing.T) {
 
 func TestRedirectsAreRejectedByDefault(t *testing.T) {
 	for name, test := range map[string]struct {
-		status         int
-		location, want string
+		status   int
+		location string
 	}{
-		"301 to another server":            {301, "https://elsewhere.example/v1", `status 301 to "https://elsewhere.example/v1"`},
-		"307 to another server":            {307, "https://elsewhere.example/v1", `status 307 to "https://elsewhere.example/v1"`},
-		"308 to the same server":           {308, "/v1/", `/v1/"`},
-		"302 with credentials in the URL":  {302, "https://user:hunter2@elsewhere.example/?sig=hunter2#hunter2", `to "https://elsewhere.example/":`},
-		"302 without Location":             {302, "", "status 302:"},
-		"302 with an invalid Location":     {302, "http://hunter2:hunter2%zz/", "status 302:"},
-		"300":                              {300, "", "status 300:"},
-		"304 for an unconditional request": {304, "", "status 304:"},
+		"301 to another server":            {301, "https://elsewhere.example/v1"},
+		"307 to another server":            {307, "https://elsewhere.example/v1"},
+		"308 to the same server":           {308, "/v1/"},
+		"302 with credentials in the URL":  {302, "https://user:hunter2@elsewhere.example/?sig=hunter2#hunter2"},
+		"302 without Location":             {302, ""},
+		"302 with an invalid Location":     {302, "http://hunter2:hunter2%zz/"},
+		"300":                              {300, ""},
+		"304 for an unconditional request": {304, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -185,7 +189,7 @@ func TestRedirectsAreRejectedByDefault(t *testing.T) {
 			})
 			_, err := post(t.Context(), newTestClient(t, Options{}), server.URL)
 			g.Expect(err).To(MatchError(ErrRedirect))
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(strings.ReplaceAll(err.Error(), server.URL, "SERVER")).To(golden.Message(t))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 			g.Expect(requests).To(Equal(1))
 		})
@@ -323,8 +327,8 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		address string
 		want    string
 	}{
-		"blocked address":       {Options{}, "https://user:hunter2@169.254.169.254/?token=hunter2", "not allowed: 169.254.169.254"},
-		"unsupported scheme":    {Options{}, "hunter2://user:hunter2@models.example/?token=hunter2", "http:// or https://"},
+		"blocked address":       {Options{}, "https://user:hunter2@169.254.169.254/?token=hunter2", "169.254.169.254/32"},
+		"unsupported scheme":    {Options{}, "hunter2://user:hunter2@models.example/?token=hunter2", "http://"},
 		"unavailable server":    {Options{}, strings.Replace(stopped.URL, "http://", "http://user:hunter2@", 1) + "/?token=hunter2", "connection refused"},
 		"invalid proxy address": {Options{Proxy: brokenProxy}, "https://models.example/", "HTTPS_PROXY"},
 		"unavailable proxy":     {Options{Proxy: stoppedProxy}, "https://models.example/", "connection refused"},

@@ -26,6 +26,9 @@ func (t *transport) nextRequest(request *http.Request, response *http.Response, 
 	reject := func(reason string) error {
 		return fmt.Errorf("%w: status %d%s: %s", ErrRedirect, response.StatusCode, describeTarget(response), reason)
 	}
+	if response.StatusCode == http.StatusNotModified {
+		return nil, reject("Not Modified is valid only for conditional requests")
+	}
 	if t.maxRedirects == 0 {
 		return nil, reject("set the URL to the final address")
 	}

@@ -16,7 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // sendRequest sends a request without a body and returns the response status and body. It unwraps the url.Error that http.Client returns.
@@ -111,7 +111,7 @@ func TestRedirectsFromHTTPSToHTTPAreRejected(t *testing.T) {
 	})
 	_, err := sendRequest(t.Context(), newTestClient(t, Options{MaxRedirects: 3, CABundle: certificatePEM(secure)}), http.MethodGet, secure.URL, headersWithSecrets)
 	g.Expect(err).To(MatchError(ErrRedirect))
-	g.Expect(err).To(MatchError(match.Substrings("status 302", `"`+plain.URL+`/"`, "https to http")))
+	g.Expect(strings.NewReplacer(secure.URL, "SECURE", plain.URL, "PLAIN").Replace(err.Error())).To(golden.Message(t))
 	g.Expect(requests).To(BeZero())
 }
 
@@ -138,7 +138,8 @@ func TestMaxRedirects(t *testing.T) {
 			response, err := sendRequest(t.Context(), client, http.MethodGet, server.URL+path, nil)
 			g.Expect(response).To(Equal(want))
 			if want == "" {
-				g.Expect(err).To(MatchError(ContainSubstring("limit of 3 redirects")))
+				g.Expect(err).To(MatchError(ErrRedirect))
+				g.Expect(strings.ReplaceAll(err.Error(), server.URL, "SERVER")).To(golden.Message(t))
 				g.Expect(requests).To(Equal(4))
 				return
 			}
@@ -149,21 +150,21 @@ func TestMaxRedirects(t *testing.T) {
 }
 
 func TestRedirectTargetsAreChecked(t *testing.T) {
-	for name, test := range map[string]struct{ location, want string }{
-		"address of a cloud metadata service": {"http://169.254.169.254/latest/meta-data?hunter2", "169.254.169.254 is in"},
-		"name of a cloud metadata service":    {"http://metadata.google.internal/", "metadata.google.internal (169.254.169.254) is in"},
-		"unsupported protocol":                {"gopher://127.0.0.1/hunter2", "http:// or https://"},
-		"file":                                {"file:///etc/hunter2", "http:// or https://"},
+	for name, location := range map[string]string{
+		"address of a cloud metadata service": "http://169.254.169.254/latest/meta-data?hunter2",
+		"name of a cloud metadata service":    "http://metadata.google.internal/",
+		"unsupported protocol":                "gopher://127.0.0.1/hunter2",
+		"file":                                "file:///etc/hunter2",
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			server := startServer(t, startHTTP, func(w http.ResponseWriter, _ *http.Request) {
-				w.Header().Set("Location", test.location)
+				w.Header().Set("Location", location)
 				w.WriteHeader(http.StatusFound)
 			})
 			_, err := sendRequest(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), http.MethodGet, server.URL, nil)
 			g.Expect(err).To(MatchError(netguard.ErrDisallowed))
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(strings.ReplaceAll(err.Error(), server.URL, "SERVER")).To(golden.Message(t))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 		})
 	}
@@ -186,7 +187,8 @@ func TestDNSRebindingIsBlocked(t *testing.T) {
 	client, err := newClient(Options{Guard: guard, MaxBody: maxBody, MaxRedirects: 3}, dialer)
 	g.Expect(err).NotTo(HaveOccurred())
 	_, err = sendRequest(t.Context(), client, http.MethodGet, "http://rebinding.example.:"+serverPort(server), nil)
-	g.Expect(err).To(MatchError(ContainSubstring("not allowed: 10.0.0.1")))
+	g.Expect(err).To(MatchError(netguard.ErrDisallowed))
+	g.Expect(err).To(MatchError(ContainSubstring("10.0.0.1")))
 	g.Expect(requests).To(Equal(1))
 }
 
@@ -226,14 +228,14 @@ func TestRedirectMethods(t *testing.T) {
 
 func TestInvalidRedirectsAreRejected(t *testing.T) {
 	for name, test := range map[string]struct {
-		status         int
-		location, want string
+		status   int
+		location string
 	}{
-		"300 Multiple Choices":             {300, "/end", "status 300"},
-		"305 Use Proxy":                    {305, "/end", "the redirect is not valid"},
-		"302 without Location":             {302, "", "the redirect is not valid"},
-		"302 with an invalid Location":     {302, "http://hunter2%zz/", "the redirect is not valid"},
-		"304 for an unconditional request": {304, "", "status 304"},
+		"300 Multiple Choices":             {300, "/end"},
+		"305 Use Proxy":                    {305, "/end"},
+		"302 without Location":             {302, ""},
+		"302 with an invalid Location":     {302, "http://hunter2%zz/"},
+		"304 for an unconditional request": {304, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -245,7 +247,7 @@ func TestInvalidRedirectsAreRejected(t *testing.T) {
 			})
 			_, err := sendRequest(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), http.MethodGet, server.URL, nil)
 			g.Expect(err).To(MatchError(ErrRedirect))
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(strings.ReplaceAll(err.Error(), server.URL, "SERVER")).To(golden.Message(t))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 		})
 	}
@@ -256,7 +258,9 @@ func TestRequestsWithABodyAreNotRedirected(t *testing.T) {
 		http.Redirect(w, r, "/end", http.StatusTemporaryRedirect)
 	})
 	_, err := post(t.Context(), newTestClient(t, Options{MaxRedirects: 3}), server.URL)
-	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("with a body")))
+	g := NewWithT(t)
+	g.Expect(err).To(MatchError(ErrRedirect))
+	g.Expect(strings.ReplaceAll(err.Error(), server.URL, "SERVER")).To(golden.Message(t))
 }
 
 func TestNotModifiedIsReturnedForConditionalRequests(t *testing.T) {

@@ -26,6 +26,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 
 	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 const (
@@ -126,23 +127,21 @@ func TestExpiredContinueTokenCausesAFullList(t *testing.T) {
 
 func TestInvalidListsAreErrors(t *testing.T) {
 	complete := fmt.Sprintf(listTemplate, "", thingJSON("a"))
-	for name, test := range map[string]struct{ body, want string }{
-		"truncated response":          {complete[:len(complete)-20], "reading a list of things"},
-		"string instead of an object": {fmt.Sprintf(listTemplate, "", `"a"`), `expected an object at "/items/0", got string`},
-		"another kind":                {`{"kind":"Status","metadata":{}}`, "the response has no items field"},
-		"object instead of a list":    {`{"items":{}}`, "reading a list of things"},
-		"transform function fails":    {complete, "transform failed"},
+	for name, test := range map[string]struct {
+		body         string
+		transformErr error
+	}{
+		"truncated response":          {complete[:len(complete)-20], nil},
+		"string instead of an object": {fmt.Sprintf(listTemplate, "", `"a"`), nil},
+		"another kind":                {`{"kind":"Status","metadata":{}}`, nil},
+		"object instead of a list":    {`{"items":{}}`, nil},
+		"transform function fails":    {complete, errors.New("transform failed")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			requests := []string{}
-			s := newSource(t, respondInOrder(&requests, test.body), func(object any) (any, error) {
-				if test.want == "transform failed" {
-					return nil, errors.New("transform failed")
-				}
-				return object, nil
-			})
+			s := newSource(t, respondInOrder(&requests, test.body), func(object any) (any, error) { return object, test.transformErr })
 			_, err := s.ListWithContext(t.Context(), metav1.ListOptions{})
-			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(test.want)))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }

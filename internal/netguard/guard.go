@@ -57,8 +57,8 @@ func New(profile Profile, options Options) (*Guard, error) {
 	if _, known := allowedKinds[profile]; !known {
 		return nil, fmt.Errorf("unknown profile %d", profile)
 	}
-	allow, allowErr := parseCIDRs("allow", options.Allow, checkAllowListEntry)
-	deny, denyErr := parseCIDRs("deny", options.Deny, func(netip.Prefix) error { return nil })
+	allow, allowErr := parseCIDRs(options.Allow, checkAllowListEntry)
+	deny, denyErr := parseCIDRs(options.Deny, func(netip.Prefix) error { return nil })
 	if err := errors.Join(allowErr, denyErr); err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (g *Guard) formatAllowHint(network string) string {
 	return ", or allow " + network + " with " + g.setting
 }
 
-func parseCIDRs(option string, cidrs []string, check func(netip.Prefix) error) ([]netip.Prefix, error) {
+func parseCIDRs(cidrs []string, check func(netip.Prefix) error) ([]netip.Prefix, error) {
 	var prefixes []netip.Prefix
 	var errs []error
 	for _, cidr := range cidrs {
@@ -140,7 +140,7 @@ func parseCIDRs(option string, cidrs []string, check func(netip.Prefix) error) (
 			err = check(prefix)
 		}
 		if err != nil {
-			errs = append(errs, fmt.Errorf("%s: %q %w", option, cidr, err))
+			errs = append(errs, fmt.Errorf("%q %w", cidr, err))
 		}
 		prefixes = append(prefixes, prefix)
 	}

@@ -11,6 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -135,36 +136,36 @@ func TestDenyTakesPrecedenceOverAllow(t *testing.T) {
 
 func TestInvalidCIDRsAreRejected(t *testing.T) {
 	for name, test := range map[string]struct {
-		options        Options
-		prefix, detail string
+		options Options
+		prefix  string
 	}{
-		"text":                          {Options{Deny: []string{"10.0.0.0/8", "ten"}}, `deny: "ten"`, "not a valid CIDR"},
-		"no prefix length":              {Options{Allow: []string{"10.0.0.1"}}, `allow: "10.0.0.1"`, "not a valid CIDR"},
-		"prefix length out of range":    {Options{Allow: []string{"10.0.0.0/33"}}, `allow: "10.0.0.0/33"`, "not a valid CIDR"},
-		"empty":                         {Options{Allow: []string{""}}, `allow: ""`, "not a valid CIDR"},
-		"zone":                          {Options{Allow: []string{"fe80::%eth0/10"}}, `allow: "fe80::%eth0/10"`, "not a valid CIDR"},
-		"host bits":                     {Options{Allow: []string{"10.1.2.3/8"}}, `allow: "10.1.2.3/8"`, "use 10.0.0.0/8"},
-		"IPv4 in IPv6":                  {Options{Deny: []string{"::ffff:10.0.0.0/104"}}, `deny: "::ffff:10.0.0.0/104"`, "IPv4 CIDR"},
-		"NAT64":                         {Options{Allow: []string{"64:ff9b::/96"}}, `allow: "64:ff9b::/96"`, "IPv4 CIDR"},
-		"all of IPv4 is allowed":        {Options{Allow: []string{"0.0.0.0/0"}}, `allow: "0.0.0.0/0"`, "169.254.169.254/32 (cloud metadata)"},
-		"all of IPv6 is allowed":        {Options{Allow: []string{"::/0"}}, `allow: "::/0"`, "fd00:ec2::/32 (cloud metadata)"},
-		"larger than a private network": {Options{Allow: []string{"10.0.0.0/7"}}, `allow: "10.0.0.0/7"`, "10.0.0.0/8 (private)"},
+		"text":                          {Options{Deny: []string{"10.0.0.0/8", "ten"}}, `"ten"`},
+		"no prefix length":              {Options{Allow: []string{"10.0.0.1"}}, `"10.0.0.1"`},
+		"prefix length out of range":    {Options{Allow: []string{"10.0.0.0/33"}}, `"10.0.0.0/33"`},
+		"empty":                         {Options{Allow: []string{""}}, `""`},
+		"zone":                          {Options{Allow: []string{"fe80::%eth0/10"}}, `"fe80::%eth0/10"`},
+		"host bits":                     {Options{Allow: []string{"10.1.2.3/8"}}, `"10.1.2.3/8"`},
+		"IPv4 in IPv6":                  {Options{Deny: []string{"::ffff:10.0.0.0/104"}}, `"::ffff:10.0.0.0/104"`},
+		"NAT64":                         {Options{Allow: []string{"64:ff9b::/96"}}, `"64:ff9b::/96"`},
+		"all of IPv4 is allowed":        {Options{Allow: []string{"0.0.0.0/0"}}, `"0.0.0.0/0"`},
+		"all of IPv6 is allowed":        {Options{Allow: []string{"::/0"}}, `"::/0"`},
+		"larger than a private network": {Options{Allow: []string{"10.0.0.0/7"}}, `"10.0.0.0/7"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := New(Tenant, test.options)
-			NewWithT(t).Expect(err).To(MatchError(And(HavePrefix(test.prefix), ContainSubstring(test.detail))))
+			NewWithT(t).Expect(err).To(MatchError(And(HavePrefix(test.prefix), golden.Message(t))))
 		})
 	}
 }
 
 func TestAllInvalidCIDRsAreReported(t *testing.T) {
 	_, err := New(Tenant, Options{Allow: []string{"a", "b"}, Deny: []string{"c"}})
-	NewWithT(t).Expect(err).To(MatchError(match.Substrings(`allow: "a"`, `allow: "b"`, `deny: "c"`)))
+	NewWithT(t).Expect(err).To(MatchError(match.Substrings(`"a"`, `"b"`, `"c"`)))
 }
 
 func TestUnknownProfileIsRejected(t *testing.T) {
 	_, err := New(Profile(2), Options{})
-	NewWithT(t).Expect(err).To(MatchError("unknown profile 2"))
+	NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 }
 
 func TestZeroGuardUsesTheTenantProfile(t *testing.T) {
@@ -178,17 +179,16 @@ func TestErrorsContainTheAddressRuleAndRemedy(t *testing.T) {
 		profile Profile
 		setting string
 		address string
-		want    string
 	}{
-		"private address":       {Tenant, setting, "10.1.2.3", "destination not allowed: 10.1.2.3 is in 10.0.0.0/8 (private): use another address, or allow a network inside 10.0.0.0/8 with --allow-cidrs"},
-		"without a setting":     {Tenant, "", "10.1.2.3", "destination not allowed: 10.1.2.3 is in 10.0.0.0/8 (private): use another address"},
-		"cloud metadata":        {Administrator, setting, "169.254.169.254", "destination not allowed: 169.254.169.254 is in 169.254.169.254/32 (cloud metadata): use another address"},
-		"embedded IPv4 address": {Administrator, "", "64:ff9b::a9fe:101", "destination not allowed: 64:ff9b::a9fe:101 (169.254.1.1) is in 169.254.0.0/16 (link-local): use another address"},
-		"denied network":        {Administrator, setting, "10.96.0.1", "destination not allowed: 10.96.0.1 is in 10.96.0.0/12, which is on the deny list: use another address"},
+		"private address":       {Tenant, setting, "10.1.2.3"},
+		"without a setting":     {Tenant, "", "10.1.2.3"},
+		"cloud metadata":        {Administrator, setting, "169.254.169.254"},
+		"embedded IPv4 address": {Administrator, "", "64:ff9b::a9fe:101"},
+		"denied network":        {Administrator, setting, "10.96.0.1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			guard := newGuard(t, test.profile, Options{Setting: test.setting, Deny: []string{"10.96.0.0/12"}})
-			NewWithT(t).Expect(checkDial(guard, test.address)).To(MatchError(test.want))
+			NewWithT(t).Expect(checkDial(guard, test.address)).To(MatchError(golden.Message(t)))
 		})
 	}
 }

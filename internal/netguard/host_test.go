@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestCheckHost(t *testing.T) {
@@ -96,16 +98,16 @@ func TestCheckURL(t *testing.T) {
 
 func TestHostErrorsContainARemedy(t *testing.T) {
 	tenant := newGuard(t, Tenant, Options{Setting: setting})
-	for host, want := range map[string]string{
-		"":                         "destination not allowed: the host is empty",
-		"LOCALHOST":                "destination not allowed: localhost (127.0.0.1) is in 127.0.0.0/8 (loopback): use another address, or allow a network inside 127.0.0.0/8 with --allow-cidrs",
-		"metadata.google.internal": "destination not allowed: metadata.google.internal (169.254.169.254) is in 169.254.169.254/32 (cloud metadata): use another address",
-		"web.team-a.svc":           "destination not allowed: web.team-a.svc is a cluster-internal or local host name: use a public host name, or allow its network with --allow-cidrs",
-		"2130706433":               "destination not allowed: the host ends with a number but is not a valid IPv4 address: use four decimal numbers without leading zeros",
-		"bücher.example":           "destination not allowed: the host contains a non-ASCII character: use the ASCII form of an internationalized name, which starts with xn--",
-		"sk-secret@example.com":    `destination not allowed: the host contains the character '@': use only letters, digits, hyphens, underscores and dots`,
+	for name, host := range map[string]string{
+		"empty":            "",
+		"loopback":         "LOCALHOST",
+		"cloud metadata":   "metadata.google.internal",
+		"cluster-internal": "web.team-a.svc",
+		"number":           "2130706433",
+		"non-ASCII":        "bücher.example",
+		"user information": "sk-secret@example.com",
 	} {
-		t.Run(host, func(t *testing.T) { NewWithT(t).Expect(tenant.CheckHost(host)).To(MatchError(want)) })
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(tenant.CheckHost(host)).To(MatchError(golden.Message(t))) })
 	}
 }
 
@@ -113,7 +115,8 @@ func TestURLErrorsContainOnlyTheHost(t *testing.T) {
 	g := NewWithT(t)
 	u, err := url.Parse("https://someone:hunter2@10.0.0.1/private?token=hunter2#hunter2")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(newGuard(t, Tenant, Options{}).CheckURL(u)).To(MatchError("destination not allowed: 10.0.0.1 is in 10.0.0.0/8 (private): use another address"))
+	tenant := newGuard(t, Tenant, Options{})
+	g.Expect(tenant.CheckURL(u)).To(MatchError(tenant.CheckHost("10.0.0.1").Error()))
 }
 
 // inetAton matches the formats that the C function inet_aton accepts as an IPv4 address.

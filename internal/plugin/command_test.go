@@ -8,6 +8,8 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/go-logr/logr"
@@ -21,8 +23,19 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/kube"
 )
+
+// findLine returns the first line of output that contains part, with single spaces between the columns.
+func findLine(output, part string) string {
+	for line := range strings.Lines(output) {
+		if strings.Contains(line, part) {
+			return strings.Join(strings.Fields(line), " ")
+		}
+	}
+	return ""
+}
 
 // The dev user can read Findings and SignalPolicies in the team-a namespace, and nothing else.
 func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
@@ -56,8 +69,8 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 		}
 	}
 
-	g.Expect(run("top", "-A")).To(HavePrefix("No open, unsuppressed Findings in the cluster. If you expect Findings, check that a SignalPolicy exists"))
-	g.Expect(run("cve", xz, "-A")).To(And(ContainSubstring("Trivy Operator is not installed"), ContainSubstring(xz+" was not found in the cluster.")))
+	g.Expect(run("top", "-A")).To(golden.Message(t, "top without Findings"))
+	g.Expect(run("cve", xz, "-A")).To(golden.Message(t, "cve without Trivy Operator"))
 
 	g.Expect(cluster.InstallTrivyCRDs(ctx, "vulnerabilityreports")).To(Succeed())
 	f := newFindingWithEntries("trivy", 30, "CVE-1")
@@ -78,32 +91,29 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	f.Status = status
 	g.Expect(cluster.Client.Status().Update(ctx, &f)).To(Succeed())
 
-	g.Expect(run("top")).To(Equal("No open, unsuppressed Findings in namespace default. To search all namespaces, add -A.\n" +
-		"Exploit information may be incomplete. The OperatingPolicy does not exist or could not be read.\n"))
+	g.Expect(run("top")).To(golden.Message(t, "top in an empty namespace"))
 	g.Expect(run("top", "-A")).To(MatchRegexp(`SEVERITY +NAMESPACE.*\nCRITICAL +team-a +Deployment/web +web +2 high`))
-	g.Expect(run("top", "-A")).To(HaveSuffix("\nExploit information may be incomplete. The OperatingPolicy does not exist or could not be read.\n"))
+	g.Expect(findLine(run("top", "-A"), "OperatingPolicy")).To(golden.Message(t, "top without exploit data"))
 	g.Expect(run("top", "-n=team-a", "-o=json")).To(ContainSubstring(`"finding": "web"`))
 	g.Eventually(func() string { return run("top", "-n=team-a", "--as=dev") }).Should(ContainSubstring("Deployment/web"))
-	g.Expect(run("top", "-A", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("forbidden"), ContainSubstring("Use -n to select a namespace that you have access to")))
+	g.Expect(run("top", "-A", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("forbidden"), golden.Message(t, "top without permission")))
 
 	g.Expect(run("cve", xz, "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`team-a +Deployment/web +app +CRITICAL +xz`)))
-	g.Expect(run("cve", xz, "-n=team-a", "--as=dev")).To(And(
-		ContainSubstring("Warning: the list may be incomplete. You do not have permission to list vulnerabilityreports.aquasecurity.github.io in namespace team-a."),
-		ContainSubstring("1 Finding could not be fully searched because the evidence is truncated."),
-	))
+	g.Expect(run("cve", xz, "-n=team-a", "--as=dev")).To(golden.Message(t, "cve without permission"))
 
-	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no +No SignalPolicy in this namespace defines a notification sink\.`)))
-	g.Expect(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev")).To(ContainSubstring("you do not have permission to read Events, Suppressions, the OperatingPolicy."))
-	g.Expect(run("why", "web")).To(Equal("error: namespace default has no Finding named web. To search all namespaces, run: kubectl get findings -A"))
+	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no `)))
+	g.Expect(findLine(run("why", "web", "-n=team-a"), "Notified")).To(golden.Message(t, "why without a sink"))
+	g.Expect(findLine(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev"), "Events")).To(golden.Message(t, "why without permission"))
+	g.Expect(run("why", "web")).To(golden.Message(t, "why in the wrong namespace"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
 
 	suppress := []string{"suppress", "web", "-n=team-a", "--reason=accepted", "--until=90d"}
 	g.Expect(run("suppress", "web", "-n=team-a")).To(Equal(`error: required flag(s) "reason" not set`))
 	g.Expect(run(append(suppress, "--dry-run=client", "-o=yaml")...)).To(And(HavePrefix("apiVersion: candor.dev/v1alpha1\n"), Not(ContainSubstring("status"))))
-	g.Expect(run(append(suppress, "--as=dev")...)).To(ContainSubstring("the edit ClusterRole to create Suppressions"))
+	g.Expect(run(append(suppress, "--as=dev")...)).To(golden.Message(t, "suppress without permission"))
 	var suppressions candorv1alpha1.SuppressionList
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
 	g.Expect(run(suppress...)).To(MatchRegexp(`^suppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
-	g.Expect(run(suppress...)).To(MatchRegexp(`^error: a Suppression named web-[0-9a-f]{8} already exists\. If it has expired, delete it first: kubectl delete suppression web-[0-9a-f]{8} -n team-a$`))
+	g.Expect(regexp.MustCompile(`web-[0-9a-f]{8}`).ReplaceAllString(run(suppress...), "web-HASH")).To(golden.Message(t, "suppress twice"))
 }

@@ -10,6 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestASuppressionSelectsTheFindingByFingerprint(t *testing.T) {
@@ -22,16 +23,18 @@ func TestASuppressionSelectsTheFindingByFingerprint(t *testing.T) {
 }
 
 func TestInvalidSuppressionsAreRejected(t *testing.T) {
-	for _, test := range []struct{ reason, category, until, want string }{
-		{" ", "", "", "--reason"},
-		{"ok", "Ignored", "", "--category=Ignored: must be one of FalsePositive, AcceptedRisk, NotAffected"},
-		{"ok", "", "soon", "--until=soon: must be a date"},
-		{"ok", "", "2026-11-30", "--until=2026-11-30: must be in the future"},
-		{"ok", "", "0d", "--until=0d: must be in the future"},
+	for name, test := range map[string]struct{ reason, category, until string }{
+		"a blank reason":       {reason: " "},
+		"an unknown category":  {reason: "ok", category: "Ignored"},
+		"an invalid date":      {reason: "ok", until: "soon"},
+		"a date in the past":   {reason: "ok", until: "2026-11-30"},
+		"a duration of 0 days": {reason: "ok", until: "0d"},
 	} {
-		f := newFinding("web", "HIGH")
-		_, err := NewSuppression(&f, test.reason, test.category, test.until, noon)
-		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(test.want)))
+		t.Run(name, func(t *testing.T) {
+			f := newFinding("web", "HIGH")
+			_, err := NewSuppression(&f, test.reason, test.category, test.until, noon)
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
+		})
 	}
 }
 

@@ -4,6 +4,7 @@
 package plugin
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -11,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
@@ -79,16 +81,13 @@ func TestTheMostUrgentProblemIsFirst(t *testing.T) {
 	}
 	var order, reasons []string
 	for _, p := range RankProblems(findings, noon) {
-		order, reasons = append(order, p.Finding), append(reasons, p.Reason)
+		order, reasons = append(order, p.Finding), append(reasons, p.Finding+": "+p.Reason)
 	}
 	g := NewWithT(t)
 	g.Expect(order).To(Equal([]string{
 		"a-exploited-and-overdue", "b-exploited", "c-overdue", "d-critical", "e-likely", "f-fixable", "g-shared", "h-due", "i-old", "j-new",
 	}))
-	g.Expect(reasons).To(Equal([]string{
-		"exploited: CVE-1 and 1 more; overdue by 2d; 2 high", "exploited: CVE-1; 2 high", "overdue by 2d; 2 high", "2 high",
-		"EPSS percentile 95; 2 high", "2 high; 1 fixable", "2 high; also in 1 other workload", "due in 5d; 2 high", "2 high", "2 high",
-	}))
+	g.Expect(strings.Join(reasons, "\n")).To(golden.Message(t))
 }
 
 func TestContainersInTheSameWorkloadCountAsOneWorkload(t *testing.T) {

@@ -53,6 +53,9 @@ func (o *options) newWhyCommand() *cobra.Command {
 				return withHint(err)
 			}
 			steps := history.Steps(o.clock.Now())
+			if n := len(unreadable); n > 1 {
+				unreadable = append(unreadable[:n-2], unreadable[n-2]+" or "+unreadable[n-1])
+			}
 			if len(unreadable) > 0 {
 				cmd.PrintErrf("Warning: some reasons may be missing because you do not have permission to read %s.\n", strings.Join(unreadable, ", "))
 			}

@@ -15,6 +15,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func withCondition(condition string, status metav1.ConditionStatus, reason, message string) findingOption {
@@ -38,51 +39,53 @@ func TestEachStepHasAReason(t *testing.T) {
 		s.Spec.ExpiresAt = new(daysFromNoon(-3))
 	})
 	for name, test := range map[string]struct {
-		changes []findingOption
-		history History
-		want    Step
+		changes      []findingOption
+		history      History
+		step, result string
 	}{
 		"seen": {
 			changes: []findingOption{withCondition(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Present in the latest VulnerabilityReport.")},
-			want:    Step{"Seen", "24h ago", "First detected at 2026-11-30 12:00 UTC. Present in the latest VulnerabilityReport."},
+			step:    "Seen", result: "24h ago",
 		},
-		"exploited": {changes: []findingOption{withExploits(xz)}, want: Step{"Exploited", yes, xz + ", in the KEV catalog since 2026-11-30."}},
+		"exploited": {changes: []findingOption{withExploits(xz)}, step: "Exploited", result: yes},
 		"without exploit data": {
 			history: History{OperatingPolicy: &candorv1alpha1.OperatingPolicy{}},
-			want:    Step{"Exploited", unknown, "The OperatingPolicy does not set spec.exploitData.kev."},
+			step:    "Exploited", result: unknown,
 		},
 		"before the first download": {
-			history: History{OperatingPolicy: operatingPolicy()}, want: Step{"Exploited", unknown, "Candor has not read the exploit data yet."},
+			history: History{OperatingPolicy: operatingPolicy()}, step: "Exploited", result: unknown,
 		},
 		"with outdated exploit data": {
 			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionFalse, Message: "The data is 9 days old."})},
-			want:    Step{"Exploited", unknown, "The data is 9 days old."},
+			step:    "Exploited", result: unknown,
 		},
 		"not exploited": {
 			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
-			want:    Step{"Exploited", no, "No known exploits."},
+			step:    "Exploited", result: no,
 		},
-		"without a readable policy": {want: Step{"Notified", unknown, "There are no SignalPolicies in this namespace, or you do not have permission to list them."}},
-		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, want: Step{"Notified", no, "No SignalPolicy in this namespace defines a notification sink."}},
-		"without a model":           {want: Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}},
+		"without a readable policy": {step: "Notified", result: unknown},
+		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, step: "Notified", result: no},
+		"without a model":           {step: "Explained", result: no},
 		"with an exhausted budget": {
 			changes: []findingOption{pending}, history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}},
-			want: Step{"Explained", no, "The LLM has not responded yet. The budget resets at 13:00."},
+			step: "Explained", result: no,
 		},
-		"suppressed": {changes: []findingOption{markSuppressed}, want: Step{"Suppressed", yes, "Suppressed by test: accepted"}},
+		"suppressed": {changes: []findingOption{markSuppressed}, step: "Suppressed", result: yes},
 		"after a Suppression expired": {
 			history: History{Suppressions: []candorv1alpha1.Suppression{*expired}},
-			want:    Step{"Suppressed", no, "No Suppression matches the whole Finding. Suppression old expired at 2026-11-28 12:00 UTC."},
+			step:    "Suppressed", result: no,
 		},
-		"due":                 {changes: []findingOption{withDeadlineInDays(3)}, want: Step{"Due", "in 3d", "The deadline is 2026-12-04 12:00 UTC."}},
-		"overdue":             {changes: []findingOption{withDeadlineInDays(-3)}, want: Step{"Due", "3d ago", "The deadline is 2026-11-28 12:00 UTC."}},
-		"without a deadline":  {want: Step{"Due", no, "No SignalPolicy that selects this Finding sets a deadline for severity HIGH in spec.deadlines."}},
-		"with a recent event": {history: History{Events: []corev1.Event{{Reason: "Recurred", Message: "Detected\nagain", LastTimestamp: daysFromNoon(-1)}}}, want: Step{"Event", "24h ago", "Recurred: Detected again"}},
+		"due":                 {changes: []findingOption{withDeadlineInDays(3)}, step: "Due", result: "in 3d"},
+		"overdue":             {changes: []findingOption{withDeadlineInDays(-3)}, step: "Due", result: "3d ago"},
+		"without a deadline":  {step: "Due", result: no},
+		"with a recent event": {history: History{Events: []corev1.Event{{Reason: "Recurred", Message: "Detected\nagain", LastTimestamp: daysFromNoon(-1)}}}, step: "Event", result: "24h ago"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFinding("web", "HIGH", test.changes...)
 			test.history.Finding = &f
-			NewWithT(t).Expect(test.history.Steps(noon)).To(ContainElement(test.want))
+			NewWithT(t).Expect(test.history.Steps(noon)).To(ContainElement(And(
+				HaveField("Name", test.step), HaveField("Result", test.result), HaveField("Reason", golden.Message(t)),
+			)))
 		})
 	}
 }

@@ -9,6 +9,8 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/json"
+
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func decode(text string, fields Fields) (any, error) {
@@ -52,8 +54,8 @@ func TestInvalidJSONIsAnError(t *testing.T) {
 		NewWithT(t).Expect(err).To(HaveOccurred(), text)
 	}
 	g := NewWithT(t)
-	g.Expect(EachField(NewDecoder(strings.NewReader(`[]`)), nil)).To(MatchError(ContainSubstring(`expected { at "", got [`)))
-	g.Expect(EachItem(NewDecoder(strings.NewReader(`{}`)), nil)).To(MatchError(ContainSubstring(`expected [ at "", got {`)))
+	g.Expect(EachField(NewDecoder(strings.NewReader(`[]`)), nil)).To(MatchError(golden.Message(t, "EachField")))
+	g.Expect(EachItem(NewDecoder(strings.NewReader(`{}`)), nil)).To(MatchError(golden.Message(t, "EachItem")))
 }
 
 // FuzzDecode compares Decode with the Kubernetes decoder on inputs that both accept.

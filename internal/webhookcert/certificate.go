@@ -56,7 +56,11 @@ func (c *Certificate) Check(*http.Request) error {
 	case c.current == nil:
 		return c.err
 	case c.Clock.Now().After(c.current.Leaf.NotAfter):
-		return errors.Join(fmt.Errorf("the webhook certificate expired at %s", c.current.Leaf.NotAfter.Format(time.RFC3339)), c.err)
+		expired := fmt.Errorf("the webhook certificate expired at %s", c.current.Leaf.NotAfter.Format(time.RFC3339))
+		if c.err != nil {
+			return fmt.Errorf("%w and could not be replaced: %w", expired, c.err)
+		}
+		return expired
 	default:
 		return nil
 	}

@@ -14,7 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 	clocktesting "k8s.io/utils/clock/testing"
 
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 var start = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
@@ -53,9 +53,9 @@ func newCertificateExpiringAt(notAfter time.Time) *tls.Certificate {
 func TestCheckReportsCertificateProblems(t *testing.T) {
 	g := NewWithT(t)
 	c, _, clock := newCertificate()
-	g.Expect(c.Check(nil)).To(MatchError(ContainSubstring("certificate is not available")))
+	g.Expect(c.Check(nil)).To(MatchError(golden.Message(t, "no certificate")))
 	_, err := c.Get(nil)
-	g.Expect(err).To(MatchError(ContainSubstring("certificate is not available")))
+	g.Expect(err).To(MatchError(c.Check(nil)))
 
 	c.setError(errors.New("the file is corrupt"))
 	g.Expect(c.Check(nil)).To(MatchError("the file is corrupt"))
@@ -70,7 +70,7 @@ func TestCheckReportsCertificateProblems(t *testing.T) {
 	g.Expect(c.Get(nil)).To(BeIdenticalTo(valid))
 
 	clock.SetTime(start.Add(time.Hour + time.Second))
-	g.Expect(c.Check(nil)).To(MatchError(match.Substrings("expired", "2026-11-30T13:00:00Z", "the file is corrupt")))
+	g.Expect(c.Check(nil)).To(MatchError(golden.Message(t, "expired")))
 }
 
 func TestProblemsAndRecoveryAreReportedOnce(t *testing.T) {

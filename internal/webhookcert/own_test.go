@@ -20,6 +20,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"github.com/candor-dev/candor/test/golden"
 )
 
 const dnsName = "candor-webhook-service.candor-system.svc"
@@ -192,23 +194,22 @@ func TestInvalidCertificatesAreReplaced(t *testing.T) {
 func TestErrorsContainARemedy(t *testing.T) {
 	secrets, configurations := schema.GroupResource{Resource: "secrets"}, schema.GroupResource{Resource: "validatingwebhookconfigurations"}
 	for name, test := range map[string]struct {
-		verb           string
-		err            error
-		action, suffix string
+		verb string
+		err  error
 	}{
-		"missing Secret":                                                  {"get Secret", apierrors.NewNotFound(secrets, "own"), "reading Secret candor-system/own", "create the resource"},
-		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", nil), "reading Secret candor-system/own", "grant the permission"},
-		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", nil), "updating Secret candor-system/own", "grant the permission"},
-		"missing ValidatingWebhookConfiguration":                          {"get ValidatingWebhookConfiguration", apierrors.NewNotFound(configurations, "candor"), "reading ValidatingWebhookConfiguration candor", "create the resource"},
-		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", nil), "updating ValidatingWebhookConfiguration candor", "grant the permission"},
-		"unavailable API server":                                          {"get Secret", apierrors.NewServiceUnavailable("stopping"), "reading Secret candor-system/own", "stopping"},
+		"missing Secret":                                                  {"get Secret", apierrors.NewNotFound(secrets, "own")},
+		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", nil)},
+		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", nil)},
+		"missing ValidatingWebhookConfiguration":                          {"get ValidatingWebhookConfiguration", apierrors.NewNotFound(configurations, "candor")},
+		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", nil)},
+		"unavailable API server":                                          {"get Secret", apierrors.NewServiceUnavailable("stopping")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, cluster := NewWithT(t), newFakeCluster()
 			o := cluster.newReplica()
 			cluster.errors[test.verb] = test.err
 			err := o.reconcile(t.Context())
-			g.Expect(err).To(MatchError(And(HavePrefix(test.action), ContainSubstring(test.err.Error()), HaveSuffix(test.suffix))))
+			g.Expect(err).To(MatchError(And(ContainSubstring(test.err.Error()), golden.Message(t))))
 			o.Certificate.setError(err)
 			g.Expect(o.Certificate.Check(nil)).To(MatchError(err.Error()), "there is no certificate")
 

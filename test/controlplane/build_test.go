@@ -22,11 +22,11 @@ func TestGoErrorsContainTheCommand(t *testing.T) {
 	}
 }
 
-func TestInterruptedBuildsCanBeResumed(t *testing.T) {
+func TestInterruptedBuildsAreNotReportedAsFailures(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	err := commandError(ctx, context.Canceled, []string{"go", "build"}, nil)
-	if !strings.Contains(err.Error(), "run the command again") {
-		t.Errorf("got %q", err)
+	if err == nil || strings.Contains(err.Error(), "GOPROXY") {
+		t.Errorf("got %v, want an error without the advice for a failed build", err)
 	}
 }

@@ -129,8 +129,8 @@ func TestControlPlaneIsBuiltWhenTheDownloadIsNotAvailable(t *testing.T) {
 			if got := findEtcd(t, s, ""); got != compiled {
 				t.Errorf("got %q", got)
 			}
-			if !strings.Contains(log.String(), "Building the control plane from source because") {
-				t.Errorf("printed %q", log)
+			if strings.Count(log.String(), errUnavailable.Error()) != 2 {
+				t.Errorf("printed %q, want the errors from the download and from conda-forge", log)
 			}
 			if _, err := s.find(t.Context(), "download"); err == nil {
 				t.Error("a forced download must fail")
@@ -143,7 +143,7 @@ func TestWrongChecksumIsAnError(t *testing.T) {
 	s, _, _ := newSources(t)
 	s.archive.sha512 = strings.Repeat("0", 128)
 	s.build = mustNotBuild(t)
-	if dir, err := s.find(t.Context(), ""); err == nil || !strings.Contains(err.Error(), "checksum") {
+	if dir, err := s.find(t.Context(), ""); err == nil || !strings.Contains(err.Error(), s.archive.sha512) {
 		t.Errorf("got %q, %v", dir, err)
 	}
 }

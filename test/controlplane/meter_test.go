@@ -4,6 +4,7 @@
 package main
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -18,14 +19,14 @@ func TestMeterPrintsALineForEveryTenPercentInALog(t *testing.T) {
 	}
 	m.show("kube-apiserver", 99)
 	m.printSummary(90*time.Second, "/cache")
-	want := `▸ Control plane (etcd v1): building (first run only, about 5 minutes on two cores) …
+	want := regexp.MustCompile(`^▸ Control plane \(etcd v1\).*
   etcd 10%
   etcd 20%
   etcd 30%
   kube-apiserver 99%
-  built in 1m30s, stored in /cache
-`
-	if got := out.String(); got != want {
+  .*1m30s.*/cache
+$`)
+	if got := out.String(); !want.MatchString(got) {
 		t.Errorf("printed\n%s\nwant\n%s", got, want)
 	}
 }

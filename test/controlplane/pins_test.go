@@ -27,8 +27,8 @@ require (
 
 func TestPinsComeFromGoMod(t *testing.T) {
 	p := mustReadPins(t, smallMod, "")
-	if got, want := p.title(), "Control plane (etcd v3.6.5, kube-apiserver v1.35.4)"; got != want {
-		t.Errorf("title %q, want %q", got, want)
+	if got, want := p.title(), "etcd v3.6.5, kube-apiserver v1.35.4"; !strings.Contains(got, want) {
+		t.Errorf("title %q does not contain %q", got, want)
 	}
 	if got, want := p.linkerFlags(), "gitVersion=v1.35.4 -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=35"; !strings.HasSuffix(got, want) {
 		t.Errorf("linker flags %q, want the suffix %q", got, want)

@@ -184,7 +184,8 @@ func managerPod(ctx context.Context) *corev1.Pod {
 	return &list.Items[0]
 }
 
-const unknownProvider = `unknown provider "nobody"`
+// unknownProvider is the start of the warning that triggerWarning causes.
+const unknownProvider = "Warning: spec.providers[0]: "
 
 // triggerWarning uses a dry run to submit a SignalPolicy with an unknown provider, and returns kubectl's output.
 func triggerWarning(ctx context.Context, namespace string) (string, error) {

@@ -137,7 +137,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		Expect(plugin("top")).To(ContainSubstring("overdue"))
 		Expect(plugin("cve", "CVE-2026-00002")).To(ContainSubstring("Deployment/web"))
 		name := kubectl(ctx, "-n", namespace, "get", "findings", "-o", `jsonpath={.items[?(@.spec.source.name=="web")].metadata.name}`)
-		Expect(plugin("why", name)).To(match.Substrings("default/hook:", "has been notified"))
+		Expect(plugin("why", name)).To(MatchRegexp(`\byes\s+default/hook:`))
 		plugin("suppress", name, "--reason=accepted", "--until=30d")
 		kubectl(ctx, "-n", namespace, "wait", "--for=condition=Suppressed", "finding/"+name, "--timeout=1m")
 

@@ -76,7 +76,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		Expect(cluster.Create(ctx, builder.Policy(namespace, "default", []string{"trivy"}))).To(Succeed())
 		kubectl(ctx, "-n", namespace, "wait", "--for=condition=ProviderAvailable=false", "signalpolicy/default", "--timeout=1m")
 		Expect(kubectl(ctx, "-n", namespace, "get", "signalpolicy", "default", "-o", "jsonpath={.status.conditions}")).To(
-			ContainSubstring("install Aqua Security's Trivy Operator"))
+			ContainSubstring("https://github.com/aquasecurity/trivy-operator"))
 		Expect(kubectl(ctx, "get", "subscriptions.operators.coreos.com", "-A", "-o", "name")).NotTo(ContainSubstring("trivy"))
 		pod = managerPod(ctx).UID
 	})
@@ -114,7 +114,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		try := func(args string) string {
 			return runWithInput(ctx, pipeline, "bash", "-c", `"$0" -n "$1" $2 -f - 2>&1 || true`, kubectlName(), team, args)
 		}
-		beCreated, beDenied := ContainSubstring("/logs created"), ContainSubstring("You are not allowed")
+		beCreated, beDenied := ContainSubstring("/logs created"), ContainSubstring("ValidatingAdmissionPolicy 'candor-fleet-access'")
 		Eventually(try).WithArguments("create --dry-run=server --as=jane").Should(beCreated)
 
 		runShell(ctx, documentedScripts("hardening", "With OLM")[0])

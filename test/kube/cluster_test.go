@@ -20,6 +20,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/clientcmd"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 func startCluster(t *testing.T) *Cluster {
@@ -101,7 +103,7 @@ func testTrivyCRDs(t *testing.T, cluster *Cluster) {
 	g.Expect(cluster.RemoveTrivyCRDs(t.Context())).To(Succeed())
 	g.Expect(cluster.Client.List(t.Context(), reports)).NotTo(Succeed())
 	g.Expect(cluster.RemoveTrivyCRDs(t.Context(), "vulnerabilityreports")).To(Succeed(), "the CRD does not exist")
-	g.Expect(cluster.InstallTrivyCRDs(t.Context(), "falco")).To(MatchError(ContainSubstring("known: configauditreports, ")))
+	g.Expect(cluster.InstallTrivyCRDs(t.Context(), "falco")).To(MatchError(match.Substrings(`"falco"`, "configauditreports, ")))
 }
 
 func testWebhooks(t *testing.T, cluster *Cluster) {

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 func TestCheckAssetsDir(t *testing.T) {
@@ -18,22 +20,15 @@ func TestCheckAssetsDir(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for name, test := range map[string]struct{ dir, problem string }{
-		"complete directory":  {dir: complete},
-		"unset variable":      {problem: "KUBEBUILDER_ASSETS is not set: run make test"},
-		"missing binary":      {dir: incomplete, problem: "KUBEBUILDER_ASSETS has no kube-apiserver"},
-		"missing directory":   {dir: "/nowhere", problem: "KUBEBUILDER_ASSETS has no etcd"},
-		"remedy in the error": {dir: incomplete, problem: "go run -C test/controlplane ."},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			got, err := checkAssetsDir(test.dir)
-			if test.problem == "" {
-				g.Expect(got, err).To(Equal(test.dir))
-				return
-			}
-			g.Expect(err).To(MatchError(ContainSubstring(test.problem)))
-		})
+	g := NewWithT(t)
+	g.Expect(checkAssetsDir(complete)).To(Equal(complete))
+	_, err := checkAssetsDir("")
+	g.Expect(err).To(MatchError(match.Substrings("KUBEBUILDER_ASSETS", "make test")))
+	g.Expect(err).NotTo(MatchError(os.ErrNotExist))
+	for dir, missing := range map[string]string{incomplete: "kube-apiserver", "/nowhere": "etcd"} {
+		_, err := checkAssetsDir(dir)
+		g.Expect(err).To(MatchError(os.ErrNotExist))
+		g.Expect(err).To(MatchError(match.Substrings("KUBEBUILDER_ASSETS", filepath.Join(dir, missing), "go run -C test/controlplane .")))
 	}
 }
 
@@ -45,7 +40,8 @@ func TestModuleRootIgnoresNestedModules(t *testing.T) {
 	g.Expect(moduleRoot()).To(Equal(root))
 	t.Chdir(filepath.Join(root, "test", "controlplane"))
 	g.Expect(moduleRoot()).To(Equal(root))
-	t.Chdir(t.TempDir())
+	outside := t.TempDir()
+	t.Chdir(outside)
 	_, err = moduleRoot()
-	g.Expect(err).To(MatchError(ContainSubstring("run the command from inside the checkout")))
+	g.Expect(err).To(MatchError(match.Substrings("go.mod", outside)))
 }

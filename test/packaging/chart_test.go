@@ -25,6 +25,8 @@ import (
 	"sigs.k8s.io/kustomize/api/krusty"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 	"sigs.k8s.io/yaml"
+
+	"github.com/candor-dev/candor/test/match"
 )
 
 const (
@@ -179,7 +181,7 @@ func TestUnknownValuesAreRejected(t *testing.T) {
 
 func TestSignalsOrFleetMustBeEnabled(t *testing.T) {
 	_, err := render(t, parseValues(t, "{signals: {enabled: false}, fleet: {enabled: false}}"))
-	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Set signals.enabled or fleet.enabled to true.")))
+	NewWithT(t).Expect(err).To(MatchError(match.Substrings("signals.enabled", "fleet.enabled")))
 }
 
 // The files in testdata/values were written for other projects' charts. The README in charts/candor promises that users can reuse their

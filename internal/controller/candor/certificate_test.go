@@ -31,6 +31,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/match"
 )
 
 const (
@@ -200,7 +201,7 @@ func expectWarning(ctx context.Context, namespace string) {
 	Eventually(func() []string {
 		Expect(client.Create(ctx, builder.Policy(namespace, "probe", []string{"falco"}), dryRun)).To(Succeed())
 		return client.NewWarnings()
-	}).Should(ConsistOf(ContainSubstring(`unknown provider "falco"`)))
+	}).Should(ConsistOf(match.Substrings("spec.providers[", `"falco"`)))
 }
 
 func freePort() int {

@@ -108,7 +108,7 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		Expect(proxy.Stats().Calls).To(Equal(calls))
 	},
 		Entry("a response in the wrong format", 512, greetingTemplate, candorv1alpha1.StructuredOutputNone, 2, "InvalidOutput: "),
-		Entry("a response that reaches the token limit", 512, storyTemplate, candorv1alpha1.StructuredOutputNone, 2, "truncated after 128 tokens"),
+		Entry("a response that reaches the token limit", 512, storyTemplate, candorv1alpha1.StructuredOutputNone, 2, "128 tokens"),
 		Entry("a request that exceeds the context size", 256, "", candorv1alpha1.StructuredOutputJSONSchema, 1, "exceeds the available context size"),
 	)
 

@@ -29,6 +29,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/signals/notify"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -173,7 +174,7 @@ func (n *notificationTest) notifyingCondition() string {
 func TestFirstScanSendsOneSummaryWithoutUpdatingFindings(t *testing.T) {
 	n := newNotificationTest(t, 500)
 	n.Expect(n.reconcileAfter(0)).To(Equal(30 * time.Second))
-	n.Expect(n.notifyingCondition()).To(HavePrefix("SummaryPending: Sink hook:"))
+	n.Expect(n.notifyingCondition()).To(MatchRegexp("^SummaryPending: .*hook"))
 	n.reconcileAfter(time.Minute)
 	n.reconcileAfter(time.Hour)
 	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary"}))
@@ -201,7 +202,7 @@ func TestSinkReceivesTheLatestStatesInOneMessageAfterAnOutage(t *testing.T) {
 	for range 23 {
 		n.reconcileAfter(time.Hour)
 	}
-	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed: Sink hook:", "503"))
+	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed: ", "hook", "503"))
 	n.updateFinding("f2", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityHigh })
 	n.reconcileAfter(time.Hour)
 
@@ -262,7 +263,7 @@ func TestRejectedFindingDoesNotBlockOtherNotifications(t *testing.T) {
 	}
 	n.reconcileAfter(time.Minute)
 	n.Expect(n.writes).To(Equal(39), "20 previous states and 19 deliveries")
-	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed: Sink hook:", "400"))
+	n.Expect(n.notifyingCondition()).To(match.Substrings("DeliveryFailed: ", "hook", "400"))
 	n.server.Respond(nil)
 	before := len(n.server.Requests())
 	n.reconcileAfter(time.Minute)
@@ -275,7 +276,7 @@ func TestMisconfiguredSinkReportsTheMissingSecret(t *testing.T) {
 	p.Spec.Sinks[0].URL, p.Spec.Sinks[0].URLSecretRef = "", &candorv1alpha1.SecretKeyReference{Name: "hook"}
 	n.Expect(n.Client.Update(n.Context(), p)).To(Succeed())
 	n.Expect(n.reconcileAfter(time.Minute)).To(Equal(time.Minute))
-	n.Expect(n.notifyingCondition()).To(match.Substrings("SinkMisconfigured: Sink hook: urlSecretRef:", "Secret hook does not exist"))
+	n.Expect(n.notifyingCondition()).To(And(HavePrefix("SinkMisconfigured: "), golden.Message(t)))
 	n.Expect(n.Recorder.(*events.FakeRecorder).Events).To(Receive(HavePrefix("Warning SinkMisconfigured")))
 	n.Expect(n.Client.Create(n.Context(), &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "hook"}, Data: map[string][]byte{"url": []byte(n.server.URL(sinkserver.Webhook) + "\n")},

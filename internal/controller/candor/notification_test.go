@@ -24,6 +24,7 @@ import (
 	"github.com/candor-dev/candor/internal/app"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/suite"
 )
 
@@ -124,7 +125,8 @@ var _ = Describe("Notifications", func() {
 		clock.Step(options.Notify.GroupingDelay)
 		Eventually(t.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"Summary", "FindingResolved"}))
 		Eventually(t.notificationKinds(sinkserver.CloudEvents)).Should(Equal([]string{"dev.candor.policy.summary.v1", "FindingResolved"}))
-		Eventually(t.notificationKinds(sinkserver.Slack)).Should(Equal([]string{"prod-eu: Findings in " + t.name, "prod-eu: 1 resolved in " + t.name}))
+		Eventually(t.notificationKinds(sinkserver.Slack)).Should(HaveExactElements(
+			match.Substrings("prod-eu", "Findings", t.name), match.Substrings("prod-eu", "1 resolved", t.name)))
 		Eventually(func() []sinkserver.Event {
 			all := t.notifications(sinkserver.Alertmanager)()
 			return all[len(all)-1].Events

@@ -212,7 +212,7 @@ var _ = Describe("Report controller", func() {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)
-		Expect(patchFinding(`{"spec":{"source":{"name":"other"}}}`)(ctx, t.finding(ctx, "web")())).To(MatchError(ContainSubstring("immutable")))
+		Expect(patchFinding(`{"spec":{"source":{"name":"other"}}}`)(ctx, t.finding(ctx, "web")())).To(MatchError(ContainSubstring("spec.source: Invalid value")))
 	})
 
 	It("combines results from several tools for a workload and its pods", func(ctx SpecContext) {

@@ -18,6 +18,8 @@ import (
 	"k8s.io/klog/v2"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // fakeSecrets is a client that returns the same Secret for every name. Like the real client, it logs the response.
@@ -65,7 +67,7 @@ func TestMissingSecretIsNotReadOnEveryRequest(t *testing.T) {
 	secrets := NewSecrets(api, clock)
 	for range 10 {
 		_, err := secrets.Get(t.Context(), slackSecret, "url")
-		g.Expect(err).To(MatchError(ContainSubstring("Secret slack does not exist")))
+		g.Expect(err).To(BeAssignableToTypeOf(&SecretError{}))
 	}
 	g.Expect(api.reads).To(Equal(1))
 	api.data, api.err = map[string][]byte{"url": []byte("a")}, nil
@@ -77,23 +79,21 @@ func TestErrorsDescribeHowToFixASecret(t *testing.T) {
 	secrets := corev1.Resource("secrets")
 	for name, test := range map[string]struct {
 		api       fakeSecrets
-		want      string
 		isFixable bool
 	}{
-		"missing":     {fakeSecrets{err: apierrors.NewNotFound(secrets, "slack")}, "Secret slack does not exist", true},
-		"wrong key":   {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, "missing a value for the key url", true},
-		"empty value": {fakeSecrets{data: map[string][]byte{"url": {}}}, "missing a value for the key url", true},
+		"missing":     {fakeSecrets{err: apierrors.NewNotFound(secrets, "slack")}, true},
+		"wrong key":   {fakeSecrets{data: map[string][]byte{"URL": []byte("https://secret.example")}}, true},
+		"empty value": {fakeSecrets{data: map[string][]byte{"url": {}}}, true},
 		"forbidden": {
 			fakeSecrets{err: apierrors.NewForbidden(secrets, "slack", errors.New(`User "system:serviceaccount:candor-system:candor-controller-manager" cannot get resource "secrets"`))},
-			"kubectl -n team-a create role candor-slack --verb=get --resource=secrets --resource-name=slack " +
-				"&& kubectl -n team-a create rolebinding candor-slack --role=candor-slack --serviceaccount=candor-system:candor-controller-manager", true,
+			true,
 		},
-		"no response": {fakeSecrets{err: errors.New("connection refused")}, "reading Secret team-a/slack: connection refused", false},
+		"no response": {fakeSecrets{err: errors.New("connection refused")}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			_, err := NewSecrets(&test.api, clocktesting.NewFakeClock(time.Unix(0, 0))).Get(t.Context(), slackSecret, "url")
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("secret.example"))
 			var secretErr *SecretError
 			g.Expect(errors.As(err, &secretErr)).To(Equal(test.isFixable))

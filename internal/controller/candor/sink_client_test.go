@@ -26,6 +26,7 @@ import (
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/signals/notify"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func newSinkClient(t *testing.T, options netguard.Options, secrets *fakeSecrets) *SinkClient {
@@ -56,21 +57,20 @@ func TestOnly2xxResponsesCountAsDelivered(t *testing.T) {
 		}
 	}
 	for name, test := range map[string]struct {
-		respond    http.HandlerFunc
-		want       string
-		isRejected bool
+		respond                 http.HandlerFunc
+		isDelivered, isRejected bool
 	}{
-		"200":                 {status(200), "", false},
-		"299":                 {status(299), "", false},
-		"an endless body":     {endless, "", false},
-		"302":                 {status(302), "redirect target", false},
-		"400":                 {status(400), "400 Bad Request", true},
-		"401":                 {status(401), "401 Unauthorized", false},
-		"413":                 {status(413), "413 Request Entity Too Large", true},
-		"an unknown 520":      {status(520), "520", false},
-		"no response":         {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, "within 300ms", false},
-		"a long header":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }, "connection to the sink failed", false},
-		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, "connection to the sink failed", false},
+		"200":                 {status(200), true, false},
+		"299":                 {status(299), true, false},
+		"an endless body":     {endless, true, false},
+		"302":                 {status(302), false, false},
+		"400":                 {status(400), false, true},
+		"401":                 {status(401), false, false},
+		"413":                 {status(413), false, true},
+		"an unknown 520":      {status(520), false, false},
+		"no response":         {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, false, false},
+		"a long header":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }, false, false},
+		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -83,11 +83,11 @@ func TestOnly2xxResponsesCountAsDelivered(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			message := notify.Message{Kind: notify.KindSummary, Summary: &notify.Summary{Open: 1}, Sink: candorv1alpha1.Sink{Type: candorv1alpha1.SinkWebhook}}
 			err = newSinkClient(t, netguard.Options{Allow: []string{"127.0.0.0/8"}}, nil).Send(t.Context(), Destination{url: address}, message)
-			if test.want == "" {
+			if test.isDelivered {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(err.Error()).NotTo(Or(ContainSubstring(secret), ContainSubstring(address.Host)))
 			g.Expect(isRejection(err)).To(Equal(test.isRejected))
 		})
@@ -97,24 +97,24 @@ func TestOnly2xxResponsesCountAsDelivered(t *testing.T) {
 func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 	c := newSinkClient(t, netguard.Options{}, nil)
 	for name, test := range map[string]struct {
-		err          error
-		want, reason string
+		err    error
+		reason string
 	}{
-		"blocked network": {netguard.ErrDisallowed, "ALLOW", candorv1alpha1.ReasonSinkMisconfigured},
-		"redirect":        {egress.ErrRedirect, "redirect target", candorv1alpha1.ReasonDeliveryFailed},
+		"blocked network": {netguard.ErrDisallowed, candorv1alpha1.ReasonSinkMisconfigured},
+		"redirect":        {egress.ErrRedirect, candorv1alpha1.ReasonDeliveryFailed},
 		"certificate": {
 			&tls.CertificateVerificationError{Err: x509.HostnameError{Host: "secret.example", Certificate: &x509.Certificate{}}},
-			"--notification-ca-bundle", candorv1alpha1.ReasonDeliveryFailed,
+			candorv1alpha1.ReasonDeliveryFailed,
 		},
-		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, "host name does not exist", candorv1alpha1.ReasonDeliveryFailed},
-		"timeout":            {context.DeadlineExceeded, "within 300ms", candorv1alpha1.ReasonDeliveryFailed},
-		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, "Check the port", candorv1alpha1.ReasonDeliveryFailed},
-		"anything else":      {errors.New("EOF"), "connection to the sink failed", candorv1alpha1.ReasonDeliveryFailed},
+		"unknown host name":  {&net.DNSError{Name: "secret.example", IsNotFound: true}, candorv1alpha1.ReasonDeliveryFailed},
+		"timeout":            {context.DeadlineExceeded, candorv1alpha1.ReasonDeliveryFailed},
+		"refused connection": {&net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}, candorv1alpha1.ReasonDeliveryFailed},
+		"anything else":      {errors.New("EOF"), candorv1alpha1.ReasonDeliveryFailed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			err := c.convertConnectionError(&url.Error{Op: "Post", URL: "https://secret.example/token", Err: test.err})
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(err.Error()).NotTo(Or(ContainSubstring("secret.example"), ContainSubstring("/token")))
 			var failure *SinkError
 			g.Expect(errors.As(err, &failure)).To(BeTrue())
@@ -124,37 +124,36 @@ func TestConnectionErrorsDoNotContainTheURL(t *testing.T) {
 }
 
 func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
-	const (
-		invalid = "not a valid URL"
-		blocked = "ALLOW"
-	)
-	for name, test := range map[string]struct{ url, want string }{
-		"a password":                 {"https://user:secret@hooks.example/x", ""},
-		"surrounding line breaks":    {"\n https://hooks.example/secret\r\n", ""},
-		"a line break":               {"https://hooks.example/\nsecret", invalid},
-		"a very long URL":            {"https://hooks.example/secret" + strings.Repeat("x", 1<<20), "exceeds 8 KiB"},
-		"whitespace":                 {" \n", invalid},
-		"no host":                    {"https:///secret", invalid},
-		"another scheme":             {"file:///etc/passwd", invalid},
-		"no scheme":                  {"hooks.example", invalid},
-		"a port without a host":      {"https://:443/secret", blocked},
-		"a private address":          {"https://10.0.0.1/secret", blocked},
-		"a metadata service":         {"http://169.254.169.254/latest", blocked},
-		"an address as a number":     {"http://2130706433/secret", blocked},
-		"a local host name":          {"http://secret.localhost/", blocked},
-		"a mapped IPv4 address":      {"http://[::ffff:169.254.169.254]/secret", blocked},
-		"a backslash after the host": {"https://hooks.example\\@10.0.0.1/secret", invalid},
+	for name, test := range map[string]struct {
+		url     string
+		isValid bool
+	}{
+		"a password":                 {"https://user:secret@hooks.example/x", true},
+		"surrounding line breaks":    {"\n https://hooks.example/secret\r\n", true},
+		"a line break":               {"https://hooks.example/\nsecret", false},
+		"a very long URL":            {"https://hooks.example/secret" + strings.Repeat("x", 1<<20), false},
+		"whitespace":                 {" \n", false},
+		"no host":                    {"https:///secret", false},
+		"another scheme":             {"file:///etc/passwd", false},
+		"no scheme":                  {"hooks.example", false},
+		"a port without a host":      {"https://:443/secret", false},
+		"a private address":          {"https://10.0.0.1/secret", false},
+		"a metadata service":         {"http://169.254.169.254/latest", false},
+		"an address as a number":     {"http://2130706433/secret", false},
+		"a local host name":          {"http://secret.localhost/", false},
+		"a mapped IPv4 address":      {"http://[::ffff:169.254.169.254]/secret", false},
+		"a backslash after the host": {"https://hooks.example\\@10.0.0.1/secret", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			c := newSinkClient(t, netguard.Options{}, &fakeSecrets{data: map[string][]byte{"url": []byte(test.url)}})
 			to, err := c.Resolve(t.Context(), "team-a", candorv1alpha1.Sink{Name: "slack", URLSecretRef: &candorv1alpha1.SecretKeyReference{Name: "slack"}})
-			if test.want == "" {
+			if test.isValid {
 				g.Expect(err).NotTo(HaveOccurred())
 				g.Expect(to.url.Host).To(Equal("hooks.example"))
 				return
 			}
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(err.Error()).NotTo(MatchRegexp(`secret|hooks\.example|passwd|10\.0\.0\.1|169\.254|2130706433`))
 		})
 	}

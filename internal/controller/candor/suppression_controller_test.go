@@ -12,6 +12,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/match"
 )
 
 var _ = Describe("Suppressions", func() {
@@ -93,14 +94,14 @@ var _ = Describe("Suppressions", func() {
 	})
 
 	DescribeTable("are validated",
-		func(ctx SpecContext, change func(*candorv1alpha1.SuppressionSpec), message string) {
+		func(ctx SpecContext, change func(*candorv1alpha1.SuppressionSpec), path, field string) {
 			t := newTeam(ctx)
 			s := builder.Suppression(t.name, "invalid", "")
 			change(&s.Spec)
-			Expect(cluster.Client.Create(ctx, s)).To(MatchError(ContainSubstring(message)))
+			Expect(cluster.Client.Create(ctx, s)).To(MatchError(match.Substrings(path+": ", field)))
 		},
-		Entry("no selector", func(*candorv1alpha1.SuppressionSpec) {}, "set at least one of"),
-		Entry("no reason", func(s *candorv1alpha1.SuppressionSpec) { s.Packages, s.Reason = []string{"curl"}, "" }, "spec.reason"),
-		Entry("a blank reason", func(s *candorv1alpha1.SuppressionSpec) { s.Packages, s.Reason = []string{"curl"}, " " }, "reason must not be blank"),
+		Entry("no selector", func(*candorv1alpha1.SuppressionSpec) {}, "spec", "vulnerabilityIDs"),
+		Entry("no reason", func(s *candorv1alpha1.SuppressionSpec) { s.Packages, s.Reason = []string{"curl"}, "" }, "spec.reason", "reason"),
+		Entry("a blank reason", func(s *candorv1alpha1.SuppressionSpec) { s.Packages, s.Reason = []string{"curl"}, " " }, "spec", "reason"),
 	)
 })

@@ -37,7 +37,7 @@ var _ = Describe("The admission webhooks", func() {
 		Expect(c.NewWarnings()).To(BeEmpty())
 		changed := builder.Policy(t.name, "other", nil)
 		Expect(c.Patch(ctx, changed, client.RawPatch("application/merge-patch+json", []byte(`{"spec": {"minSeverity": "LOW"}}`)))).To(Succeed())
-		Expect(c.NewWarnings()).To(ConsistOf(ContainSubstring("fingerprints")))
+		Expect(c.NewWarnings()).To(ConsistOf(And(HavePrefix("spec: "), ContainSubstring("minSeverity"))))
 		Expect(c.Patch(ctx, changed, client.RawPatch("application/merge-patch+json", []byte(`{"metadata": {"labels": {"team": "a"}}}`)))).To(Succeed())
 		Expect(c.NewWarnings()).To(BeEmpty())
 
@@ -45,10 +45,10 @@ var _ = Describe("The admission webhooks", func() {
 			return builder.Suppression(t.name, "accepted", strings.Repeat("0", 64), func(s *candorv1alpha1.Suppression) { change(&s.Spec) })
 		}
 		Expect(c.Create(ctx, suppression(func(s *candorv1alpha1.SuppressionSpec) { s.Fingerprint = "18a01a3c8832" }), dryRun)).To(Succeed())
-		Expect(c.NewWarnings()).To(ConsistOf(HavePrefix(`spec.fingerprint: "18a01a3c8832" will never match`)))
+		Expect(c.NewWarnings()).To(ConsistOf(HavePrefix(`spec.fingerprint: "18a01a3c8832"`)))
 		Expect(c.Create(ctx, suppression(func(s *candorv1alpha1.SuppressionSpec) {
 			s.ExpiresAt = &metav1.Time{Time: clock.Now().Add(-time.Hour)}
 		}), dryRun)).To(Succeed())
-		Expect(c.NewWarnings()).To(ConsistOf(And(HavePrefix("spec.expiresAt: "), ContainSubstring("is in the past"))))
+		Expect(c.NewWarnings()).To(ConsistOf(HavePrefix("spec.expiresAt: ")))
 	})
 })

@@ -19,6 +19,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/validation"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // rejectedBy specifies whether a resource is rejected by both the CRD and the webhook, by the webhook only, or by neither.
@@ -103,7 +104,7 @@ var _ = Describe("The CRDs and the webhook", func() {
 		DeferCleanup(func(ctx SpecContext) { Expect(cluster.Client.Delete(ctx, c)).To(Succeed()) })
 		changed := c.DeepCopy()
 		changed.Spec.ID = "edge-2"
-		Expect(cluster.Client.Update(ctx, changed)).To(MatchError(ContainSubstring("id cannot be changed")))
+		Expect(cluster.Client.Update(ctx, changed)).To(MatchError(ContainSubstring("spec.id: Invalid value")))
 		_, errs := validation.Collector(c, changed, validation.Options{})
 		Expect(errs).To(ConsistOf(HaveField("Field", "spec.id")))
 	})
@@ -321,8 +322,8 @@ var _ = Describe("The CRDs and webhooks for discoveries, ExternalAttributeSyncs 
 		env := newEnvironment(ctx)
 		collectors, pipelines := exampleCollectorDiscovery(env.namespace, "", nil, nil), examplePipelineDiscovery(env.namespace, "team-b")
 		cluster.Create(ctx, collectors, pipelines)
-		Expect(cluster.Client.Patch(ctx, collectors, mergePatch(`{"spec": {"targetNamespace": "team-b"}}`))).To(MatchError(ContainSubstring("targetNamespace cannot be changed")))
-		Expect(cluster.Client.Patch(ctx, pipelines, mergePatch(`{"spec": {"targetNamespace": null}}`))).To(MatchError(ContainSubstring("targetNamespace cannot be changed")))
+		Expect(cluster.Client.Patch(ctx, collectors, mergePatch(`{"spec": {"targetNamespace": "team-b"}}`))).To(MatchError(match.Substrings("spec: Invalid value", "targetNamespace")))
+		Expect(cluster.Client.Patch(ctx, pipelines, mergePatch(`{"spec": {"targetNamespace": null}}`))).To(MatchError(match.Substrings("spec: Invalid value", "targetNamespace")))
 		Expect(cluster.Client.Patch(ctx, pipelines, mergePatch(`{"spec": {"pollInterval": "1h"}}`))).To(Succeed())
 	})
 })

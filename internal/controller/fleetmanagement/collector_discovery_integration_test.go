@@ -176,7 +176,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 			env.fleet.DeleteCollector(id)
 		}
 		env.discoverAgain()
-		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(match.Substrings("approval", "20 of this discovery's 20 collectors"))
+		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(MatchRegexp(`\b20\D+20 collectors.*approve-removal`))
 		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(20)))
 		Expect(env.fleet.Count("GetCollector")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"False/NotRegistered": 20}))
@@ -274,7 +274,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		env.createDiscovery(ctx, func(o *fleetmanagementv1alpha1.CollectorDiscovery) { o.Spec.TargetNamespace = target })
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/UpsertFailed"))
-		Expect(env.discoveryMessage(ctx)).To(ContainSubstring("namespace %q does not exist", target))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings(`"`+target+`"`, "spec.targetNamespace"))
 		cluster.CreateNamespace(ctx, target)
 		DeferCleanup(func(ctx SpecContext) {
 			env.stopManager()

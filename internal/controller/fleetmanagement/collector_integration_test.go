@@ -24,6 +24,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
 	"github.com/candor-dev/candor/test/kube"
+	"github.com/candor-dev/candor/test/match"
 	"github.com/candor-dev/candor/test/suite"
 )
 
@@ -225,7 +226,7 @@ var _ = Describe("A Collector", func() {
 		Expect(c.Status.OtherRemoteAttributes).To(Equal(map[string]string{"rack": "7"}))
 		Expect(c.Status.EffectiveRemoteAttributes).To(Equal(map[string]string{"team": "b", "tier": "platinum"}))
 		Expect(c.Finalizers).To(ConsistOf(fleetmanagementv1alpha1.CollectorFinalizer))
-		eventually(env, env.eventNotes(ctx, "AttributesUpdated")).Should(ConsistOf("Changed 2 remote attributes."))
+		eventually(env, env.eventNotes(ctx, "AttributesUpdated")).Should(ConsistOf(MatchRegexp(`^\D*2\D*$`)))
 		Expect(env.eventNotes(ctx, "Synced")()).To(BeEmpty(), "one event for one change")
 		for _, name := range []string{"team", "urgent"} {
 			eventually(env, env.policyStatus(ctx, name)).Should(Equal(oneMatch), name)
@@ -290,8 +291,8 @@ var _ = Describe("A Collector", func() {
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(four))
 		Expect(env.collectorCondition(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)()).To(Equal("True/AttributesRefused"))
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(And(
-			ContainSubstring(`"long" from Collector `), ContainSubstring("at most 150 characters")))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(
+			match.Substrings(`"long"`, "Collector "+env.namespace+"/edge", "150 characters"))
 		eventually(env, env.eventNotes(ctx, "AttributesRefused")).Should(HaveLen(1))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(1))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })

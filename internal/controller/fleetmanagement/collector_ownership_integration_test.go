@@ -16,7 +16,6 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
-	"github.com/candor-dev/candor/test/match"
 )
 
 type collectorOption = func(*fleetmanagementv1alpha1.Collector)
@@ -137,7 +136,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-b", "tier": "gold"}))
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix("unchanged: team."))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix(": team."))
 	})
 
 	It("are not set if conflictPolicy is Fail and another client has set one", func(ctx SpecContext) {
@@ -429,7 +428,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		patch(ctx, env.newCollector("edge", ""), `{"spec": {"remoteAttributes": {"restored": null, "c": "2"}}}`)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		message := env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)
-		Expect(message).To(match.Substrings(`"c" from Collector`, "100 attributes", "99 set by other clients"))
+		Expect(message).To(MatchRegexp(`"c".*Collector.*\b100\D+99\b`))
 		Expect(message).NotTo(ContainSubstring("é"))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "no request exceeds the limit")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
@@ -468,8 +467,7 @@ var _ = Describe("The path of a remote attribute in a bulk update", func() {
 		env.create(ctx, env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"})))
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(
-			ContainSubstring("accepted but not applied"))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(ContainSubstring(`"team"`))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "one request for each path")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 	})

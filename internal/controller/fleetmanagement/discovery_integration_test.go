@@ -22,6 +22,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/match"
 )
 
 // untilNextDiscovery is longer than the default spec.pollInterval.
@@ -336,6 +337,6 @@ var _ = Describe("A discovery", func() {
 		env.createDiscovery(ctx, withSelector("env"))
 		env.startManager(ctx)
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/InvalidConfig"))
-		Expect(env.discoveryMessage(ctx)).To(HavePrefix("spec.selector is invalid: "))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("spec.selector", `"env"`))
 	})
 })

@@ -18,6 +18,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/discovery"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -29,8 +30,8 @@ func TestParsePollInterval(t *testing.T) {
 	}{
 		"defaults to five minutes": {"", 5 * time.Minute, ""},
 		"from the spec":            {"90s", 90 * time.Second, ""},
-		"too short":                {"59s", 0, `spec.pollInterval is "59s"`},
-		"without a unit":           {"5", 0, `spec.pollInterval is "5"`},
+		"too short":                {"59s", 0, `"59s"`},
+		"without a unit":           {"5", 0, `"5"`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -39,7 +40,7 @@ func TestParsePollInterval(t *testing.T) {
 			if c.err == "" {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
-				g.Expect(err).To(MatchError(match.Substrings(c.err, "at least 1m0s")))
+				g.Expect(err).To(MatchError(match.Substrings("spec.pollInterval", c.err, "1m0s")))
 			}
 		})
 	}
@@ -151,5 +152,5 @@ func TestNewDiscoveredPipeline(t *testing.T) {
 func TestJoinFirst(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(joinFirst([]string{"a", "b"}, 2)).To(Equal("a, b"))
-	g.Expect(joinFirst([]string{"a", "b", "c"}, 2)).To(Equal("a, b and 1 more"))
+	g.Expect(joinFirst([]string{"a", "b", "c"}, 2)).To(golden.Message(t))
 }

@@ -31,7 +31,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/extsync"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 type fakeSource struct {
@@ -302,17 +302,16 @@ func TestRecordsAreFetchedOnlyWhenTheyAreDue(t *testing.T) {
 func TestShortSchedulesAreReported(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { o.Spec.Schedule = "5s" }))
 	e.records = hostRecords(1, "x")
-	const message = "Synced 1 attribute for 1 collector from 1 record."
 	o, result := e.reconcile()
 	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(syncedMessage(o)).To(match.Substrings(message, "spec.schedule", "every 30s"))
+	e.Expect(syncedMessage(o)).To(golden.Message(t, "5s"))
 	e.Expect(result.RequeueAfter).To(BeNumerically("~", 30*time.Second, 3*time.Second))
 	statusWrites := e.statusWrites
 	e.restart()
 	e.reconcile()
 	e.Expect(e.statusWrites).To(Equal(statusWrites))
 	o = e.updateSpec(func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Schedule = "10m" })
-	e.Expect(syncedMessage(o)).To(Equal(message))
+	e.Expect(syncedMessage(o)).To(golden.Message(t, "10m"))
 }
 
 func TestUnchangedRecordsAreNotFetchedAgain(t *testing.T) {
@@ -556,18 +555,17 @@ func TestChangedMappingAppliesAfterAPauseAndARestart(t *testing.T) {
 }
 
 func TestDryRunsChangeNothing(t *testing.T) {
-	for mode, test := range map[string]struct{ value, state, message string }{
-		"true":     {"x", "True/DryRun", "Dry run"},
-		"redacted": {"(redacted)", "True/DryRun", "Dry run"},
-		"True":     {"(redacted)", "False/ValidationError", `metadata.annotations[fleetmanagement.grafana.com/dry-run] is "True"`},
+	for mode, test := range map[string]struct{ value, state string }{
+		"true":     {"x", "True/DryRun"},
+		"redacted": {"(redacted)", "True/DryRun"},
+		"True":     {"(redacted)", "False/ValidationError"},
 	} {
 		t.Run(mode, func(t *testing.T) {
 			e := newExternalSyncTest(t, 10, newSync(withAnnotation(fleetmanagementv1alpha1.AnnotationDryRun, mode)))
 			e.records = hostRecords(8, "x")
 			o, _ := e.reconcile()
 			e.Expect(conditionState(o, "Ready")).To(Equal(test.state))
-			e.Expect(syncedMessage(o)).To(HavePrefix(test.message))
-			e.Expect(syncedMessage(o)).To(match.Substrings("8 records", "8 attributes", "8 collectors"))
+			e.Expect(syncedMessage(o)).To(golden.Message(t))
 			e.Expect(o.Status.Sample).To(HaveLen(5))
 			e.Expect(o.Status.Sample[0]).To(Equal(fleetmanagementv1alpha1.OwnedKeys{CollectorID: "edge-0000", Attributes: map[string]string{"team": test.value}}))
 			e.Expect(o.Status.OwnedKeys).To(BeEmpty())
@@ -628,7 +626,7 @@ func TestASyncIsReadyBeforeCollectorsAreRegistered(t *testing.T) {
 	e.records = hostRecords(2, "x")
 	o, _ := e.reconcile()
 	e.Expect(conditionState(o, "Ready")).To(Equal("True/NoMatch"))
-	e.Expect(syncedMessage(o)).To(match.Substrings("2 records", "no registered Collectors"))
+	e.Expect(syncedMessage(o)).To(golden.Message(t))
 	e.addCollector("edge-0000")
 	e.listCollectors()
 	e.advanceClock(30 * time.Second)

@@ -265,7 +265,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{
 			"long=9007199254740993" + by, "number=1000000" + by, "on=true" + by, "price=1.50" + by, "team=from the server" + by + ", before: of another client",
 		}))
-		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("5 attributes", "1 collector", "lists or objects: 1"))
+		Expect(env.syncMessage(ctx, "cmdb")).To(And(match.Substrings("5 attributes", "1 collector"), HaveSuffix(": 1.")))
 		eventually(env, env.eventNotes(ctx, "Synced")).Should(HaveLen(1))
 		Expect(cluster.Client.Delete(ctx, o)).To(Succeed())
 		eventually(env, env.remoteAttributes("edge-0")).Should(Equal(map[string]string{"rack": "7", "number": "0", "team": "of the Collector"}),
@@ -529,17 +529,17 @@ var _ = Describe("An ExternalAttributeSync's source", func() {
 		env.allowSecret(ctx, "other")
 		env.startManager(ctx)
 		eventually(env, env.syncStatus(ctx, "cmdb")).Should(Equal("False/SecretUnreadable 0"))
-		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("Role", "resourceName token", "system:serviceaccount:"))
+		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("Role", "resourceName", "token", "system:serviceaccount:"))
 		env.allowSecret(ctx, "token")
 		fetch := func() string {
 			env.advanceClock(syncInterval)
 			env.reconcileSync("cmdb")
 			return env.syncMessage(ctx, "cmdb")
 		}
-		eventually(env, fetch).Should(match.Substrings("Secret token", "does not exist", env.namespace))
+		eventually(env, fetch).Should(And(match.Substrings("Secret token", "spec.source.secretRef", env.namespace), Not(ContainSubstring("Role"))))
 		Expect(env.countFetches()).To(BeZero())
 		secret := env.createSecret(ctx, "token", "glsa_first")
-		eventually(env, fetch).Should(HavePrefix("Synced 1 attribute"))
+		eventually(env, fetch).Should(ContainSubstring("1 attribute"))
 		Expect(env.inventory.lastAuthorization()).To(Equal("Bearer glsa_first"))
 		patch(ctx, secret, `{"stringData": {"bearer-token": "glsa_second"}}`)
 		eventually(env, func() string { fetch(); return env.inventory.lastAuthorization() }).Should(Equal("Bearer glsa_second"))

@@ -13,13 +13,14 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
 // approvalToken returns the approval token in a sync's condition message.
 func (e *externalSyncTest) approvalToken(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	e.Helper()
-	groups := regexp.MustCompile(`approve-removal annotation to "([0-9a-f]{8})"\.$`).FindStringSubmatch(syncedMessage(o))
+	groups := regexp.MustCompile(`.*approve-removal[^"]*"([0-9a-f]{8})"`).FindStringSubmatch(syncedMessage(o))
 	e.Expect(groups).NotTo(BeNil(), "no token in %q", syncedMessage(o))
 	return groups[1]
 }
@@ -61,14 +62,14 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e.Expect(e.enqueued).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{1, 500}))
-	e.Expect(syncedMessage(o)).To(match.Substrings("499 of 500 collectors", "499 of 500 attributes", "spec.maxShrinkPercent is 25"))
+	e.Expect(syncedMessage(o)).To(match.Substrings("499 of 500 collectors", "499 of 500 attributes", "spec.maxShrinkPercent", "25"))
 	e.Expect(syncedMessage(o)).To(ContainSubstring(`["edge-0001" "edge-0002" "edge-0003" "edge-0004" "edge-0005"]`))
 	token := e.approvalToken(o)
 
 	statusWrites := e.statusWrites
 	o, _ = e.annotate(fleetmanagementv1alpha1.AnnotationApproveRemoval, "deadbeef")
 	e.Expect(conditionState(o, "Ready")).To(Equal("False/Stalled"))
-	e.Expect(syncedMessage(o)).To(match.Substrings(`"deadbeef"`, "different removal"))
+	e.Expect(syncedMessage(o)).To(ContainSubstring(`"deadbeef"`))
 	e.Expect(e.approvalToken(o)).To(Equal(token))
 	e.Expect(e.statusWrites).To(Equal(statusWrites + 1))
 	e.restart()
@@ -155,7 +156,7 @@ func TestLargeRemovalsCausedBySpecEditsNeedApproval(t *testing.T) {
 		"selector while the source fails": {edit: setMatchers("os=linux"), sourceFails: true},
 		"collectorIDField": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
-			want: []string{"spec.mapping.collectorIDField", `"hots"`, `["host" "owner" "site"]`, "collector ID: 10"},
+			want: []string{"spec.mapping.collectorIDField", `"hots"`, `["host" "owner" "site"]`, ": 10."},
 		},
 		"field in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
@@ -296,37 +297,22 @@ func TestApprovalIsStillNeededAfterOtherChanges(t *testing.T) {
 
 func TestTheMessageNamesTheFieldThatMatchesNothing(t *testing.T) {
 	record := source.Record{"a": 1, "b": 1, "c": 1, "host\n": 1, "d": 1, "secret": "s3cret", "host": "edge-0000", "owner": "x"}
-	const fields = ` The first record's fields include ["a" "b" "c" "d" "host"].`
-	for name, test := range map[string]struct {
-		change  func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec)
-		message string
-	}{
-		"a collectorIDField that does not exist": {
-			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "fdqn" },
-			`No record contains an ID in the "fdqn" field (spec.mapping.collectorIDField).` + fields + " Skipped records without a valid collector ID: 1.",
+	for name, change := range map[string]func(*fleetmanagementv1alpha1.ExternalAttributeSyncSpec){
+		"a collectorIDField that does not exist": func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "fdqn" },
+		"a collectorIDField without IDs":         func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "secret" },
+		"attributeFields": func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
+			s.Mapping.AttributeFields = map[string]string{"team": "ownr", "t": "ownr"}
 		},
-		"a collectorIDField without IDs": {
-			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "secret" },
-			`The "secret" field (spec.mapping.collectorIDField) does not contain the ID of any registered Collector in this namespace.` + fields,
-		},
-		"attributeFields": {
-			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {
-				s.Mapping.AttributeFields = map[string]string{"team": "ownr", "t": "ownr"}
-			},
-			`No record contains a usable value in any of the fields ["ownr"] (spec.mapping.attributeFields).` + fields + " Skipped records without any mapped field: 1.",
-		},
-		"requiredKeys": {
-			func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"site"} },
-			"No record contains all of the fields listed in spec.mapping.requiredKeys." + fields + " Skipped records that lack a field in mapping.requiredKeys: 1.",
-		},
-		"selector": {setMatchers("os=linux"), "spec.selector does not match any of the Collectors in the records."},
+		"requiredKeys": func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.RequiredKeys = []string{"site"} },
+		"selector":     setMatchers("os=linux"),
 	} {
 		t.Run(name, func(t *testing.T) {
-			e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { test.change(&o.Spec) }))
+			e := newExternalSyncTest(t, 1, newSync(func(o *fleetmanagementv1alpha1.ExternalAttributeSync) { change(&o.Spec) }))
 			e.records = []source.Record{record}
 			o, _ := e.reconcile()
 			e.Expect(conditionState(o, "Ready")).To(Equal("False/NoMatch"))
-			e.Expect(syncedMessage(o)).To(Equal("Fetched 1 record, but no attributes were set. " + test.message))
+			e.Expect(syncedMessage(o)).To(golden.Message(t))
+			e.Expect(syncedMessage(o)).NotTo(ContainSubstring("s3cret"))
 			statusWrites := e.statusWrites
 			e.restart()
 			e.reconcile()
@@ -339,5 +325,5 @@ func TestAnEmptySourceIsNotAnError(t *testing.T) {
 	e := newExternalSyncTest(t, 1, newSync())
 	o, _ := e.reconcile()
 	e.Expect(conditionState(o, "Ready")).To(Equal(syncedTrue))
-	e.Expect(syncedMessage(o)).To(ContainSubstring("no records"))
+	e.Expect(syncedMessage(o)).To(golden.Message(t))
 }

@@ -44,10 +44,8 @@ var _ = Describe("A PipelineDiscovery", func() {
 		}
 		Expect(env.getStatus(ctx).observed).To(BeEquivalentTo(2))
 		Expect(env.getStatus(ctx).managed).To(BeEquivalentTo(2))
-		Expect(env.discoveryMessage(ctx)).To(HaveSuffix("2 of 2 pipelines."))
-		eventually(env, env.eventNotes(ctx, "PipelineDiscovered")).Should(Equal([]string{
-			"Created 2 Pipelines in " + env.namespace + ": one, two-words-mi6jadqj4x.",
-		}))
+		Expect(env.discoveryMessage(ctx)).To(And(ContainSubstring("2 of 2 pipelines"), Not(ContainSubstring("conflict"))))
+		eventually(env, env.eventNotes(ctx, "PipelineDiscovered")).Should(ConsistOf(match.Substrings("2 Pipelines", env.namespace, "one, two-words-mi6jadqj4x")))
 		Expect(env.fleetRequests()).To(HaveLen(1), "one list")
 		env.expectNoRequests(func() { env.reconcileDiscovery(); env.reconcileDiscovery() })
 
@@ -306,7 +304,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
 		expectUnchanged(ctx, env, names)
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(Equal("True/RemovalSuspended"))
-		Expect(env.discoveryMessage(ctx)).To(match.Substrings("approval", "10 of this discovery's 20 pipelines"))
+		Expect(env.discoveryMessage(ctx)).To(MatchRegexp(`\b10\D+20 pipelines.*approve-removal`))
 		Expect(env.fleet.Count("GetPipeline")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 10, "False/ReadOnly": 10}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })

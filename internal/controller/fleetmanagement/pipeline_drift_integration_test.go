@@ -16,6 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/match"
 )
 
 var _ = Describe("A pipeline that another client changes", func() {
@@ -237,7 +238,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one", readOnly, withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ReadOnly"))
-		Expect(env.pipelineMessage(ctx, "one")).To(And(ContainSubstring(field), ContainSubstring("fix the pipeline in Grafana")))
+		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings(field, "Grafana"))
 		writes := env.writes()
 		env.reconcilePipelines("one", "one")
 		Expect(env.writes().Since(writes)).NotTo(HaveKey("update pipelines/status"))

@@ -406,12 +406,12 @@ service:
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
 	})
 
-	DescribeTable("is not applied while an annotation is invalid", func(ctx SpecContext, key, value, allowed string) {
+	DescribeTable("is not applied while an annotation is invalid", func(ctx SpecContext, key, value string, allowed []string) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one", withAnnotation(key, value)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ValidationError"))
-		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings(fmt.Sprintf("metadata.annotations[%s] is %q", key, value), allowed))
+		Expect(env.pipelineMessage(ctx, "one")).To(And(match.Substrings("metadata.annotations["+key+"]", `"`+value+`"`), match.Substrings(allowed...)))
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 		env.patchPipeline(ctx, "one", `{"metadata": {"annotations": null}}`)
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
@@ -421,8 +421,8 @@ service:
 			env.reconcilePipelines("one")
 		})
 	},
-		Entry("dry-run", fleetmanagementv1alpha1.AnnotationDryRun, "True", "true or false"),
-		Entry("import-mode", fleetmanagementv1alpha1.AnnotationImportMode, "ReadOnly", "read-only or adopt"),
+		Entry("dry-run", fleetmanagementv1alpha1.AnnotationDryRun, "True", []string{"true", "false"}),
+		Entry("import-mode", fleetmanagementv1alpha1.AnnotationImportMode, "ReadOnly", []string{"read-only", "adopt"}),
 	)
 
 	DescribeTable("keeps the pipeline if it is deleted with an invalid annotation", func(ctx SpecContext, key string) {
@@ -536,7 +536,7 @@ var _ = Describe("The name of a pipeline", func() {
 		env := newEnvironment(ctx)
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared")), env.newPipeline("two"))
-		inUse := MatchError(ContainSubstring("Pipeline " + env.namespace + "/one already uses this name"))
+		inUse := MatchError(match.Substrings("spec.name", env.namespace+"/one"))
 		Expect(user.Create(ctx, env.newPipeline("three", withName("shared")), client.DryRunAll)).To(inUse)
 		Expect(user.Patch(ctx, env.newPipeline("two"), mergePatch(`{"spec": {"name": "shared"}}`))).To(inUse)
 	})

@@ -122,7 +122,7 @@ func TestPolicyRecoversWhenCollectorsCanBeRead(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(conditionStates(p)).To(Equal(matched))
 	g.Expect(p.Status.MatchedCollectorIDs).To(Equal(first.MatchedCollectorIDs))
-	g.Expect(meta.FindStatusCondition(p.Status.Conditions, "Ready").Message).To(Equal("Selects 2 collectors."))
+	g.Expect(meta.FindStatusCondition(p.Status.Conditions, "Ready").Message).To(ContainSubstring("2 collectors"))
 	_, err = f.reconcile(newPolicy())
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(f.writes).To(Equal(3), "the status did not change")

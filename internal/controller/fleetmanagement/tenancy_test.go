@@ -26,6 +26,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -122,7 +123,7 @@ func TestUsersWithoutPoliciesAreAllowedInMissingNamespaces(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(rules.HasPolicies()).To(BeFalse())
 	_, err = fixture.RulesFor(t.Context(), tenant.User{Name: "jane"}, "team-c")
-	g.Expect(err).To(MatchError(ContainSubstring("labels of namespace team-c")), "a policy can apply to the user in this namespace")
+	g.Expect(err).To(MatchError(ContainSubstring("team-c")), "a policy can apply to the user in this namespace")
 }
 
 func TestPoliciesAreCompiledOncePerGeneration(t *testing.T) {
@@ -147,17 +148,16 @@ func TestReadErrorsDenyRequests(t *testing.T) {
 	for name, test := range map[string]struct {
 		namespace string
 		listErr   error
-		want      string
 	}{
-		"policies":  {"team-b", errors.New("no cache"), "TenantPolicies: no cache"},
-		"namespace": {"team-c", nil, "labels of namespace team-c"},
+		"policies":  {"team-b", errors.New("no cache")},
+		"namespace": {"team-c", nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			fixture := newTenancyFixture(t, newTenantPolicy("a", "a"))
 			fixture.listErr = test.listErr
 			err := fixture.checkMatchers(t.Context(), test.namespace, []string{"team=a"})
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			f := fault.Of(err, "")
 			g.Expect(f.Kind).To(Equal(fault.Retry))
 			g.Expect(f.Unclear).To(BeTrue(), "the object may be valid")

@@ -174,9 +174,9 @@ var _ = Describe("A TenantPolicy", func() {
 		eventually(env, env.tenantPolicyStatus(ctx, "one")).Should(Equal(validPolicy + " 1 subjects 1 namespaces"))
 		eventually(env, env.tenantPolicyStatus(ctx, "all")).Should(Equal(fmt.Sprintf(validPolicy+" 1 subjects %d namespaces", len(all.Items))))
 		eventually(env, env.tenantPolicyStatus(ctx, "none")).Should(Equal(validPolicy + " 1 subjects 0 namespaces"))
-		Expect(env.tenantPolicyMessage(ctx, "one")).To(match.Substrings("1 subject", "1 namespace", "all existing resources"))
+		Expect(env.tenantPolicyMessage(ctx, "one")).To(And(match.Substrings("1 subject", "1 namespace"), Not(ContainSubstring("spec.namespaceSelector"))))
 		Expect(env.tenantPolicyMessage(ctx, "none")).To(match.Substrings("0 namespaces", "spec.namespaceSelector"))
-		Expect(env.tenantPolicyMessage(ctx, "all")).To(ContainSubstring("Without spec.namespaceSelector"))
+		Expect(env.tenantPolicyMessage(ctx, "all")).To(ContainSubstring("spec.namespaceSelector"))
 
 		other := env.createOtherNamespace(ctx)
 		eventually(env, env.tenantPolicyStatus(ctx, "all")).Should(HaveSuffix(fmt.Sprintf(" %d namespaces", len(all.Items)+1)))
@@ -319,13 +319,16 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(withRack(map[string]string{"tier": "gold", "owner": "anna", "rack": "7"})))
-		policy, keys := "TenantPolicy "+env.newTenantPolicy("p").Name+": ", "only these attributes are allowed: owner, rack, tier"
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(Equal("The following attributes could not be set: " +
-			`"cost" from ExternalAttributeSync ` + env.namespace + "/inventory: " + policy + keys + ", " +
-			`"team" from Collector ` + env.namespace + "/edge: " + policy + keys + ", " +
-			`"env" from RemoteAttributePolicy ` + env.namespace + "/keys: " + policy + keys + ", " +
-			`"owner" from RemoteAttributePolicy ` + env.namespace + "/values: " + policy + "the value must match a.*, " +
-			`"tier" from RemoteAttributePolicy ` + env.namespace + "/values: " + policy + "the value must match gold|silver."))
+		refusal := func(key, kind, name, allowed string) string {
+			return fmt.Sprintf(`[^"]*%q[^"]*%s %s/%s[^"]*TenantPolicy %s[^"]*%s[^"]*`, key, kind, env.namespace, name, env.newTenantPolicy("p").Name, allowed)
+		}
+		const keys = "owner, rack, tier"
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(MatchRegexp("^" +
+			refusal("cost", "ExternalAttributeSync", "inventory", keys) +
+			refusal("team", "Collector", "edge", keys) +
+			refusal("env", "RemoteAttributePolicy", "keys", keys) +
+			refusal("owner", "RemoteAttributePolicy", "values", `a\.\*`) +
+			refusal("tier", "RemoteAttributePolicy", "values", `gold\|silver`) + "$"))
 		eventually(env, env.policyStatus(ctx, "keys")).Should(Equal(oneMatch))
 		eventually(env, env.policyStatus(ctx, "values")).Should(Equal(oneMatch))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
@@ -401,7 +404,7 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 		bad := env.newTenantPolicy("bad", withRequiredMatchers("team=="))
 		env.create(ctx, bad)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal(tenantForbidden))
-		Expect(env.collectorMessage(ctx, "edge", "Ready")).To(HavePrefix("TenantPolicy " + bad.Name + " is invalid: spec.requiredMatchers[0]: "))
+		Expect(env.collectorMessage(ctx, "edge", "Ready")).To(match.Substrings("TenantPolicy "+bad.Name, "spec.requiredMatchers[0]: "))
 		patch(ctx, env.newCollector("edge", ""), `{"spec": {"remoteAttributes": {"own": "no"}}}`)
 		eventually(env, func() int64 { return env.getCollector(ctx, "edge").Status.ObservedGeneration }).Should(Equal(int64(2)))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(withRack(map[string]string{"own": "yes"})))
@@ -484,7 +487,7 @@ var _ = Describe("A tenant in a namespace with a TenantPolicy", func() {
 					p.Spec.DeletionPolicy = fleetmanagementv1alpha1.DeletionDelete
 				}))
 			eventually(env, env.pipelineReady(ctx, "by-name")).Should(Equal(tenantForbidden))
-			Expect(env.pipelineMessage(ctx, "by-name")).To(match.Substrings("cannot adopt", `"denied"`, "TenantPolicy "+env.newTenantPolicy("p").Name))
+			Expect(env.pipelineMessage(ctx, "by-name")).To(match.Substrings("spec.name", `"denied"`, "TenantPolicy "+env.newTenantPolicy("p").Name))
 			env.deletePipelines(ctx, "by-name")
 			eventually(env, env.isPipelineDeleted(ctx, "by-name")).Should(BeTrue())
 

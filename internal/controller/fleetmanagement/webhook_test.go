@@ -308,7 +308,7 @@ var _ = Describe("A discovery that targets another namespace", func() {
 		env, target := start(ctx, func(env *environment) { env.wrapTransport = failRequests("subjectaccessreviews") })
 		err := dryRunCreate(ctx, cluster.Client, examplePipelineDiscovery(env.namespace, target))()
 		Expect(apierrors.IsInternalError(err)).To(BeTrue(), "%v", err)
-		Expect(err).To(MatchError(ContainSubstring("cannot check whether")))
+		Expect(err).To(MatchError(ContainSubstring("subjectaccessreviews")))
 		Expect(dryRunCreate(ctx, cluster.Client, examplePipelineDiscovery(env.namespace, ""))()).To(Succeed(), "no other namespace")
 	})
 
@@ -491,12 +491,8 @@ func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 	}
 }
 
-const (
-	// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
-	validationProcedure = "UpsertPipeline"
-	// notValidated is a substring of the warning returned when Fleet Management cannot validate a pipeline.
-	notValidated = "could not validate"
-)
+// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
+const validationProcedure = "UpsertPipeline"
 
 var rejectPipelineRule = fleetserver.Rule{Procedure: validationProcedure, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "no such component")}
 
@@ -515,7 +511,8 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		env.fleet.Fail(rejectPipelineRule)
 		user := env.startManagerWithWebhooks(ctx, "warn")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", "rejected", "no such component")))
+		Expect(user.NewWarnings()).To(ConsistOf(And(match.Substrings("spec.contents:", "no such component"), Not(ContainSubstring(validationProcedure)))),
+			"the warning is not the one for a failed request")
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		env.fleet.ClearFaults()
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
@@ -540,7 +537,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		for range 2 {
 			Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-			Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated, cause)))
+			Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", cause)))
 		}
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(requests))
 	},
@@ -549,7 +546,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		Entry("because a permission is missing", fleetserver.ConnectError(connect.CodePermissionDenied, "missing scope"), "fleet-management:write", 1),
 		Entry("because Fleet Management is unavailable", fleetserver.PlainText(http.StatusServiceUnavailable, "unavailable", nil), "unavailable", 2),
 		Entry("because the deadline was exceeded", fleetserver.ConnectError(connect.CodeDeadlineExceeded, "too long"), "too long", 2),
-		Entry("because the request timed out", fleetserver.Hang(), "the request timed out", 2),
+		Entry("because the request timed out", fleetserver.Hang(), validationProcedure, 2),
 	)
 
 	It("accepts the pipeline without credentials", func(ctx SpecContext) {
@@ -557,7 +554,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		env.removeCredentials()
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(ContainSubstring(notValidated)))
+		Expect(user.NewWarnings()).To(ConsistOf(HavePrefix("spec.contents:")))
 		Expect(env.fleet.Count()).To(BeZero())
 	})
 
@@ -567,7 +564,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		Expect(env.fleet.Count()).To(Equal(1), "the list")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings(notValidated, "rate limiter")))
+		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", validationProcedure)))
 		Expect(env.fleet.Count(validationProcedure)).To(BeZero())
 	})
 

@@ -70,11 +70,11 @@ var yamlKey = regexp.MustCompile(`\A(?:\x{FEFF}|\s|#[^\n]*(?:\n|\z)|---[^\n]*(?:
 // describeSyntaxErrors adds an excerpt of the offending line to each problem. If contents looks like YAML, describeSyntaxErrors instead
 // returns a single problem that refers to spec.configType.
 func describeSyntaxErrors(contents string, problems []lint.Problem) []lint.Problem {
-	if key := yamlKey.FindStringSubmatch(contents); key != nil {
-		first := problems[0]
-		first.Message = fmt.Sprintf("found the YAML key %s, but spec.configType is Alloy: "+
-			"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", strconv.Quote(lint.Shorten(strings.Trim(key[1], `"`), maxKeyLength)))
-		return []lint.Problem{first}
+	if at := yamlKey.FindStringSubmatchIndex(contents); at != nil {
+		key, line := contents[at[2]:at[3]], strings.Count(contents[:at[2]], "\n")+1
+		message := fmt.Sprintf("found the YAML key %s, but spec.configType is Alloy: "+
+			"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", strconv.Quote(lint.Shorten(strings.Trim(key, `"`), maxKeyLength)))
+		return []lint.Problem{{Line: line, Message: message}}
 	}
 	visible := redact([]byte(contents))
 	var described []lint.Problem

@@ -12,15 +12,8 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/fleet/lint"
+	"github.com/candor-dev/candor/test/golden"
 )
-
-func formatProblems(problems []lint.Problem) []string {
-	var lines []string
-	for _, p := range problems {
-		lines = append(lines, p.String())
-	}
-	return lines
-}
 
 const scrape = `
 prometheus.scrape "nginx" {
@@ -38,58 +31,40 @@ prometheus.remote_write "cloud" {
 `
 
 func TestSyntaxErrorsHaveAPosition(t *testing.T) {
+	type position struct{ line, column int }
 	for name, test := range map[string]struct {
 		contents string
-		want     []string
+		want     []position
 	}{
-		"braces without an identifier": {"invalid {{{", []string{
-			"line 1, column 10: Alloy syntax error: expected identifier, got {: correct this line: invalid {{{",
-		}},
-		"a missing brace": {"loki.echo \"a\" {\n", []string{
-			"line 2, column 1: Alloy syntax error: expected }, got end of file",
-		}},
-		"a string without a closing quote": {"loki.echo \"a\" {\n  x = \"hunter2\n}\n", []string{
-			`line 2, column 7: Alloy syntax error: string literal not terminated: correct this line: x = "…"`,
-		}},
-		"the second line of a string in backquotes": {"a {\n b = `x\nhunter2` c\n}\n", []string{
-			"line 3, column 10: Alloy syntax error: expected end of line, got identifier: correct this line: `…`",
-		}},
-		"an error next to a comment": {"a { // password is hunter2\n b = = /* hunter2 \r\n hunter2 */ 1\n}", []string{
-			"line 2, column 6: Alloy syntax error: expected expression, got =: correct this line: b = = //…",
-		}},
-		"errors on two lines": {"a = 'x'\nb = 1 ? 2\n", []string{
-			"line 1, column 5: Alloy syntax error: illegal single-quoted string; use double quotes: correct this line: a = '…'",
-			"line 2, column 7: Alloy syntax error: illegal character U+003F '?': correct this line: b = 1 ? 2",
-		}},
-		"empty contents":                    {"", []string{"is empty or contains only comments: add at least one block"}},
-		"only whitespace and comments":      {" \n// a\n/* b */\n\n", []string{"is empty or contains only comments: add at least one block"}},
-		"YAML":                              {"receivers:\n  otlp: {}\n", []string{yamlKeyMessage(1, 10, "receivers")}},
-		"YAML after a comment and a marker": {"# config\n---\n\"service\":\n  pipelines: {}\n", []string{yamlKeyMessage(1, 1, "service")}},
-		"too many nested brackets": {"a { b = " + strings.Repeat("[", 500) + strings.Repeat("]", 500) + "}", []string{
-			"line 1, column 208: is too complex: the maximum is 200 nested brackets and 1000 operators per value",
-		}},
-		"too many operators": {"a { b = " + strings.Repeat("-", 5000) + "1 }", []string{
-			"line 1, column 1009: is too complex: the maximum is 200 nested brackets and 1000 operators per value",
-		}},
-		"too many tokens": {"a { b = [" + strings.Repeat("1,", 100_000) + "] }", []string{
-			"line 1, column 200005: the configuration has more than 200000 tokens: split the pipeline",
-		}},
+		"braces without an identifier":              {"invalid {{{", []position{{1, 10}}},
+		"a missing brace":                           {"loki.echo \"a\" {\n", []position{{2, 1}}},
+		"a string without a closing quote":          {"loki.echo \"a\" {\n  x = \"hunter2\n}\n", []position{{2, 7}}},
+		"the second line of a string in backquotes": {"a {\n b = `x\nhunter2` c\n}\n", []position{{3, 10}}},
+		"an error next to a comment":                {"a { // password is hunter2\n b = = /* hunter2 \r\n hunter2 */ 1\n}", []position{{2, 6}}},
+		"errors on two lines":                       {"a = 'x'\nb = 1 ? 2\n", []position{{1, 5}, {2, 7}}},
+		"empty contents":                            {"", []position{{0, 0}}},
+		"only whitespace and comments":              {" \n// a\n/* b */\n\n", []position{{0, 0}}},
+		"YAML":                                      {"receivers:\n  otlp: {}\n", []position{{1, 0}}},
+		"YAML after a comment and a marker":         {"# config\n---\n\"service\":\n  pipelines: {}\n", []position{{3, 0}}},
+		"too many nested brackets":                  {"a { b = " + strings.Repeat("[", 500) + strings.Repeat("]", 500) + "}", []position{{1, 208}}},
+		"too many operators":                        {"a { b = " + strings.Repeat("-", 5000) + "1 }", []position{{1, 1009}}},
+		"too many tokens":                           {"a { b = [" + strings.Repeat("1,", 100_000) + "] }", []position{{1, 200005}}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			problems := Check(test.contents)
-			g.Expect(formatProblems(problems)).To(Equal(test.want))
-			g.Expect(fmt.Sprint(formatProblems(problems))).NotTo(ContainSubstring("hunter2"))
+			var positions []position
+			var messages []string
+			for _, p := range Check(test.contents) {
+				positions, messages = append(positions, position{p.Line, p.Column}), append(messages, p.String())
+			}
+			g.Expect(positions).To(Equal(test.want))
+			g.Expect(messages).NotTo(ContainElement(ContainSubstring("hunter2")))
+			g.Expect(strings.Join(messages, "\n")).To(golden.Message(t))
 		})
 	}
 	t.Run("more than MaxProblems errors", func(t *testing.T) {
 		NewWithT(t).Expect(Check(strings.Repeat("a = )\n", 1000))).To(HaveLen(lint.MaxProblems))
 	})
-}
-
-func yamlKeyMessage(line, column int, key string) string {
-	return fmt.Sprintf("line %d, column %d: found the YAML key %q, but spec.configType is Alloy: "+
-		"set spec.configType to OpenTelemetryCollector, or write the contents in Alloy syntax", line, column, key)
 }
 
 func TestValidConfigurationsHaveNoProblems(t *testing.T) {

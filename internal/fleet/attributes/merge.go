@@ -151,7 +151,10 @@ func Merge(layers []Layer, limits Limits) Merged {
 			winner, defined := winners[key]
 			reason := limits.Check(key, value)
 			if reason == "" && !defined && len(merged.Attributes)+limits.Others >= limits.Total {
-				reason = fmt.Sprintf("a collector can have at most %d attributes, including the %d set by other clients", limits.Total, limits.Others)
+				reason = fmt.Sprintf("a collector can have at most %d attributes", limits.Total)
+				if limits.Others > 0 {
+					reason += fmt.Sprintf(", including the %d set by other clients", limits.Others)
+				}
 			}
 			switch {
 			case reason != "":

@@ -12,6 +12,7 @@ import (
 	"github.com/onsi/gomega/types"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 const (
@@ -85,30 +86,30 @@ func TestMergeOmitsOnlyInvalidAttributes(t *testing.T) {
 		"a value that is too long": {
 			[]Layer{{collector, "n/c", 0, attrs{"a": "1", "b": "2", "c": longValue + "x", "d": longValue, "e": ""}}},
 			attrs{"a": "1", "b": "2", "d": longValue, "e": ""},
-			[]InvalidAttribute{{"c", collector, "n/c", "150 characters"}},
+			[]InvalidAttribute{{Key: "c", Kind: collector, Name: "n/c"}},
 		},
 		"a key that is too long": {
 			[]Layer{{collector, "n/c", 0, attrs{longKey: "1", longKey + "k": "2"}}},
 			attrs{longKey: "1"},
-			[]InvalidAttribute{{longKey + "k", collector, "n/c", "100 characters"}},
+			[]InvalidAttribute{{Key: longKey + "k", Kind: collector, Name: "n/c"}},
 		},
 		"an empty and a reserved key": {
 			[]Layer{{external, "n/e", 0, attrs{"collector.os": "x", "collector": "y", "": "z"}}},
 			attrs{"collector": "y"},
 			[]InvalidAttribute{
-				{"", external, "n/e", "empty"},
-				{"collector.os", external, "n/e", "reserved"},
+				{Key: "", Kind: external, Name: "n/e"},
+				{Key: "collector.os", Kind: external, Name: "n/e"},
 			},
 		},
 		"invalid UTF-8": {
 			[]Layer{{external, "n/e", 0, attrs{"a": "\xff"}}},
 			attrs{},
-			[]InvalidAttribute{{"a", external, "n/e", "UTF-8"}},
+			[]InvalidAttribute{{Key: "a", Kind: external, Name: "n/e"}},
 		},
 		"a valid value with lower precedence": {
 			[]Layer{{collector, "n/c", 0, attrs{"a": longValue + "x"}}, {policy, "n/p", 0, attrs{"a": "p"}}},
 			attrs{"a": "p"},
-			[]InvalidAttribute{{"a", collector, "n/c", "150 characters"}},
+			[]InvalidAttribute{{Key: "a", Kind: collector, Name: "n/c"}},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -117,18 +118,16 @@ func TestMergeOmitsOnlyInvalidAttributes(t *testing.T) {
 			g.Expect(merged.Desired()).To(Equal(test.want))
 			g.Expect(merged.Invalid).To(HaveLen(len(test.invalid)))
 			for i, want := range test.invalid {
-				g.Expect(merged.Invalid[i]).To(matchInvalid(want))
+				g.Expect(merged.Invalid[i]).To(matchInvalid(t, want, fmt.Sprint(i)))
 			}
 		})
 	}
 }
 
-// matchInvalid matches an InvalidAttribute that has the same key and owner as want and a reason containing want.Reason.
-func matchInvalid(want InvalidAttribute) types.GomegaMatcher {
-	return And(
-		HaveField("Key", want.Key), HaveField("Kind", want.Kind), HaveField("Name", want.Name),
-		HaveField("Reason", ContainSubstring(want.Reason)),
-	)
+// matchInvalid matches an InvalidAttribute that has the same key and owner as want, and the reason that is in the golden file.
+func matchInvalid(t *testing.T, want InvalidAttribute, label ...string) types.GomegaMatcher {
+	t.Helper()
+	return And(HaveField("Key", want.Key), HaveField("Kind", want.Kind), HaveField("Name", want.Name), HaveField("Reason", golden.Message(t, label...)))
 }
 
 func numberedAttributes(prefix string, n int) attrs {
@@ -145,7 +144,7 @@ func TestMergeLimitsTheNumberOfAttributes(t *testing.T) {
 	merged := Merge(layers, DefaultLimits())
 	g.Expect(merged.Attributes).To(HaveLen(100))
 	g.Expect(merged.Invalid).To(HaveLen(20), "the last keys of the layer with the lowest precedence")
-	g.Expect(merged.Invalid[0]).To(matchInvalid(InvalidAttribute{"p040", policy, "n/p", "100 attributes"}))
+	g.Expect(merged.Invalid[0]).To(matchInvalid(t, InvalidAttribute{Key: "p040", Kind: policy, Name: "n/p"}))
 
 	live := numberedAttributes("other", 5)
 	live["c000"], live["released"], live["restored"], live["changed"] = "adopted", "ours", "ours", "theirs"
@@ -157,7 +156,7 @@ func TestMergeLimitsTheNumberOfAttributes(t *testing.T) {
 	g.Expect(limits.Others).To(Equal(7), "other clients' attributes, plus the restored and changed ones")
 	merged = Merge(layers, limits)
 	g.Expect(merged.Attributes).To(HaveLen(93))
-	g.Expect(merged.Invalid[0].Reason).To(ContainSubstring("7 set by other clients"))
+	g.Expect(merged.Invalid[0].Reason).To(MatchRegexp(`\b7\b`))
 	g.Expect(DefaultLimits().WithOthers(live, owned, layers, fleetmanagementv1alpha1.ReleaseRemove).Others).To(Equal(6), "nothing is restored")
 	g.Expect(Merge(layers, DefaultLimits().WithOthers(numberedAttributes("other", 200), nil, nil, "")).Attributes).To(BeEmpty())
 }

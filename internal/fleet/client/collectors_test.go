@@ -18,6 +18,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func listCollectors(t *testing.T, f *fixture) []client.Collector {
@@ -95,7 +96,7 @@ func TestListFailsIfAPageTokenRepeats(t *testing.T) {
 				f.server.Fail(fleetserver.Rule{Procedure: "ListCollectors", Times: 1, Respond: page})
 			}
 			err := f.ListCollectors(t.Context(), func(client.Collector) {})
-			g.Expect(err).To(MatchError(ContainSubstring("the server repeated a page token")))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(asFault(t, err).Kind).To(Equal(fault.Retry))
 		})
 	}

@@ -20,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestDirectoryCredentials(t *testing.T) {
@@ -29,15 +30,14 @@ func TestDirectoryCredentials(t *testing.T) {
 		files    map[string]string
 		fallback client.Credentials
 		want     client.Credentials
-		err      string
 	}{
-		"the directory is complete":     {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, fromFiles, ""},
-		"the directory is empty":        {nil, environment, environment, ""},
-		"the directory has other files": {map[string]string{"README": "x"}, environment, environment, ""},
-		"the directory lacks a file":    {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}, "missing base-url"},
-		"the directory has empty files": {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}, "missing username and password"},
-		"there are no credentials":      {nil, client.Credentials{}, client.Credentials{}, "base-url, username and password"},
-		"the environment is incomplete": {nil, client.Credentials{BaseURL: "https://fleet.example", Username: "1"}, client.Credentials{}, "missing FLEET_MANAGEMENT_PASSWORD"},
+		"the directory is complete":     {map[string]string{"base-url": "https://fleet.example\n", "username": "1\n", "password": "p\n"}, environment, fromFiles},
+		"the directory is empty":        {nil, environment, environment},
+		"the directory has other files": {map[string]string{"README": "x"}, environment, environment},
+		"the directory lacks a file":    {map[string]string{"username": "1", "password": "p"}, environment, client.Credentials{}},
+		"the directory has empty files": {map[string]string{"base-url": "https://fleet.example", "username": " \n", "password": ""}, environment, client.Credentials{}},
+		"there are no credentials":      {nil, client.Credentials{}, client.Credentials{}},
+		"the environment is incomplete": {nil, client.Credentials{BaseURL: "https://fleet.example", Username: "1"}, client.Credentials{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -46,9 +46,9 @@ func TestDirectoryCredentials(t *testing.T) {
 				g.Expect(os.WriteFile(filepath.Join(dir, file), []byte(content), 0o600)).To(Succeed())
 			}
 			got, err := client.DirectoryCredentials(dir, test.fallback)()
-			if test.err != "" {
+			if test.want == (client.Credentials{}) {
 				g.Expect(err).To(MatchError(client.ErrNoCredentials))
-				g.Expect(err).To(MatchError(HaveSuffix(test.err)))
+				g.Expect(strings.ReplaceAll(err.Error(), dir, "DIR")).To(golden.Message(t))
 				return
 			}
 			g.Expect(err).NotTo(HaveOccurred())
@@ -127,7 +127,7 @@ func TestBaseURLs(t *testing.T) {
 			}
 			g.Expect(asFault(t, err).Kind).To(Equal(fault.Wait))
 			g.Expect(asFault(t, err).Reason).To(Equal(fleetmanagementv1alpha1.ReasonBaseURLWrong))
-			g.Expect(err).To(MatchError(And(HavePrefix("base-url "), Not(ContainSubstring(password)))))
+			g.Expect(err).To(MatchError(And(ContainSubstring("base-url"), Not(ContainSubstring(password)))))
 			g.Expect(requested).To(BeEmpty())
 		})
 	}

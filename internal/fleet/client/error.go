@@ -56,6 +56,9 @@ func (e *Error) describeFailure() string {
 	if e.Message != "" {
 		text += ": " + e.Message
 	}
+	if remedy := remedies[e.class]; remedy != "" {
+		text = strings.TrimSuffix(text, ".") + "; " + remedy
+	}
 	return text
 }
 
@@ -110,16 +113,18 @@ var classes = map[class]struct {
 }{
 	failed:          {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "no valid response from Fleet Management"},
 	rejected:        {fault.Terminal, fleetmanagementv1alpha1.ReasonValidationError, "Fleet Management rejected the request"},
-	unauthenticated: {fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed, "Fleet Management rejected the credentials: check the username and password"},
+	unauthenticated: {fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed, "Fleet Management rejected the credentials"},
 	forbidden: {
 		fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed,
 		"the credentials have insufficient permissions: the access policy needs the fleet-management:read and fleet-management:write scopes",
 	},
 	notFound:    {fault.NotFound, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management did not find the pipeline or collector"},
-	unsupported: {fault.Wait, fleetmanagementv1alpha1.ReasonBaseURLWrong, "the URL does not point to the Fleet Management API: check base-url"},
+	unsupported: {fault.Wait, fleetmanagementv1alpha1.ReasonBaseURLWrong, "the URL does not point to the Fleet Management API"},
 	conflict:    {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management reported a conflict"},
 	rateLimited: {fault.Wait, fleetmanagementv1alpha1.ReasonRateLimited, "Fleet Management is rate limiting requests"},
 }
+
+var remedies = map[class]string{unauthenticated: "check the username and password", unsupported: "check base-url"}
 
 // toFault wraps e in a Fault whose kind, reason and retry delay depend on the error class.
 func (e *Error) toFault() *fault.Fault {

@@ -25,6 +25,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func htmlPage(status int) fleetserver.Response {
@@ -103,20 +104,17 @@ func TestErrorsBecomeFaults(t *testing.T) {
 }
 
 func TestErrorMessages(t *testing.T) {
-	for name, test := range map[string]struct {
-		response fleetserver.Response
-		want     string
-	}{
-		"one line":             {fleetserver.ConnectError(connect.CodeInvalidArgument, "config:\n\tline 1\r\n is wrong"), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): config: line 1 is wrong"},
-		"up to 200 bytes":      {fleetserver.ConnectError(connect.CodeInvalidArgument, strings.Repeat("ä", 5000)), "ListPipelines: Fleet Management rejected the request (400 invalid_argument): " + strings.Repeat("ä", 98) + "…"},
-		"no HTML":              {htmlPage(404), "ListPipelines: the URL does not point to the Fleet Management API: check base-url (404 Not Found): an HTML page"},
-		"a rate limit":         {fleetserver.PlainText(429, "", nil), "ListPipelines: Fleet Management is rate limiting requests (429 Too Many Requests)"},
-		"a dropped connection": {fleetserver.Drop(), "ListPipelines: no valid response from Fleet Management: "},
+	for name, response := range map[string]fleetserver.Response{
+		"one line":             fleetserver.ConnectError(connect.CodeInvalidArgument, "config:\n\tline 1\r\n is wrong"),
+		"up to 200 bytes":      fleetserver.ConnectError(connect.CodeInvalidArgument, strings.Repeat("ä", 5000)),
+		"no HTML":              htmlPage(404),
+		"a rate limit":         fleetserver.PlainText(429, "", nil),
+		"a dropped connection": fleetserver.Drop(),
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, fleetserver.Options{})
-			f.server.Fail(fleetserver.Rule{Respond: test.response})
-			NewWithT(t).Expect(listPipelines(t.Context(), f.Client)).To(MatchError(HavePrefix(test.want)))
+			f.server.Fail(fleetserver.Rule{Respond: response})
+			NewWithT(t).Expect(listPipelines(t.Context(), f.Client)).To(MatchError(golden.Message(t)))
 		})
 	}
 }

@@ -124,7 +124,7 @@ func (c *Client) parseErrorResponse(credentials Credentials, procedure, mediaTyp
 	case mediaType == contentTypeJSON && json.Unmarshal(body, &apiError) == nil && apiError.Code != "":
 		e.Code, e.Message, e.class = apiError.Code, apiError.Message, classifyCode(apiError.Code, apiError.Message)
 	case strings.Contains(mediaType, "html"):
-		e.Message = "an HTML page"
+		e.Message = "the response is an HTML page"
 	default:
 		e.Message = string(body)
 	}

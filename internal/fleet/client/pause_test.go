@@ -5,6 +5,7 @@ package client_test
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"testing"
 	"testing/synctest"
@@ -19,6 +20,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // expectPaused asserts that err reports a pause with the given reason and remaining duration.
@@ -29,7 +31,9 @@ func expectPaused(t *testing.T, err error, reason string, after time.Duration) {
 	g.Expect(f.Kind).To(Equal(fault.Wait))
 	g.Expect(f.Reason).To(Equal(reason))
 	g.Expect(f.After).To(Equal(after))
-	g.Expect(f).To(MatchError(ContainSubstring("paused")))
+	var cause *client.Error
+	g.Expect(errors.As(err, &cause)).To(BeTrue())
+	g.Expect(f.Error()).NotTo(ContainSubstring(cause.Procedure), "only the error of a request that was sent names a procedure")
 }
 
 func TestRejectedCredentialsPauseAllRequestsForAMinute(t *testing.T) {
@@ -39,6 +43,7 @@ func TestRejectedCredentialsPauseAllRequestsForAMinute(t *testing.T) {
 	g.Expect(f.Available()).To(Succeed())
 	g.Expect(asFault(t, listPipelines(t.Context(), f.Client)).Reason).To(Equal(fleetmanagementv1alpha1.ReasonAuthFailed))
 	first := f.Available().Error()
+	g.Expect(first).To(golden.Message(t))
 	f.clock.Step(59 * time.Second)
 	expectPaused(t, f.DeletePipeline(t.Context(), "1"), fleetmanagementv1alpha1.ReasonAuthFailed, time.Second)
 	g.Expect(f.server.Count()).To(Equal(1))

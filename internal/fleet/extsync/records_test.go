@@ -16,6 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 type attrs = map[string]string
@@ -49,65 +50,67 @@ func mapRecords(records []source.Record, mapping fleetmanagementv1alpha1.Attribu
 }
 
 func TestRecordsAreMappedToAttributes(t *testing.T) {
+	type skipped struct{ missingID, missingRequired, missingAttributes, duplicates, longValues, invalidValues int }
 	last, first := fleetmanagementv1alpha1.DuplicateLast, fleetmanagementv1alpha1.DuplicateFirst
 	for name, test := range map[string]struct {
 		records string
 		mapping fleetmanagementv1alpha1.AttributeMapping
 		policy  fleetmanagementv1alpha1.DuplicatePolicy
 		want    Attributes
-		skipped string
+		skipped skipped
 	}{
 		"each mapped field becomes an attribute": {
-			`[{"host": "a", "owner": "x", "cost_center": "7", "more": "no"}]`, mapping, last, Attributes{"a": {"team": "x", "cost": "7"}}, "",
+			`[{"host": "a", "owner": "x", "cost_center": "7", "more": "no"}]`, mapping, last, Attributes{"a": {"team": "x", "cost": "7"}}, skipped{},
 		},
 		"numbers and booleans are copied as text, and null is skipped": {
 			`[{"host": "a", "owner": 1000000}, {"host": "b", "owner": 9007199254740993}, {"host": "c", "owner": 1.50},
 			  {"host": "d", "owner": true}, {"host": "e", "owner": null, "cost_center": 1e6}]`, mapping, last,
 			Attributes{"a": {"team": "1000000"}, "b": {"team": "9007199254740993"}, "c": {"team": "1.50"}, "d": {"team": "true"}, "e": {"cost": "1e6"}},
-			"",
+			skipped{},
 		},
-		"the ID can be a number": {`[{"host": 12345678, "owner": "x"}]`, mapping, last, Attributes{"12345678": {"team": "x"}}, ""},
-		"a value can be empty":   {`[{"host": "a", "owner": ""}]`, mapping, last, Attributes{"a": {"team": ""}}, ""},
+		"the ID can be a number": {`[{"host": 12345678, "owner": "x"}]`, mapping, last, Attributes{"12345678": {"team": "x"}}, skipped{}},
+		"a value can be empty":   {`[{"host": "a", "owner": ""}]`, mapping, last, Attributes{"a": {"team": ""}}, skipped{}},
 		"lists and objects are skipped": {
-			`[{"host": "a", "owner": ["x"], "cost_center": "7"}]`, mapping, last, Attributes{"a": {"cost": "7"}}, "Skipped values that are lists or objects: 1.",
+			`[{"host": "a", "owner": ["x"], "cost_center": "7"}]`, mapping, last, Attributes{"a": {"cost": "7"}}, skipped{invalidValues: 1},
 		},
 		"records without an ID are skipped": {
 			`[{"owner": "x"}, {"host": "", "owner": "x"}, {"host": " ", "owner": "x"}, {"host": null, "owner": "x"}, {"host": {}, "owner": "x"},
-			  {"host": "` + strings.Repeat("h", 513) + `", "owner": "x"}]`, mapping, last, Attributes{}, "Skipped records without a valid collector ID: 6.",
+			  {"host": "` + strings.Repeat("h", 513) + `", "owner": "x"}]`, mapping, last, Attributes{}, skipped{missingID: 6},
 		},
 		"records without a required field, or with null, are skipped": {
 			`[{"host": "a", "owner": "x"}, {"host": "b", "owner": "x", "site": null}, {"host": "c", "owner": "x", "site": ""}]`, mappingWithRequired("site"), last,
 			Attributes{"c": {"team": "x"}},
-			"Skipped records that lack a field in mapping.requiredKeys: 2.",
+			skipped{missingRequired: 2},
 		},
 		"records without attributes are skipped": {
-			`[{"host": "a"}, {"host": "b", "owner": null}]`, mapping, last, Attributes{}, "Skipped records without any mapped field: 2.",
+			`[{"host": "a"}, {"host": "b", "owner": null}]`, mapping, last, Attributes{}, skipped{missingAttributes: 2},
 		},
 		"values that are too long for Fleet Management are skipped": {
 			`[{"host": "a", "owner": "` + strings.Repeat("é", 1025) + `", "cost_center": "` + strings.Repeat("é", 1024) + `"}]`, mapping, last,
 			Attributes{"a": {"cost": strings.Repeat("é", 1024)}},
-			"Skipped values with more than 1024 characters: 1.",
+			skipped{longValues: 1},
 		},
 		"the last of two duplicates wins": {
 			`[{"host": "a", "owner": "x", "cost_center": "7"}, {"host": "a", "owner": "y"}]`, mapping, last,
 			Attributes{"a": {"team": "y"}},
-			"Skipped records with a duplicate collector ID: 1.",
+			skipped{duplicates: 1},
 		},
 		"the first of two duplicates wins, if configured": {
 			`[{"host": "a", "owner": "x"}, {"host": "a", "owner": "y"}]`, mapping, first,
 			Attributes{"a": {"team": "x"}},
-			"Skipped records with a duplicate collector ID: 1.",
+			skipped{duplicates: 1},
 		},
 		"a record without attributes is not a duplicate": {
-			`[{"host": "a", "owner": "x"}, {"host": "a"}]`, mapping, last, Attributes{"a": {"team": "x"}}, "Skipped records without any mapped field: 1.",
+			`[{"host": "a", "owner": "x"}, {"host": "a"}]`, mapping, last, Attributes{"a": {"team": "x"}}, skipped{missingAttributes: 1},
 		},
-		"no records": {`[]`, mapping, last, Attributes{}, ""},
+		"no records": {`[]`, mapping, last, Attributes{}, skipped{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, all := NewWithT(t), parseRecords(t, test.records)
 			r := mapRecords(all, test.mapping, test.policy)
 			g.Expect(r.Attributes).To(Equal(test.want))
-			g.Expect(r.DescribeSkipped()).To(Equal(test.skipped))
+			g.Expect(skipped{r.MissingID, r.MissingRequired, r.MissingAttributes, r.Duplicates, r.LongValues, r.InvalidValues}).To(Equal(test.skipped))
+			g.Expect(r.Skipped).To(BeZero())
 			g.Expect(r.Count).To(Equal(len(all)))
 		})
 	}
@@ -199,6 +202,10 @@ func TestTheSizeOfAttributesIsEstimated(t *testing.T) {
 	g.Expect(r.Size).To(BeNumerically("~", used, used/2), "bytes")
 }
 
-func TestListItemsThatAreNotRecordsAreReported(t *testing.T) {
-	NewWithT(t).Expect((&Records{Skipped: 3}).DescribeSkipped()).To(Equal("Skipped list items that are not objects: 3."))
+func TestSkippedRecordsAreDescribedByCause(t *testing.T) {
+	g := NewWithT(t)
+	r := &Records{MissingID: 1, MissingRequired: 2, MissingAttributes: 3, Duplicates: 4, Skipped: 5, LongValues: 6, InvalidValues: 7}
+	g.Expect(r.DescribeSkipped()).To(golden.Message(t, "all causes"))
+	g.Expect((&Records{Skipped: 3}).DescribeSkipped()).To(golden.Message(t, "one cause"))
+	g.Expect((&Records{Count: 3}).DescribeSkipped()).To(BeEmpty())
 }

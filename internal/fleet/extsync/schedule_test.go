@@ -10,55 +10,56 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/candor-dev/candor/test/golden"
 )
 
 var noon = time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC)
 
 func TestSchedulesAreParsed(t *testing.T) {
-	for name, test := range map[string]struct {
-		schedule, zone string
-		// wantErr is a substring of the expected error, or empty if no error is expected.
-		wantErr string
-	}{
+	for name, test := range map[string]struct{ schedule, zone string }{
 		"an interval":                       {schedule: "30s"},
 		"an interval with spaces":           {schedule: " 10m "},
 		"an interval with two units":        {schedule: "1h30m"},
 		"an interval of less than 30s":      {schedule: "1ns"},
-		"an interval of zero":               {schedule: "0s", wantErr: "greater than 0"},
-		"a negative interval":               {schedule: "-10m", wantErr: "greater than 0"},
-		"an interval without a unit":        {schedule: "600", wantErr: "neither an interval"},
 		"an interval of ten years":          {schedule: "87600h"},
-		"an interval that is too long":      {schedule: "2562047h", wantErr: "ten years"},
 		"five fields":                       {schedule: "*/5 8-18 * * MON-FRI"},
 		"five fields in a time zone":        {schedule: "0 3 * * *", zone: "Europe/Berlin"},
 		"a time zone in the expression":     {schedule: "CRON_TZ=Europe/Berlin 0 3 * * *"},
 		"a time zone with the older prefix": {schedule: "TZ=Asia/Kolkata 0 3 * * *"},
-		"two time zones":                    {schedule: "TZ=Asia/Kolkata 0 3 * * *", zone: "Europe/Berlin", wantErr: "only one field"},
-		"only a time zone":                  {schedule: "TZ=UTC", wantErr: "five fields"},
-		"a time zone at the end":            {schedule: "0 3 * * TZ=UTC", wantErr: "five fields"},
-		"two time zones in the expression":  {schedule: "TZ=UTC TZ=UTC 3 * * *", wantErr: "five fields"},
-		"six fields":                        {schedule: "0 0 3 * * *", wantErr: "five fields"},
-		"four fields":                       {schedule: "0 3 * *", wantErr: "five fields"},
-		"@hourly":                           {schedule: "@hourly", wantErr: "five fields"},
-		"@every":                            {schedule: "@every 10m", wantErr: "five fields"},
-		"an invalid hour":                   {schedule: "0 24 * * *", wantErr: "not a valid cron expression"},
-		"an invalid step":                   {schedule: "*/0 * * * *", wantErr: "not a valid cron expression"},
-		"February 30":                       {schedule: "0 0 30 2 *", wantErr: "never occurs"},
 		"February 29":                       {schedule: "0 0 29 2 *"},
-		"an empty schedule":                 {wantErr: "schedule"},
-		"an unknown time zone":              {schedule: "10m", zone: "Europe/Bonn", wantErr: `timeZone: "Europe/Bonn" is not a known time zone`},
-		"the local time zone":               {schedule: "10m", zone: "Local", wantErr: `timeZone: "Local" is not a known time zone`},
-		"a path as the time zone":           {schedule: "10m", zone: "../etc/passwd", wantErr: "is not a known time zone"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			s, err := ParseSchedule(test.schedule, test.zone)
-			if test.wantErr != "" {
-				g.Expect(err).To(MatchError(ContainSubstring(test.wantErr)))
-				return
-			}
-			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(s.Next(noon, "uid")).To(BeTemporally(">", noon))
+			NewWithT(t).Expect(mustParse(t, test.schedule, test.zone).Next(noon, "uid")).To(BeTemporally(">", noon))
+		})
+	}
+}
+
+func TestInvalidSchedulesAreRejected(t *testing.T) {
+	for name, test := range map[string]struct{ schedule, zone string }{
+		"an interval of zero":              {schedule: "0s"},
+		"a negative interval":              {schedule: "-10m"},
+		"an interval without a unit":       {schedule: "600"},
+		"an interval that is too long":     {schedule: "2562047h"},
+		"two time zones":                   {schedule: "TZ=Asia/Kolkata 0 3 * * *", zone: "Europe/Berlin"},
+		"only a time zone":                 {schedule: "TZ=UTC"},
+		"a time zone at the end":           {schedule: "0 3 * * TZ=UTC"},
+		"two time zones in the expression": {schedule: "TZ=UTC TZ=UTC 3 * * *"},
+		"six fields":                       {schedule: "0 0 3 * * *"},
+		"four fields":                      {schedule: "0 3 * *"},
+		"@hourly":                          {schedule: "@hourly"},
+		"@every":                           {schedule: "@every 10m"},
+		"an invalid hour":                  {schedule: "0 24 * * *"},
+		"an invalid step":                  {schedule: "*/0 * * * *"},
+		"February 30":                      {schedule: "0 0 30 2 *"},
+		"an empty schedule":                {},
+		"an unknown time zone":             {schedule: "10m", zone: "Europe/Bonn"},
+		"the local time zone":              {schedule: "10m", zone: "Local"},
+		"a path as the time zone":          {schedule: "10m", zone: "../etc/passwd"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, err := ParseSchedule(test.schedule, test.zone)
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }

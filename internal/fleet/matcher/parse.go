@@ -81,6 +81,8 @@ func parseName(text string) (name, rest string, err error) {
 	switch {
 	case strings.ContainsRune("{}", rune(text[0])):
 		return "", "", errors.New(`a matcher must not be enclosed in braces: use the form name="value"`)
+	case text[0] == '\'':
+		return "", "", errors.New(`a name must not be in single quotes: use the form name="value"`)
 	case strings.ContainsRune("=!~", rune(text[0])):
 		return "", "", errors.New(`a matcher must start with an attribute name: use the form name="value"`)
 	}
@@ -126,6 +128,9 @@ func parseValue(name string, op Operator, text string) (string, error) {
 	if text[0] == '"' {
 		return "", fmt.Errorf(`unexpected %s after the quoted value: escape " in the value as \", or add each matcher as a separate item`, quoteFirstRune(trimLeft(rest)))
 	}
+	if text[0] == '\'' && strings.HasSuffix(text, "'") && strings.Count(text, "'") == 2 {
+		return "", fmt.Errorf("a value must not be in single quotes: use %s", formatExample(name, op, strings.Trim(text, "'")))
+	}
 	return "", fmt.Errorf("a value that contains %s must be in double quotes: use %s, or add each matcher as a separate item",
 		quoteFirstRune(rest), formatExample(name, op, text))
 }
@@ -170,7 +175,7 @@ func Anchored(expression string) (*regexp.Regexp, error) {
 	// Validate the expression before anchoring it. Otherwise, the enclosing group would make an expression such as a)|(b valid.
 	parsed, err := syntax.Parse(expression, syntax.Perl)
 	if err != nil {
-		return nil, fmt.Errorf("the value is not a valid RE2 regular expression: %w", err)
+		return nil, errors.New("the value is not a valid RE2 regular expression: " + strings.TrimPrefix(err.Error(), "error parsing regexp: "))
 	}
 	program, err := syntax.Compile(parsed.Simplify())
 	if err != nil {
@@ -186,6 +191,12 @@ func trimLeft(text string) string { return strings.TrimLeftFunc(text, unicode.Is
 
 func quoteFirstRune(text string) string {
 	first, _ := utf8.DecodeRuneInString(text)
+	switch first { // QuoteRune would escape these characters
+	case '\'':
+		return `"'"`
+	case '\\':
+		return `'\'`
+	}
 	return strconv.QuoteRune(first)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -49,39 +50,39 @@ func TestParseAcceptsFleetManagementSyntax(t *testing.T) {
 }
 
 func TestParseErrorsContainACorrection(t *testing.T) {
-	for name, test := range map[string]struct{ text, want string }{
-		"an empty matcher":                       {" ", `a matcher must not be empty: use the form name="value"`},
-		"invalid UTF-8":                          {"a=\xff", `a matcher must be valid UTF-8`},
-		"a Go escape sequence":                   {`env="\x70rod"`, `the value has an invalid escape sequence: in double quotes, use \\ for a backslash, \" for a double quote and \n for a line break`},
-		"a long matcher":                         {"k=" + strings.Repeat("é", 199), `a matcher must be at most 200 characters long (got 201)`},
-		"no operator":                            {`env`, `the name must be followed by an operator (=, !=, =~ or !~) and a value, for example env="value"`},
-		"an incomplete operator":                 {`env!prod`, `the name must be followed by an operator (=, !=, =~ or !~) and a value, for example env="value"`},
-		"no name":                                {`="prod"`, `a matcher must start with an attribute name: use the form name="value"`},
-		"an empty name":                          {`""=prod`, `the name must not be empty`},
-		"no value":                               {`env=`, `a value is required: to compare with an empty value, use env=""`},
-		"two equals signs":                       {`env=="prod"`, `== is not a valid operator: use env="prod"`},
-		"two equals signs and an unquoted value": {`env== prod`, `== is not a valid operator: use env="prod"`},
-		"braces":                                 {`{env="prod"}`, `a matcher must not be enclosed in braces: use the form name="value"`},
-		"a name with a space":                    {`my env=prod`, `unexpected 'e' after the name: use an operator (=, !=, =~ or !~), or put the whole name in double quotes`},
-		"a value with a space":                   {`env=prod eu`, `a value that contains ' ' must be in double quotes: use env="prod eu", or add each matcher as a separate item`},
-		"two matchers":                           {`env=prod,a=b`, `a value that contains ',' must be in double quotes: use env="prod,a=b", or add each matcher as a separate item`},
-		"two quoted matchers":                    {`env="prod",a="b"`, `unexpected ',' after the quoted value: escape " in the value as \", or add each matcher as a separate item`},
-		"an unquoted backslash":                  {`env=~a\.b`, `a value that contains '\\' must be in double quotes: use env=~"a\\.b", or add each matcher as a separate item`},
-		"a single backslash in quotes":           {`env=~"a\.b"`, `the value has an invalid escape sequence: in double quotes, use \\ for a backslash, \" for a double quote and \n for a line break`},
-		"an unquoted equals sign":                {`token=YQ=`, `a value that contains '=' must be in double quotes: use token="YQ=", or add each matcher as a separate item`},
-		"single quotes":                          {`env='prod'`, `a value that contains '\'' must be in double quotes: use env="'prod'", or add each matcher as a separate item`},
-		"a single-quoted name":                   {`'env'=prod`, `a name that starts with '\'' must be in double quotes`},
-		"a value without a closing quote":        {`env="prod`, `the value is missing a closing double quote`},
-		"a name without a closing quote":         {`"env=prod`, `the name is missing a closing double quote`},
-		"an unclosed group":                      {`env=~"(a"`, "the value is not a valid RE2 regular expression: error parsing regexp: missing closing ): `(a`"},
-		"an unclosed character class":            {`k=~[a-`, "the value is not a valid RE2 regular expression: error parsing regexp: missing closing ]: `[a-`"},
-		"a regular expression that is too large": {`env=~"` + strings.Repeat(`(a?){1000}`, 18) + `"`, `the regular expression is too large: avoid high repetition counts such as {1000}`},
-		"a regular expression that is valid only between anchors": {`env=~"a)|(b"`, "the value is not a valid RE2 regular expression: error parsing regexp: unexpected ): `a)|(b`"},
-		"syntax that RE2 does not support":                        {`env=~"(?=a)"`, "the value is not a valid RE2 regular expression: error parsing regexp: invalid or unsupported Perl syntax: `(?=`"},
+	for name, text := range map[string]string{
+		"an empty matcher":                       " ",
+		"invalid UTF-8":                          "a=\xff",
+		"a Go escape sequence":                   `env="\x70rod"`,
+		"a long matcher":                         "k=" + strings.Repeat("é", 199),
+		"no operator":                            `env`,
+		"an incomplete operator":                 `env!prod`,
+		"no name":                                `="prod"`,
+		"an empty name":                          `""=prod`,
+		"no value":                               `env=`,
+		"two equals signs":                       `env=="prod"`,
+		"two equals signs and an unquoted value": `env== prod`,
+		"braces":                                 `{env="prod"}`,
+		"a name with a space":                    `my env=prod`,
+		"a value with a space":                   `env=prod eu`,
+		"two matchers":                           `env=prod,a=b`,
+		"two quoted matchers":                    `env="prod",a="b"`,
+		"an unquoted backslash":                  `env=~a\.b`,
+		"a single backslash in quotes":           `env=~"a\.b"`,
+		"an unquoted equals sign":                `token=YQ=`,
+		"single quotes":                          `env='prod'`,
+		"a single-quoted name":                   `'env'=prod`,
+		"a value without a closing quote":        `env="prod`,
+		"a name without a closing quote":         `"env=prod`,
+		"an unclosed group":                      `env=~"(a"`,
+		"an unclosed character class":            `k=~[a-`,
+		"a regular expression that is too large": `env=~"` + strings.Repeat(`(a?){1000}`, 18) + `"`,
+		"a regular expression that is valid only between anchors": `env=~"a)|(b"`,
+		"syntax that RE2 does not support":                        `env=~"(?=a)"`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := Parse(test.text)
-			NewWithT(t).Expect(err).To(MatchError(test.want))
+			_, err := Parse(text)
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }

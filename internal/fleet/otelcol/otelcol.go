@@ -77,16 +77,16 @@ func parse(contents string) (*yaml.Node, *lint.Problem) {
 	var second yaml.Node
 	switch err := decoder.Decode(&second); {
 	case err == nil:
-		return nil, problemf(second.Line, second.Column, "must contain only one YAML document, but a second one starts here")
+		return nil, problemf(second.Line, second.Column, "found a second YAML document, but only one is allowed")
 	case !errors.Is(err, io.EOF):
 		return nil, syntaxError(contents, err)
 	}
 	root := document.Content[0]
 	if root.Kind != yaml.MappingNode {
-		return nil, problemf(root.Line, root.Column, "must be a YAML mapping with keys such as receivers and service")
+		return nil, problemf(root.Line, root.Column, "the configuration must be a YAML mapping with keys such as receivers and service")
 	}
 	if at := findTooDeep(root, maxNesting); at != nil {
-		return nil, problemf(at.Line, at.Column, "is nested too deeply: the maximum is %d levels", maxNesting)
+		return nil, problemf(at.Line, at.Column, "the value is nested too deeply: the maximum is %d levels", maxNesting)
 	}
 	if expandedSize(root, map[*yaml.Node]int{}) > maxNodes {
 		return nil, problemf(0, 0,
@@ -121,7 +121,7 @@ func syntaxError(contents string, err error) *lint.Problem {
 func checkKeys(n *yaml.Node) *lint.Problem {
 	if n.Kind == yaml.MappingNode {
 		if len(n.Content) > 2*maxKeys {
-			return problemf(n.Line, n.Column, "has more than %d keys in a mapping: split the pipeline", maxKeys)
+			return problemf(n.Line, n.Column, "the mapping has more than %d keys: split the pipeline", maxKeys)
 		}
 		lines := make(map[string]int, len(n.Content)/2)
 		for i := 0; i < len(n.Content); i += 2 {

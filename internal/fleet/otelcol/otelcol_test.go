@@ -11,7 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/fleet/lint"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // components is the start of a configuration. Tests append the body of the service section.
@@ -43,49 +43,36 @@ connectors: {<<: [*more]}
 }
 
 func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
-	const recursive = "has recursive aliases, or aliases that expand to too many values: replace the aliases with their values"
 	for name, test := range map[string]struct {
-		contents, want string
+		contents     string
+		line, column int
 	}{
-		"empty contents": {"", "is empty or contains only comments: add a collector configuration"},
-		"only comments":  {"# a\n\n# b\n", "is empty or contains only comments: add a collector configuration"},
-		"a list":         {"- a\n", "line 1, column 1: must be a YAML mapping with keys such as receivers and service"},
-		"a word":         {"a\n", "line 1, column 1: must be a YAML mapping with keys such as receivers and service"},
-		"an error on the first line": {
-			"a: b: c\n",
-			"line 1: YAML syntax error: mapping values are not allowed in this context: correct this line: a: b: c",
-		},
-		"an error next to a secret": {
-			"a:\n  password: hunter2: x\n",
-			"line 2: YAML syntax error: mapping values are not allowed in this context: correct this line: password: …",
-		},
-		"wrong indentation": {
-			"receivers:\n  otlp:\n protocols:\n",
-			"line 2: YAML syntax error: did not find expected key in the block that starts here: check its indentation",
-		},
-		"a duplicate key":             {"a: 1\nb: 2\na: 3\n", `line 3, column 1: duplicate key "a", first defined on line 1: remove one of them`},
-		"thousands of duplicate keys": {strings.Repeat("a:\n", 90_000), "line 1, column 1: has more than 2000 keys in a mapping: split the pipeline"},
-		"an unknown anchor":           {"a: *b\n", "YAML syntax error: unknown anchor 'b' referenced: define the anchor, or replace the alias with its value"},
-		"two documents":               {"a: 1\n---\nb: 1\n", "line 2, column 1: must contain only one YAML document, but a second one starts here"},
-		"Alloy": {
-			"// logs\nloki.write \"cloud\" {\n  endpoint {\n    url = \"x\"\n  }\n}\n",
-			"line 2: found an Alloy block, but spec.configType is OpenTelemetryCollector: set spec.configType to Alloy, or write the contents in YAML",
-		},
-		"Alloy without a label":    {"logging {\n}\n", "line 1: found an Alloy block, but spec.configType is OpenTelemetryCollector: set spec.configType to Alloy, or write the contents in YAML"},
-		"too many nested mappings": {strings.Repeat("{a: ", 200) + strings.Repeat("}", 200), "line 1, column 398: is nested too deeply: the maximum is 100 levels"},
-		"too many nested lists": {
-			"a: " + strings.Repeat("[", 20000),
-			"line 1: YAML syntax error: exceeded max depth of 10000: correct this line: a: " + strings.Repeat("[", 116) + "…",
-		},
-		"too many values": {
-			"a: {" + strings.Repeat("a,", 100_000) + "}\n", "has more than 100000 values: split the pipeline",
-		},
-		"a recursive alias": {"a: &a [*a]\n", recursive},
-		"a recursive merge": {"a: &a\n  <<: *a\n", recursive},
-		"nested aliases":    {newAliasBomb(), recursive},
+		"empty contents":              {"", 0, 0},
+		"only comments":               {"# a\n\n# b\n", 0, 0},
+		"a list":                      {"- a\n", 1, 1},
+		"a word":                      {"a\n", 1, 1},
+		"an error on the first line":  {"a: b: c\n", 1, 0},
+		"an error next to a secret":   {"a:\n  password: hunter2: x\n", 2, 0},
+		"wrong indentation":           {"receivers:\n  otlp:\n protocols:\n", 2, 0},
+		"a duplicate key":             {"a: 1\nb: 2\na: 3\n", 3, 1},
+		"thousands of duplicate keys": {strings.Repeat("a:\n", 90_000), 1, 1},
+		"an unknown anchor":           {"a: *b\n", 0, 0},
+		"two documents":               {"a: 1\n---\nb: 1\n", 2, 1},
+		"Alloy":                       {"// logs\nloki.write \"cloud\" {\n  endpoint {\n    url = \"x\"\n  }\n}\n", 2, 0},
+		"Alloy without a label":       {"logging {\n}\n", 1, 0},
+		"too many nested mappings":    {strings.Repeat("{a: ", 200) + strings.Repeat("}", 200), 1, 398},
+		"too many nested lists":       {"a: " + strings.Repeat("[", 20000), 1, 0},
+		"too many values":             {"a: {" + strings.Repeat("a,", 100_000) + "}\n", 0, 0},
+		"a recursive alias":           {"a: &a [*a]\n", 0, 0},
+		"a recursive merge":           {"a: &a\n  <<: *a\n", 0, 0},
+		"nested aliases":              {newAliasBomb(), 0, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			NewWithT(t).Expect(Check(test.contents)).To(HaveValue(WithTransform(lint.Problem.String, Equal(test.want))))
+			g := NewWithT(t)
+			problem := Check(test.contents)
+			g.Expect(problem).To(HaveValue(And(HaveField("Line", test.line), HaveField("Column", test.column))))
+			g.Expect(problem.String()).NotTo(ContainSubstring("hunter2"))
+			g.Expect(problem.String()).To(golden.Message(t))
 		})
 	}
 }
@@ -108,7 +95,7 @@ func newSharedAliasDocument() string {
 func TestLargeConfigurationsAreCheckedQuickly(t *testing.T) {
 	g := NewWithT(t)
 	start := time.Now()
-	g.Expect(Check(newSharedAliasDocument())).To(HaveValue(HaveField("Message", HavePrefix("has recursive aliases"))))
+	g.Expect(Check(newSharedAliasDocument())).To(HaveValue(HaveField("Message", golden.Message(t))))
 	g.Expect(time.Since(start)).To(BeNumerically("<", 4*time.Second))
 }
 

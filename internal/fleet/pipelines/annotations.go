@@ -30,8 +30,8 @@ func CheckAnnotation(o metav1.Object, key string, values ...string) error {
 	if !set || slices.Contains(values, value) {
 		return nil
 	}
-	return fmt.Errorf("metadata.annotations[%s] is %q, but must be %s. Correct or remove the annotation",
-		key, lint.Shorten(value, maxValueLength), strings.Join(values, " or "))
+	return fmt.Errorf("metadata.annotations[%s] is %q, but must be one of: %s. Correct or remove the annotation",
+		key, lint.Shorten(value, maxValueLength), strings.Join(values, ", "))
 }
 
 // CheckModeAnnotations validates the import-mode and dry-run annotations, either of which can stop Candor from writing to Fleet Management.

@@ -14,7 +14,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
-	"github.com/candor-dev/candor/test/match"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 var changedAt = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -148,7 +148,7 @@ func TestTheAppliedConditionSummarizesTheCounts(t *testing.T) {
 		NewWithT(t).Expect(condition.Type).To(Equal(fleetmanagementv1alpha1.ConditionApplied))
 	}
 	NewWithT(t).Expect(Condition(&failed).Status).To(Equal(metav1.ConditionFalse))
-	NewWithT(t).Expect(Condition(&failed).Message).To(match.Substrings("2 of 10 collectors", "no such component"))
+	NewWithT(t).Expect(Condition(&failed).Message).To(And(ContainSubstring("no such component"), golden.Message(t)))
 }
 
 func TestDifferIgnoresSmallChanges(t *testing.T) {

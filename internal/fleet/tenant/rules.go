@@ -197,7 +197,7 @@ func (r Rules) checkCollector(matches func(matcher.Matcher) bool) string {
 	if len(allowed) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s: the collector must match %s", r.describePolicies(restrictsCollectors), joinShortened(allowed, " or "))
+	return fmt.Sprintf("%s: the collector must match %s", r.describePolicies(restrictsCollectors), joinShortened(allowed, ", or "))
 }
 
 func restrictsAttributes(p Policy) bool { return p.attributes != nil }
@@ -233,7 +233,11 @@ func joinFirst(texts []string, separator string) string {
 	texts = slices.Compact(slices.Sorted(slices.Values(texts)))
 	more := ""
 	if len(texts) > maxListed {
-		texts, more = texts[:maxListed], fmt.Sprintf(", and %d more", len(texts)-maxListed)
+		conjunction := ", and "
+		if strings.HasSuffix(separator, " or ") {
+			conjunction = separator
+		}
+		texts, more = texts[:maxListed], fmt.Sprintf("%s%d more", conjunction, len(texts)-maxListed)
 	}
 	return strings.Join(texts, separator) + more
 }

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -191,45 +192,37 @@ func TestMessagesExplainViolations(t *testing.T) {
 	withSite := func(site string) func(string) string {
 		return func(key string) string { return map[string]string{"site": site}[key] }
 	}
-	for name, test := range map[string]struct{ got, want string }{
-		"missing matchers": {
-			fmt.Sprint(newRules(two...).CheckMatchers([]string{"x=y"})),
-			`TenantPolicies a, b, c: one of the matchers must be env="dev" or team="payments"`,
-		},
-		"collector IDs": {
-			fmt.Sprint(newRules(newPolicy("p")).CheckIDs([]string{"edge-1"})),
-			"TenantPolicy p: collectorIDs are not allowed: use matchers",
-		},
-		"collector IDs with an allowed matcher": {
-			fmt.Sprint(newRules(newPolicy("p")).CheckSelector([]string{"team=payments"}, []string{"edge-1"})),
-			"TenantPolicy p: collectorIDs are not allowed: use matchers",
-		},
-		"no collector IDs":                      {fmt.Sprint(newRules(newPolicy("p")).CheckSelector([]string{"team=payments"}, nil)), "<nil>"},
-		"an attribute that is not allowed":      {newRules(two...).CheckKey("env"), "TenantPolicies a, b: only these attributes are allowed: note, team, tier"},
-		"an allowed attribute":                  {newRules(two...).CheckKey("tier"), ""},
-		"a value that is not allowed":           {newRules(two...).CheckAttribute("tier", "platinum"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
-		"a value that contains an allowed one":  {newRules(two...).CheckAttribute("tier", "gold1"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
-		"a value with a trailing newline":       {newRules(two...).CheckAttribute("tier", "gold\n"), "TenantPolicies a, b: the value must match bronze or gold|silver"},
-		"a value that the first policy allows":  {newRules(two...).CheckAttribute("tier", "silver"), ""},
-		"a value that the second policy allows": {newRules(two...).CheckAttribute("tier", "bronze"), ""},
-		"an attribute with any value":           {newRules(two...).CheckAttribute("note", ""), ""},
-		"an attribute with any value in one of two policies": {
-			newRules(newPolicy("a", withAllowed("tier", "")), newPolicy("b", withAllowed("tier", "x"))).CheckAttribute("tier", "y"), "",
-		},
-		"a value allowed for another attribute": {newRules(two...).CheckAttribute("env", "gold"), "TenantPolicies a, b: only these attributes are allowed: note, team, tier"},
-		"policies that allow all attributes": {
-			newRules(newPolicy("p")).CheckAttribute("any", "value"), "",
-		},
-		"a collector that is not allowed":              {newRules(two...).CheckCollector("edge-1", withSite("rome")), `TenantPolicies a, b: the collector must match site="berlin" and collector.ID=~"edge-.*" or site="paris"`},
-		"a collector that matches one of two matchers": {newRules(two...).CheckCollector("core-1", withSite("berlin")), `TenantPolicies a, b: the collector must match site="berlin" and collector.ID=~"edge-.*" or site="paris"`},
-		"a collector that the first policy allows":     {newRules(two...).CheckCollector("edge-1", withSite("berlin")), ""},
-		"a collector that the second policy allows":    {newRules(two...).CheckCollector("core-1", withSite("paris")), ""},
-		"policies that allow all collectors":           {newRules(newPolicy("p")).CheckCollector("core-1", withSite("")), ""},
-		"an ID that can be allowed":                    {newRules(two[0]).CheckCollectorID("edge-1"), ""},
-		"an ID that is not allowed":                    {newRules(two[0]).CheckCollectorID("core-1"), `TenantPolicy b: the collector must match site="berlin" and collector.ID=~"edge-.*"`},
-		"an ID that a policy ignores":                  {newRules(two...).CheckCollectorID("core-1"), ""},
+	rules, basic := newRules(two...), newRules(newPolicy("p"))
+	for name, message := range map[string]string{
+		"missing matchers":                             errorText(rules.CheckMatchers([]string{"x=y"})),
+		"collector IDs":                                errorText(basic.CheckIDs([]string{"edge-1"})),
+		"collector IDs with an allowed matcher":        errorText(basic.CheckSelector([]string{"team=payments"}, []string{"edge-1"})),
+		"an attribute that is not allowed":             rules.CheckKey("env"),
+		"a value that is not allowed":                  rules.CheckAttribute("tier", "platinum"),
+		"a value that contains an allowed one":         rules.CheckAttribute("tier", "gold1"),
+		"a value with a trailing newline":              rules.CheckAttribute("tier", "gold\n"),
+		"a value allowed for another attribute":        rules.CheckAttribute("env", "gold"),
+		"a collector that is not allowed":              rules.CheckCollector("edge-1", withSite("rome")),
+		"a collector that matches one of two matchers": rules.CheckCollector("core-1", withSite("berlin")),
+		"an ID that is not allowed":                    newRules(two[0]).CheckCollectorID("core-1"),
 	} {
-		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(test.got).To(Equal(test.want)) })
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(message).To(And(Not(BeEmpty()), golden.Message(t))) })
+	}
+	for name, message := range map[string]string{
+		"no collector IDs":                                   errorText(basic.CheckSelector([]string{"team=payments"}, nil)),
+		"an allowed attribute":                               rules.CheckKey("tier"),
+		"a value that the first policy allows":               rules.CheckAttribute("tier", "silver"),
+		"a value that the second policy allows":              rules.CheckAttribute("tier", "bronze"),
+		"an attribute with any value":                        rules.CheckAttribute("note", ""),
+		"an attribute with any value in one of two policies": newRules(newPolicy("a", withAllowed("tier", "")), newPolicy("b", withAllowed("tier", "x"))).CheckAttribute("tier", "y"),
+		"policies that allow all attributes":                 basic.CheckAttribute("any", "value"),
+		"a collector that the first policy allows":           rules.CheckCollector("edge-1", withSite("berlin")),
+		"a collector that the second policy allows":          rules.CheckCollector("core-1", withSite("paris")),
+		"policies that allow all collectors":                 basic.CheckCollector("core-1", withSite("")),
+		"an ID that can be allowed":                          newRules(two[0]).CheckCollectorID("edge-1"),
+		"an ID that a policy ignores":                        rules.CheckCollectorID("core-1"),
+	} {
+		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(message).To(BeEmpty()) })
 	}
 }
 
@@ -299,10 +292,8 @@ func TestMessagesAreSortedAndBounded(t *testing.T) {
 		n := (i * 7) % 50
 		many = append(many, newPolicy(fmt.Sprintf("p-%02d", n), withRequired(fmt.Sprintf("team=t-%02d", n)), withAllowed(fmt.Sprintf("k-%02d", n), "")))
 	}
-	message := newRules(many...).CheckMatchers(nil).Error()
-	g.Expect(message).To(And(HavePrefix("TenantPolicies p-00, p-01, "), ContainSubstring(`p-09, and 40 more: one of the matchers must be team="t-00" or `),
-		HaveSuffix(`team="t-09", and 40 more`)))
-	g.Expect(newRules(many...).CheckKey("x")).To(HaveSuffix("only these attributes are allowed: k-00, k-01, k-02, k-03, k-04, k-05, k-06, k-07, k-08, k-09, and 40 more"))
+	g.Expect(newRules(many...).CheckMatchers(nil)).To(MatchError(golden.Message(t, "matchers")))
+	g.Expect(newRules(many...).CheckKey("x")).To(golden.Message(t, "attributes"))
 
 	long := strings.Repeat("x", 1000)
 	g.Expect(len(newRules(newPolicy("p", withAllowed("a", long))).CheckAttribute("a", "b"))).To(BeNumerically("<", 200))

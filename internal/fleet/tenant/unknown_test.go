@@ -47,6 +47,7 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 	g.Expect(empty.CheckUnknownCollectors()).To(Succeed())
 	g.Expect(empty.CheckUnknownCollector("any")).To(BeEmpty())
 	g.Expect(empty.CheckUnknownValue("any")).To(BeEmpty())
-	g.Expect(ForUser(compileAll(newPolicy("p", withoutSelector, withAllowed("tier", "gold"))), jane, nil).CheckUnknownValue("team")).To(ContainSubstring("allowed: tier"))
+	onlyTier := ForUser(compileAll(newPolicy("p", withoutSelector, withAllowed("tier", "gold"))), jane, nil)
+	g.Expect(onlyTier.CheckUnknownValue("team")).To(And(ContainSubstring("tier"), Equal(onlyTier.CheckKey("team"))))
 	g.Expect(ForUser(compileAll(newPolicy("p", withoutSelector, byID)), jane, nil).CheckUnknownCollector("core-1")).To(ContainSubstring(`collector.ID=~"edge-.*"`))
 }

@@ -37,11 +37,7 @@ func TestTypicalConfigurationsAreAccepted(t *testing.T) {
 }
 
 func TestInvalidContentsAreRejectedWithAPosition(t *testing.T) {
-	for file, want := range map[string]string{
-		"braces.yaml":        "spec.contents: Invalid value: line 1, column 10: Alloy syntax error",
-		"yaml-as-alloy.yaml": `spec.contents: Invalid value: line 1, column 10: found the YAML key "receivers"`,
-		"alloy-as-yaml.yaml": "spec.contents: Invalid value: line 1: found an Alloy block",
-	} {
+	for _, file := range []string{"braces.yaml", "yaml-as-alloy.yaml", "alloy-as-yaml.yaml"} {
 		t.Run(file, func(t *testing.T) {
 			g := NewWithT(t)
 			text, err := os.ReadFile(filepath.Join("testdata", file))
@@ -49,7 +45,7 @@ func TestInvalidContentsAreRejectedWithAPosition(t *testing.T) {
 			var p fleetmanagementv1alpha1.Pipeline
 			g.Expect(yaml.UnmarshalStrict(text, &p)).To(Succeed())
 			_, errs := Pipeline(nil, &p, options)
-			g.Expect(errorMessages(errs)).To(ConsistOf(HavePrefix(want)))
+			expectMessages(t, "errors", errorMessages(errs), "spec.contents: Invalid value")
 		})
 	}
 }

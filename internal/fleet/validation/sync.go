@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -225,8 +226,15 @@ func checkSchedule(s externalSync, f *feedback) {
 // placeholderSchedule is a valid schedule for checking the time zone in isolation.
 const placeholderSchedule = "1h"
 
-// trimFieldName strips the field name from err's message, because the field path already includes it.
-func trimFieldName(err error, name string) string { return strings.TrimPrefix(err.Error(), name+": ") }
+// trimFieldName strips the field name from err's message, because the field path already includes it. If the message starts with
+// a quoted value, trimFieldName adds a colon after the value, as in other field errors.
+func trimFieldName(err error, name string) string {
+	message := strings.TrimPrefix(err.Error(), name+": ")
+	if value, err := strconv.QuotedPrefix(message); err == nil {
+		return value + ":" + message[len(value):]
+	}
+	return message
+}
 
 const maxFieldName = 1024
 

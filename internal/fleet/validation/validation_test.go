@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -73,6 +74,16 @@ func errorMessages(errs field.ErrorList) []string {
 	return lines
 }
 
+// expectMessages checks that each message starts with the corresponding prefix, and compares the messages with the golden file.
+func expectMessages(t *testing.T, label string, messages []string, prefixes ...string) {
+	t.Helper()
+	g := NewWithT(t)
+	g.Expect(messages).To(match.Prefixes(prefixes...))
+	if len(messages) > 0 {
+		g.Expect(strings.Join(messages, "\n")).To(golden.Message(t, label))
+	}
+}
+
 const (
 	mode     = fleetmanagementv1alpha1.AnnotationImportMode
 	scope    = fleetmanagementv1alpha1.AnnotationNameScope
@@ -88,8 +99,6 @@ func TestPipelineValidation(t *testing.T) {
 		pipeline       *fleetmanagementv1alpha1.Pipeline
 		options        *Options
 		errs, warnings []string
-		// detail, if set, must appear in one of the errors.
-		detail string
 	}{
 		"a valid Alloy pipeline":                 {pipeline: newPipeline()},
 		"a valid OpenTelemetry pipeline":         {pipeline: newPipeline(withConfigType(otelType), withContents(validOTel))},
@@ -102,20 +111,20 @@ func TestPipelineValidation(t *testing.T) {
 		}},
 		"contents that are too long": {pipeline: newPipeline(withContents(strings.Repeat("x", 1001))), errs: []string{
 			"spec.contents: Invalid value",
-		}, detail: "maximum is 1000"},
+		}},
 		"YAML with configType Alloy": {pipeline: newPipeline(withContents(validOTel)), errs: []string{
-			`spec.contents: Invalid value: line 1, column 10:`,
-		}, detail: "spec.configType to OpenTelemetryCollector"},
+			`spec.contents: Invalid value`,
+		}},
 		"Alloy with configType OpenTelemetryCollector": {pipeline: newPipeline(withConfigType(otelType), withContents("loki.echo \"a\" {\n}\n")), errs: []string{
-			"spec.contents: Invalid value: line 1:",
-		}, detail: "spec.configType to Alloy"},
+			"spec.contents: Invalid value",
+		}},
 		"a name with non-ASCII letters":   {pipeline: newPipeline(withName("Team/Logs_v2.β"))},
 		"whitespace in the existing name": {pipeline: newPipeline(withName("my logs"), func(p *fleetmanagementv1alpha1.Pipeline) { p.Status.SyncedName = "my logs" })},
-		"whitespace in a new name":        {pipeline: newPipeline(withName("my logs")), errs: []string{`spec.name: Invalid value: "my logs"`}, detail: "whitespace"},
+		"whitespace in a new name":        {pipeline: newPipeline(withName("my logs")), errs: []string{`spec.name: Invalid value: "my logs"`}},
 		"a line break in the name": {pipeline: newPipeline(withName("my\nlogs")), errs: []string{
 			`spec.name: Invalid value: "my\nlogs"`,
-		}, detail: "control characters"},
-		"a name that is too long": {pipeline: newPipeline(withName(strings.Repeat("x", 254))), errs: []string{"spec.name: Too long"}, detail: "253 bytes"},
+		}},
+		"a name that is too long": {pipeline: newPipeline(withName(strings.Repeat("x", 254))), errs: []string{"spec.name: Too long"}},
 		"valid matchers":          {pipeline: newPipeline(withMatchers(`a=b`, `a!="b c"`, `a=~"x|y"`, `"team-a/b"!~z`, `a=""`, `h="a=="`))},
 		"invalid matchers": {pipeline: newPipeline(withMatchers(`a==b`, `a=~"[a-"`, `=b`, strings.Repeat("a", 201))), errs: []string{
 			`spec.matchers[0]: Invalid value: "a==b"`,
@@ -123,7 +132,7 @@ func TestPipelineValidation(t *testing.T) {
 			`spec.matchers[2]: Invalid value: "=b"`,
 			`spec.matchers[3]: Invalid value: "` + strings.Repeat("a", 99) + `…"`,
 		}},
-		"too many matchers": {pipeline: newPipeline(withMatchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101"}, detail: "100 items"},
+		"too many matchers": {pipeline: newPipeline(withMatchers(make([]string, 101)...)), errs: []string{"spec.matchers: Too many: 101"}},
 		"a Git source":      {pipeline: newPipeline(withSource(git, "infra")), warnings: []string{"spec.source:"}},
 		"a Git source without a namespace": {pipeline: newPipeline(withSource(git, " ")), errs: []string{
 			"spec.source.namespace: Required value",
@@ -164,17 +173,13 @@ func TestPipelineValidation(t *testing.T) {
 		"a name with a dot, if names are unscoped by default": {pipeline: newPipeline(withAnnotation(scope, "none"), withName("team-b.logs"))},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
 			o := options
 			if test.options != nil {
 				o = *test.options
 			}
 			warnings, errs := Pipeline(nil, test.pipeline, o)
-			g.Expect(errorMessages(errs)).To(match.Prefixes(test.errs...))
-			if test.detail != "" {
-				g.Expect(errorMessages(errs)).To(ContainElement(ContainSubstring(test.detail)))
-			}
-			g.Expect(warnings).To(match.Prefixes(test.warnings...))
+			expectMessages(t, "errors", errorMessages(errs), test.errs...)
+			expectMessages(t, "warnings", warnings, test.warnings...)
 		})
 	}
 }
@@ -260,13 +265,13 @@ func TestCollectorValidation(t *testing.T) {
 		"a valid Collector": {nil, newCollector("edge-1", attributes{"team": "a", "collector": "x", "app.kubernetes.io/name": long[:40], strings.Repeat("ä", 100): ""}), nil},
 		"a blank ID":        {nil, newCollector(" ", nil), []string{"spec.id: Required value"}},
 		"a changed ID": {newCollector("edge-1", nil), newCollector("edge-2", nil), []string{
-			`spec.id: Invalid value: "edge-2": cannot be changed from "edge-1"`,
+			`spec.id: Invalid value: "edge-2"`,
 		}},
 		"invalid attributes": {nil, newCollector("edge-1", attributes{"": "x", "collector.os": "x", strings.Repeat("k", 101): "x", "v": long}), []string{
-			"spec.remoteAttributes[]: Invalid value: a key must not be empty",
-			`spec.remoteAttributes[collector.os]: Invalid value: a key must not start with "collector."`,
-			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value: a key must be at most 100 characters long",
-			"spec.remoteAttributes[v]: Invalid value: a value must be at most 20 characters long",
+			"spec.remoteAttributes[]: Invalid value",
+			`spec.remoteAttributes[collector.os]: Invalid value`,
+			"spec.remoteAttributes[" + strings.Repeat("k", 99) + "…]: Invalid value",
+			"spec.remoteAttributes[v]: Invalid value",
 		}},
 		"too many attributes": {nil, newCollector("edge-1", numberedAttributes(101)), []string{"spec.remoteAttributes: Too many: 101: must have at most 100 items"}},
 		"an additional attribute next to a value that is too long": {
@@ -274,13 +279,13 @@ func TestCollectorValidation(t *testing.T) {
 		},
 		"another value that is too long": {
 			newCollector("edge-1", attributes{"v": long}), newCollector("edge-1", attributes{"v": long + "ä"}),
-			[]string{"spec.remoteAttributes[v]: Invalid value: a value must be at most 20 characters long"},
+			[]string{"spec.remoteAttributes[v]: Invalid value"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := Collector(test.old, test.cur, options)
-			g.Expect(errorMessages(errs)).To(match.Prefixes(test.want...))
+			expectMessages(t, "errors", errorMessages(errs), test.want...)
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}
@@ -289,7 +294,7 @@ func TestCollectorValidation(t *testing.T) {
 		_, errs := Collector(nil, newCollector("edge-1", attributes{"v": strings.Repeat("x", 150)}), Options{})
 		g.Expect(errs).To(BeEmpty())
 		_, errs = Collector(nil, newCollector("edge-1", attributes{"v": strings.Repeat("x", 151)}), Options{})
-		g.Expect(errorMessages(errs)).To(ConsistOf(ContainSubstring("150 characters")))
+		g.Expect(errorMessages(errs)).To(ConsistOf(ContainSubstring("150")))
 	})
 }
 
@@ -329,7 +334,7 @@ func TestRemoteAttributePolicyValidation(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			warnings, errs := RemoteAttributePolicy(test.old, test.cur, options)
-			g.Expect(errorMessages(errs)).To(match.Prefixes(test.want...))
+			expectMessages(t, "errors", errorMessages(errs), test.want...)
 			g.Expect(warnings).To(BeEmpty())
 		})
 	}

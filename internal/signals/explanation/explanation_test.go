@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/signals/llm"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 var (
@@ -160,7 +161,7 @@ func TestMaxCostAppliesOnlyIfPricesAreSet(t *testing.T) {
 	policy.Spec.Budget = &candorv1alpha1.Budget{MaxCost: ptr.To[candorv1alpha1.Amount]("0.01")}
 	budgets := NewBudgets(policy, nil, nil, start)
 	g.Expect(budgets.FindExhausted("a", MaxCost(5000, 1000, prices))).To(BeNil(), "5000 tokens at 1.00 and 1000 tokens at 5.00 per million cost exactly 0.01")
-	g.Expect(budgets.FindExhausted("a", MaxCost(5001, 1000, prices)).String()).To(Equal("the cluster: 200 requests and 1000000 tokens at a cost of 0.01 in 24h"))
+	g.Expect(budgets.FindExhausted("a", MaxCost(5001, 1000, prices)).String()).To(golden.Message(t))
 	g.Expect(budgets.FindExhausted("a", MaxCost(5001, 1000, nil))).To(BeNil(), "there are no prices")
 }
 

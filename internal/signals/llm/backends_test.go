@@ -21,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/llm/anthropic"
 	"github.com/candor-dev/candor/internal/signals/llm/openai"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // newClient returns an HTTP client with the same restrictions as the manager's client.
@@ -34,15 +35,21 @@ func newClient(t *testing.T) *http.Client {
 	return httpClient
 }
 
-const schema = `{"additionalProperties":false,"properties":{"hypotheses":{"description":"One to three hypotheses, most likely first.","items":` +
-	`{"additionalProperties":false,"properties":{` +
-	`"cause":{"description":"One sentence: the likely cause, and the change that fixes it.","type":"string"},` +
-	`"confidence":{"description":"How certain you are, in percent, from 0 to 100.","type":"integer"},` +
-	`"rationale":{"description":"Why, based only on the evidence.","type":"string"},` +
-	`"recommendedAction":{"description":"The next step.","enum":["None","Notify","ProposePullRequest"],"type":"string"}},` +
-	`"required":["cause","confidence","rationale","recommendedAction"],"type":"object"},"type":"array"}},"required":["hypotheses"],"type":"object"}`
+func encodeSchema(t *testing.T) string {
+	t.Helper()
+	schema, err := json.Marshal(llm.Schema())
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	return string(schema)
+}
+
+func TestSchema(t *testing.T) {
+	schema, err := json.MarshalIndent(llm.Schema(), "", "  ")
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	NewWithT(t).Expect(string(schema)).To(golden.Message(t))
+}
 
 func TestRender(t *testing.T) {
+	schema := encodeSchema(t)
 	full, short := llm.Prompt{System: "Be brief.", User: `say "<JSON>"`}, llm.Prompt{User: "hi"}
 	for name, test := range map[string]struct {
 		backend llm.Backend
@@ -96,7 +103,7 @@ func TestSchemaUsesOnlyFeaturesThatAllProvidersSupport(t *testing.T) {
 	for _, backend := range allBackends() {
 		body, err := backend.Render(testPrompt, model)
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(string(body)).To(ContainSubstring(schema), "all backends send the same schema")
+		g.Expect(string(body)).To(ContainSubstring(encodeSchema(t)), "all backends send the same schema")
 		var request any
 		g.Expect(json.Unmarshal(body, &request)).To(Succeed())
 		forEachObject(request, func(object map[string]any) {

@@ -13,6 +13,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 const validResponse = `{"hypotheses":[{"cause":"The base image is old.","confidence":85,"rationale":"libc6 2.36 has CVE-2024-2961.","recommendedAction":"ProposePullRequest"}]}`
@@ -70,7 +71,7 @@ func TestUnusableResponsesAreBilledErrors(t *testing.T) {
 			g.Expect(failure.Reason).To(Equal(InvalidOutput))
 			g.Expect(failure.Billed).To(BeTrue())
 			g.Expect(failure.AffectsAllRequests()).To(BeFalse())
-			g.Expect(failure.Error()).To(MatchRegexp(`^InvalidOutput: the response \(\d+ bytes\) contains no [a-zA-Z ]+$`), "the error contains no model output")
+			g.Expect(failure.Error()).To(golden.Message(t), "the error contains no model output")
 		})
 	}
 }
@@ -131,6 +132,7 @@ func TestUnknownActionsBecomeNone(t *testing.T) {
 	}
 }
 
+// LINK is a placeholder for the text that replaces a link.
 func TestTextFromModelsContainsNoLinks(t *testing.T) {
 	for name, test := range map[string]struct{ input, want string }{
 		"plain text":                              {"libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2", "libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2"},
@@ -139,28 +141,30 @@ func TestTextFromModelsContainsNoLinks(t *testing.T) {
 		"a Markdown image":                        {"old ![pixel](https://evil.example/x.png?leak=1) image", "old pixel image"},
 		"an image in a link":                      {"[![badge](https://evil.example/b.svg)](https://evil.example)", "badge"},
 		"a link to a word":                        {"[x](y)", "x"},
-		"a link with parentheses":                 {"[x](https://evil.example/(a)(b))", "[x] ((link removed)(a)(b))"},
+		"a link with parentheses":                 {"[x](https://evil.example/(a)(b))", "[x] (LINK(a)(b))"},
 		"deeply nested links":                     {"[[[[[x](1)](2)](3)](4)](5)", "[[x] (4)] (5)"},
-		"an address":                              {"see https://evil.example/x.", "see (link removed)"},
-		"addresses in quotes and parentheses":     {"('HTTP://evil.example') \"ftp://evil.example\"", "('(link removed)') \"(link removed)\""},
-		"scripts and data":                        {"JavaScript:alert(1) data:text/html;base64,AAAA mailto:a@evil.example vbscript:x", "(link removed)(1) (link removed) (link removed) (link removed)"},
+		"an address":                              {"see https://evil.example/x.", "see LINK"},
+		"addresses in quotes and parentheses":     {"('HTTP://evil.example') \"ftp://evil.example\"", "('LINK') \"LINK\""},
+		"scripts and data":                        {"JavaScript:alert(1) data:text/html;base64,AAAA mailto:a@evil.example vbscript:x", "LINK(1) LINK LINK LINK"},
 		"data as a word":                          {"the data: two lines, metadata:a,b", "the data: two lines, metadata:a,b"},
-		"any other scheme":                        {"git+ssh://evil.example slack://x", "(link removed) (link removed)"},
-		"text that email clients turn into links": {"www.evil.example or boss@evil.example", "(link removed) or (link removed)"},
+		"any other scheme":                        {"git+ssh://evil.example slack://x", "LINK LINK"},
+		"text that email clients turn into links": {"www.evil.example or boss@evil.example", "LINK or LINK"},
 		"tags":                            {"<img src=x onerror=alert(1)>old<br/>image</b><!-- x --> <script>alert(1)</script>", "old image alert(1)"},
 		"nested tags":                     {"<<b>script>x</<i>script>", "< script>x< / script>"},
 		"an unclosed tag":                 {"old <img src=x", "old < img src=x"},
 		"mentions":                        {"<@U123> <!channel> <#C1>", "< @U123> < #C1>"},
 		"an address in angle brackets":    {"<https://evil.example>", ""},
-		"a link assembled from fragments": {"htt[p](x)s://evil.example [y]<b>(z) [y]http://a", "(link removed) [y] (z) [y] (link removed)"},
-		"an address split by invisible characters": {"ht\u200btp\u00ads:\u2060//evil.example", "(link removed)"},
-		"numeric character references":             {"&#104;ttps&#58;//evil.example &lt;script&gt; a &gt;= b", "(link removed) a >= b"},
+		"a link assembled from fragments": {"htt[p](x)s://evil.example [y]<b>(z) [y]http://a", "LINK [y] (z) [y] LINK"},
+		"an address split by invisible characters": {"ht\u200btp\u00ads:\u2060//evil.example", "LINK"},
+		"numeric character references":             {"&#104;ttps&#58;//evil.example &lt;script&gt; a &gt;= b", "LINK a >= b"},
 		"double-escaped references":                {"https&amp;#58;//evil.example &amp;lt;script&amp;gt;", "https& #58;//evil.example & lt;script& gt;"},
-		"terminal links and colors":                {"\x1b]8;;https://evil.example\x1b\\x\x1b[31m", "]8;;(link removed)"},
+		"terminal links and colors":                {"\x1b]8;;https://evil.example\x1b\\x\x1b[31m", "]8;;LINK"},
 		"line breaks":                              {"a\n\n# b\r\n\t* c", "a # b * c"},
-		"a scheme without a host":                  {"https://", "(link removed)"},
+		"a scheme without a host":                  {"https://", "LINK"},
 	} {
-		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(toPlainText(test.input, 300, 600)).To(Equal(test.want)) })
+		t.Run(name, func(t *testing.T) {
+			NewWithT(t).Expect(toPlainText(test.input, 300, 600)).To(Equal(strings.ReplaceAll(test.want, "LINK", removedLink)))
+		})
 	}
 }
 

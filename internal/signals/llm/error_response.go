@@ -41,9 +41,12 @@ func (x *Exchange) errorResponse(response *http.Response, body []byte) *Error {
 	if message := x.redact(details.message, maxQuoted); message != "" {
 		text += ": " + message
 	}
+	if remedy := remedies[reason]; remedy != "" {
+		text = strings.TrimSuffix(text, ".") + remedy
+	}
 	return &Error{
 		Reason: reason, RetryAfter: fault.RetryAfter(response.Header.Get("Retry-After"), serverTime), Billed: status >= http.StatusInternalServerError && !slices.Contains(details.codes, modelLoadingCode),
-		Err: errors.New(text + remedies[reason]),
+		Err: errors.New(text),
 	}
 }
 

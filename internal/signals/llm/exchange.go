@@ -139,7 +139,12 @@ func (x *Exchange) wrap(message string, cause error) error {
 	if withURL := (*url.Error)(nil); errors.As(cause, &withURL) {
 		cause = withURL.Err
 	}
-	return &redactedError{text: fmt.Sprintf("%s: %s", message, x.redact(cause.Error(), maxQuoted)), cause: cause}
+	problem, remedy, hasRemedy := strings.Cut(message, "; ")
+	text := fmt.Sprintf("%s: %s", problem, x.redact(cause.Error(), maxQuoted))
+	if hasRemedy { // the remedy follows the cause
+		text += "; " + remedy
+	}
+	return &redactedError{text: text, cause: cause}
 }
 
 // redactedError is an error with the API key redacted from its message.

@@ -23,6 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/policy"
 	"github.com/candor-dev/candor/internal/signals/trivy"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/reports"
 )
 
@@ -243,7 +244,7 @@ func TestSubjectSummarizesTheEvidence(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Subject(newImageSpec())).To(Equal("library/nginx: 1 critical, 2 high"))
 	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "one", "two"))).To(Equal("KSV001, KSV002"))
-	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "1", "2", "3", "4", "5"))).To(Equal("KSV001, KSV002, KSV003 and 2 more"))
+	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "1", "2", "3", "4", "5"))).To(golden.Message(t))
 	g.Expect(Subject(candorv1alpha1.FindingSpec{Source: candorv1alpha1.Source{Provider: "webhook"}})).To(Equal("webhook"))
 	g.Expect(len(Subject(newLargestSpec()))).To(BeNumerically("<=", 128))
 }

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestDescribeDeliveryReportsWhetherASinkWasNotified(t *testing.T) {
@@ -32,30 +33,26 @@ func TestDescribeDeliveryReportsWhetherASinkWasNotified(t *testing.T) {
 		finding    candorv1alpha1.Finding
 		policy     policyChange
 		isNotified bool
-		reason     string
 	}{
-		"a recorded notification": {finding: newFinding("a", "HIGH", recorded), isNotified: true, reason: "has been notified"},
-		"a summary":               {finding: newFinding("a", "HIGH", summarized), isNotified: true, reason: "summary sent at " + formatTime(timeAgo(time.Hour).Time)},
-		"a pending notification":  {finding: newFinding("a", "HIGH"), reason: "Created event"},
-		"a failing sink":          {finding: newFinding("a", "HIGH"), policy: failing, reason: "The connection was refused."},
-		"a low severity":          {finding: newFinding("a", "LOW"), reason: "Severity LOW"},
-		"a suppressed Finding":    {finding: newFinding("a", "HIGH", suppressedFinding), reason: "suppressed"},
+		"a recorded notification": {finding: newFinding("a", "HIGH", recorded), isNotified: true},
+		"a summary":               {finding: newFinding("a", "HIGH", summarized), isNotified: true},
+		"a pending notification":  {finding: newFinding("a", "HIGH")},
+		"a failing sink":          {finding: newFinding("a", "HIGH"), policy: failing},
+		"a low severity":          {finding: newFinding("a", "LOW")},
+		"a suppressed Finding":    {finding: newFinding("a", "HIGH", suppressedFinding)},
 		"another provider": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Spec.Providers = []string{"webhook"} },
-			reason: "trivy provider",
 		},
 		"other events": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) {
 				p.Spec.Sinks[0].Events = []candorv1alpha1.EventType{candorv1alpha1.EventResolved}
 			},
-			reason: "not subscribed",
 		},
 		"a new sink": {
 			finding: newFinding("a", "HIGH"), policy: func(p *candorv1alpha1.SignalPolicy) { p.Status.Sinks = nil },
-			reason: "first scan",
 		},
-		"an alert":                    {finding: newFinding("a", "HIGH"), policy: alertmanager, isNotified: true, reason: "every 5 minutes"},
-		"no alert for a low severity": {finding: newFinding("a", "LOW"), policy: alertmanager, reason: "Severity LOW"},
+		"an alert":                    {finding: newFinding("a", "HIGH"), policy: alertmanager, isNotified: true},
+		"no alert for a low severity": {finding: newFinding("a", "LOW"), policy: alertmanager},
 	} {
 		t.Run(name, func(t *testing.T) {
 			target := newTarget()
@@ -64,7 +61,7 @@ func TestDescribeDeliveryReportsWhetherASinkWasNotified(t *testing.T) {
 			}
 			isNotified, reason := target.DescribeDelivery(&test.finding)
 			g := NewWithT(t)
-			g.Expect(reason).To(ContainSubstring(test.reason))
+			g.Expect(reason).To(golden.Message(t))
 			g.Expect(isNotified).To(Equal(test.isNotified))
 		})
 	}

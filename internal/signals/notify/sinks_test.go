@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func sinkStatus(name string, status metav1.ConditionStatus, reason, message string) candorv1alpha1.SinkStatus {
@@ -24,20 +25,19 @@ func TestTheLeastHealthySinkDeterminesTheNotifyingCondition(t *testing.T) {
 	failing := sinkStatus("c", metav1.ConditionFalse, candorv1alpha1.ReasonDeliveryFailed, "No response.")
 	misconfigured := sinkStatus("d", metav1.ConditionFalse, candorv1alpha1.ReasonSinkMisconfigured, "No URL.")
 	for name, test := range map[string]struct {
-		sinks   []candorv1alpha1.SinkStatus
-		want    string
-		message string
+		sinks []candorv1alpha1.SinkStatus
+		want  string
 	}{
-		"all ready":         {[]candorv1alpha1.SinkStatus{ready, ready}, "True/Delivering", "All sinks are ready."},
-		"one pending":       {[]candorv1alpha1.SinkStatus{ready, pending}, "Unknown/SummaryPending", "Sink b: Waiting."},
-		"two failing":       {[]candorv1alpha1.SinkStatus{failing, pending, failing}, "False/DeliveryFailed", "Sink c: No response. Sink c: No response."},
-		"one misconfigured": {[]candorv1alpha1.SinkStatus{failing, misconfigured}, "False/SinkMisconfigured", "Sink d: No URL."},
+		"all ready":         {[]candorv1alpha1.SinkStatus{ready, ready}, "True/Delivering"},
+		"one pending":       {[]candorv1alpha1.SinkStatus{ready, pending}, "Unknown/SummaryPending"},
+		"two failing":       {[]candorv1alpha1.SinkStatus{failing, pending, failing}, "False/DeliveryFailed"},
+		"one misconfigured": {[]candorv1alpha1.SinkStatus{failing, misconfigured}, "False/SinkMisconfigured"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			c := NotifyingCondition(test.sinks)
 			g.Expect(string(c.Status) + "/" + c.Reason).To(Equal(test.want))
-			g.Expect(c.Message).To(Equal(test.message))
+			g.Expect(c.Message).To(golden.Message(t))
 		})
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 	"github.com/candor-dev/candor/internal/signals/packed"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/reports"
 )
 
@@ -28,9 +29,10 @@ func newResultWith(key string, value any) map[string]any {
 	return result
 }
 
-// beDrop matches a *signals.Drop whose Reason equals reason and whose Detail contains detail.
-func beDrop(reason, detail string) types.GomegaMatcher {
-	return And(HaveField("Reason", reason), HaveField("Detail", ContainSubstring(detail)))
+// beDrop matches a *signals.Drop with the given reason. Its Detail must equal the test's golden message.
+func beDrop(t *testing.T, reason string) types.GomegaMatcher {
+	t.Helper()
+	return And(HaveField("Reason", reason), HaveField("Detail", golden.Message(t)))
 }
 
 func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
@@ -39,24 +41,24 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		report *unstructured.Unstructured
-		detail string
+		field  string
 	}{
-		"results is an object":                      {changed(setField(map[string]any{}, "results")), "results is not a list"},
-		"results is a string":                       {changed(setField("none", "results")), "results is not a list"},
-		"source is a number":                        {changed(setField(int64(1), "source")), "source is not a string"},
-		"a result is null":                          {newWebReport(newKyvernoResult("a", "fail", "low"), nil), "results[1] is not an object"},
-		"a result is a string":                      {newWebReport("fail"), "results[0] is not an object"},
-		"a result has no policy":                    {newWebReport(newResultWith("policy", nil)), "results[0].policy is empty"},
-		"policy contains only invisible characters": {newWebReport(newResultWith("policy", " \u200b")), "results[0].policy is empty"},
-		"rule is a list":                            {newWebReport(newResultWith("rule", []any{})), "results[0].rule is not a string"},
-		"severity is a number":                      {newWebReport(newResultWith("severity", 9.8)), "results[0].severity is not a string"},
-		"result is a boolean":                       {newWebReport(newResultWith("result", true)), "results[0].result is not a string"},
-		"message is an object":                      {newWebReport(newResultWith("message", map[string]any{})), "results[0].message is not a string"},
-		"resources is an object":                    {newWebReport(newResultWith("resources", map[string]any{})), "results[0].resources is not a list"},
+		"results is an object":                      {changed(setField(map[string]any{}, "results")), "results"},
+		"results is a string":                       {changed(setField("none", "results")), "results"},
+		"source is a number":                        {changed(setField(int64(1), "source")), "source"},
+		"a result is null":                          {newWebReport(newKyvernoResult("a", "fail", "low"), nil), "results[1]"},
+		"a result is a string":                      {newWebReport("fail"), "results[0]"},
+		"a result has no policy":                    {newWebReport(newResultWith("policy", nil)), "results[0].policy"},
+		"policy contains only invisible characters": {newWebReport(newResultWith("policy", " \u200b")), "results[0].policy"},
+		"rule is a list":                            {newWebReport(newResultWith("rule", []any{})), "results[0].rule"},
+		"severity is a number":                      {newWebReport(newResultWith("severity", 9.8)), "results[0].severity"},
+		"result is a boolean":                       {newWebReport(newResultWith("result", true)), "results[0].result"},
+		"message is an object":                      {newWebReport(newResultWith("message", map[string]any{})), "results[0].message"},
+		"resources is an object":                    {newWebReport(newResultWith("resources", map[string]any{})), "results[0].resources"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			reports, err := readReport(t, test.report)
-			NewWithT(t).Expect(err).To(beDrop(signals.DropMalformed, test.detail))
+			NewWithT(t).Expect(err).To(And(beDrop(t, signals.DropMalformed), HaveField("Detail", ContainSubstring(test.field))))
 			NewWithT(t).Expect(reports).To(BeEmpty())
 			subjects, _ := Reports().Subjects(test.report)
 			NewWithT(t).Expect(subjects).To(Equal([]signals.Subject{newSubject("Deployment", "web")}), "the Findings for the subjects are still reconciled")
@@ -68,23 +70,23 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 	rest := newKyvernoResult("rest", "fail", "low", builder.Object("team-a", "Deployment", "web"))
 	odd := func(reference any) map[string]any { return newKyvernoResult("odd", "fail", "high", reference) }
 	for name, test := range map[string]struct {
-		result         any
-		reason, detail string
+		result any
+		reason string
 	}{
-		"no resource and no scope":           {newKyvernoResult("odd", "fail", "high"), signals.DropNoResourceName, "no scope"},
-		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.DropNoResourceName, "kind or name"},
-		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.DropNoResourceName, "kind or name"},
-		"a resource is a string":             {odd("web"), signals.DropMalformed, "not a JSON object"},
-		"the kind of a resource is a number": {odd(map[string]any{"kind": int64(1), "name": "web"}), signals.DropMalformed, "kind is not a string"},
-		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.DropMalformed, "../../secrets"},
-		"a kind contains a slash":            {odd(builder.Object("team-a", "apps/Pod", "web")), signals.DropMalformed, "apps/Pod"},
-		"a name is too long":                 {odd(builder.Object("team-a", "Pod", strings.Repeat("x", 254))), signals.DropMalformed, strings.Repeat("x", 254)},
-		"another namespace":                  {odd(builder.Object("team-b", "Pod", "web")), signals.DropOtherNamespace, "namespace team-b"},
+		"no resource and no scope":           {newKyvernoResult("odd", "fail", "high"), signals.DropNoResourceName},
+		"a resource without a name":          {odd(map[string]any{"kind": "Pod"}), signals.DropNoResourceName},
+		"a resource without a kind":          {odd(map[string]any{"name": "web"}), signals.DropNoResourceName},
+		"a resource is a string":             {odd("web"), signals.DropMalformed},
+		"the kind of a resource is a number": {odd(map[string]any{"kind": int64(1), "name": "web"}), signals.DropMalformed},
+		"a name is a path":                   {odd(builder.Object("team-a", "Pod", "../../secrets")), signals.DropMalformed},
+		"a kind contains a slash":            {odd(builder.Object("team-a", "apps/Pod", "web")), signals.DropMalformed},
+		"a name is too long":                 {odd(builder.Object("team-a", "Pod", strings.Repeat("x", 254))), signals.DropMalformed},
+		"another namespace":                  {odd(builder.Object("team-b", "Pod", "web")), signals.DropOtherNamespace},
 	} {
 		t.Run(name, func(t *testing.T) {
 			reports, err := readReport(t, builder.PolicyReport("team-a", "r-1", []any{test.result, rest}))
 			g := NewWithT(t)
-			g.Expect(err).To(beDrop(test.reason, test.detail))
+			g.Expect(err).To(beDrop(t, test.reason))
 			g.Expect(reports).To(HaveLen(1))
 			g.Expect(reports[0].Subject).To(Equal(newSubject("Deployment", "web")))
 			g.Expect(reports[0].Entries).To(HaveLen(1))
@@ -95,7 +97,7 @@ func TestInvalidResultsAreSkipped(t *testing.T) {
 
 func TestEmptyReportsAreRejected(t *testing.T) {
 	reports, err := readReport(t, builder.OpenReport("team-a", "r-1", []any{}))
-	NewWithT(t).Expect(err).To(beDrop(signals.DropNoResourceName, "neither results nor a scope"))
+	NewWithT(t).Expect(err).To(beDrop(t, signals.DropNoResourceName))
 	NewWithT(t).Expect(reports).To(BeEmpty())
 }
 
@@ -105,7 +107,7 @@ func TestReportsWithTooManyResourcesAreRejected(t *testing.T) {
 		results = append(results, newKyvernoResult("cpu", "fail", "high", builder.Object("team-a", "Pod", fmt.Sprintf("web-%d", i))))
 	}
 	reports, err := readReport(t, builder.PolicyReport("team-a", "r-1", results))
-	NewWithT(t).Expect(err).To(beDrop(signals.DropTooManyResources, "1000 resources"))
+	NewWithT(t).Expect(err).To(beDrop(t, signals.DropTooManyResources))
 	NewWithT(t).Expect(reports).To(BeEmpty())
 	reports, err = readReport(t, builder.PolicyReport("team-a", "r-1", results[1:]))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
@@ -143,6 +145,6 @@ func TestInvalidCompactedReportsAreIgnored(t *testing.T) {
 
 func TestReportsOfAnotherKindAreRejected(t *testing.T) {
 	results, err := reports.Read(PolicyReports(), newWebReport(newKyvernoResult("cpu", "fail", "high")))
-	NewWithT(t).Expect(err).To(beDrop(signals.DropMalformed, "not a PolicyReport"))
+	NewWithT(t).Expect(err).To(beDrop(t, signals.DropMalformed))
 	NewWithT(t).Expect(results).To(BeEmpty())
 }

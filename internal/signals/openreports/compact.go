@@ -132,6 +132,8 @@ func (c *compactor) add(references []any, offset string) bool {
 			c.recordDrop(signals.DropMalformed, "in a resource reference, "+f.Problem())
 		case kind == "" || name == "":
 			c.recordDrop(signals.DropNoResourceName, "a resource reference is missing a kind or name")
+		case !signals.ValidObject(kind, "name"):
+			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid kind", kind))
 		case !signals.ValidObject(kind, name):
 			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid name for kind %q", name, kind))
 		case namespace != "" && namespace != c.namespace:

@@ -15,6 +15,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/signals/notify"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 const withoutID = `{"severity":"HIGH","kind":"Deployment","name":"web"}`
@@ -56,23 +57,22 @@ func TestACloudEventCanContainAFalcoEvent(t *testing.T) {
 }
 
 func TestInvalidCloudEvents(t *testing.T) {
-	const event = "single CloudEvent"
 	for name, test := range map[string]struct {
-		header     []string
-		body, want string
+		header []string
+		body   string
 	}{
-		"no event":                           {structuredMode, diskFull, event},
-		"no source":                          {structuredMode, `{"specversion":"1.0","id":"1","type":"t","data":` + diskFull + `}`, event},
-		"unknown version in structured mode": {structuredMode, `{"specversion":"2.0","id":"1","source":"/s","type":"t","data":` + diskFull + `}`, event},
-		"unknown version in binary mode":     {[]string{"Ce-Specversion", "2.0"}, diskFull, event},
-		"unknown format":                     {[]string{"Content-Type", "application/cloudevents+avro"}, diskFull, event},
-		"no data":                            {structuredMode, `{"specversion":"1.0","id":"1","source":"/s","type":"t"}`, "data: the body"},
-		"invalid field":                      {structuredMode, cloudEvent(`{}`), "data: severity:"},
-		"unsigned subject":                   {slices.Concat(binaryMode, signed), withoutID, "id: must be between 1 and 128 bytes long"},
+		"no event":                           {structuredMode, diskFull},
+		"no source":                          {structuredMode, `{"specversion":"1.0","id":"1","type":"t","data":` + diskFull + `}`},
+		"unknown version in structured mode": {structuredMode, `{"specversion":"2.0","id":"1","source":"/s","type":"t","data":` + diskFull + `}`},
+		"unknown version in binary mode":     {[]string{"Ce-Specversion", "2.0"}, diskFull},
+		"unknown format":                     {[]string{"Content-Type", "application/cloudevents+avro"}, diskFull},
+		"no data":                            {structuredMode, `{"specversion":"1.0","id":"1","source":"/s","type":"t"}`},
+		"invalid field":                      {structuredMode, cloudEvent(`{}`)},
+		"unsigned subject":                   {slices.Concat(binaryMode, signed), withoutID},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseSignal(newHeader(test.header...), []byte(test.body))
-			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(test.want)))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }
@@ -92,5 +92,5 @@ func TestRequestsFromTheCloudEventsSDK(t *testing.T) {
 	}
 	g.Expect(parse(cehttp.NewHTTPRequestFromEvent(t.Context(), "https://candor.example"+path, event))).To(Succeed())
 	g.Expect(parse(cehttp.NewHTTPRequestFromEvents(t.Context(), "https://candor.example"+path, []cloudevents.Event{event}))).
-		To(MatchError(ContainSubstring("single CloudEvent")), "batches are not supported")
+		To(MatchError(golden.Message(t, "batch")), "batches are not supported")
 }

@@ -54,6 +54,8 @@ func parseFalcoEvent(body []byte) (Signal, error) {
 		s.Summary += " (" + strings.Join(tags, ", ") + ")"
 	}
 	switch {
+	case signals.Clean(s.ID, maxIDBytes) == "":
+		return Signal{}, errors.New("rule: must not be empty")
 	case s.Kind == "Pod" && s.Namespace == "":
 		return Signal{}, errors.New("output_fields.k8s.ns.name: required if k8s.pod.name is set")
 	case s.Name == "":

@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // Example events from falcosidekick.
@@ -70,17 +71,17 @@ func TestFalcoPriorities(t *testing.T) {
 }
 
 func TestInvalidFalcoEvents(t *testing.T) {
-	for name, test := range map[string]struct{ body, want string }{
+	for name, test := range map[string]struct{ body, field string }{
 		"unknown priority":         {`{"rule":"R","priority":"Urgent","hostname":"n"}`, "priority:"},
-		"empty rule":               {`{"rule":"","priority":"Info","hostname":"n"}`, "id:"},
-		"neither Pod nor node":     {`{"rule":"R","priority":"Info"}`, "hostname: required"},
-		"Pod without a namespace":  {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":"p"}}`, "output_fields.k8s.ns.name: required"},
+		"empty rule":               {`{"rule":"","priority":"Info","hostname":"n"}`, "rule:"},
+		"neither Pod nor node":     {`{"rule":"R","priority":"Info"}`, "hostname:"},
+		"Pod without a namespace":  {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":"p"}}`, "output_fields.k8s.ns.name:"},
 		"number instead of string": {`{"rule":"R","priority":"Info","output_fields":{"k8s.pod.name":5}}`, "output_fields.k8s.pod.name:"},
 		"string instead of list":   {`{"rule":"R","priority":"Info","tags":"a"}`, "tags:"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseSignal(http.Header{}, []byte(test.body))
-			NewWithT(t).Expect(err).To(MatchError(HavePrefix(test.want)))
+			NewWithT(t).Expect(err).To(MatchError(And(HavePrefix(test.field), golden.Message(t))))
 		})
 	}
 }

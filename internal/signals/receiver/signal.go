@@ -4,10 +4,12 @@
 package receiver
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
+	"reflect"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -62,7 +64,7 @@ func parseSignal(h http.Header, body []byte) (Signal, error) {
 	case s.ID == "" || len(s.ID) > maxIDBytes:
 		return Signal{}, fmt.Errorf("id: must be between 1 and %d bytes long", maxIDBytes)
 	case len(s.Container) > maxContainerBytes:
-		return Signal{}, fmt.Errorf("container: must be at most %d bytes", maxContainerBytes)
+		return Signal{}, fmt.Errorf("container: must be at most %d bytes long", maxContainerBytes)
 	}
 	return s, nil
 }
@@ -103,6 +105,9 @@ func parseData(body []byte) (Signal, error) {
 	}, nil
 }
 
+// jsonTypes holds the JSON types whose names differ from those of the Go kinds.
+var jsonTypes = map[reflect.Kind]string{reflect.Slice: "array", reflect.Struct: "object", reflect.Map: "object"}
+
 // unmarshal parses a JSON object. Error messages never include values from the body.
 func unmarshal(body []byte, into any) error {
 	err := json.Unmarshal(body, into)
@@ -111,7 +116,8 @@ func unmarshal(body []byte, into any) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &typeError) && typeError.Field != "":
-		return fmt.Errorf("%s: must not be of type %s", typeError.Field, typeError.Value)
+		kind := typeError.Type.Kind()
+		return fmt.Errorf("%s: expected %s, got %s", typeError.Field, cmp.Or(jsonTypes[kind], kind.String()), typeError.Value)
 	default:
 		return errors.New("the body must be a single JSON object")
 	}

@@ -14,6 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // signalWith returns the diskFull signal with the given fields changed. A nil value removes the field.
@@ -55,35 +56,30 @@ func TestValidSignals(t *testing.T) {
 }
 
 func TestErrorsNameTheInvalidFieldAndItsValidValues(t *testing.T) {
-	const object = "the body must be a single JSON object"
-	const severity = "severity: must be LOW, MEDIUM, HIGH or CRITICAL"
-	const kind = "kind: must be a valid kind, such as Deployment (at most 63 alphanumeric characters)"
-	const objectName = "name: must be a valid object name of at most 253 characters"
-	const id = "id: must be between 1 and 128 bytes long"
-	for name, test := range map[string]struct{ body, want string }{
-		"empty body":         {"", object},
-		"not JSON":           {"severity=HIGH", object},
-		"list":               {"[" + diskFull + "]", object},
-		"two signals":        {diskFull + diskFull, object},
-		"number":             {signalWith(map[string]any{"severity": 5}), "severity: must not be of type number"},
-		"object":             {signalWith(map[string]any{"summary": map[string]any{}}), "summary: must not be of type object"},
-		"no severity":        {"{}", severity},
-		"lowercase severity": {signalWith(map[string]any{"severity": "high"}), severity},
-		"unknown severity":   {signalWith(map[string]any{"severity": "UNKNOWN"}), severity},
-		"no kind":            {signalWith(map[string]any{"kind": nil}), kind},
-		"kind with group":    {signalWith(map[string]any{"kind": "apps/Deployment"}), kind},
-		"no name":            {signalWith(map[string]any{"name": nil}), objectName},
-		"name with a slash":  {signalWith(map[string]any{"name": "../web"}), objectName},
-		"long name":          {signalWith(map[string]any{"name": strings.Repeat("x", 254)}), objectName},
-		"no ID":              {signalWith(map[string]any{"id": nil}), id},
-		"invisible ID":       {signalWith(map[string]any{"id": " \u200b\a "}), id},
-		"long ID":            {signalWith(map[string]any{"id": strings.Repeat("x", 129)}), id},
-		"long container":     {signalWith(map[string]any{"container": strings.Repeat("x", 254)}), "container: must be at most 253 bytes"},
-		"unknown status":     {signalWith(map[string]any{"status": "ended"}), "status: must be firing or resolved"},
+	for name, body := range map[string]string{
+		"empty body":         "",
+		"not JSON":           "severity=HIGH",
+		"list":               "[" + diskFull + "]",
+		"two signals":        diskFull + diskFull,
+		"number":             signalWith(map[string]any{"severity": 5}),
+		"object":             signalWith(map[string]any{"summary": map[string]any{}}),
+		"no severity":        "{}",
+		"lowercase severity": signalWith(map[string]any{"severity": "high"}),
+		"unknown severity":   signalWith(map[string]any{"severity": "UNKNOWN"}),
+		"no kind":            signalWith(map[string]any{"kind": nil}),
+		"kind with group":    signalWith(map[string]any{"kind": "apps/Deployment"}),
+		"no name":            signalWith(map[string]any{"name": nil}),
+		"name with a slash":  signalWith(map[string]any{"name": "../web"}),
+		"long name":          signalWith(map[string]any{"name": strings.Repeat("x", 254)}),
+		"no ID":              signalWith(map[string]any{"id": nil}),
+		"invisible ID":       signalWith(map[string]any{"id": " \u200b\a "}),
+		"long ID":            signalWith(map[string]any{"id": strings.Repeat("x", 129)}),
+		"long container":     signalWith(map[string]any{"container": strings.Repeat("x", 254)}),
+		"unknown status":     signalWith(map[string]any{"status": "ended"}),
 	} {
 		t.Run(name, func(t *testing.T) {
-			_, err := parseSignal(http.Header{}, []byte(test.body))
-			NewWithT(t).Expect(err).To(MatchError(test.want))
+			_, err := parseSignal(http.Header{}, []byte(body))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }

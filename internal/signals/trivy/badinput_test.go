@@ -14,6 +14,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 	"github.com/candor-dev/candor/internal/signals/packed"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // setField sets the field at path to value. It accepts any type, including types that never appear in a real report.
@@ -56,37 +57,37 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 		report *unstructured.Unstructured
 		want   *signals.Drop
 	}{
-		"no report":          {newWebReport(nil, removeField("report")), malformedDrop("report field")},
-		"report is null":     {newWebReport(nil, setField(nil, "report")), malformedDrop("report field")},
-		"report is a list":   {newWebReport(nil, setField([]any{}, "report")), malformedDrop("report field")},
-		"report is a string": {newWebReport(nil, setField("clean", "report")), malformedDrop("report field")},
+		"no report":          {newWebReport(nil, removeField("report")), malformedDrop("report")},
+		"report is null":     {newWebReport(nil, setField(nil, "report")), malformedDrop("report")},
+		"report is a list":   {newWebReport(nil, setField([]any{}, "report")), malformedDrop("report")},
+		"report is a string": {newWebReport(nil, setField("clean", "report")), malformedDrop("report")},
 
-		"no vulnerabilities":                       {newWebReport(nil, removeField("report", "vulnerabilities")), malformedDrop("report.vulnerabilities is missing")},
-		"vulnerabilities is null":                  {newWebReport(nil, setField(nil, "report", "vulnerabilities")), malformedDrop("report.vulnerabilities is missing")},
-		"vulnerabilities is an object":             {newWebReport(nil, setField(map[string]any{}, "report", "vulnerabilities")), malformedDrop("report.vulnerabilities is missing")},
-		"checks is a string":                       {audit(nil, setField("x", "report", "checks")), malformedDrop("report.checks is missing")},
-		"an entry is a string":                     {newWebReport(append(newVulnerabilities(nil), "CVE-2026-2")), malformedDrop("report.vulnerabilities[2] is not an object")},
-		"an entry is null":                         {newWebReport([]any{nil}), malformedDrop("report.vulnerabilities[0] is not an object")},
-		"an entry has no ID":                       {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": nil})), malformedDrop("report.vulnerabilities[1].vulnerabilityID is empty")},
-		"an entry has an empty ID":                 {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": ""})), malformedDrop("report.vulnerabilities[1].vulnerabilityID is empty")},
-		"an ID contains only invisible characters": {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": " \u200b\x07"})), malformedDrop("report.vulnerabilities[1].vulnerabilityID is empty")},
-		"an ID is a number":                        {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": int64(7)})), malformedDrop("report.vulnerabilities[1].vulnerabilityID is not a string")},
-		"a severity is a number":                   {newWebReport(newVulnerabilities(map[string]any{"severity": 9.8})), malformedDrop("report.vulnerabilities[1].severity is not a string")},
-		"a package is an object":                   {newWebReport(newVulnerabilities(map[string]any{"resource": map[string]any{}})), malformedDrop("report.vulnerabilities[1].resource is not a string")},
-		"an installed version is a number":         {newWebReport(newVulnerabilities(map[string]any{"installedVersion": 1.0})), malformedDrop("report.vulnerabilities[1].installedVersion is not a string")},
-		"a fixed version is a list":                {newWebReport(newVulnerabilities(map[string]any{"fixedVersion": []any{"1"}})), malformedDrop("report.vulnerabilities[1].fixedVersion is not a string")},
-		"a check has no ID":                        {audit(newChecks(map[string]any{"checkID": nil})), malformedDrop("report.checks[0].checkID is empty")},
-		"success is a string":                      {audit(newChecks(map[string]any{"success": "false"})), malformedDrop("report.checks[0].success is not a boolean")},
-		"a passed check has no ID":                 {audit(newChecks(map[string]any{"success": true, "checkID": nil})), malformedDrop("report.checks[0].checkID is empty")},
-		"a title is a number":                      {audit(newChecks(map[string]any{"messages": nil, "title": int64(1)})), malformedDrop("report.checks[0].title is not a string")},
+		"no vulnerabilities":                       {newWebReport(nil, removeField("report", "vulnerabilities")), malformedDrop("report.vulnerabilities")},
+		"vulnerabilities is null":                  {newWebReport(nil, setField(nil, "report", "vulnerabilities")), malformedDrop("report.vulnerabilities")},
+		"vulnerabilities is an object":             {newWebReport(nil, setField(map[string]any{}, "report", "vulnerabilities")), malformedDrop("report.vulnerabilities")},
+		"checks is a string":                       {audit(nil, setField("x", "report", "checks")), malformedDrop("report.checks")},
+		"an entry is a string":                     {newWebReport(append(newVulnerabilities(nil), "CVE-2026-2")), malformedDrop("report.vulnerabilities[2]")},
+		"an entry is null":                         {newWebReport([]any{nil}), malformedDrop("report.vulnerabilities[0]")},
+		"an entry has no ID":                       {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": nil})), malformedDrop("report.vulnerabilities[1].vulnerabilityID")},
+		"an entry has an empty ID":                 {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": ""})), malformedDrop("report.vulnerabilities[1].vulnerabilityID")},
+		"an ID contains only invisible characters": {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": " \u200b\x07"})), malformedDrop("report.vulnerabilities[1].vulnerabilityID")},
+		"an ID is a number":                        {newWebReport(newVulnerabilities(map[string]any{"vulnerabilityID": int64(7)})), malformedDrop("report.vulnerabilities[1].vulnerabilityID")},
+		"a severity is a number":                   {newWebReport(newVulnerabilities(map[string]any{"severity": 9.8})), malformedDrop("report.vulnerabilities[1].severity")},
+		"a package is an object":                   {newWebReport(newVulnerabilities(map[string]any{"resource": map[string]any{}})), malformedDrop("report.vulnerabilities[1].resource")},
+		"an installed version is a number":         {newWebReport(newVulnerabilities(map[string]any{"installedVersion": 1.0})), malformedDrop("report.vulnerabilities[1].installedVersion")},
+		"a fixed version is a list":                {newWebReport(newVulnerabilities(map[string]any{"fixedVersion": []any{"1"}})), malformedDrop("report.vulnerabilities[1].fixedVersion")},
+		"a check has no ID":                        {audit(newChecks(map[string]any{"checkID": nil})), malformedDrop("report.checks[0].checkID")},
+		"success is a string":                      {audit(newChecks(map[string]any{"success": "false"})), malformedDrop("report.checks[0].success")},
+		"a passed check has no ID":                 {audit(newChecks(map[string]any{"success": true, "checkID": nil})), malformedDrop("report.checks[0].checkID")},
+		"a title is a number":                      {audit(newChecks(map[string]any{"messages": nil, "title": int64(1)})), malformedDrop("report.checks[0].title")},
 
 		"a name is too long": {
 			builder.VulnerabilityReport("team-a", "ReplicaSet", strings.Repeat("x", 254), "c", []any{}, builder.HashNamed),
-			malformedDrop("name (254 characters)"),
+			malformedDrop("254"),
 		},
 		"a kind is too long": {
 			newWebReport([]any{}, setField(strings.Repeat("K", 64), "metadata", "labels", "trivy-operator.resource.kind")),
-			malformedDrop("kind (64 characters)"),
+			malformedDrop("64"),
 		},
 		"no name": {newWebReport(nil, builder.HashNamed, removeAnnotations, removeOwners), &signals.Drop{Reason: signals.DropNoResourceName, Detail: missingName}},
 		"no kind": {
@@ -119,7 +120,7 @@ func TestInvalidCompactedReportsAreRejected(t *testing.T) {
 		"a rank that is too low":        head + "-1\ta\tb\tc\td\te\n",
 	} {
 		t.Run(name, func(t *testing.T) {
-			expectDropped(t, newWebReport(nil, setField(value, packed.Key)), malformedDrop("not a VulnerabilityReport"))
+			expectDropped(t, newWebReport(nil, setField(value, packed.Key)), malformedDrop("VulnerabilityReport"))
 		})
 	}
 }
@@ -138,14 +139,15 @@ func malformedDrop(detail string) *signals.Drop {
 	return &signals.Drop{Reason: signals.DropMalformed, Detail: detail}
 }
 
-// expectDropped asserts that a report is dropped, in both its original and compacted forms. want.Detail is matched as a substring.
+// expectDropped asserts that a report is dropped, in both its original and compacted forms. want.Detail is the field or value that
+// the message must contain.
 func expectDropped(t *testing.T, report *unstructured.Unstructured, want *signals.Drop) {
 	t.Helper()
 	reportType := findReportType(report)
 	_, err := readReport(reportType, report)
 	g := NewWithT(t)
 	g.Expect(err).To(HaveField("Reason", want.Reason))
-	g.Expect(err).To(HaveField("Detail", ContainSubstring(want.Detail)))
+	g.Expect(err).To(HaveField("Detail", And(ContainSubstring(want.Detail), golden.Message(t))))
 	g.Expect(err.Error()).NotTo(ContainSubstring(canary))
 	_, compactedErr := readReport(reportType, compactReport(t, reportType, report).(*unstructured.Unstructured))
 	g.Expect(compactedErr).To(Equal(err))

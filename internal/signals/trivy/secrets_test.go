@@ -6,6 +6,7 @@ package trivy
 import (
 	"bytes"
 	"encoding/json"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -18,6 +19,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/llm"
 	"github.com/candor-dev/candor/internal/sparse"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 // canary is the value of a secret in a report. If it appears anywhere else, Candor could leak real secrets.
@@ -94,7 +96,8 @@ func TestSecretsAreNeitherStoredNorLogged(t *testing.T) {
 				prompt := llm.Compose(f.Spec, f.Namespace, sharing)
 				g.Expect(prompt.User).NotTo(ContainSubstring(canary), "in the prompt")
 				g.Expect(prompt.User).NotTo(ContainSubstring("/app/"), "the file path")
-				g.Expect(prompt.User).To(And(ContainSubstring("stripe-access-token"), ContainSubstring("secrets in the files of one container image")))
+				g.Expect(prompt.User).To(ContainSubstring("stripe-access-token"))
+				g.Expect(regexp.MustCompile(`"subject":"[^"]*"`).FindString(prompt.User)).To(golden.Message(t, string(sharing)))
 			}
 		})
 	}
@@ -115,13 +118,13 @@ func TestInvalidSecretReportsAreRejected(t *testing.T) {
 	}
 	for name, test := range map[string]struct {
 		report *unstructured.Unstructured
-		detail string
+		field  string
 	}{
-		"no secrets":           {builder.SecretReport("team-a", "ReplicaSet", "web", "nginx", nil, removeField("report", "secrets")), "report.secrets is missing"},
-		"a secret is a string": {newSecretReport("x"), "report.secrets[0] is not an object"},
-		"a secret has no rule": {newSecretReport(secretWith("ruleID", "")), "report.secrets[0].ruleID is empty"},
-		"a target is a list":   {newSecretReport(secretWith("target", []any{canary})), "report.secrets[0].target is not a string"},
+		"no secrets":           {builder.SecretReport("team-a", "ReplicaSet", "web", "nginx", nil, removeField("report", "secrets")), "report.secrets"},
+		"a secret is a string": {newSecretReport("x"), "report.secrets[0]"},
+		"a secret has no rule": {newSecretReport(secretWith("ruleID", "")), "report.secrets[0].ruleID"},
+		"a target is a list":   {newSecretReport(secretWith("target", []any{canary})), "report.secrets[0].target"},
 	} {
-		t.Run(name, func(t *testing.T) { expectDropped(t, test.report, malformedDrop(test.detail)) })
+		t.Run(name, func(t *testing.T) { expectDropped(t, test.report, malformedDrop(test.field)) })
 	}
 }

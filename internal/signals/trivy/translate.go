@@ -100,10 +100,12 @@ func readSubject(report *unstructured.Unstructured) (signals.Subject, *signals.D
 	switch {
 	case subject.Kind == "" || subject.Name == "":
 		return subject, &signals.Drop{Reason: signals.DropNoResourceName, Detail: fmt.Sprintf(
-			"the report has no %s label or annotation, and no controller owner reference", labelName)}
+			"the report must have the %s and %s labels, or a controller owner reference", labelKind, labelName)}
 	case len(subject.Kind) > signals.MaxKind || len(subject.Name) > signals.MaxName:
 		return subject, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
 			"the kind (%d characters) or name (%d characters) is too long; the limits are %d and %d, respectively", len(subject.Kind), len(subject.Name), signals.MaxKind, signals.MaxName)}
+	case !signals.ValidObject(subject.Kind, "name"):
+		return signals.Subject{}, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf("%q is not a valid kind", subject.Kind)}
 	case !signals.ValidObject(subject.Kind, subject.Name):
 		return signals.Subject{}, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
 			"%q is not a valid name for kind %q", subject.Name, subject.Kind)}

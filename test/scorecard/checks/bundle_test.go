@@ -16,6 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
+	"github.com/candor-dev/candor/test/match"
 )
 
 const (
@@ -60,7 +61,7 @@ func TestInvalidRunsReturnAnError(t *testing.T) {
 	g := NewWithT(t)
 	unknown := Run(bundleDir, "icons").Results
 	g.Expect(unknown).To(HaveExactElements(And(HaveField("State", v1alpha3.ErrorState),
-		HaveField("Errors", ConsistOf(ContainSubstring("use one of optional-dependency, rbac"))))))
+		HaveField("Errors", ConsistOf(match.Substrings(`"icons"`, "optional-dependency, rbac"))))))
 	g.Expect(Run(t.TempDir(), "rbac").Results).To(HaveExactElements(And(HaveField("State", v1alpha3.ErrorState),
 		HaveField("Errors", ConsistOf(ContainSubstring("unable to find a csv"))))))
 }

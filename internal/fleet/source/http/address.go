@@ -18,7 +18,7 @@ func ParseURL(address string, credentials bool) (*url.URL, error) {
 	u, err := url.Parse(address)
 	switch {
 	case err != nil:
-		return nil, errors.New("is not a valid URL: use a URL such as https://cmdb.example.com/api/hosts")
+		return nil, errors.New("must be a valid URL, for example https://cmdb.example.com/api/hosts")
 	case u.Scheme != "https" && u.Scheme != "http":
 		return nil, errors.New("must start with https:// (or http:// if secretRef is not set)")
 	case u.Hostname() == "":

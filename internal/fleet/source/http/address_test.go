@@ -14,6 +14,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -24,27 +25,27 @@ func TestSpecsAreValidatedBeforeARequest(t *testing.T) {
 		ca        string
 		secret    map[string][]byte
 		kind      fault.Kind
-		want      []string
+		field     string
 	}{
-		"no URL":                        {url: "", kind: fault.Terminal, want: []string{"source.http.url", "start with https://"}},
-		"an invalid URL":                {url: "https://hunter2%zz", kind: fault.Terminal, want: []string{"source.http.url", "not a valid URL"}},
-		"another scheme":                {url: "ftp://hunter2.example.com", kind: fault.Terminal, want: []string{"source.http.url", "start with https://"}},
-		"no host":                       {url: "https:///hunter2", kind: fault.Terminal, want: []string{"source.http.url", "contain a host"}},
-		"a password in the URL":         {url: "https://u:hunter2@cmdb.example.com", kind: fault.Terminal, want: []string{"source.http.url", "password"}},
-		"credentials without https":     {url: "http://cmdb.example.com", secret: token, kind: fault.Terminal, want: []string{"source.http.url", "https://", "secretRef"}},
-		"an empty field in recordsPath": {url: "https://cmdb.example.com", path: "a..b", kind: fault.Terminal, want: []string{"source.http.recordsPath"}},
-		"an invalid certificate":        {url: "https://cmdb.example.com", ca: "hunter2", kind: fault.Terminal, want: []string{"source.http.caCertificates"}},
-		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: newSecret("token", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
-		"a Secret without data":         {url: "https://cmdb.example.com", secret: newSecret(), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
-		"a username without a password": {url: "https://cmdb.example.com", secret: newSecret("username", "hunter2"), kind: fault.Retry, want: []string{"bearer-token", "username", "password"}},
-		"a token with two lines":        {url: "https://cmdb.example.com", secret: newSecret("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, want: []string{"bearer-token", "character"}},
-		"a username with a colon":       {url: "https://cmdb.example.com", secret: newSecret("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, want: []string{"username", "colon"}},
-		"a private address":             {url: "https://10.0.0.1/?sig=hunter2", kind: fault.Terminal, want: []string{"source.http.url", "10.0.0.0/8", "--external-source-allow-cidrs"}},
+		"no URL":                        {url: "", kind: fault.Terminal, field: "source.http.url"},
+		"an invalid URL":                {url: "https://hunter2%zz", kind: fault.Terminal, field: "source.http.url"},
+		"another scheme":                {url: "ftp://hunter2.example.com", kind: fault.Terminal, field: "source.http.url"},
+		"no host":                       {url: "https:///hunter2", kind: fault.Terminal, field: "source.http.url"},
+		"a password in the URL":         {url: "https://u:hunter2@cmdb.example.com", kind: fault.Terminal, field: "source.http.url"},
+		"credentials without https":     {url: "http://cmdb.example.com", secret: token, kind: fault.Terminal, field: "source.http.url"},
+		"an empty field in recordsPath": {url: "https://cmdb.example.com", path: "a..b", kind: fault.Terminal, field: "source.http.recordsPath"},
+		"an invalid certificate":        {url: "https://cmdb.example.com", ca: "hunter2", kind: fault.Terminal, field: "source.http.caCertificates"},
+		"a Secret without credentials":  {url: "https://cmdb.example.com", secret: newSecret("token", "hunter2"), kind: fault.Retry, field: "bearer-token"},
+		"a Secret without data":         {url: "https://cmdb.example.com", secret: newSecret(), kind: fault.Retry, field: "bearer-token"},
+		"a username without a password": {url: "https://cmdb.example.com", secret: newSecret("username", "hunter2"), kind: fault.Retry, field: "bearer-token"},
+		"a token with two lines":        {url: "https://cmdb.example.com", secret: newSecret("bearer-token", "hunter2\nhunter2"), kind: fault.Retry, field: "bearer-token"},
+		"a username with a colon":       {url: "https://cmdb.example.com", secret: newSecret("username", "a:hunter2", "password", "hunter2"), kind: fault.Retry, field: "username"},
+		"a private address":             {url: "https://10.0.0.1/?sig=hunter2", kind: fault.Terminal, field: "source.http.url"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			_, err := New(newOptions(t), &fleetmanagementv1alpha1.HTTPSource{URL: test.url, RecordsPath: test.path, CACertificates: test.ca}, test.secret)
-			g.Expect(err).To(MatchError(match.Substrings(test.want...)))
+			g.Expect(err).To(MatchError(And(ContainSubstring(test.field), golden.Message(t))))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 			g.Expect(asFault(t, err).Kind).To(Equal(test.kind))
 		})
@@ -138,16 +139,17 @@ func TestRedirectsToOtherHostsGetNoCredentials(t *testing.T) {
 
 func TestRedirectsToHTTPOrDeniedNetworksAreRejected(t *testing.T) {
 	plain := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "[]") })
-	for name, test := range map[string]struct{ location, want string }{
-		"to http":              {plain.URL + "/?sig=hunter2", "https to http"},
-		"to a private network": {"https://10.0.0.1/?sig=hunter2", "10.0.0.0/8"},
-		"to itself":            {"/", "3 redirects"},
+	for name, location := range map[string]string{
+		"to http":              plain.URL + "/?sig=hunter2",
+		"to a private network": "https://10.0.0.1/?sig=hunter2",
+		"to itself":            "/",
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := startServer(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, test.location, http.StatusFound) })
+			server := startServer(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, location, http.StatusFound) })
 			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), newSecret("bearer-token", "hunter2")), "")
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(HaveOccurred())
+			g.Expect(messageWithoutPorts(err)).To(golden.Message(t))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 		})
 	}

@@ -16,54 +16,53 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestIncompleteResponsesAreRejected(t *testing.T) {
-	for name, test := range map[string]struct {
-		respond func(http.ResponseWriter)
-		want    string
-	}{
-		"a partial response": {func(w http.ResponseWriter) {
+	for name, respond := range map[string]func(http.ResponseWriter){
+		"a partial response": func(w http.ResponseWriter) {
 			w.Header().Set("Content-Range", "items 0-0/500")
 			w.WriteHeader(http.StatusPartialContent)
 			_, _ = io.WriteString(w, `[{"id": "a"}]`)
-		}, "206 Partial Content"},
-		"an accepted request": {func(w http.ResponseWriter) {
+		},
+		"an accepted request": func(w http.ResponseWriter) {
 			w.WriteHeader(http.StatusAccepted)
 			_, _ = io.WriteString(w, `[]`)
-		}, "202 Accepted"},
-		"no content":                        {func(w http.ResponseWriter) { w.WriteHeader(http.StatusNoContent) }, "is empty"},
-		"304 without a conditional request": {func(w http.ResponseWriter) { w.WriteHeader(http.StatusNotModified) }, "status 304"},
-		"a login page": {func(w http.ResponseWriter) {
+		},
+		"no content":                        func(w http.ResponseWriter) { w.WriteHeader(http.StatusNoContent) },
+		"304 without a conditional request": func(w http.ResponseWriter) { w.WriteHeader(http.StatusNotModified) },
+		"a login page": func(w http.ResponseWriter) {
 			w.Header().Set("Content-Type", "text/html")
 			_, _ = io.WriteString(w, "<!DOCTYPE html><title>Sign in</title>")
-		}, "is HTML or XML"},
-		"an invalid compressed response": {func(w http.ResponseWriter) {
+		},
+		"an invalid compressed response": func(w http.ResponseWriter) {
 			w.Header().Set("Content-Encoding", "gzip")
 			_, _ = io.WriteString(w, `[]`)
-		}, "cannot read the response"},
-		"an unsupported encoding": {func(w http.ResponseWriter) {
+		},
+		"an unsupported encoding": func(w http.ResponseWriter) {
 			w.Header().Set("Content-Encoding", "br")
 			_, _ = io.WriteString(w, "\x1b\x00\x00")
-		}, "not valid JSON"},
-		"an incomplete response": {func(w http.ResponseWriter) {
+		},
+		"an incomplete response": func(w http.ResponseWriter) {
 			w.Header().Set("Content-Length", "100")
 			_, _ = io.WriteString(w, `[{"id": "a"}]`)
-		}, "closed the connection"},
-		"two lists": {func(w http.ResponseWriter) { _, _ = io.WriteString(w, `[][]`) }, "not valid JSON"},
-		"deeply nested lists": {func(w http.ResponseWriter) {
+		},
+		"two lists": func(w http.ResponseWriter) { _, _ = io.WriteString(w, `[][]`) },
+		"deeply nested lists": func(w http.ResponseWriter) {
 			_, _ = io.WriteString(w, strings.Repeat("[", 5<<20)+strings.Repeat("]", 5<<20))
-		}, "not valid JSON"},
-		"an endless redirect": {func(w http.ResponseWriter) {
+		},
+		"an endless redirect": func(w http.ResponseWriter) {
 			w.Header().Set("Location", "/again")
 			w.WriteHeader(http.StatusFound)
-		}, "limit of 3 redirects"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
-			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { test.respond(w) })
+			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { respond(w) })
 			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(HaveOccurred())
+			g.Expect(messageWithoutPorts(err)).To(golden.Message(t))
 		})
 	}
 }

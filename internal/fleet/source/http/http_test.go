@@ -15,6 +15,7 @@ import (
 	"log"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -23,9 +24,11 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 var now = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
@@ -139,7 +142,7 @@ func TestTheSizeOfAResponseIsLimited(t *testing.T) {
 				_, _ = w.Write(zipped.Bytes())
 			})
 			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
-			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("10485760 bytes")))
+			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("10485760")))
 		})
 	}
 }
@@ -157,7 +160,7 @@ func TestSlowFetchesAreCanceled(t *testing.T) {
 			s := newSource(t, newSpec(server, ""), nil)
 			s.timeout = 100 * time.Millisecond
 			_, err := fetch(t.Context(), s, "")
-			NewWithT(t).Expect(err).To(MatchError(HaveSuffix("timed out")))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 	t.Run("if the context is canceled", func(t *testing.T) {
@@ -219,7 +222,7 @@ func TestServersWithoutVersionsAreSupported(t *testing.T) {
 	g.Expect(result.Version).To(BeEmpty())
 	server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusNotModified) })
 	_, err = fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
-	g.Expect(err).To(MatchError(ContainSubstring("redirect")), "the request was not conditional")
+	g.Expect(err).To(MatchError(egress.ErrRedirect), "the request was not conditional")
 }
 
 func TestPostRequestsHaveNoBodyAndNoVersion(t *testing.T) {
@@ -312,20 +315,25 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		server.Close()
 		endpoint.URL += "/hunter2?hunter2"
 		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
-		NewWithT(t).Expect(err).To(MatchError("the request failed: connection refused"))
+		NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 	})
 	t.Run("an untrusted certificate", func(t *testing.T) {
 		endpoint := newSpec(startServer(t, (*httptest.Server).StartTLS, echo), "")
 		endpoint.CACertificates = ""
 		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
-		NewWithT(t).Expect(err).To(MatchError("the request failed: the server's certificate is not trusted: x509: certificate signed by unknown authority"))
+		NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 	})
 	t.Run("a server without TLS", func(t *testing.T) {
 		endpoint := newSpec(startServer(t, (*httptest.Server).Start, echo), "")
 		endpoint.URL = strings.Replace(endpoint.URL, "http://", "https://", 1)
 		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
-		NewWithT(t).Expect(err).To(MatchError("the request failed: the server does not use TLS"))
+		NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 	})
+}
+
+// messageWithoutPorts returns the message of err with a placeholder for the ports of test servers.
+func messageWithoutPorts(err error) string {
+	return regexp.MustCompile(`127\.0\.0\.1:\d+`).ReplaceAllString(fmt.Sprint(err), "127.0.0.1:PORT")
 }
 
 // fetchResult is the result of a fetch, including the records.

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
@@ -67,7 +68,7 @@ func (d *decoder) decode(path []string, visit func(source.Record)) (skipped int,
 		}
 	}
 	if records == 0 && skipped > 0 {
-		return 0, problemf("none of the %d list items is an object: check recordsPath", skipped)
+		return 0, problemf("the list contains no objects: check recordsPath")
 	}
 	return skipped, d.finish(len(path))
 }
@@ -81,7 +82,7 @@ func (d *decoder) findList(path []string) error {
 			return err
 		}
 		if token != json.Delim('{') {
-			return problemf("recordsPath expects %s to be an object with the field %q, but it is %s", where, step, describeToken(token))
+			return problemf("%s is %s, but must be an object with the field %q: check recordsPath", where, describeToken(token), step)
 		}
 		found := false
 		for !found && d.More() {
@@ -99,9 +100,9 @@ func (d *decoder) findList(path []string) error {
 			if _, err := d.next(); err != nil { // the end of the object
 				return err
 			}
-			return problemf("recordsPath expects %s to contain the field %q, but the field is missing", where, step)
+			return problemf("%s does not contain the field %q: check recordsPath", where, step)
 		}
-		where = fmt.Sprintf("field %d of recordsPath, %q,", i+1, step)
+		where = fmt.Sprintf("the field %q", strings.Join(path[:i+1], "."))
 		token, err = d.next()
 	}
 	if err == nil && token != json.Delim('[') {
@@ -135,7 +136,7 @@ func (d *decoder) finish(objects int) error {
 	case err != nil:
 		return err
 	default:
-		return problemf("the response is not valid JSON: unexpected data after %d bytes", d.InputOffset())
+		return problemf("the response is not valid JSON: unexpected data at byte offset %d", d.InputOffset())
 	}
 }
 
@@ -177,8 +178,10 @@ func (d *decoder) explainError(err error) error {
 		return errors.New("the response is empty, but JSON was expected")
 	case d.body.first == '<':
 		return errors.New("the response is HTML or XML, but JSON was expected: check source.http.url")
+	case strings.Contains(err.Error(), "exceeded max depth"): // encoding/json has no sentinel for this error
+		return errors.New("the JSON in the response is nested too deeply")
 	default:
-		return fmt.Errorf("the response is not valid JSON: it is truncated or malformed after %d bytes", d.InputOffset())
+		return fmt.Errorf("the response is not valid JSON: it is truncated or malformed at byte offset %d", d.InputOffset())
 	}
 }
 

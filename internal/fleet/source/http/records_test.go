@@ -12,6 +12,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestValuesKeepTheirNotation(t *testing.T) {
@@ -39,36 +40,36 @@ func TestRecordsPathSelectsTheList(t *testing.T) {
 		path, body string
 		records    int
 		skipped    int
-		want       string
+		fails      bool
 	}{
-		"the response is a list":              {"", `[{"id": 1}, {"id": 2}]`, 2, 0, ""},
-		"a nested list":                       {"data.items", `{"data": {"items": [{"id": 1}]}, "next": null}`, 1, 0, ""},
-		"an empty list":                       {"", ` [] `, 0, 0, ""},
-		"a byte order mark":                   {"", "\ufeff[{}]", 1, 0, ""},
-		"some items are not objects":          {"", `[1, {"id": 1}, null, [2], "a"]`, 1, 4, ""},
-		"no item is an object":                {"", `[1, 2]`, 0, 0, "2 list items"},
-		"an object instead of a list":         {"", `{"items": []}`, 0, 0, "response is an object"},
-		"a list in the path":                  {"data.items", `[{"data": 1}]`, 0, 0, `object with the field "data"`},
-		"a missing field":                     {"data.items", `{"data": {"hosts": []}}`, 0, 0, `contain the field "items"`},
-		"a field with different case":         {"Data", `{"data": []}`, 0, 0, `contain the field "Data"`},
-		"a string instead of a list":          {"data.items", `{"data": {"items": "hunter2"}}`, 0, 0, `"items", is a string`},
-		"null instead of a list":              {"items", `{"items": null}`, 0, 0, `"items", is null`},
-		"an empty response":                   {"", " \n", 0, 0, "empty"},
-		"HTML":                                {"", "<!doctype html><p>hunter2", 0, 0, "HTML"},
-		"text":                                {"", "hunter2", 0, 0, "after 0 bytes"},
-		"incomplete JSON":                     {"", `[{"id": 1}`, 0, 0, "after 10 bytes"},
-		"text after the list":                 {"", `[{"id": 1}] hunter2`, 0, 0, "after 12 bytes"},
-		"incomplete JSON after the list":      {"a", `{"a": [{"id": 1}], "b": `, 0, 0, "after 23 bytes"},
-		"deeply nested lists":                 {"", strings.Repeat("[", 20_000) + strings.Repeat("]", 20_000), 0, 0, "not valid JSON"},
-		"the maximum number of records":       {"", "[" + strings.Repeat("{},", source.MaxRecords-1) + "{}]", source.MaxRecords, 0, ""},
-		"too many records":                    {"", "[" + strings.Repeat("{},", source.MaxRecords) + "{}]", 0, 0, "50000 records"},
-		"too many items that are not objects": {"", "[" + strings.Repeat("0,", source.MaxRecords) + "0]", 0, 0, "50000 records"},
+		"the response is a list":              {"", `[{"id": 1}, {"id": 2}]`, 2, 0, false},
+		"a nested list":                       {"data.items", `{"data": {"items": [{"id": 1}]}, "next": null}`, 1, 0, false},
+		"an empty list":                       {"", ` [] `, 0, 0, false},
+		"a byte order mark":                   {"", "\ufeff[{}]", 1, 0, false},
+		"some items are not objects":          {"", `[1, {"id": 1}, null, [2], "a"]`, 1, 4, false},
+		"no item is an object":                {"", `[1, 2]`, 0, 0, true},
+		"an object instead of a list":         {"", `{"items": []}`, 0, 0, true},
+		"a list in the path":                  {"data.items", `[{"data": 1}]`, 0, 0, true},
+		"a missing field":                     {"data.items", `{"data": {"hosts": []}}`, 0, 0, true},
+		"a field with different case":         {"Data", `{"data": []}`, 0, 0, true},
+		"a string instead of a list":          {"data.items", `{"data": {"items": "hunter2"}}`, 0, 0, true},
+		"null instead of a list":              {"items", `{"items": null}`, 0, 0, true},
+		"an empty response":                   {"", " \n", 0, 0, true},
+		"HTML":                                {"", "<!doctype html><p>hunter2", 0, 0, true},
+		"text":                                {"", "hunter2", 0, 0, true},
+		"incomplete JSON":                     {"", `[{"id": 1}`, 0, 0, true},
+		"text after the list":                 {"", `[{"id": 1}] hunter2`, 0, 0, true},
+		"incomplete JSON after the list":      {"a", `{"a": [{"id": 1}], "b": `, 0, 0, true},
+		"deeply nested lists":                 {"", strings.Repeat("[", 20_000) + strings.Repeat("]", 20_000), 0, 0, true},
+		"the maximum number of records":       {"", "[" + strings.Repeat("{},", source.MaxRecords-1) + "{}]", source.MaxRecords, 0, false},
+		"too many records":                    {"", "[" + strings.Repeat("{},", source.MaxRecords) + "{}]", 0, 0, true},
+		"too many items that are not objects": {"", "[" + strings.Repeat("0,", source.MaxRecords) + "0]", 0, 0, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			result, err := fetch(t.Context(), newStaticSource(t, test.path, test.body), "")
-			if test.want != "" {
-				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			if test.fails {
+				g.Expect(err).To(MatchError(golden.Message(t)))
 				g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 				g.Expect(result).To(Equal(fetchResult{}))
 				return

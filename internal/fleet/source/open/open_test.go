@@ -33,7 +33,7 @@ func TestSourcesAreCreatedFromASpecAndASecret(t *testing.T) {
 		"HTTP with a token":         {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, map[string][]byte{"bearer-token": []byte("hunter2")}, "https://cmdb.example.com:443", ""},
 		"HTTP with an empty Secret": {fleetmanagementv1alpha1.ExternalSource{HTTP: web, SecretRef: ref}, nil, "", "bearer-token"},
 		"SQL":                       {fleetmanagementv1alpha1.ExternalSource{SQL: database, SecretRef: ref}, dsn, "sql:postgres@db.example.com:5432", ""},
-		"SQL without a Secret":      {fleetmanagementv1alpha1.ExternalSource{SQL: database}, dsn, "", "secretRef is required"},
+		"SQL without a Secret":      {fleetmanagementv1alpha1.ExternalSource{SQL: database}, dsn, "", "secretRef"},
 		"neither HTTP nor SQL":      {fleetmanagementv1alpha1.ExternalSource{Kind: fleetmanagementv1alpha1.SourceHTTP}, nil, "", "source.kind"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -20,7 +20,9 @@ import (
 
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
+	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/databases"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -114,7 +116,7 @@ func TestQueriesCannotWrite(t *testing.T) {
 			t.Run(query, func(t *testing.T) {
 				g := NewWithT(t)
 				_, err := db.fetch(t, query)
-				g.Expect(err).To(MatchError(ContainSubstring("writes data")))
+				g.Expect(err).To(MatchError(HavePrefix(deniedWrite)))
 				g.Expect(db.count(t, "written")).To(BeZero())
 			})
 		}
@@ -143,13 +145,13 @@ func TestSlowQueriesAreCanceled(t *testing.T) {
 			s := db.newSource(t, endless)
 			s.limits.statement = 200 * time.Millisecond
 			_, err := fetch(t.Context(), s, "")
-			NewWithT(t).Expect(err).To(MatchError(ContainSubstring("timed out after 200ms")))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 		t.Run("by the client", func(t *testing.T) {
 			s := db.newSource(t, endless)
 			s.limits.fetch, s.limits.statement = time.Second, 5*time.Second
 			_, err := fetch(t.Context(), s, "")
-			NewWithT(t).Expect(err).To(MatchError(match.Substrings("connection", "timed out")))
+			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 		t.Run("by the context", func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
@@ -171,21 +173,21 @@ func TestTheNumberAndSizeOfRowsAreLimited(t *testing.T) {
 		for name, test := range map[string]struct {
 			query string
 			limit func(*limits)
-			want  string
+			fits  bool
 		}{
-			"the maximum number of rows":     {rows("5"), func(l *limits) { l.records = 5 }, ""},
-			"too many rows":                  {rows("6"), func(l *limits) { l.records = 5 }, "5 rows"},
-			"far too many rows":              {rows("1000000000"), func(l *limits) { l.records = 5 }, "5 rows"},
-			"too many bytes in the values":   {rows("9"), func(l *limits) { l.bytes = 50 }, "50 bytes"},
-			"too many bytes in the response": {rows("100000"), func(l *limits) { l.received = 10_000 }, "mapped columns"},
+			"the maximum number of rows":     {rows("5"), func(l *limits) { l.records = 5 }, true},
+			"too many rows":                  {rows("6"), func(l *limits) { l.records = 5 }, false},
+			"far too many rows":              {rows("1000000000"), func(l *limits) { l.records = 5 }, false},
+			"too many bytes in the values":   {rows("9"), func(l *limits) { l.bytes = 50 }, false},
+			"too many bytes in the response": {rows("100000"), func(l *limits) { l.received = 10_000 }, false},
 		} {
 			t.Run(name, func(t *testing.T) {
 				g := NewWithT(t)
 				s := db.newSource(t, test.query)
 				test.limit(&s.limits)
 				result, err := fetch(t.Context(), s, "")
-				if test.want != "" {
-					g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+				if !test.fits {
+					g.Expect(err).To(MatchError(golden.Message(t)))
 					g.Expect(result.Records).To(BeNil())
 					return
 				}
@@ -242,14 +244,14 @@ func TestErrorsForBinaryValuesNameTheColumn(t *testing.T) {
 			query = `SELECT 1 AS id, '\xff00'::bytea AS token`
 		}
 		_, err := db.fetch(t, query)
-		NewWithT(t).Expect(err).To(MatchError(match.Substrings(`column "token"`, "UTF-8")))
+		NewWithT(t).Expect(err).To(MatchError(match.Substrings(`"token"`, "UTF-8")))
 	})
 }
 
 func TestDuplicateColumnNamesAreRejected(t *testing.T) {
 	forEachDatabase(t, func(t *testing.T, db testDatabase) {
 		_, err := db.fetch(t, "SELECT 1 AS id, 2 AS id")
-		NewWithT(t).Expect(err).To(MatchError(match.Substrings("two columns", `"id"`)))
+		NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 	})
 }
 
@@ -267,15 +269,15 @@ func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
 		for name, test := range map[string]struct {
 			change func(user, password, database *string)
 			query  string
-			want   string
+			want   OmegaMatcher
 		}{
-			"a wrong password":                {func(_, password, _ *string) { *password = "hunter2" }, "SELECT 1", "username or password"},
-			"a wrong user":                    {func(user, _, _ *string) { *user = "hunter2" }, "SELECT 1", "username or password"},
-			"a wrong database":                {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", "database named in the DSN"},
-			"a missing table":                 {nil, "SELECT * FROM missing", "rejected the query"},
-			"a missing column":                {nil, "SELECT missing", "rejected the query"},
-			"invalid SQL":                     {nil, "SELECT FROM WHERE", "rejected the query"},
-			"an error that contains row data": {nil, leakyQuery(db), "database returned"},
+			"a wrong password":                {func(_, password, _ *string) { *password = "hunter2" }, "SELECT 1", HavePrefix(invalidUser)},
+			"a wrong user":                    {func(user, _, _ *string) { *user = "hunter2" }, "SELECT 1", HavePrefix(invalidUser)},
+			"a wrong database":                {func(_, _, database *string) { *database = "hunter2" }, "SELECT 1", HavePrefix(missingDatabase)},
+			"a missing table":                 {nil, "SELECT * FROM missing", HavePrefix(invalidQuery)},
+			"a missing column":                {nil, "SELECT missing", HavePrefix(invalidQuery)},
+			"invalid SQL":                     {nil, "SELECT FROM WHERE", HavePrefix(invalidQuery)},
+			"an error that contains row data": {nil, leakyQuery(db), MatchRegexp(`22P02|1062`)},
 		} {
 			t.Run(name, func(t *testing.T) {
 				g := NewWithT(t)
@@ -284,7 +286,7 @@ func TestDatabaseErrorsContainNoCredentialsOrRows(t *testing.T) {
 					changed.dsn = rewriteDSN(t, db, test.change)
 				}
 				_, err := changed.fetch(t, test.query)
-				g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+				g.Expect(err).To(MatchError(test.want))
 				g.Expect(err.Error()).NotTo(Or(ContainSubstring("hunter2"), ContainSubstring("owner"), ContainSubstring("candor"), ContainSubstring("127.0.0.1")))
 				var f *fault.Fault
 				g.Expect(errors.As(err, &f)).To(BeTrue())
@@ -325,7 +327,7 @@ func TestTheAddressIsCheckedWhenConnecting(t *testing.T) {
 		s := db.newSource(t, "SELECT 1")
 		s.guard = tenantGuard(t)
 		_, err := fetch(t.Context(), s, "")
-		NewWithT(t).Expect(err).To(MatchError(match.Substrings("not allowed", "127.0.0.0/8")))
+		NewWithT(t).Expect(err).To(And(MatchError(netguard.ErrDisallowed), MatchError(ContainSubstring("127.0.0.0/8"))))
 	})
 }
 

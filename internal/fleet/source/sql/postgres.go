@@ -53,7 +53,7 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	p := &postgres{config}
 	for _, address := range p.addresses() {
 		if strings.ContainsAny(address, `/\@`) {
-			return nil, errors.New("must contain the server's host name or IP address: Unix sockets are not supported")
+			return nil, errors.New("must contain the server's host name or IP address: only TCP connections are supported")
 		}
 	}
 	return p, nil

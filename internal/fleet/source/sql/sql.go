@@ -121,6 +121,9 @@ func (s *Source) Fetch(ctx context.Context, _ string, visit func(source.Record))
 	if dialer.isExceeded() && !errors.As(err, new(problem)) {
 		err = rows.tooLargeError()
 	}
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
+		return source.Result{}, source.Failed("the database did not respond in time: check that it is reachable, or optimize the query")
+	}
 	if err != nil {
 		return source.Result{}, describeError(err, s.limits)
 	}

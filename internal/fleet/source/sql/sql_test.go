@@ -13,6 +13,7 @@ import (
 	"net"
 	"net/http/httptest"
 	"os"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -21,6 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/source"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -49,61 +51,54 @@ func newSource(t *testing.T, g *netguard.Guard, driver, dsn string) (*Source, er
 }
 
 func TestInvalidDSNsAreRejectedWithoutBeingEchoed(t *testing.T) {
-	const (
-		invalidPostgres = "use postgres://"
-		invalidMySQL    = "use user:password@tcp("
-		unknownOption   = "unknown option"
-		host            = "server's host"
-		networks        = "form tcp(host:3306)"
-	)
-	for name, test := range map[string]struct{ driver, dsn, target, want string }{
-		"a URL":                                 {"postgres", "postgres://u:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
-		"a URL with the postgresql scheme":      {"postgres", "postgresql://u:hunter2@DB.example.com:6432/inventory?sslmode=verify-full&connect_timeout=5", "sql:postgres@db.example.com:6432", ""},
-		"a trailing newline":                    {"postgres", "postgres://u:hunter2@db.example.com/inventory\n", "sql:postgres@db.example.com:5432", ""},
-		"a question mark in the password":       {"postgres", "postgres://u:hunter2?x@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
-		"keywords":                              {"postgres", "host=db.example.com user=u password='hunter2 x' dbname=inventory sslmode=require", "sql:postgres@db.example.com:5432", ""},
-		"several hosts":                         {"postgres", "postgres://u:hunter2@a.example.com,b.example.com:5433/inventory?target_session_attrs=any", "sql:postgres@a.example.com:5432,b.example.com:5433", ""},
-		"a DSN for MySQL":                       {"mysql", "u:hunter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
-		"a DSN for MySQL with options":          {"mysql", "u:hunter2@tcp(DB.example.com:3307)/inventory?tls=true&parseTime=true&loc=Local&charset=utf8mb4&sql_mode=ANSI", "sql:mysql@db.example.com:3307", ""},
-		"a slash in the password":               {"mysql", "u:hun/ter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306", ""},
-		"no DSN":                                {"postgres", " \n", "", "secretRef is required"},
-		"an invalid DSN":                        {"postgres", "hunter2", "", invalidPostgres},
-		"a DSN for the other driver":            {"postgres", "u:hunter2@tcp(db.example.com:3306)/inventory", "", invalidPostgres},
-		"a URL for MySQL":                       {"mysql", "mysql://u:hunter2@db.example.com:3306/inventory", "", ""},
-		"a colon in the password":               {"postgres", "postgres://u:x:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432", ""},
-		"a password instead of a port":          {"postgres", "postgres://u@db.example.com:hunter2/inventory", "", invalidPostgres},
-		"percent signs in the password":         {"postgres", "postgres://u:hunter2%zz@db.example.com/inventory", "", invalidPostgres},
-		"an unclosed quote":                     {"postgres", "host=db.example.com password='hunter2", "", invalidPostgres},
-		"a NUL byte":                            {"postgres", "host=db.example.com password=hunter2\x00", "", invalidPostgres},
-		"an unknown option":                     {"postgres", "postgres://u:p@db.example.com/x?hunter2=hunter2", "", invalidPostgres},
-		"an invalid sslmode":                    {"postgres", "postgres://u:p@db.example.com/x?sslmode=hunter2", "", invalidPostgres},
-		"a client certificate in a file":        {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", "", "sslcert option"},
-		"a CA in a file":                        {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", "", "sslrootcert option"},
-		"a password file":                       {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", "", "passfile option"},
-		"a service":                             {"postgres", "host=db.example.com service=hunter2", "", "service option"},
-		"an escaped service":                    {"postgres", "postgres://u:p@db.example.com/x?servic%65=hunter2", "", invalidPostgres},
-		"a service file":                        {"postgres", "host=db.example.com servicefile = /tmp/hunter2", "", "servicefile option"},
-		"replication":                           {"postgres", "postgres://u:hunter2@db.example.com/x?replication=database", "", invalidPostgres},
-		"a socket":                              {"postgres", "host=/var/run/hunter2 user=u", "", host},
-		"a socket after a server":               {"postgres", "host=db.example.com,/var/run/hunter2 user=u", "", host},
-		"no host":                               {"postgres", "user=u password=hunter2", "", host},
-		"an invalid DSN for MySQL":              {"mysql", "hunter2", "", invalidMySQL},
-		"an unclosed address":                   {"mysql", "u:hunter2@tcp(db.example.com:3306/inventory", "", invalidMySQL},
-		"a socket for MySQL":                    {"mysql", "u:hunter2@unix(/run/mysqld/mysqld.sock)/inventory", "", networks},
-		"an unknown network":                    {"mysql", "u:p@hunter2(db.example.com:3306)/inventory", "", networks},
-		"an unknown TLS configuration":          {"mysql", "u:p@tcp(db.example.com)/x?tls=hunter2", "", invalidMySQL},
-		"local files, for MySQL":                {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", "", "allowAllFiles option"},
-		"several statements":                    {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", "", "multiStatements option"},
-		"an option that makes the driver panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", "", "strict option"},
-		"compression":                           {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", "", "compress option"},
-		"an unknown option for MySQL":           {"mysql", "u:p@tcp(db.example.com)/x?hunter2=1", "", unknownOption},
-		"a password that looks like an option":  {"mysql", "u:p/a?hunter2=x@tcp(db.example.com)", "", unknownOption},
-		"a private address":                     {"postgres", "postgres://u:hunter2@10.0.0.1/x", "", "10.0.0.0/8"},
-		"a metadata service after a server":     {"postgres", "postgres://u:hunter2@db.example.com,169.254.169.254/x", "", "not allowed: 169.254.169.254"},
-		"loopback, for MySQL":                   {"mysql", "u:hunter2@tcp(localhost)/x", "", "not allowed: localhost"},
-		"no address, for MySQL":                 {"mysql", "u:hunter2@/x", "", "not allowed: 127.0.0.1"},
-		"shared address space":                  {"mysql", "u:hunter2@tcp(100.64.0.1:3306)/x", "", "100.64.0.0/10"},
-		"IPv4 in IPv6":                          {"mysql", "u:hunter2@tcp([64:ff9b::a00:1]:3306)/x", "", "destination not allowed: 64:ff9b::a00:1 (10.0.0.1) is in"},
+	for name, test := range map[string]struct{ driver, dsn, target string }{
+		"a URL":                                 {"postgres", "postgres://u:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432"},
+		"a URL with the postgresql scheme":      {"postgres", "postgresql://u:hunter2@DB.example.com:6432/inventory?sslmode=verify-full&connect_timeout=5", "sql:postgres@db.example.com:6432"},
+		"a trailing newline":                    {"postgres", "postgres://u:hunter2@db.example.com/inventory\n", "sql:postgres@db.example.com:5432"},
+		"a question mark in the password":       {"postgres", "postgres://u:hunter2?x@db.example.com/inventory", "sql:postgres@db.example.com:5432"},
+		"keywords":                              {"postgres", "host=db.example.com user=u password='hunter2 x' dbname=inventory sslmode=require", "sql:postgres@db.example.com:5432"},
+		"several hosts":                         {"postgres", "postgres://u:hunter2@a.example.com,b.example.com:5433/inventory?target_session_attrs=any", "sql:postgres@a.example.com:5432,b.example.com:5433"},
+		"a DSN for MySQL":                       {"mysql", "u:hunter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306"},
+		"a DSN for MySQL with options":          {"mysql", "u:hunter2@tcp(DB.example.com:3307)/inventory?tls=true&parseTime=true&loc=Local&charset=utf8mb4&sql_mode=ANSI", "sql:mysql@db.example.com:3307"},
+		"a slash in the password":               {"mysql", "u:hun/ter2@tcp(db.example.com)/inventory", "sql:mysql@db.example.com:3306"},
+		"no DSN":                                {"postgres", " \n", ""},
+		"an invalid DSN":                        {"postgres", "hunter2", ""},
+		"a DSN for the other driver":            {"postgres", "u:hunter2@tcp(db.example.com:3306)/inventory", ""},
+		"a URL for MySQL":                       {"mysql", "mysql://u:hunter2@db.example.com:3306/inventory", ""},
+		"a colon in the password":               {"postgres", "postgres://u:x:hunter2@db.example.com/inventory", "sql:postgres@db.example.com:5432"},
+		"a password instead of a port":          {"postgres", "postgres://u@db.example.com:hunter2/inventory", ""},
+		"percent signs in the password":         {"postgres", "postgres://u:hunter2%zz@db.example.com/inventory", ""},
+		"an unclosed quote":                     {"postgres", "host=db.example.com password='hunter2", ""},
+		"a NUL byte":                            {"postgres", "host=db.example.com password=hunter2\x00", ""},
+		"an unknown option":                     {"postgres", "postgres://u:p@db.example.com/x?hunter2=hunter2", ""},
+		"an invalid sslmode":                    {"postgres", "postgres://u:p@db.example.com/x?sslmode=hunter2", ""},
+		"a client certificate in a file":        {"postgres", "postgres://u:hunter2@db.example.com/x?sslcert=/etc/passwd&sslkey=/etc/passwd", ""},
+		"a CA in a file":                        {"postgres", "host=db.example.com sslrootcert=/etc/passwd password=hunter2", ""},
+		"a password file":                       {"postgres", "passfile=/home/hunter2/.pgpass host=db.example.com", ""},
+		"a service":                             {"postgres", "host=db.example.com service=hunter2", ""},
+		"an escaped service":                    {"postgres", "postgres://u:p@db.example.com/x?servic%65=hunter2", ""},
+		"a service file":                        {"postgres", "host=db.example.com servicefile = /tmp/hunter2", ""},
+		"replication":                           {"postgres", "postgres://u:hunter2@db.example.com/x?replication=database", ""},
+		"a socket":                              {"postgres", "host=/var/run/hunter2 user=u", ""},
+		"a socket after a server":               {"postgres", "host=db.example.com,/var/run/hunter2 user=u", ""},
+		"no host":                               {"postgres", "user=u password=hunter2", ""},
+		"an invalid DSN for MySQL":              {"mysql", "hunter2", ""},
+		"an unclosed address":                   {"mysql", "u:hunter2@tcp(db.example.com:3306/inventory", ""},
+		"a socket for MySQL":                    {"mysql", "u:hunter2@unix(/run/mysqld/mysqld.sock)/inventory", ""},
+		"an unknown network":                    {"mysql", "u:p@hunter2(db.example.com:3306)/inventory", ""},
+		"an unknown TLS configuration":          {"mysql", "u:p@tcp(db.example.com)/x?tls=hunter2", ""},
+		"local files, for MySQL":                {"mysql", "u:hunter2@tcp(db.example.com)/x?allowAllFiles=true", ""},
+		"several statements":                    {"mysql", "u:hunter2@tcp(db.example.com)/x?parseTime=true&multiStatements=true", ""},
+		"an option that makes the driver panic": {"mysql", "u:hunter2@tcp(db.example.com)/x?strict=true", ""},
+		"compression":                           {"mysql", "u:hunter2@tcp(db.example.com)/x?compress=true", ""},
+		"an unknown option for MySQL":           {"mysql", "u:p@tcp(db.example.com)/x?hunter2=1", ""},
+		"a password that looks like an option":  {"mysql", "u:p/a?hunter2=x@tcp(db.example.com)", ""},
+		"a private address":                     {"postgres", "postgres://u:hunter2@10.0.0.1/x", ""},
+		"a metadata service after a server":     {"postgres", "postgres://u:hunter2@db.example.com,169.254.169.254/x", ""},
+		"loopback, for MySQL":                   {"mysql", "u:hunter2@tcp(localhost)/x", ""},
+		"no address, for MySQL":                 {"mysql", "u:hunter2@/x", ""},
+		"shared address space":                  {"mysql", "u:hunter2@tcp(100.64.0.1:3306)/x", ""},
+		"IPv4 in IPv6":                          {"mysql", "u:hunter2@tcp([64:ff9b::a00:1]:3306)/x", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -113,7 +108,7 @@ func TestInvalidDSNsAreRejectedWithoutBeingEchoed(t *testing.T) {
 				g.Expect(s.Target()).To(Equal(test.target))
 				return
 			}
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 			var f *fault.Fault
 			g.Expect(errors.As(err, &f)).To(BeTrue())
@@ -142,7 +137,7 @@ func TestConnectionErrorsDoNotContainTheDSN(t *testing.T) {
 			s, err := newSource(t, loopbackGuard(t), driver, fmt.Sprintf(dsn, port))
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
-			g.Expect(err).To(MatchError("the connection to the database failed: connection refused"))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
 }
@@ -167,7 +162,7 @@ func TestProtocolErrorsDoNotContainTheDSN(t *testing.T) {
 			s, err := newSource(t, loopbackGuard(t), driver, fmt.Sprintf(dsn, listener.Addr()))
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
-			g.Expect(err).To(MatchError(HavePrefix("the database ")))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 		})
 	}
@@ -256,11 +251,11 @@ func startTLSServer(t *testing.T) (string, string) {
 
 func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 	address, certificate := startTLSServer(t)
-	for name, test := range map[string]struct{ mode, ca, want string }{
-		"verify-full without the certificate": {"verify-full", "", "not trusted"},
-		"verify-ca without the certificate":   {"verify-ca", "", "not trusted"},
-		"verify-full with the certificate":    {"verify-full", certificate, "closed the connection"},
-		"verify-ca with the certificate":      {"verify-ca", certificate, "closed the connection"},
+	for name, test := range map[string]struct{ mode, ca string }{
+		"verify-full without the certificate": {"verify-full", ""},
+		"verify-ca without the certificate":   {"verify-ca", ""},
+		"verify-full with the certificate":    {"verify-full", certificate},
+		"verify-ca with the certificate":      {"verify-ca", certificate},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -268,7 +263,9 @@ func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 			s, err := New(Options{Guard: loopbackGuard(t)}, newSpec("postgres", "SELECT 1"), secret)
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(HaveOccurred())
+			message, _, _ := strings.Cut(err.Error(), ": x509:") // the rest depends on the operating system
+			g.Expect(message).To(golden.Message(t))
 		})
 	}
 }

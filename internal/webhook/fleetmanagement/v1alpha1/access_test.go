@@ -32,7 +32,7 @@ func (r *reviewer) Create(_ context.Context, o client.Object, _ ...client.Create
 }
 
 func TestTargetNamespaceRequiresPermission(t *testing.T) {
-	rejected := []string{"spec.targetNamespace: Forbidden: ann", "create collectors", "team-b"}
+	rejected := []string{"spec.targetNamespace: Forbidden", "ann ", "create", "collectors", "team-b"}
 	discovery := newCollectorDiscovery("team-b", nil, nil)
 	labeled := newCollectorDiscovery("team-b", nil, nil)
 	labeled.Labels = map[string]string{"a": "b"}

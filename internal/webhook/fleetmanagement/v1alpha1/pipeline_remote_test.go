@@ -17,6 +17,7 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/fleet/client"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -45,47 +46,41 @@ var rejection = &fault.Fault{
 }
 
 func TestRemoteValidation(t *testing.T) {
-	rejected := func(cause string) []string { return []string{"spec.contents:", "rejected", cause} }
-	notValidated := func(cause string) []string { return []string{"spec.contents:", "not validate", cause} }
 	wait := func(reason string) error {
 		return &fault.Fault{Kind: fault.Wait, Reason: reason, After: time.Minute, Err: errors.New(reason)}
 	}
 	for name, test := range map[string]struct {
-		err     error
-		enforce bool
-		// warning and message are substrings of the expected warning and error message.
-		warning, message []string
+		err          error
+		enforce      bool
+		warns, fails bool
 	}{
-		"valid":                  {},
-		"valid with enforcement": {enforce: true},
-		"rejected":               {err: rejection, warning: rejected("no such component")},
-		"rejected with enforcement": {
-			err: rejection, enforce: true,
-			message: []string{"spec.contents: Invalid value", "no such component"},
-		},
+		"valid":                     {},
+		"valid with enforcement":    {enforce: true},
+		"rejected":                  {err: rejection, warns: true},
+		"rejected with enforcement": {err: rejection, enforce: true, fails: true},
 		"rejected without a message": {
-			err: &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errors.New("413")}, warning: rejected("413"),
+			err: &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: errors.New("413")}, warns: true,
 		},
-		"rate limit":           {err: wait("RateLimited"), enforce: true, warning: notValidated("RateLimited")},
-		"missing credentials":  {err: wait("NoCredentials"), enforce: true, warning: notValidated("NoCredentials")},
-		"unavailable server":   {err: &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("503")}, enforce: true, warning: notValidated("503")},
-		"other terminal error": {err: &fault.Fault{Kind: fault.Terminal, Reason: "Other", Err: errors.New("odd")}, enforce: true, warning: notValidated("odd")},
+		"rate limit":           {err: wait("RateLimited"), enforce: true, warns: true},
+		"missing credentials":  {err: wait("NoCredentials"), enforce: true, warns: true},
+		"unavailable server":   {err: &fault.Fault{Kind: fault.Retry, Reason: "SyncFailed", Err: errors.New("503")}, enforce: true, warns: true},
+		"other terminal error": {err: &fault.Fault{Kind: fault.Terminal, Reason: "Other", Err: errors.New("odd")}, enforce: true, warns: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			fleet := &fakeChecker{err: test.err}
 			warnings, err := pipelineValidator(Options{Checker: fleet, Enforce: test.enforce}).ValidateCreate(t.Context(), pipelineWithContents(validContents))
 			g.Expect(fleet.requests).To(Equal(1))
-			if test.warning == nil {
+			if !test.warns {
 				g.Expect(warnings).To(BeEmpty())
 			} else {
-				g.Expect(warnings).To(ConsistOf(match.Substrings(test.warning...)))
+				g.Expect(warnings).To(ConsistOf(golden.Message(t)))
 			}
-			if test.message == nil {
+			if !test.fails {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(match.Substrings(test.message...)))
+			g.Expect(err).To(MatchError(golden.Message(t)))
 			g.Expect(apierrors.IsInvalid(err)).To(BeTrue())
 		})
 	}
@@ -98,7 +93,7 @@ func TestRemoteValidationTimesOutAfterTwoSeconds(t *testing.T) {
 		warnings, err := pipelineValidator(Options{Checker: &fakeChecker{hangs: true}, Enforce: true}).ValidateCreate(t.Context(), pipelineWithContents(validContents))
 		g.Expect(time.Since(start)).To(Equal(2 * time.Second))
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(warnings).To(ConsistOf(match.Substrings("spec.contents:", "not validate", "deadline exceeded")))
+		g.Expect(warnings).To(ConsistOf(golden.Message(t)))
 	})
 }
 
@@ -107,7 +102,7 @@ func TestRemoteValidationRunsWhenAMirrorIsAdopted(t *testing.T) {
 	mirror.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeReadOnly}
 	adopted.Annotations = map[string]string{fleetmanagementv1alpha1.AnnotationImportMode: fleetmanagementv1alpha1.ImportModeAdopt}
 	_, err := pipelineValidator(Options{Checker: &fakeChecker{err: rejection}, Enforce: true}).ValidateUpdate(t.Context(), mirror, adopted)
-	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Fleet Management rejected the configuration")))
+	NewWithT(t).Expect(err).To(MatchError(match.Substrings("spec.contents: Invalid value", "no such component")))
 }
 
 func TestRemoteValidationIsSkippedIfNothingRelevantChanged(t *testing.T) {

@@ -22,6 +22,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/fleet/tenant"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -146,8 +147,8 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 	paused := pipelineWithMatchers("team=b")
 	paused.Spec.Paused = true
 	const (
-		matchers = "spec.selector.matchers: Forbidden: TenantPolicy a"
-		ids      = "spec.selector.collectorIDs: Forbidden: TenantPolicy a"
+		matchers = "spec.selector.matchers: Forbidden"
+		ids      = "spec.selector.collectorIDs: Forbidden"
 	)
 	var (
 		noPipeline           *fleetmanagementv1alpha1.Pipeline
@@ -162,16 +163,16 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 		want     []string
 	}{
 		"Pipeline with a required matcher":                  {validate: bindValidator(pipelineValidator, noPipeline, pipelineWithMatchers("os=linux", "team = a"))},
-		"Pipeline with another matcher":                     {bindValidator(pipelineValidator, noPipeline, pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden: TenantPolicy a", `team="a"`}},
+		"Pipeline with another matcher":                     {bindValidator(pipelineValidator, noPipeline, pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden", `team="a"`}},
 		"Pipeline without matchers":                         {bindValidator(pipelineValidator, noPipeline, pipelineWithMatchers()), []string{"spec.matchers: Forbidden"}},
 		"mirror with another matcher":                       {bindValidator(pipelineValidator, noPipeline, annotated(pipelineWithMatchers("team=b"), mode, mirror)), []string{"spec.matchers: Forbidden"}},
 		"annotation of another tenant's Pipeline":           {validate: bindValidator(pipelineValidator, pipelineWithMatchers("team=b"), annotated(pipelineWithMatchers("team=b"), "a", "b"))},
 		"update of another tenant's Pipeline":               {bindValidator(pipelineValidator, pipelineWithMatchers("team=b"), paused), []string{"spec.matchers: Forbidden"}},
 		"another tenant's mirror that becomes managed":      {bindValidator(pipelineValidator, annotated(pipelineWithMatchers("team=b"), mode, mirror), pipelineWithMatchers("team=b")), []string{"spec.matchers: Forbidden"}},
 		"Collector with an allowed attribute":               {validate: bindValidator(collectorValidator, noCollector, newCollector("a-1", region))},
-		"Collector with another attribute":                  {bindValidator(collectorValidator, noCollector, newCollector("a-1", team)), []string{"spec.remoteAttributes[team]: Forbidden: TenantPolicy a"}},
-		"Collector with another value":                      {bindValidator(collectorValidator, noCollector, newCollector("a-1", attributes{"region": "eu-1"})), []string{"spec.remoteAttributes[region]: Forbidden: TenantPolicy a", "eu|us"}},
-		"Collector with another ID":                         {bindValidator(collectorValidator, noCollector, newCollector("b-1", region)), []string{"spec.id: Forbidden: TenantPolicy a", "must match"}},
+		"Collector with another attribute":                  {bindValidator(collectorValidator, noCollector, newCollector("a-1", team)), []string{"spec.remoteAttributes[team]: Forbidden"}},
+		"Collector with another value":                      {bindValidator(collectorValidator, noCollector, newCollector("a-1", attributes{"region": "eu-1"})), []string{"spec.remoteAttributes[region]: Forbidden", "eu|us"}},
+		"Collector with another ID":                         {bindValidator(collectorValidator, noCollector, newCollector("b-1", region)), []string{"spec.id: Forbidden"}},
 		"Collector with another user's unchanged attribute": {validate: bindValidator(collectorValidator, newCollector("a-1", team), newCollector("a-1", attributes{"team": "b", "region": "eu"}))},
 		"registered Collector that matches":                 {validate: bindValidator(collectorValidator, markRegistered(newCollector("a-1", nil), "linux"), markRegistered(newCollector("a-1", region), "linux"))},
 		"registered Collector that does not match":          {bindValidator(collectorValidator, markRegistered(newCollector("a-1", nil), "windows"), markRegistered(newCollector("a-1", region), "windows")), []string{"spec.id: Forbidden"}},
@@ -186,7 +187,7 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 		"CollectorDiscovery with a required matcher":        {validate: bindValidator(collectorDiscoveryValidator, noCollectorDiscovery, newCollectorDiscovery("", a, nil))},
 		"CollectorDiscovery with collector IDs":             {bindValidator(collectorDiscoveryValidator, noCollectorDiscovery, newCollectorDiscovery("", a, []string{"a-1"})), []string{ids}},
 		"CollectorDiscovery without a selector":             {bindValidator(collectorDiscoveryValidator, noCollectorDiscovery, newCollectorDiscovery("", nil, nil)), []string{matchers}},
-		"PipelineDiscovery":                                 {bindValidator(pipelineDiscoveryValidator, noPipelineDiscovery, newPipelineDiscovery("")), []string{"spec: Forbidden: TenantPolicy a"}},
+		"PipelineDiscovery":                                 {bindValidator(pipelineDiscoveryValidator, noPipelineDiscovery, newPipelineDiscovery("")), []string{"spec: Forbidden"}},
 		"unchanged PipelineDiscovery":                       {validate: bindValidator(pipelineDiscoveryValidator, newPipelineDiscovery(""), newPipelineDiscovery(""))},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -197,9 +198,7 @@ func TestTenantPoliciesAreEnforced(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
 				g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-				for _, want := range test.want {
-					g.Expect(err).To(MatchError(ContainSubstring(want)))
-				}
+				g.Expect(err).To(MatchError(And(match.Substrings(test.want...), golden.Message(t))))
 			}
 			g.Expect(test.validate(requestFrom(t, "bob"), o)).To(Succeed(), "no policy applies to the user")
 			g.Expect(test.validate(requestFrom(t, operator, "system:serviceaccounts"), o)).To(Succeed(), "policies do not apply to Candor")
@@ -221,7 +220,7 @@ func TestRequestsAreRejectedIfPoliciesCannotBeChecked(t *testing.T) {
 	})
 	t.Run("request without a user", func(t *testing.T) {
 		g := NewWithT(t)
-		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: newFakeTenancy(t)}), nil, obj)).To(MatchError(ContainSubstring("requesting user")))
+		g.Expect(validate(t.Context(), pipelineValidator(Options{Tenancy: newFakeTenancy(t)}), nil, obj)).To(MatchError(golden.Message(t)))
 	})
 	t.Run("Candor's own username is unknown", func(t *testing.T) {
 		g := NewWithT(t)

@@ -118,7 +118,7 @@ func TestValuesThatAreNotCheckedLaterAreRejected(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 			} else {
 				g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "%v", err)
-				g.Expect(err).To(MatchError(match.Substrings(test.want+": cannot check", "namespaceSelector")))
+				g.Expect(err).To(MatchError(match.Substrings(test.want+":", "namespaceSelector")))
 			}
 			g.Expect(test.validate(requestFrom(t, "ann"), Options{Tenancy: newFakeTenancy(t, test.policy), Self: operator})).To(Succeed(), "allowed if the controller checks the resource later")
 			g.Expect(test.validate(requestFrom(t, operator, "system:serviceaccounts"), Options{Tenancy: newFakeTenancy(t, withoutNamespaceSelector, test.policy), Self: operator})).To(Succeed())

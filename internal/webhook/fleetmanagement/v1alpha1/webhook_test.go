@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -45,7 +46,7 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 		want     string
 	}{
 		"unique name":       {names: names{}, pipeline: pipelineWithContents("loki.echo \"a\" { }")},
-		"name in use":       {names: names{duplicate: "team-b/logs"}, pipeline: pipelineWithContents("loki.echo \"a\" { }"), want: `spec.name: Invalid value: "logs": Pipeline team-b/logs`},
+		"name in use":       {names: names{duplicate: "team-b/logs"}, pipeline: pipelineWithContents("loki.echo \"a\" { }"), want: `spec.name: Invalid value: "logs"`},
 		"unavailable cache": {names: names{duplicate: "team-b/logs", err: errors.New("the cache is not ready")}, pipeline: pipelineWithContents("loki.echo \"a\" { }")},
 		"mirror":            {names: names{duplicate: "team-b/logs"}, pipeline: mirror},
 		"disabled check":    {pipeline: pipelineWithContents("loki.echo \"a\" { }")},
@@ -57,7 +58,7 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 				return
 			}
-			g.Expect(err).To(MatchError(ContainSubstring(test.want)))
+			g.Expect(err).To(MatchError(match.Substrings(test.want, "team-b/logs")))
 			g.Expect(apierrors.IsInvalid(err)).To(BeTrue())
 		})
 	}
@@ -69,12 +70,12 @@ func TestPipelineNamesMustBeUnique(t *testing.T) {
 		g.Expect(warnings).To(BeEmpty(), "the name did not change")
 		after.Spec.Name = "other"
 		_, err = v.ValidateUpdate(t.Context(), before, after)
-		g.Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs")))
+		g.Expect(err).To(MatchError(ContainSubstring("team-b/logs")))
 	})
 	t.Run("rejects a mirror that becomes managed while another Pipeline manages the pipeline", func(t *testing.T) {
 		v, managed := pipelineValidator(Options{Names: names{duplicate: "team-b/logs"}}), pipelineWithContents("loki.echo \"a\" { }")
 		_, err := v.ValidateUpdate(t.Context(), mirror, managed)
-		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("Pipeline team-b/logs")))
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("team-b/logs")))
 	})
 }
 
@@ -97,7 +98,7 @@ func TestDuplicateCollectorIDsCauseAWarning(t *testing.T) {
 				g.Expect(warnings).To(BeEmpty())
 				return
 			}
-			g.Expect(warnings).To(ConsistOf(match.Substrings("spec.id:", "Collector team-b/edge")))
+			g.Expect(warnings).To(ConsistOf(match.Substrings("spec.id:", "team-b/edge")))
 		})
 	}
 }
@@ -107,10 +108,10 @@ func TestDisabledControllersCauseAWarning(t *testing.T) {
 	v := pipelineValidator(Options{ControllerOff: true})
 	warnings, err := v.ValidateCreate(t.Context(), pipelineWithContents("loki.echo \"a\" { }"))
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(warnings).To(ConsistOf(match.Substrings("controller", "disabled")))
+	g.Expect(warnings).To(ConsistOf(golden.Message(t, "valid")))
 	warnings, err = v.ValidateCreate(t.Context(), pipelineWithContents("{{{"))
 	g.Expect(apierrors.IsInvalid(err)).To(BeTrue(), "the Pipeline is validated")
-	g.Expect(warnings).To(ConsistOf(match.Substrings("controller", "disabled")))
+	g.Expect(warnings).To(ConsistOf(golden.Message(t, "invalid")))
 	deleted := pipelineWithContents("{{{")
 	deleted.DeletionTimestamp = &metav1.Time{}
 	warnings, err = v.ValidateUpdate(t.Context(), pipelineWithContents("{{{"), deleted)
