@@ -43,14 +43,14 @@ spec:
         env:
         # More frequent garbage collection lowers peak memory usage at the cost of more CPU time during startup.
         - name: GOGC
-          value: "25"
+          value: "35"
         # By default, Go uses at least two threads, even if the CPU limit is less than one core. A single thread uses less CPU time.
         - name: GOMAXPROCS
           valueFrom:
             resourceFieldRef:
               resource: limits.cpu
               divisor: "1"
-        # 80% of the memory limit.
+        # GOMEMLIMIT is 80% of the memory limit.
         - name: GOMEMLIMIT
           value: 410MiB
         # The manager needs its pod's name and UID to record events on the pod.

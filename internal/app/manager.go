@@ -33,7 +33,9 @@ const (
 	// reconcileTimeout bounds a single reconciliation. Without a timeout, a read could wait forever for the cache to catch up with an
 	// earlier write.
 	reconcileTimeout = 2 * time.Minute
-	leaseName        = "manager.candor.dev"
+	// requestTimeout bounds each request from the manager's client. Unlike HTTP/2, HTTP/1.1 has no pings to detect a broken connection.
+	requestTimeout = 30 * time.Second
+	leaseName      = "manager.candor.dev"
 )
 
 // Dependencies holds the components that tests can replace. Unset fields use the production defaults.
@@ -46,7 +48,7 @@ type Dependencies struct {
 	Registry Registry
 	// Tracer creates spans. If it is nil, tracing is disabled.
 	Tracer trace.TracerProvider
-	// Exit ends the process without a graceful shutdown. If it is nil, a suspension of the leader is not detected.
+	// Exit ends the process without a graceful shutdown. If Exit is nil, Candor does not detect that the leader's process was suspended.
 	Exit func(error)
 	// SkipNameValidation allows several managers to run in one process even though their controllers have the same names.
 	SkipNameValidation bool
@@ -73,7 +75,7 @@ func Run(ctx context.Context, options Options) error {
 		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "name", name)
 	}
 	// Start does not return until the cache has synced, even if ctx is canceled. If the manager lacks a list permission, the cache never
-	// syncs. Controllers start after the sync, so it is safe to exit earlier.
+	// syncs. Controllers start after the sync, so it is safe to exit before then.
 	// See https://github.com/kubernetes-sigs/controller-runtime/pull/3440.
 	cancelEarlyExit := context.AfterFunc(ctx, func() {
 		ctrl.Log.Info("Shutting down before the cache has synced")
@@ -168,13 +170,14 @@ func managerOptions(options Options, deps Dependencies, certificate *webhookcert
 	}
 }
 
-// newClient returns a client that skips server-side field validation, because typed objects cannot have unknown or duplicate fields.
+// newClient returns the manager's client. The client writes over HTTP/1.1, which takes less CPU time than HTTP/2 (ADR 53). Watches and
+// leader election use other clients and stay on HTTP/2.
 func newClient(cfg *rest.Config, options client.Options) (client.Client, error) {
-	c, err := client.New(cfg, options)
-	if err != nil {
-		return nil, fmt.Errorf("creating a client: %w", err)
-	}
-	return client.WithFieldValidation(c, metav1.FieldValidationIgnore), nil
+	cfg = rest.CopyConfig(cfg)
+	cfg.NextProtos, cfg.Timeout = []string{"http/1.1"}, requestTimeout
+	options.HTTPClient = nil                               // client.New creates one from cfg
+	options.FieldValidation = metav1.FieldValidationIgnore // typed objects cannot have unknown or duplicate fields
+	return client.New(cfg, options)
 }
 
 func metricsOptions(options Options) metricsserver.Options {

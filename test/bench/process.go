@@ -53,7 +53,7 @@ func (b *bench) startManager(ctx context.Context, arguments ...string) (*process
 		return nil, fmt.Errorf("creating the log file: %w", err)
 	}
 	command.Stdout, command.Stderr = log, log
-	command.Env = append(os.Environ(), "GOGC=25", "GOMAXPROCS=1", "GOMEMLIMIT=410MiB") // as in config/manager
+	command.Env = append(os.Environ(), "GOGC=35", "GOMAXPROCS=1", "GOMEMLIMIT=410MiB") // as in config/manager
 	if err := command.Start(); err != nil {
 		return nil, fmt.Errorf("starting Candor: %w", err)
 	}
@@ -71,7 +71,7 @@ func freeAddress() (string, error) {
 	return l.Addr().String(), nil
 }
 
-// waitForMetric waits until the sum of the series that start with prefix is at least want.
+// waitForMetric waits until the sum of the series with the given prefix reaches the expected value.
 func (p *process) waitForMetric(ctx context.Context, prefix string, want float64) error {
 	for {
 		sum, err := p.metric(ctx, prefix)

@@ -90,7 +90,7 @@ spec:
         {{- end }}
         env:
         - name: GOGC
-          value: "25"
+          value: "35"
         - name: GOMAXPROCS
           valueFrom:
             resourceFieldRef:
