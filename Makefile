@@ -76,7 +76,7 @@ LLAMA := $(call tool,llama)
 CRANE := $(call tool,crane)
 HELM := $(call tool,helm)
 
-# The tools are built as dependencies, so they cannot read their own version from the build information.
+# Each tool is built as a dependency of another module, so it cannot read its version from the build information.
 SDK_VERSION := github.com/operator-framework/operator-sdk/internal/version
 LDFLAGS_controller-gen = -X sigs.k8s.io/controller-tools/pkg/version.version=$(call tool_version,$(@F))
 LDFLAGS_operator-sdk = $(foreach v,Version GitVersion ImageVersion,-X $(SDK_VERSION).$v=$(call tool_version,$(@F)))
@@ -91,7 +91,7 @@ CGO_vale = 1
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
 
-# The variables for hack/bundle.sh, except for the images.
+# The variables for hack/bundle.sh, except for the image references.
 bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) PREVIOUS_VERSION=$(PREVIOUS_VERSION) \
 	CHANNELS=$(CHANNELS) DEFAULT_CHANNEL=$(DEFAULT_CHANNEL)
 
@@ -182,8 +182,9 @@ test-suite-%:
 	@$(control_plane); go tool ginkgo run --procs=$(PROCESSES_$*) --no-color --succinct $(TESTFLAGS) ./internal/controller/$* -- -test.run=$(PARALLEL_SUITES)
 
 .PHONY: golden
-golden: ## Update the messages in the testdata/messages.golden files
-	@$(control_plane); UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(PARALLEL_SUITES) \
+golden: ## Recreate the testdata/messages.golden files
+	@git ls-files '*/testdata/messages.golden' | xargs rm -f
+	@$(control_plane); CI=true UPDATE_GOLDEN=1 go test -short -count=1 -skip=$(PARALLEL_SUITES) \
 		$$(git grep -l --untracked '/test/golden"' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
 
 .PHONY: test-long

@@ -37,7 +37,7 @@ cp PROJECT "$work"
 cat "$work/manifests.yaml" | (cd "$work" && "$OPERATOR_SDK" generate bundle -q --package candor --version "$VERSION" \
   --channels "$CHANNELS" --default-channel "$DEFAULT_CHANNEL")
 
-# operator-sdk sets createdAt to the current time and adds an image to relatedImages only if it is in a RELATED_IMAGE_ variable.
+# operator-sdk sets createdAt to the current time and adds an image to relatedImages only if the image is in a RELATED_IMAGE_ variable.
 created=${CREATED_AT:+\"$CREATED_AT\"}
 created=${created:-$(sed -n 's/^    createdAt: //p' config/manifests/bases/candor.clusterserviceversion.yaml)}
 mv "$work/$csv" "$work/generated.yaml"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Adds VERSION to a community catalog: hack/submission.sh DIR. DIR is a clone of REPOSITORY, which is k8s-operatorhub/community-operators or
 # redhat-openshift-ecosystem/community-operators-prod. The bundle refers to the released images, whose digests CRANE reads from REGISTRY.
-# REVIEWERS are GitHub users who can merge without a review. hack/bundle.sh describes the other variables.
+# REVIEWERS lists the GitHub users who can merge without a review. hack/bundle.sh describes the other variables.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

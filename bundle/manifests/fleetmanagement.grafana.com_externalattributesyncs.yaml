@@ -219,7 +219,7 @@ spec:
                         type: string
                       recordsPath:
                         description: |-
-                          recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself must be the
+                          recordsPath is the path to the list of records in the response, for example "data.items". If unset, the response itself must be the
                           list.
                         maxLength: 512
                         pattern: ^([^.]+(\.[^.]+)*)?$
@@ -267,8 +267,8 @@ spec:
                       records.
                     properties:
                       driver:
-                        description: 'driver is the database type: postgres or mysql.
-                          Use mysql for MariaDB.'
+                        description: 'driver is the database type: "postgres" or "mysql".
+                          Use "mysql" for MariaDB.'
                         maxLength: 32
                         type: string
                       query:
@@ -425,7 +425,7 @@ spec:
                       additionalProperties:
                         type: string
                       description: 'attributes are the keys and values from the source,
-                        for example team: platform.'
+                        for example "team: platform".'
                       maxProperties: 100
                       type: object
                     collectorID:
@@ -465,7 +465,7 @@ spec:
                       additionalProperties:
                         type: string
                       description: 'attributes are the keys and values from the source,
-                        for example team: platform.'
+                        for example "team: platform".'
                       maxProperties: 100
                       type: object
                     collectorID:

@@ -133,8 +133,9 @@ spec:
                     - OpenTelemetryCollector
                     type: string
                   enabled:
-                    description: enabled filters pipelines by whether they are enabled
-                      (true) or disabled (false). If unset, all pipelines are selected.
+                    description: enabled selects only enabled pipelines if true, and
+                      only disabled pipelines if false. If unset, all pipelines are
+                      selected.
                     type: boolean
                 type: object
               targetNamespace:

@@ -118,17 +118,17 @@ spec:
                   rule: self.matches('\\S')
               deletionPolicy:
                 description: |-
-                  deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete removes the pipeline,
-                  and Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
+                  deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. With Delete, Candor deletes the
+                  pipeline. With Orphan, Candor keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               driftPolicy:
                 description: |-
-                  driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct reverts the change, Warn
-                  sets the Drifted condition, and Ignore does nothing. If unset, Candor uses the value of --pipeline-drift-policy, which defaults to
-                  Correct.
+                  driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
+                  change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
+                  --pipeline-drift-policy, which defaults to Correct.
                 enum:
                 - Correct
                 - Warn
@@ -174,7 +174,7 @@ spec:
                   type:
                     description: |-
                       type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror, which Candor never writes to
-                      Fleet Management. The value Kubernetes is accepted but ignored.
+                      Fleet Management. The value "Kubernetes" is accepted but ignored.
                     enum:
                     - Git
                     - Terraform

@@ -103,7 +103,7 @@ metrics:
   enabled: true
   # Port for the metrics endpoint.
   port: 8443
-  # Serve metrics over HTTPS to clients with permission to read `/metrics`. If false, any client can read them over HTTP.
+  # Serve metrics over HTTPS to clients with permission to read `/metrics`. If false, any client can read the metrics over HTTP.
   secure: true
 
 prometheus:

@@ -7,7 +7,7 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# Signs the webhook certificate with the CA. The name sorts after selfsigned-issuer so that this Issuer is applied last. Otherwise,
+# Signs the webhook certificate with the CA. This Issuer is applied last because its name sorts after "selfsigned-issuer". Otherwise,
 # cert-manager would back off while the CA's Secret is missing, which would slow down the installation.
 apiVersion: cert-manager.io/v1
 kind: Issuer

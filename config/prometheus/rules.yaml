@@ -18,7 +18,7 @@ spec:
         description: Prometheus has not found an active replica for 10 minutes. Findings and Fleet Management are not being updated.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorDown.md
 
-    # Standby replicas do not read reports, so this alert requires a leader. Without one, CandorDown fires instead.
+    # Standby replicas do not read reports, so this alert requires a leader. If there is no leader, CandorDown fires instead.
     - alert: CandorProviderDown
       expr: |
         max by (namespace, provider) (candor_provider_up{job="candor"}) == 0
@@ -51,8 +51,8 @@ spec:
         description: "Candor dropped reports from {{ $labels.provider }} in the last hour. Reason: {{ $labels.reason }}."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorReportsDropped.md
 
-    # Each test request briefly lifts the pause, so the expression looks back 5 minutes. The 30-minute wait ignores short outages.
-    - alert: CandorModelPaused
+    # Each test request briefly lifts the pause, so the expression looks back 5 minutes. The alert waits 30 minutes to ignore short outages.
+    - alert: CandorLLMPaused
       expr: max by (namespace) (max_over_time(candor_llm_paused{job="candor"}[5m])) == 1
       for: 30m
       labels:
@@ -60,10 +60,10 @@ spec:
       annotations:
         summary: The LLM provider is unavailable.
         description: The LLM provider has been rejecting requests or failing to respond for 30 minutes. New Findings are not being explained.
-        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorModelPaused.md
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorLLMPaused.md
 
-    # A failure rate of a few percent is normal for any model. A sample of fewer than 5 requests is too small.
-    - alert: CandorModelFailing
+    # A failure rate of a few percent is normal for any model. A sample of fewer than 5 requests is too small to be meaningful.
+    - alert: CandorLLMFailing
       expr: |
         sum by (namespace, model) (increase(candor_llm_calls_total{job="candor", outcome!="Succeeded"}[1h]))
         /
@@ -77,7 +77,7 @@ spec:
       annotations:
         summary: Most LLM requests to {{ $labels.model }} are failing.
         description: "{{ $value | humanizePercentage }} of the requests to {{ $labels.model }} failed in the last hour."
-        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorModelFailing.md
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorLLMFailing.md
 
     # A request can use up to 12,000 tokens, so the budget can be exhausted before the metric reaches 0.
     - alert: CandorBudgetExhausted
@@ -124,7 +124,7 @@ spec:
         description: "{{ $value }} {{ $labels.sink_type }} sinks have not been ready for 30 minutes. Once they recover, Candor will send all changes since the last notification."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorNotificationsFailing.md
 
-    # Conflicts alone cause an error rate of less than 10%. The 30-minute wait ignores short API server outages.
+    # Conflicts alone cause an error rate of less than 10%. The alert waits 30 minutes to ignore short API server outages.
     - alert: CandorReconcileErrors
       expr: |
         sum by (namespace, controller) (rate(controller_runtime_reconcile_errors_total{job="candor"}[15m]))
@@ -210,15 +210,15 @@ spec:
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetNotReady.md
 
     # If a temporary error made records disappear, the next successful fetch cancels the removal.
-    - alert: CandorFleetHeldBack
+    - alert: CandorFleetRemovalSuspended
       expr: max by (namespace, kind, reason) (fleet_resources{job="candor", ready="False", reason=~"RemovalSuspended|Stalled"}) > 0
       for: 30m
       labels:
         severity: warning
       annotations:
-        summary: "A mass removal is blocked and needs approval: {{ $labels.kind }}."
+        summary: "A mass removal is suspended and needs approval: {{ $labels.kind }}."
         description: "{{ $value }} {{ $labels.kind }} resources have been waiting for approval for 30 minutes. Nothing has been removed."
-        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetHeldBack.md
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetRemovalSuspended.md
 
     # Failed fetches are retried at least once per interval.
     - alert: CandorFleetSourceFailing

@@ -1,4 +1,4 @@
-# Sets remote attributes on a collector in Fleet Management. Pipeline matchers can use them to select the collector.
+# Sets remote attributes on a collector in Fleet Management. Pipeline matchers can use these attributes to select the collector.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: Collector
 metadata:

@@ -1,4 +1,4 @@
-# Creates a Collector for each selected collector in Fleet Management so that RemoteAttributePolicies can select it.
+# Creates a Collector for each selected collector in Fleet Management so that RemoteAttributePolicies can set its attributes.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: CollectorDiscovery
 metadata:

@@ -73,7 +73,7 @@ Deleted: Normal, Pipeline or Collector
 RemoteNotOwned: Normal, Pipeline
 Orphaned: Normal, Pipeline
 AttributesUpdated: Normal, Collector
-AttributeTakenOver: Warning, Collector
+AttributeOverwritten: Warning, Collector
 PipelineDiscovered: Normal, PipelineDiscovery
 Discovered: Normal, CollectorDiscovery
 PipelinePruned: Normal, PipelineDiscovery

@@ -29,7 +29,7 @@ const (
 var (
 	// A string counts as a message if it is a sentence or has at least three words. This filters out names, patterns, SQL and fragments.
 	sentence = regexp.MustCompile(`^[\w…].*[a-z]{2} .*(\.$|\. [A-Z])`)
-	phrase   = regexp.MustCompile(`^([a-z…-]|[A-Z][a-z]).* [a-z]{2,} .*[a-z]{2}`)
+	phrase   = regexp.MustCompile(`^([\w…*-]|[;:,] |==).* [a-z]{2,} .*[a-z]{2}`)
 	// errorContext matches the prefixes that are added to wrapped errors.
 	errorContext = regexp.MustCompile(`^[a-z]+ing .*: …$`)
 	formatVerb   = regexp.MustCompile(`%[-+#.\d]*(\[\d\])?[a-zT]`)
@@ -49,8 +49,11 @@ func messagesPage() (string, error) {
 			return err
 		}
 		ast.PreorderStack(file, nil, func(node ast.Node, parents []ast.Node) bool {
-			if strings.HasSuffix(calledFunction(node), "Var") {
-				return false // flags have their own page
+			if strings.HasSuffix(calledFunction(node), "Var") && !strings.Contains(path, "/plugin/") {
+				return false // the manager's flags have their own page
+			}
+			if isPattern(node) {
+				return false
 			}
 			text := formatVerb.ReplaceAllString(stringValue(node), "…")
 			if text == "…" {
@@ -63,7 +66,7 @@ func messagesPage() (string, error) {
 		})
 		return nil
 	})
-	page := "This page lists the messages that Candor writes. An ellipsis (…) marks a name, a number or another message.\n" +
+	page := "This page lists the messages that Candor writes. An ellipsis (…) stands for a name, a number or another message.\n" +
 		"Errors can appear in conditions, events and logs, often after the name of a field or flag.\n"
 	for _, section := range []string{conditionMessages, admissionMessages, notificationMessages, pluginMessages, logMessages, otherMessages} {
 		page += "\n## " + section + "\n\n" + strings.Join(sets.List(sets.New(messages[section]...)), "")
@@ -75,7 +78,7 @@ func messagesPage() (string, error) {
 // the function that text is passed to.
 func sectionFor(path, function, text string) string {
 	switch {
-	case !sentence.MatchString(text) && !phrase.MatchString(text), errorContext.MatchString(text), strings.HasPrefix(text, "kubectl "):
+	case !sentence.MatchString(text) && !phrase.MatchString(text), errorContext.MatchString(text), strings.HasPrefix(text, "kubectl "), strings.Contains(text, "SET LOCAL"):
 		return ""
 	case strings.Contains(path, "/plugin/"):
 		return pluginMessages
@@ -90,6 +93,14 @@ func sectionFor(path, function, text string) string {
 	default:
 		return otherMessages
 	}
+}
+
+// isPattern reports whether node contains text that Candor searches for in another program's output.
+func isPattern(node ast.Node) bool {
+	if declaration, ok := node.(*ast.ValueSpec); ok {
+		return strings.Contains(declaration.Names[0].Name, "Pattern")
+	}
+	return slices.Contains([]string{"Contains", "HasPrefix", "Replace"}, calledFunction(node))
 }
 
 // stringValue evaluates a string literal or a concatenation. Any other expression is replaced with an ellipsis.

@@ -55,7 +55,7 @@ func rbacPage() (string, error) {
 		"With `config/default`, the manager can read only the Secret that stores its webhook certificate. With\n" +
 		"`config/default-certmanager` or OLM, it cannot read any Secrets. To use a Secret for a\n" +
 		"[source](../guides/fleet/attributes.md#the-secret), a [sink](../guides/findings/notify.md) or a\n" +
-		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read it.\n"
+		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read that Secret.\n"
 	purposes, err := readDescriptions("hack/docgen/permissions.yaml")
 	if err != nil {
 		return "", err
@@ -90,7 +90,7 @@ func rbacPage() (string, error) {
 func apiPage() (string, error) {
 	files, err := filepath.Glob("config/crd/bases/*.yaml")
 	body := "This page lists the fields of all custom resources. `kubectl explain` shows the same descriptions and also " +
-		"covers the fields of standard Kubernetes types. `[]` represents each item in a list.\n"
+		"covers the fields of standard Kubernetes types. In a field path, `[]` denotes the items of a list.\n"
 	for _, file := range files {
 		var crd schema
 		if err := readYAML(file, &crd); err != nil {
@@ -237,7 +237,7 @@ func conditionTables(path, eventsFile string) (string, error) {
 	return body, events.check()
 }
 
-// constant is a string constant. meaning is its doc comment, and group is the doc comment of the enclosing block.
+// constant holds a parsed string constant, its doc comment (meaning) and the doc comment of the enclosing block (group).
 type constant struct{ group, name, value, meaning string }
 
 // parseConstants returns the string constants in the Go file at path. If a constant is not defined by a literal, its value is assumed to be

@@ -85,7 +85,7 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	return cache.New(cfg, options)
 }
 
-// dropUnreadMetadata strips the metadata that the controllers do not read. Users can add up to a megabyte of metadata to each custom
+// dropUnreadMetadata strips the metadata that the controllers do not read. Users can store up to a megabyte of metadata in each custom
 // resource. Always use Patch to modify cached objects, because Update would also delete the stripped metadata on the API server.
 func dropUnreadMetadata(object any) (any, error) {
 	o, err := meta.Accessor(object)

@@ -29,7 +29,7 @@ type FleetOptions struct {
 	DriftInterval time.Duration
 	// DriftPolicy is the default for Pipelines that do not set spec.driftPolicy.
 	DriftPolicy string
-	// NameScope determines how pipeline names are prefixed. It is one of none, namespace or cluster.
+	// NameScope determines how pipeline names are prefixed. It is one of "none", "namespace" or "cluster".
 	NameScope string
 	// ClusterID identifies this cluster in ownership metadata. Defaults to the UID of the kube-system namespace.
 	ClusterID string
@@ -48,8 +48,8 @@ type FleetOptions struct {
 	AttributeValueMax int
 	// EnforceTenantPolicies controls whether TenantPolicies are enforced.
 	EnforceTenantPolicies bool
-	// AuthorizeDiscoveries controls whether a discovery's author must have permission to create Pipelines or Collectors in its target
-	// namespace.
+	// AuthorizeDiscoveries controls whether a discovery's author must have permission to create Pipelines or Collectors in the discovery's
+	// target namespace.
 	AuthorizeDiscoveries bool
 
 	// Sources contains the options for ExternalAttributeSync sources.
@@ -124,12 +124,12 @@ func (o *FleetOptions) validate() error {
 	switch o.NameScope {
 	case fleetmanagementv1alpha1.NameScopeNone, fleetmanagementv1alpha1.NameScopeNamespace, fleetmanagementv1alpha1.NameScopeCluster:
 	default:
-		addError("pipeline-name-scope", o.NameScope, `must be one of "none", "namespace" or "cluster"`)
+		addError("pipeline-name-scope", o.NameScope, "must be none, namespace or cluster")
 	}
 	switch o.WebhookRemoteValidate {
 	case remoteOff, remoteWarn, remoteEnforce:
 	default:
-		addError("webhook-remote-validate", o.WebhookRemoteValidate, `must be one of "off", "warn" or "enforce"`)
+		addError("webhook-remote-validate", o.WebhookRemoteValidate, "must be off, warn or enforce")
 	}
 	if o.MaxPipelineBytes < 1 || o.MaxPipelineBytes > 1<<20 {
 		addError("max-pipeline-bytes", o.MaxPipelineBytes, "must be between 1 and 1048576")

@@ -32,7 +32,7 @@ func (b *builder) fleetWebhookOptions(controller string) (fleetwebhook.Options, 
 	if err != nil {
 		return fleetwebhook.Options{}, err
 	}
-	o := fleetwebhook.Options{ControllerOff: b.isDisabled(controller), Options: validation.Options{
+	o := fleetwebhook.Options{DisabledBy: b.disablingFlagFor(controller), Options: validation.Options{
 		MaxPipelineBytes: options.MaxPipelineBytes, AttributeValueMax: options.AttributeValueMax, NameScope: options.NameScope, CheckURL: guard.CheckURL,
 	}}
 	if f.pipelines != nil {
@@ -63,9 +63,10 @@ func (b *builder) fleetWebhookOptions(controller string) (fleetwebhook.Options, 
 	return o, nil
 }
 
-// isDisabled reports whether the named controller or its dependency is disabled.
-func (b *builder) isDisabled(controller string) bool {
-	return slices.ContainsFunc(setups(), func(s setup) bool { return s.name == controller && b.options.disablingFlag(s) != "" })
+// disablingFlagFor returns the flag that disables the named controller or its dependency, or an empty string if both are enabled.
+func (b *builder) disablingFlagFor(controller string) string {
+	all := setups()
+	return b.options.disablingFlag(all[slices.IndexFunc(all, func(s setup) bool { return s.name == controller })])
 }
 
 const selfSubjectReviewTimeout = 30 * time.Second

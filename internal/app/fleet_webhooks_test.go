@@ -51,11 +51,13 @@ func TestManagerUsername(t *testing.T) {
 func TestDisablingAControllerDisablesItsDependents(t *testing.T) {
 	g := NewWithT(t)
 	b := &builder{options: DefaultOptions()}
-	g.Expect(b.isDisabled("collector-discovery")).To(BeFalse())
+	g.Expect(b.disablingFlagFor("collector-discovery")).To(BeEmpty())
 	b.options.Controllers["collector"].Enabled = false
-	for controller, isDisabled := range map[string]bool{"collector": true, "collector-discovery": true, "external-sync": true, "pipeline-discovery": false, "tenant-policy": false} {
-		g.Expect(b.isDisabled(controller)).To(Equal(isDisabled), controller)
+	for _, controller := range []string{"collector", "collector-discovery", "external-sync"} {
+		g.Expect(b.disablingFlagFor(controller)).To(Equal("--enable-collector-controller=false"), controller)
 	}
+	g.Expect(b.disablingFlagFor("pipeline-discovery")).To(BeEmpty())
+	g.Expect(b.disablingFlagFor("tenant-policy")).To(BeEmpty())
 }
 
 func TestEveryFleetManagementKindHasAWebhook(t *testing.T) {

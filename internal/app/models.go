@@ -86,7 +86,7 @@ func (o *ModelOptions) defaultModel() (candorv1alpha1.Model, error) {
 	case "openai":
 		model.Provider = candorv1alpha1.ModelProviderOpenAI
 	case "ollama":
-		return model, errors.New("--llm-provider=ollama: use openai, and set --llm-base-url to the Ollama URL followed by /v1")
+		return model, errors.New("--llm-provider=ollama: use --llm-provider=openai, and set --llm-base-url to the Ollama URL followed by /v1")
 	default:
 		return model, fmt.Errorf("--llm-provider=%s: must be anthropic or openai", o.Provider)
 	}

@@ -40,7 +40,7 @@ type NotifyOptions struct {
 
 func (o *NotifyOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.ClusterName, "cluster-name", "", "Cluster name to show in notifications. Set this flag if multiple clusters send notifications to the same channel.")
-	fs.DurationVar(&o.GroupingDelay, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification, from 0s to 10m.")
+	fs.DurationVar(&o.GroupingDelay, "notification-window", 30*time.Second, "How long to collect changes to Findings before sending them as one notification. Must be between 0s and 10m.")
 	fs.DurationVar(&o.DigestInterval, "digest-interval", 24*time.Hour, "Interval between digests for each sink. The minimum is 1m. Set to 0 to disable digests.")
 	fs.StringVar(&o.AllowCIDRs, flagNotificationAllow, "", "Comma-separated list of private, link-local or reserved networks that notifications can be sent to, such as the cluster's Service CIDR.")
 	fs.StringVar(&o.DenyCIDRs, "notification-deny-cidrs", "", "Comma-separated list of networks that notifications cannot be sent to. Takes precedence over --"+flagNotificationAllow+".")
@@ -90,7 +90,8 @@ func addNotifications(b *builder, workers int) error {
 	}
 	return r.SetupWithManager(b.mgr, controller.TypedOptions[candorcontroller.SinkKey]{
 		MaxConcurrentReconciles: workers, NewQueue: lifecycle.NewQueue[candorcontroller.SinkKey](b.deps.Clock),
-		// Use a longer backoff than the other controllers. If a delivery succeeded but could not be recorded, each retry sends a duplicate.
+		// Use a longer backoff than the other controllers do. If a delivery succeeded but could not be recorded, each retry sends a
+		// duplicate.
 		RateLimiter: workqueue.NewTypedItemExponentialFailureRateLimiter[candorcontroller.SinkKey](5*time.Second, 5*time.Minute),
 	})
 }

@@ -151,7 +151,7 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used for recording events. If empty, no pod events are recorded.")
 	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
 	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Serve HTTP/2 on the metrics port.")
-	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before it becomes Stale, from 0 to 24h.")
+	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before it becomes Stale. Must be between 0 and 24h.")
 	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. Set to 0 to keep Findings indefinitely.")
 	o.Models.addFlags(fs)
 	o.ExploitData.addFlags(fs)
@@ -199,7 +199,7 @@ func applyEnv(fs *flag.FlagSet, lookup func(string) (string, bool)) error {
 			return
 		}
 		if err := f.Value.Set(value); err != nil {
-			errs = append(errs, fmt.Errorf("environment variable %s: %q is not %s: %s", EnvName(f.Name), value, describeValidValues(f.Value), f.Usage))
+			errs = append(errs, fmt.Errorf("%s=%q: must be %s. %s", EnvName(f.Name), value, describeValidValues(f.Value), f.Usage))
 		}
 	})
 	return errors.Join(errs...)

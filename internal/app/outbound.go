@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// outbound configures connections to user-supplied URLs. The names of the corresponding flags start with prefix.
+// outbound configures connections to user-supplied URLs. The names of the corresponding flags start with the value of the prefix field.
 type outbound struct {
 	prefix  string
 	profile netguard.Profile

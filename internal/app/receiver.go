@@ -26,7 +26,8 @@ const (
 	receiverConnections, receiverClientConnections = 512, 32
 	// receiverReadTimeout is how long a client may take to send a request.
 	receiverReadTimeout = 10 * time.Second
-	// receiverWriteTimeout includes the time spent reading the body and calling the API server.
+	// receiverWriteTimeout is the time limit for responding to a request. It includes the time spent reading the body and calling the API
+	// server.
 	receiverWriteTimeout = 25 * time.Second
 	receiverIdleTimeout  = 5 * time.Second
 )
@@ -35,7 +36,7 @@ const (
 type ReceiverOptions struct {
 	// Port is the port to listen on. Zero disables the signal receiver.
 	Port int
-	// CertPath is the path to a directory containing tls.crt and tls.key. If it is empty, the webhook certificate is used.
+	// CertPath is the path to a directory containing tls.crt and tls.key. If CertPath is not set, the webhook certificate is used.
 	CertPath string
 }
 
@@ -98,7 +99,7 @@ func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 	options := b.options
 	options.EnableHTTP2 = false // the limits apply to connections, and an HTTP/2 connection can carry many concurrent requests
 	server.configure(receiver.NewHandler(receiver.Options{
-		Backend: b.receiver, Clock: b.deps.Clock, Metrics: metrics, Log: log,
+		Store: b.receiver, Clock: b.deps.Clock, Metrics: metrics, Log: log,
 	}), options, certificate, log)
 	if err := b.mgr.Add(server); err != nil {
 		return fmt.Errorf("adding the signal receiver: %w", err)

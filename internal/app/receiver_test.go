@@ -118,7 +118,9 @@ func TestReceiverUsesARenewedCertificate(t *testing.T) {
 	writeCertificate(t, directory, "first")
 	address, _ := startReceiver(t, directory, http.NotFoundHandler())
 	name := func() string {
-		return dialReceiver(t, address).ConnectionState().PeerCertificates[0].Subject.CommonName
+		conn := dialReceiver(t, address)
+		defer conn.Close() // the receiver limits the number of connections per client
+		return conn.ConnectionState().PeerCertificates[0].Subject.CommonName
 	}
 	g.Expect(name()).To(Equal("first"))
 	writeCertificate(t, directory, "second")

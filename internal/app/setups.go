@@ -79,7 +79,7 @@ func setups() []setup {
 	findings, fleet := candorv1alpha1.GroupVersion.Group, fleetmanagementv1alpha1.GroupVersion.Group
 	return []setup{
 		{name: "report", group: findings, description: "create and update Findings from reports", workers: 8, reportTypes: ReportTypes(), add: addReports},
-		{name: "finding", group: findings, description: "determine the outcome of Findings and delete them after --finding-retention", workers: 8, add: addFindings},
+		{name: "finding", group: findings, description: "determine the outcome of Findings and delete them when the --finding-retention period ends", workers: 8, add: addFindings},
 		{name: "explanation", group: findings, description: "send pending LLM requests and delete unused Explanations", workers: 8, add: addExplanations},
 		{name: "signalpolicy", group: findings, description: "report the status of SignalPolicies", workers: 1, add: addSignalPolicies, webhook: serveSignalPolicies},
 		{name: "operatingpolicy", group: findings, description: "report the status of the OperatingPolicy and read exploit data", workers: 1, add: addOperatingPolicies},
@@ -142,7 +142,7 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 		metrics:   candorcontroller.NewMetrics(mgr.GetCache()),
 		exploits:  &exploits.Store{},
 	}
-	// Start with empty data, because the operatingpolicy controller, which reads the sources, might be disabled.
+	// Start with empty exploit data, because the operatingpolicy controller, which loads the data, might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
 	b.models, err = options.Models.newModels()
 	return b, err

@@ -20,10 +20,11 @@ const flagSourceSelector = "external-source-secret-label-selector"
 type SourceOptions struct {
 	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for sources.
 	AllowCIDRs, DenyCIDRs string
-	// SecretSelector is a label selector that restricts which Secrets a source can use. If it is empty, all Secrets are allowed.
+	// SecretSelector is a label selector that restricts which Secrets a source can use. An empty selector means that all Secrets are
+	// allowed.
 	SecretSelector string
-	// TargetRate is the maximum number of fetches per second for each server or database. Zero means no limit. TargetBurst is the maximum
-	// burst.
+	// TargetRate is the maximum number of fetches per second for each server or database. Zero means no limit. TargetBurst is the number of
+	// fetches allowed at once before TargetRate applies.
 	TargetRate  float64
 	TargetBurst int
 }

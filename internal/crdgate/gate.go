@@ -45,7 +45,7 @@ type State struct {
 	Err error
 }
 
-// retryDelay is the delay before a failed check of the CRD is retried. Successful checks are not repeated periodically.
+// retryDelay is how long to wait before retrying a failed check of the CRD. Successful checks are not repeated periodically.
 const retryDelay = 5 * time.Second
 
 // Gate watches a CRD. While the CRD is established, the Gate also watches the CRD's custom resources.
@@ -57,10 +57,10 @@ type Gate struct {
 	Metadata metadata.Interface
 	// Live reads the full CRD from the API server, because the metadata watch does not include the Established condition.
 	Live client.Reader
-	// NewCache returns a cache for Kind. It is called each time the watch starts. The cache must call onError whenever a list or watch
-	// request fails.
+	// NewCache returns a cache for Kind. The Gate calls NewCache each time the watch starts. The cache must call onError whenever a list or
+	// watch request fails.
 	NewCache func(onError func(error)) (cache.Cache, error)
-	// Activate adds indexes and event handlers to a cache before it starts. ctx is canceled when the watch ends.
+	// Activate adds indexes and event handlers to a cache before the cache starts. ctx is canceled when the watch ends.
 	Activate func(ctx context.Context, c cache.Cache) error
 	Log      logr.Logger
 

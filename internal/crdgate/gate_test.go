@@ -32,7 +32,7 @@ var errUnavailable = errors.New("the API server is not available")
 type fakeCluster struct {
 	*Gate
 	mu sync.Mutex
-	// uid is the UID of the CRD, or empty if it is not installed.
+	// uid is the CRD's UID, or an empty string if the CRD is not installed.
 	uid         types.UID
 	established apiextensionsv1.ConditionStatus
 	// readErr, newCacheErr and activateErr are returned by Get, NewCache and Activate, respectively.

@@ -99,8 +99,8 @@ type transport struct {
 	maxRedirects int
 	next         *http.Transport
 
-	// proxied is used instead of next if proxy returns an address for the request. Both fields are nil unless Options.Proxy and
-	// Options.ProxyGuard are set.
+	// proxied is used instead of `next` if `proxy` returns an address for the request. Both `proxy` and `proxied` are nil unless
+	// Options.Proxy and Options.ProxyGuard are set.
 	proxied *http.Transport
 	proxy   func(*http.Request) (*url.URL, error)
 }
@@ -185,8 +185,8 @@ func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Req
 	}
 }
 
-// requireProxy wraps proxy so that a request fails if no proxy is selected. Otherwise, the client would connect directly to the server, and
-// ProxyGuard would check the connection instead of Guard.
+// requireProxy wraps proxy so that a request fails if no proxy is selected. Without this wrapper, the client would connect directly to the
+// server, and ProxyGuard would check the connection instead of Guard.
 func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	return func(request *http.Request) (*url.URL, error) {
 		address, err := proxy(request)

@@ -20,8 +20,8 @@ func isRedirect(request *http.Request, response *http.Response) bool {
 	return status >= 300 && status <= 399 && (status != http.StatusNotModified || !conditional)
 }
 
-// nextRequest builds the request for a redirect's target. It returns an error if the redirect is not allowed. followed is the number of
-// redirects followed so far.
+// nextRequest builds the request for a redirect's target. It returns an error if the redirect is not allowed. The `followed` argument is
+// the number of earlier redirects.
 func (t *transport) nextRequest(request *http.Request, response *http.Response, followed int) (*http.Request, error) {
 	reject := func(reason string) error {
 		return fmt.Errorf("%w: status %d%s: %s", ErrRedirect, response.StatusCode, describeTarget(response), reason)

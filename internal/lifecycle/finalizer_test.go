@@ -27,7 +27,7 @@ func isDeleted(f *fixture) bool {
 	return apierrors.IsNotFound(f.client.Get(f.t.Context(), client.ObjectKey{Namespace: "team-a", Name: "one"}, &testObject{}))
 }
 
-// newCreatingDeleter returns a Deleter whose Sync method calls EnsureFinalizer and then create.
+// newCreatingDeleter returns a Deleter whose Sync method calls EnsureFinalizer and then the create function.
 func newCreatingDeleter(f *fixture, create func() error) deleter {
 	d := newDeleter(nil)
 	d.syncer = func(o *testObject) (SyncResult, error) {

@@ -78,7 +78,7 @@ type Reconciler[T Object] struct {
 	Syncer   Syncer[T]
 	// Condition is the type of the condition that reports the result.
 	Condition string
-	// Summary is the type of an optional second condition that mirrors Condition. An Unclear fault does not overwrite a summary condition
+	// Summary is the type of an optional second condition that copies Condition. An Unclear fault does not overwrite a summary condition
 	// that is already True for the current generation.
 	Summary string
 	// Finalizer is removed after Delete has succeeded.
@@ -102,7 +102,7 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, erro
 	case result.Gone && err == nil:
 		return ctrl.Result{RequeueAfter: result.PollAfter}, nil
 	}
-	return r.reportResult(ctx, before, obj, newStatusUpdate(result, err))
+	return r.recordResult(ctx, before, obj, newStatusUpdate(result, err))
 }
 
 // EnsureFinalizer adds finalizer to obj and persists the change. Call it immediately before the first write outside the cluster. That way,
@@ -145,13 +145,13 @@ func (r *Reconciler[T]) finalize(ctx context.Context, obj T) (ctrl.Result, error
 		return ctrl.Result{RequeueAfter: pendingRecheck}, nil
 	}
 	if err != nil {
-		return r.reportResult(ctx, before, obj, newStatusUpdate(SyncResult{}, err))
+		return r.recordResult(ctx, before, obj, newStatusUpdate(SyncResult{}, err))
 	}
 	return retryConflict(client.IgnoreNotFound(RemoveFinalizer(ctx, r.Client, obj, r.Finalizer)))
 }
 
-// reportResult applies the given update to obj's status. The event is recorded only after the status update has succeeded.
-func (r *Reconciler[T]) reportResult(ctx context.Context, before, obj T, update statusUpdate) (ctrl.Result, error) {
+// recordResult applies the given update to obj's status. The event is recorded only after the status update has succeeded.
+func (r *Reconciler[T]) recordResult(ctx context.Context, before, obj T, update statusUpdate) (ctrl.Result, error) {
 	changed := update.setConditions(r.Condition, r.Summary, obj, r.Now())
 	if !equality.Semantic.DeepEqual(before, obj) {
 		if err := r.Client.Status().Update(ctx, obj); err != nil {

@@ -39,7 +39,7 @@ func TestPendingWorkCausesNoWrites(t *testing.T) {
 	})
 }
 
-func TestReadyMirrorsSyncedExceptDuringTransientErrors(t *testing.T) {
+func TestReadyFollowsSyncedExceptDuringTransientErrors(t *testing.T) {
 	transient := &fault.Fault{Kind: fault.Wait, Reason: "RateLimited", After: 7 * time.Second, Unclear: true, Err: errPlain}
 	succeeds, rejected := syncWithResult(SyncResult{Reason: "Active"}), syncWithError(&fault.Fault{Kind: fault.Terminal, Reason: "Rejected", Err: errPlain})
 	formatCondition := func(o *testObject, condition string) string {

@@ -12,8 +12,11 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// Watchdog detects that the leader's process was suspended, for example because its virtual machine was paused. Another replica might have
-// become the leader in the meantime, and leader election would not detect this until the renew deadline.
+// ErrSuspended means that the process was suspended for longer than Watchdog.MaxSuspension.
+var ErrSuspended = errors.New("the process was suspended, and another replica might have become the leader")
+
+// Watchdog detects when the leader's process has been suspended, for example because its virtual machine was paused. Another replica might
+// have become the leader in the meantime, and leader election would not detect this until the renew deadline.
 type Watchdog struct {
 	Clock clock.WithTicker
 	// MaxSuspension is the longest suspension after which the leader is certain to still hold its lease.
@@ -54,7 +57,7 @@ func (w *Watchdog) Check() error {
 	defer w.mu.Unlock()
 	now := w.Clock.Now().Round(0) // Round strips the monotonic clock, which can stop during a suspension
 	if !w.lastCheck.IsZero() && now.Sub(w.lastCheck) > w.MaxSuspension {
-		w.err = errors.New("the process was suspended, and another replica might have become the leader")
+		w.err = ErrSuspended
 	}
 	w.lastCheck = now
 	return w.err

@@ -40,8 +40,8 @@ type Source struct {
 	transform toolscache.TransformFunc
 }
 
-// New returns a Source that lists and watches resource in all namespaces. Each object is decoded with decode and then passed through
-// transform.
+// New returns a Source that lists and watches the given resource in all namespaces. Each object passes through the decode function and then
+// the transform function.
 func New(
 	config *rest.Config, httpClient *http.Client, resource schema.GroupVersionResource, decode Decode, transform toolscache.TransformFunc,
 ) (*Source, error) {
@@ -72,8 +72,8 @@ func (s *Source) Watch(options metav1.ListOptions) (watch.Interface, error) {
 	return s.WatchWithContext(context.Background(), options)
 }
 
-// ListWithContext implements cache.ListerWatcherWithContext. It ignores the requested resourceVersion, because passing it would stop the
-// API server from paginating the list.
+// ListWithContext implements cache.ListerWatcherWithContext. It ignores the requested resourceVersion, because sending a resourceVersion
+// would stop the API server from paginating the list.
 func (s *Source) ListWithContext(ctx context.Context, options metav1.ListOptions) (runtime.Object, error) {
 	options.ResourceVersion, options.ResourceVersionMatch = "", ""
 	pages := pager.New(s.listPage)
@@ -119,7 +119,7 @@ func (s *Source) decodeList(d *jsontext.Decoder) (*metainternalversion.List, err
 		}
 	})
 	if err == nil && !hasItems {
-		err = errors.New("the response has no items field") // treating this as an empty list would clear the cache
+		err = errors.New(`the response has no "items" field`) // treating this as an empty list would clear the cache
 	}
 	return list, err
 }

@@ -141,7 +141,9 @@ func TestInvalidListsAreErrors(t *testing.T) {
 			requests := []string{}
 			s := newSource(t, respondInOrder(&requests, test.body), func(object any) (any, error) { return object, test.transformErr })
 			_, err := s.ListWithContext(t.Context(), metav1.ListOptions{})
-			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
+			NewWithT(t).Expect(err).To(HaveOccurred())
+			message, _, _ := strings.Cut(err.Error(), " within ") // the rest depends on the JSON library
+			NewWithT(t).Expect(strings.Replace(message, "jsontext: ", "", 1)).To(golden.Message(t))
 		})
 	}
 }

@@ -26,17 +26,17 @@ var ErrDisallowed = errors.New("destination not allowed")
 type Profile int
 
 const (
-	// Tenant is for destinations in tenants' custom resources. Only public addresses are allowed.
+	// Tenant is the profile for destinations in tenants' custom resources. Only public addresses are allowed.
 	Tenant Profile = iota
-	// Administrator is for destinations that a cluster administrator configures. It allows public, private, shared and loopback addresses.
-	// It blocks link-local addresses, cloud metadata services and reserved networks.
+	// Administrator is the profile for destinations that a cluster administrator configures. It allows public, private, shared and loopback
+	// addresses. It blocks link-local addresses, cloud metadata services and reserved networks.
 	Administrator
 )
 
 // Options configures exceptions to the profile. Deny takes precedence over Allow.
 type Options struct {
-	// Allow lists the CIDRs to allow. A CIDR overrides a block only if it lies entirely within the blocked network. This prevents a broad
-	// CIDR from accidentally allowing a cloud metadata service.
+	// Allow lists the CIDRs to allow. A CIDR exempts addresses in a blocked network only if the CIDR lies entirely within that network.
+	// This prevents a broad CIDR from accidentally allowing a cloud metadata service.
 	Allow []string
 	// Deny lists the CIDRs to block.
 	Deny []string
@@ -115,8 +115,8 @@ func (g *Guard) isException(addr netip.Addr, blocked network) bool {
 	return false
 }
 
-// formatAllowHint returns an error message suffix that explains how to allow network. It returns an empty string if Options.Setting is not
-// set.
+// formatAllowHint returns an error message suffix that explains how to allow the given network. It returns an empty string if
+// Options.Setting is not set.
 func (g *Guard) formatAllowHint(network string) string {
 	if g.setting == "" {
 		return ""

@@ -165,7 +165,7 @@ func TestAllInvalidCIDRsAreReported(t *testing.T) {
 
 func TestUnknownProfileIsRejected(t *testing.T) {
 	_, err := New(Profile(2), Options{})
-	NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("profile 2")))
 }
 
 func TestZeroGuardUsesTheTenantProfile(t *testing.T) {

@@ -44,7 +44,7 @@ type options struct {
 	output        string
 }
 
-// NewCommand returns the kubectl candor command.
+// NewCommand returns the `kubectl candor` command.
 func NewCommand(version string) *cobra.Command {
 	root := &cobra.Command{
 		Use: "kubectl-candor", Short: "Show what to fix first, and why", Version: version, SilenceUsage: true, SilenceErrors: true,
@@ -79,7 +79,7 @@ func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
 func (o *options) connect() (client.Client, string, error) {
 	config, err := o.config.ClientConfig()
 	if clientcmd.IsEmptyConfig(err) {
-		return nil, "", errors.New("no kubeconfig file found. Specify one with KUBECONFIG or --kubeconfig")
+		return nil, "", errors.New("no kubeconfig file found: specify one with KUBECONFIG or --kubeconfig")
 	} else if err != nil {
 		return nil, "", err
 	}
@@ -121,7 +121,7 @@ func getFinding(ctx context.Context, c client.Client, namespace, name string) (*
 	var f candorv1alpha1.Finding
 	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, &f)
 	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("namespace %s has no Finding named %s. To search all namespaces, run: kubectl get findings -A", namespace, name)
+		return nil, fmt.Errorf("namespace %s has no Finding named %s; to search all namespaces, run: kubectl get findings -A", namespace, name)
 	}
 	return &f, withHint(err)
 }
@@ -148,9 +148,9 @@ func listKind(kind schema.GroupVersionKind) schema.GroupVersionKind {
 func withHint(err error) error {
 	switch {
 	case meta.IsNoMatchError(err):
-		return fmt.Errorf("the Candor CRDs are not installed in this cluster. Select another cluster with --context, or install Candor: https://candor-dev.github.io/candor/operations/install/")
+		return fmt.Errorf("the Candor CRDs are not installed in this cluster; select another cluster with --context, or install Candor: https://candor-dev.github.io/candor/operations/install/")
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("%w. Use -n to select a namespace that you have access to, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
+		return fmt.Errorf("%w; use -n to select a namespace that you have access to, or ask an administrator for the view ClusterRole (or the edit ClusterRole to create Suppressions)", err)
 	default:
 		return err
 	}

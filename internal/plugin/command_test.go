@@ -27,7 +27,12 @@ import (
 	"github.com/candor-dev/candor/test/kube"
 )
 
-// findLine returns the first line of output that contains part, with single spaces between the columns.
+// maskDenial replaces the API server's explanation of a Forbidden error with a placeholder.
+func maskDenial(output string) string {
+	return regexp.MustCompile(`forbidden: [^;]*`).ReplaceAllString(output, "forbidden: REASON")
+}
+
+// findLine returns the first line of output that contains the given substring. Columns in the result are separated by single spaces.
 func findLine(output, part string) string {
 	for line := range strings.Lines(output) {
 		if strings.Contains(line, part) {
@@ -96,12 +101,12 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(findLine(run("top", "-A"), "OperatingPolicy")).To(golden.Message(t, "top without exploit data"))
 	g.Expect(run("top", "-n=team-a", "-o=json")).To(ContainSubstring(`"finding": "web"`))
 	g.Eventually(func() string { return run("top", "-n=team-a", "--as=dev") }).Should(ContainSubstring("Deployment/web"))
-	g.Expect(run("top", "-A", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("forbidden"), golden.Message(t, "top without permission")))
+	g.Expect(maskDenial(run("top", "-A", "--as=dev"))).To(And(HavePrefix("error: "), ContainSubstring("forbidden"), golden.Message(t, "top without permission")))
 
 	g.Expect(run("cve", xz, "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`team-a +Deployment/web +app +CRITICAL +xz`)))
 	g.Expect(run("cve", xz, "-n=team-a", "--as=dev")).To(golden.Message(t, "cve without permission"))
 
-	g.Expect(run("why", "web", "-n=team-a")).To(And(Not(ContainSubstring("Warning")), MatchRegexp(`Notified +no `)))
+	g.Expect(run("why", "web", "-n=team-a")).NotTo(ContainSubstring("Warning"))
 	g.Expect(findLine(run("why", "web", "-n=team-a"), "Notified")).To(golden.Message(t, "why without a sink"))
 	g.Expect(findLine(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev"), "Events")).To(golden.Message(t, "why without permission"))
 	g.Expect(run("why", "web")).To(golden.Message(t, "why in the wrong namespace"))
@@ -110,7 +115,7 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	suppress := []string{"suppress", "web", "-n=team-a", "--reason=accepted", "--until=90d"}
 	g.Expect(run("suppress", "web", "-n=team-a")).To(Equal(`error: required flag(s) "reason" not set`))
 	g.Expect(run(append(suppress, "--dry-run=client", "-o=yaml")...)).To(And(HavePrefix("apiVersion: candor.dev/v1alpha1\n"), Not(ContainSubstring("status"))))
-	g.Expect(run(append(suppress, "--as=dev")...)).To(golden.Message(t, "suppress without permission"))
+	g.Expect(maskDenial(run(append(suppress, "--as=dev")...))).To(golden.Message(t, "suppress without permission"))
 	var suppressions candorv1alpha1.SuppressionList
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())

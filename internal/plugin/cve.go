@@ -119,7 +119,7 @@ type Occurrence struct {
 	Severity  string `json:"severity"`
 	Package   string `json:"package,omitempty"`
 	Installed string `json:"installedVersion,omitempty"`
-	// Fixed is empty if no fixed version is available.
+	// Fixed is the package version that fixes the vulnerability. It is empty if no fix is available.
 	Fixed string `json:"fixedVersion,omitempty"`
 }
 

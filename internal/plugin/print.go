@@ -13,7 +13,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// printTable prints rows in the style of kubectl get. The first row is the header. Control characters are removed because users who can
+// printTable prints rows in the style of `kubectl get`. The first row is the header. Control characters are removed because users who can
 // edit a Finding could otherwise manipulate the terminal.
 func printTable(out io.Writer, rows [][]string) error {
 	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)

@@ -56,7 +56,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 				return fmt.Errorf("--dry-run=%s: must be none, client or server", dryRun)
 			}
 			if apierrors.IsAlreadyExists(err) {
-				return fmt.Errorf("a Suppression named %[1]s already exists. If it has expired, delete it first: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
+				return fmt.Errorf("a Suppression named %[1]s already exists; if it has expired, delete it first: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
 			} else if err != nil {
 				return withHint(err)
 			}
@@ -86,13 +86,14 @@ func (o *options) newSuppressCommand() *cobra.Command {
 }
 
 // NewSuppression returns a Suppression for f's current content. The Suppression's name includes part of the fingerprint, so f can be
-// suppressed again after its content changes. See parseUntil for the format of until.
+// suppressed again after its content changes. See parseUntil for the format of the until argument.
 func NewSuppression(f *candorv1alpha1.Finding, reason, category, until string, now time.Time) (*candorv1alpha1.Suppression, error) {
 	if strings.TrimSpace(reason) == "" {
 		return nil, errors.New("set --reason to explain why you are suppressing the Finding")
 	}
 	if category != "" && !slices.Contains(categories, category) {
-		return nil, fmt.Errorf("--category=%s: must be one of %s", category, strings.Join(categories, ", "))
+		last := len(categories) - 1
+		return nil, fmt.Errorf("--category=%s: must be %s or %s", category, strings.Join(categories[:last], ", "), categories[last])
 	}
 	expiresAt, err := parseUntil(until, now)
 	if err != nil {

@@ -29,7 +29,7 @@ func (o *options) newTopCommand() *cobra.Command {
 		Long: `Show the open Findings that are not suppressed, most urgent first.
 
 Findings are sorted by known exploits, overdue status, severity, EPSS percentile, fix availability, number of workloads, deadline and age.
-Findings with the same content share one row.`,
+Findings with the same provider and entries share one row.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, namespace, err := o.connect()
@@ -77,8 +77,8 @@ Findings with the same content share one row.`,
 	return cmd
 }
 
-// Problem is a group of open Findings with the same content, represented by the most urgent one. A single fix usually resolves the whole
-// group.
+// Problem is a group of open Findings with the same provider and entries, represented by the most urgent Finding. A single fix usually
+// resolves the whole group.
 type Problem struct {
 	Namespace string                  `json:"namespace"`
 	Finding   string                  `json:"finding"`

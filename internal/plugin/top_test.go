@@ -21,7 +21,7 @@ func daysFromNoon(days int) metav1.Time { return metav1.NewTime(noon.AddDate(0, 
 
 type findingOption = func(*candorv1alpha1.Finding)
 
-// newFinding returns an open Finding that was first seen yesterday. name is used for both the Finding and its Deployment.
+// newFinding returns an open Finding that was first seen yesterday. The Finding and its Deployment both have the given name.
 func newFinding(name string, severity candorv1alpha1.Severity, changes ...findingOption) candorv1alpha1.Finding {
 	f := candorv1alpha1.Finding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: name},

@@ -28,7 +28,7 @@ import (
 )
 
 const (
-	// maxEvents is the maximum number of events that the why command prints.
+	// maxEvents is the maximum number of events that `kubectl candor why` prints.
 	maxEvents = 10
 	// maxTextBytes is the maximum length of an event message or a hypothesis in the output, in bytes.
 	maxTextBytes = 300
@@ -122,10 +122,10 @@ type History struct {
 	Events          []corev1.Event
 }
 
-// Step is a row in the output of the why command.
+// Step is a row in the output of `kubectl candor why`.
 type Step struct {
 	Name string `json:"name"`
-	// Result is yes, no, unknown or a relative time, such as "3d ago".
+	// Result is "yes", "no", "unknown" or a relative time, such as "3d ago".
 	Result string `json:"result"`
 	Reason string `json:"reason"`
 }
@@ -159,9 +159,9 @@ func (h *History) exploitedStep() Step {
 	var known []string
 	if evidence := h.Finding.Spec.Evidence; evidence != nil {
 		for _, v := range evidence.Exploited {
-			text := fmt.Sprintf("%s, in the KEV catalog since %s", v.ID, v.DateAdded)
+			text := fmt.Sprintf("%s has been in the KEV catalog since %s", v.ID, v.DateAdded)
 			if v.Ransomware {
-				text += ", used in ransomware attacks"
+				text += " and is used in ransomware attacks"
 			}
 			known = append(known, text)
 		}

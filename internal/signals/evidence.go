@@ -14,7 +14,7 @@ import (
 const (
 	// maxTopEntries is the maximum number of entries in a Finding.
 	maxTopEntries = 25
-	// maxSpecBytes is the maximum JSON-encoded size of a spec. This limit keeps a Finding, including its status, below 16 KiB.
+	// maxSpecBytes is the maximum JSON-encoded size of a Finding's spec. This limit keeps a Finding, including its status, below 16 KiB.
 	maxSpecBytes = 6<<10 + 512
 	// maxMessageBytes is the maximum length of a message in a Finding.
 	maxMessageBytes = 256
@@ -26,8 +26,8 @@ const (
 type Evidence struct {
 	// Entries are sorted, most severe first.
 	Entries []Entry
-	// Worst is the highest rank among the entries. Entries without a severity take the rank that the SignalPolicies assign to them.
-	Worst Rank
+	// MaxRank is the highest rank among the entries. Entries without a severity take the rank that the SignalPolicies assign to them.
+	MaxRank Rank
 }
 
 // Digest returns a hash of the entries. Messages are excluded because they can differ between scans of the same content.

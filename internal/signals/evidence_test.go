@@ -53,7 +53,7 @@ func TestDigestIsStable(t *testing.T) {
 
 func TestEntriesAreCountedByTheirOwnSeverity(t *testing.T) {
 	g := NewWithT(t)
-	evidence := Evidence{Worst: Critical, Entries: []Entry{
+	evidence := Evidence{MaxRank: Critical, Entries: []Entry{
 		{Rank: Critical, ID: "1", Fixed: "2"}, {Rank: High, ID: "2"}, {Rank: High, ID: "3", Fixed: "2"}, {Rank: Medium, ID: "4"}, {Rank: Low, ID: "5"}, {ID: "6"},
 	}}
 	g.Expect(evidence.Counts()).To(Equal(candorv1alpha1.SeverityCounts{Critical: 1, High: 2, Medium: 1, Low: 1, Unknown: 1}))

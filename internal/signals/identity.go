@@ -23,7 +23,8 @@ func IdentityOf(f *candorv1alpha1.Finding) Identity {
 	return Identity{Provider: s.Provider, Namespace: f.Namespace, Kind: s.Kind, Name: s.Name, Container: s.Container, Ref: signalRef(s)}
 }
 
-// maxFindingName is the maximum length of a Finding's name. This limit ensures that the output of kubectl get findings fits in 100 columns.
+// maxFindingName is the maximum length of a Finding's name. This limit ensures that the output of `kubectl get findings` fits in 100
+// columns.
 const maxFindingName = 52
 
 // FindingName returns the name of the Finding for this identity. The name starts with the workload and container so that Findings sort by

@@ -16,7 +16,7 @@ import (
 type ReportType struct {
 	// Provider is the name used in a SignalPolicy's spec.providers.
 	Provider string
-	// Kind is the kind of the reports.
+	// Kind identifies the reports' Kubernetes resource type.
 	Kind schema.GroupVersionKind
 	// CRD is the name of the CustomResourceDefinition for Kind. The CRD might not be installed.
 	CRD string
@@ -106,5 +106,5 @@ type Drop struct {
 	Detail string
 }
 
-// Error returns the reason and the detail, such as "malformed: the field results is not a list".
+// Error returns the reason and the detail, such as "malformed: results is not a list".
 func (d *Drop) Error() string { return d.Reason + ": " + d.Detail }

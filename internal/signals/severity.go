@@ -29,7 +29,7 @@ func RankOf(severity string) Rank {
 	return Unknown
 }
 
-// String returns the severity in uppercase, such as HIGH.
+// String returns the severity in uppercase, such as "HIGH".
 func (r Rank) String() string { return rankNames[r] }
 
 // Severity returns the rank as an API value. The rank must not be Unknown.

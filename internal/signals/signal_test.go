@@ -130,7 +130,7 @@ func TestNeedsEnrichment(t *testing.T) {
 
 // applyReport updates a Finding's spec and fingerprint from a report, as the report and finding controllers do.
 func applyReport(f *candorv1alpha1.Finding, id Identity, report string, entries []Entry) {
-	f.Spec = Spec(vulnerabilities, id, Report{Subject: Subject{Kind: "ReplicaSet", Name: report}, Name: report}, Evidence{Entries: entries, Worst: entries[0].Rank})
+	f.Spec = Spec(vulnerabilities, id, Report{Subject: Subject{Kind: "ReplicaSet", Name: report}, Name: report}, Evidence{Entries: entries, MaxRank: entries[0].Rank})
 	f.Status.Fingerprint = Fingerprint(Of(f))
 }
 

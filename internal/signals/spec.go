@@ -27,7 +27,7 @@ func Spec(reportType ReportType, id Identity, report Report, evidence Evidence) 
 			Provider: id.Provider, Kind: id.Kind, Name: id.Name, Container: id.Container,
 			RefKind: reportType.Kind.Kind, RefName: refName,
 		},
-		Severity: evidence.Worst.Severity(),
+		Severity: evidence.MaxRank.Severity(),
 		Summary:  cmp.Or(report.Summary, buildSummary(reportType, report.Artifact.Repository, id.Container, evidence, hash)),
 		Observed: candorv1alpha1.OutcomeStillPresent,
 		Evidence: &candorv1alpha1.Evidence{

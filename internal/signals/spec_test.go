@@ -58,7 +58,7 @@ func TestSummary(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			id := Identity{Provider: test.reportType.Provider, Namespace: "team-a", Kind: "Deployment", Name: "web", Container: test.container}
 			report := Report{Artifact: candorv1alpha1.Artifact{Repository: test.repository, Tag: "1.27", Digest: "sha256:abc"}}
-			spec := Spec(test.reportType, id, report, Evidence{Entries: test.entries, Worst: test.entries[0].Rank})
+			spec := Spec(test.reportType, id, report, Evidence{Entries: test.entries, MaxRank: test.entries[0].Rank})
 			NewWithT(t).Expect(spec.Summary).To(Equal(test.want))
 		})
 	}
@@ -67,7 +67,7 @@ func TestSummary(t *testing.T) {
 func TestSpec(t *testing.T) {
 	artifact := candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "library/nginx", Tag: "1.27", Digest: "sha256:abc"}
 	entry := newOpenSSLEntry()
-	evidence := Evidence{Entries: []Entry{entry}, Worst: High}
+	evidence := Evidence{Entries: []Entry{entry}, MaxRank: High}
 	want := candorv1alpha1.FindingSpec{
 		Source: candorv1alpha1.Source{
 			Provider: "trivy", Kind: "Deployment", Name: "web", Container: "nginx", RefKind: "VulnerabilityReport", RefName: "web",
@@ -99,7 +99,7 @@ func TestFingerprintChangesWithTheEvidence(t *testing.T) {
 		f := &candorv1alpha1.Finding{Spec: Spec(vulnerabilities, id, Report{Artifact: candorv1alpha1.Artifact{Repository: "library/nginx", Tag: tag, Digest: tag}}, evidence)}
 		return Fingerprint(Of(f))
 	}
-	many := Evidence{Worst: High}
+	many := Evidence{MaxRank: High}
 	for i := range 100 {
 		many.Entries = append(many.Entries, Entry{Rank: High, ID: fmt.Sprintf("CVE-%03d", i), Package: "p"})
 	}
@@ -134,7 +134,7 @@ func TestSpecIsSmallerThan12KiB(t *testing.T) {
 			g := NewWithT(t)
 			huge := strings.Repeat(fill, 512)
 			long := strings.Repeat("n", 253)
-			evidence := Evidence{Worst: Critical}
+			evidence := Evidence{MaxRank: Critical}
 			for i := range 5000 {
 				evidence.Entries = append(evidence.Entries, Entry{
 					Rank: Critical, ID: fmt.Sprintf("%d%s", i, huge), Package: huge, Installed: huge, Fixed: huge, Message: huge,

@@ -20,11 +20,13 @@ const (
 
 var kindPattern = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]*$`)
 
+// ValidKind reports whether kind is a valid resource kind.
+func ValidKind(kind string) bool { return len(kind) <= MaxKind && kindPattern.MatchString(kind) }
+
 // ValidObject reports whether kind and name are valid for a resource. Reports and owner references can contain arbitrary text, so validate
 // names before using them in request paths.
 func ValidObject(kind, name string) bool {
-	return len(kind) <= MaxKind && kindPattern.MatchString(kind) && name != "" && len(name) <= MaxName &&
-		len(content.IsPathSegmentName(name)) == 0 && Clean(name, MaxName) == name
+	return ValidKind(kind) && name != "" && len(name) <= MaxName && len(content.IsPathSegmentName(name)) == 0 && Clean(name, MaxName) == name
 }
 
 // Clean collapses text to one line, removes control and formatting characters, and truncates the result to limit bytes.

@@ -22,13 +22,13 @@ func WebhookIdentity(namespace, policy, id, kind, name, container string) Identi
 	return Identity{Provider: ProviderWebhook, Namespace: namespace, Kind: kind, Name: name, Container: container, Ref: policy + "/" + id}
 }
 
-// Policy returns the name of the SignalPolicy that received the signal. If the identity comes from a report, it returns an empty string.
+// Policy returns the name of the SignalPolicy that received the signal, or an empty string if the identity comes from a report.
 func (i Identity) Policy() string {
 	policy, _, _ := strings.Cut(i.Ref, "/")
 	return policy
 }
 
-// signalID returns the signal's ID. If the identity comes from a report, it returns an empty string.
+// signalID returns the signal's ID, or an empty string if the identity comes from a report.
 func (i Identity) signalID() string {
 	_, id, _ := strings.Cut(i.Ref, "/")
 	return id
@@ -56,5 +56,5 @@ func WebhookSpec(id Identity, rank Rank, summary string) candorv1alpha1.FindingS
 
 // WebhookEvidence returns the evidence for a signal: one entry without a message.
 func WebhookEvidence(id Identity, rank Rank) Evidence {
-	return Evidence{Entries: []Entry{{Rank: rank, ID: id.signalID()}}, Worst: rank}
+	return Evidence{Entries: []Entry{{Rank: rank, ID: id.signalID()}}, MaxRank: rank}
 }

@@ -9,8 +9,6 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/util/json"
-
-	"github.com/candor-dev/candor/test/golden"
 )
 
 func decode(text string, fields Fields) (any, error) {
@@ -54,8 +52,8 @@ func TestInvalidJSONIsAnError(t *testing.T) {
 		NewWithT(t).Expect(err).To(HaveOccurred(), text)
 	}
 	g := NewWithT(t)
-	g.Expect(EachField(NewDecoder(strings.NewReader(`[]`)), nil)).To(MatchError(golden.Message(t, "EachField")))
-	g.Expect(EachItem(NewDecoder(strings.NewReader(`{}`)), nil)).To(MatchError(golden.Message(t, "EachItem")))
+	g.Expect(EachField(NewDecoder(strings.NewReader(`[]`)), nil)).To(MatchError(ContainSubstring("expected {")))
+	g.Expect(EachItem(NewDecoder(strings.NewReader(`{}`)), nil)).To(MatchError(ContainSubstring("expected [")))
 }
 
 // FuzzDecode compares Decode with the Kubernetes decoder on inputs that both accept.

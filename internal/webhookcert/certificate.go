@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package webhookcert provides the serving certificate for the admission webhooks. Directory loads a certificate that is managed by an
-// external tool, such as cert-manager. Own issues and renews a certificate itself.
+// Package webhookcert provides the serving certificate for the admission webhooks. The Directory type loads a certificate that is managed
+// by an external tool, such as cert-manager. The Own type issues and renews a certificate itself.
 package webhookcert
 
 import (

@@ -93,8 +93,8 @@ func (o *Own) reconcile(ctx context.Context) error {
 	return nil
 }
 
-// renew issues a new certificate if the one in secret is invalid or about to expire. If the CA is also invalid or about to expire, renew
-// replaces the CA first.
+// renew issues a new certificate if the one in the Secret is invalid or about to expire. If the CA is also invalid or about to expire,
+// renew replaces the CA first.
 func (o *Own) renew(ctx context.Context, secret *corev1.Secret) error {
 	generator, now, data := o.newGenerator(), o.Clock.Now(), secret.Data
 	if isValid(now, data[caFile], data[certFile], data[keyFile], generator.DNSName, generator.ExtKeyUsages) {

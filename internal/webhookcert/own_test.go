@@ -6,6 +6,7 @@ package webhookcert
 import (
 	"context"
 	"crypto/x509"
+	"errors"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -198,10 +199,10 @@ func TestErrorsContainARemedy(t *testing.T) {
 		err  error
 	}{
 		"missing Secret":                                                  {"get Secret", apierrors.NewNotFound(secrets, "own")},
-		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", nil)},
-		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", nil)},
+		"missing permission to read the Secret":                           {"get Secret", apierrors.NewForbidden(secrets, "own", errors.New("access denied"))},
+		"missing permission to update the Secret":                         {"update Secret", apierrors.NewForbidden(secrets, "own", errors.New("access denied"))},
 		"missing ValidatingWebhookConfiguration":                          {"get ValidatingWebhookConfiguration", apierrors.NewNotFound(configurations, "candor")},
-		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", nil)},
+		"missing permission to update the ValidatingWebhookConfiguration": {"update ValidatingWebhookConfiguration", apierrors.NewForbidden(configurations, "candor", errors.New("access denied"))},
 		"unavailable API server":                                          {"get Secret", apierrors.NewServiceUnavailable("stopping")},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -38,7 +38,8 @@ type fleetBench struct {
 	*bench
 	server *fleetserver.Server
 	policy *fleetmanagementv1alpha1.RemoteAttributePolicy
-	// discovered is how long Candor took to create the discovered Collectors. created is how long the same writes took without Candor.
+	// The discovered field is how long Candor took to create the discovered Collectors. The created field is how long the same writes took
+	// without Candor.
 	discovered, created time.Duration
 }
 

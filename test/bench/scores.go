@@ -87,7 +87,7 @@ func (b *bench) roundedPercentile(report int, percentiles []float64) float64 {
 }
 
 // scores returns the percentile of each vulnerability on the given day, or zeros for day 0. Each percentile stays within half a percentage
-// point of its average.
+// point of its average over time.
 func scores(day int) []float64 {
 	percentiles := make([]float64, maxCVE)
 	if day == 0 {

@@ -31,7 +31,7 @@ func Policy(namespace, name string, providers []string, change ...func(*candorv1
 	return p
 }
 
-// Suppression returns a Suppression that matches fingerprint.
+// Suppression returns a Suppression that matches the given fingerprint.
 func Suppression(namespace, name, fingerprint string, change ...func(*candorv1alpha1.Suppression)) *candorv1alpha1.Suppression {
 	s := &candorv1alpha1.Suppression{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
@@ -140,7 +140,7 @@ func CheckReport(reportKind, namespace, kind, name string, checks []any, change 
 	return report
 }
 
-// Secret returns an entry for an ExposedSecretReport. match is the file excerpt that Trivy Operator includes in the report.
+// Secret returns an entry for an ExposedSecretReport. The match argument is the file excerpt that Trivy Operator includes in the report.
 func Secret(ruleID, target, severity, match string) map[string]any {
 	return map[string]any{
 		"ruleID": ruleID, "target": target, "severity": severity, "match": match, "category": "Stripe", "title": "Stripe Secret Key",
@@ -163,7 +163,7 @@ func SecretReport(namespace, kind, name, container string, secrets []any, change
 	return report
 }
 
-// Report wraps body in a Trivy Operator report of kind reportKind. kind and name identify the scanned object.
+// Report wraps body in a Trivy Operator report of kind reportKind. The kind and name arguments identify the scanned object.
 func Report(reportKind, namespace, kind, name string, body map[string]any) *unstructured.Unstructured {
 	body["updateTimestamp"] = "2026-11-01T10:00:00Z"
 	body["scanner"] = map[string]any{"name": "Trivy", "vendor": "Aqua Security", "version": "0.72.0"}

@@ -41,8 +41,8 @@ func Scope(kind, name string) func(*unstructured.Unstructured) {
 	}
 }
 
-// Result returns the result of a rule. outcome is "pass", "fail", "warn", "error" or "skip". objects holds references created with Object.
-// If objects is empty, the result applies to the report's scope.
+// Result returns the result of a rule. outcome is "pass", "fail", "warn", "error" or "skip". The objects are references created with
+// Object. If there are none, the result applies to the report's scope.
 func Result(source, policy, rule, outcome, severity string, objects ...any) map[string]any {
 	result := map[string]any{
 		"source": source, "policy": policy, "rule": rule, "result": outcome, "scored": true, "category": "Best Practices",

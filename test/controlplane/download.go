@@ -31,8 +31,8 @@ var errUnavailable = errors.New("no prebuilt control plane")
 // archive is a prebuilt control plane in a .tar.gz file.
 type archive struct{ name, url, sha512 string }
 
-// prebuiltArchive returns the archive for platform. The checksums come from envtest-releases.yaml in kubernetes-sigs/controller-tools. Keep
-// the Kubernetes minor version in sync with go.mod so that downloads and source builds match.
+// prebuiltArchive returns the archive for the given platform. The checksums come from envtest-releases.yaml in
+// kubernetes-sigs/controller-tools. Keep the Kubernetes minor version in sync with go.mod so that downloads and source builds match.
 func prebuiltArchive(platform string) archive {
 	const release = "envtest-v1.35.0"
 	name := release + "-" + platform

@@ -14,7 +14,7 @@ import (
 const barWidth = 24
 
 // meter prints the progress of a build. On a terminal, it redraws a single line, which must be short enough not to wrap. If the output is
-// not a terminal, it prints a line at each 10% increment.
+// not a terminal, meter prints a line at each 10% increment.
 type meter struct {
 	out      io.Writer
 	terminal bool

@@ -23,7 +23,7 @@ func newTracker(listing string) *tracker {
 	return t
 }
 
-// recordLine reports whether line is the import path of a known package. If so, it marks the package and its imports as done.
+// recordLine reports whether line is the import path of a known package. If so, recordLine marks the package and its imports as done.
 func (t *tracker) recordLine(line string) bool {
 	if _, known := t.imports[line]; !known {
 		return false
@@ -43,7 +43,7 @@ func (t *tracker) markDone(pkg string) {
 	}
 }
 
-// percent returns the build progress. It is capped at 99 because the linker still has to run after the last package is compiled.
+// percent returns the build progress. The result is capped at 99 because the linker still has to run after the last package is compiled.
 func (t *tracker) percent() int {
 	if len(t.imports) == 0 {
 		return 0

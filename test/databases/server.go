@@ -90,7 +90,7 @@ func (s *server) run(ctx context.Context, program string, args ...string) error 
 	return nil
 }
 
-// start launches program and waits until the program's standard error contains the value of ready.
+// start launches the program and waits until its standard error contains the text in the ready argument.
 func (s *server) start(ctx context.Context, ready, program string, args ...string) error {
 	command := s.command(context.WithoutCancel(ctx), program, args...)
 	killWithParent(command.SysProcAttr)
@@ -128,7 +128,7 @@ func (s *server) start(ctx context.Context, ready, program string, args ...strin
 	return nil
 }
 
-// waitForLine reads output until it finds a line containing text.
+// waitForLine reads the output until it finds a line that contains the given text.
 func waitForLine(output io.Reader, text string) error {
 	var lines []string
 	for scanner := bufio.NewScanner(output); scanner.Scan(); {

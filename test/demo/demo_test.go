@@ -25,19 +25,19 @@ func TestDemo(t *testing.T) {
 	err := run(t.Context(), "fleet", time.Now(), false, true, &terminal{out: &out})
 	t.Log(out.String())
 	g.Expect(err).NotTo(HaveOccurred())
-	var costs [][]string // the number of Finding writes and LLM requests in each step
+	var costs []string
 	for line := range strings.Lines(out.String()) {
 		if strings.HasPrefix(line, "→") {
-			costs = append(costs, regexp.MustCompile(`\d+`).FindAllString(line, -1))
+			costs = append(costs, strings.TrimSpace(line))
 		}
 	}
 	g.Expect(costs).To(HaveExactElements(
-		[]string{"6", "1"},                     // two Findings: one create and two status updates each
-		[]string{"0", "0"},                     // rescanned
-		[]string{"0", "0"},                     // rolled out
-		[]string{"2", "0"},                     // fixed
-		HaveExactElements(Not(BeEmpty()), "0"), // the budget is exhausted
-		HaveExactElements(Not(BeEmpty()), "0"), // fixed
+		HaveSuffix("writes: 6, LLM requests: 1"), // two Findings: one create and two status updates each
+		HaveSuffix("writes: 0, LLM requests: 0"), // rescanned
+		HaveSuffix("writes: 0, LLM requests: 0"), // rolled out
+		HaveSuffix("writes: 2, LLM requests: 0"), // fixed
+		HaveSuffix("LLM requests: 0"),            // the budget is exhausted
+		HaveSuffix("LLM requests: 0"),            // fixed
 	))
 	g.Expect(withoutTimes(out.String())).To(HavePrefix(withoutTimes(readRecording(t, "../../docs/demo.svg"))), "docs/demo.svg is out of date: run make recording")
 }

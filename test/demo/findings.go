@@ -29,7 +29,7 @@ var vulnerabilities = []any{
 	builder.Vulnerability("CVE-2023-44487", "nghttp2", "HIGH"),
 }
 
-// showFindings follows two Findings with the same vulnerabilities from the first report to the fix.
+// showFindings demonstrates the life cycle of two Findings that have the same vulnerabilities, from the first report to the fix.
 func (d *demo) showFindings(ctx context.Context) error {
 	if err := d.configureExploitData(ctx); err != nil {
 		return err

@@ -34,7 +34,7 @@ func (t *terminal) style(code, text string) string {
 	return "\x1b[" + code + "m" + text + "\x1b[0m"
 }
 
-// printTable imitates "kubectl get". It echoes command, lists the resources at the given API path and prints them as a table.
+// printTable imitates "kubectl get". It echoes the command, lists the resources at the given API path and prints them as a table.
 func (t *terminal) printTable(ctx context.Context, config *rest.Config, command, path string) error {
 	clientset, err := kubernetes.NewForConfig(config)
 	if err != nil {

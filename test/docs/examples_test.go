@@ -163,7 +163,7 @@ func readCodeBlocks(t *testing.T, file string) []string {
 	return texts
 }
 
-// ensureNamespace creates object's namespace if necessary. It returns false if the kind is not installed, as is the case for OLM kinds.
+// ensureNamespace creates the object's namespace if necessary. It returns false if the kind is not installed, as is the case for OLM kinds.
 func ensureNamespace(t *testing.T, c client.Client, object *unstructured.Unstructured) bool {
 	t.Helper()
 	g := NewWithT(t)
@@ -181,7 +181,7 @@ func ensureNamespace(t *testing.T, c client.Client, object *unstructured.Unstruc
 	return true
 }
 
-// commandDeletes reports whether command deletes object. command is a regexp match for a delete command: the full text, followed by the
+// commandDeletes reports whether a command deletes the object. The command is passed as a regexp match: the full text, followed by the
 // kind, name and namespace. Kinds are ignored because commands may abbreviate them.
 func commandDeletes(command []string, object *unstructured.Unstructured) bool {
 	kind, name, namespace := command[1], command[2], command[3]
@@ -200,7 +200,7 @@ func getStored(t *testing.T, c client.Client, object *unstructured.Unstructured)
 	return stored
 }
 
-// withoutMetadataAndStatus returns all of object's fields except metadata and status.
+// withoutMetadataAndStatus returns all of the object's fields except metadata and status.
 func withoutMetadataAndStatus(object *unstructured.Unstructured) map[string]any {
 	content := maps.Clone(object.Object)
 	delete(content, "metadata")

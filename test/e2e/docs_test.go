@@ -123,7 +123,7 @@ func withoutCommands(script string, texts []string) string {
 	})
 }
 
-// adapt makes script runnable by replacing placeholders and inserting the steps that the page describes only in prose.
+// adapt makes a script runnable by replacing placeholders and inserting the steps that the page describes only in prose.
 func (p docsPage) adapt(script string) string {
 	GinkgoHelper()
 	for _, text := range slices.Sorted(maps.Keys(p.Before)) {
@@ -138,7 +138,7 @@ func (p docsPage) adapt(script string) string {
 	return script + p.After
 }
 
-// documentedScripts returns one script for each code block under heading in docs/operations/<page>.md.
+// documentedScripts returns one script for each code block under the given heading in docs/operations/<page>.md.
 func documentedScripts(page, heading string) []string {
 	GinkgoHelper()
 	blocks, err := docs.ReadBlocks("../../docs/operations/" + page + ".md")

@@ -74,7 +74,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// loadImage copies image to the nodes by running the command in E2E_LOAD. If E2E_LOAD is not set, the nodes must pull the image themselves.
+// loadImage copies an image to the nodes by running the command in E2E_LOAD. If E2E_LOAD is not set, the nodes must pull the image
+// themselves.
 func loadImage(ctx context.Context, image, binary string) {
 	GinkgoHelper()
 	command := os.Getenv("E2E_LOAD")
@@ -101,7 +102,7 @@ func install(ctx context.Context) {
 	}
 }
 
-// exists reports whether any resource defined in file exists in the cluster.
+// exists reports whether any resource defined in the file exists in the cluster.
 func exists(ctx context.Context, file string) bool {
 	GinkgoHelper()
 	return kubectl(ctx, "get", "--ignore-not-found", "-o", "name", "-f", file) != ""
@@ -114,12 +115,12 @@ func installReportCRD(ctx context.Context) {
 	kubectl(ctx, "wait", "--for=condition=Established", "-f", reportCRD, "--timeout=1m")
 }
 
-// deleteLater registers a cleanup that deletes the resources defined in file.
+// deleteLater registers a cleanup that deletes the resources defined in the file.
 func deleteLater(file string) {
 	cleanup(func(ctx SpecContext) { kubectl(ctx, "delete", "--ignore-not-found", "--timeout=3m", "-f", file) })
 }
 
-// apply applies the resources defined in file and registers a cleanup that deletes them.
+// apply applies the resources defined in the file and registers a cleanup that deletes them.
 func apply(ctx context.Context, file string) {
 	GinkgoHelper()
 	deleteLater(file)

@@ -173,7 +173,7 @@ func haveOutcome(outcome candorv1alpha1.Outcome) OmegaMatcher {
 	return HaveField("Status.VerificationOutcome", outcome)
 }
 
-// managerPod returns the manager's pod. It waits until there is exactly one, since an old pod may still be terminating.
+// managerPod returns the manager's pod. The function waits until there is exactly one pod, since an old pod may still be terminating.
 func managerPod(ctx context.Context) *corev1.Pod {
 	GinkgoHelper()
 	var list corev1.PodList
@@ -202,8 +202,8 @@ func newServiceAccount(ctx context.Context, namespace, name string) string {
 	return kubectl(ctx, "-n", namespace, "create", "token", name)
 }
 
-// forwardMetrics forwards a local port to the metrics Service and returns the local URL. It avoids the API server's proxy, which strips
-// bearer tokens.
+// forwardMetrics forwards a local port to the metrics Service and returns the local URL. The function avoids the API server's proxy, which
+// strips bearer tokens.
 func forwardMetrics() string {
 	GinkgoHelper()
 	return portForward("service/candor-controller-manager-metrics-service", "https")

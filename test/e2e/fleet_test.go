@@ -303,7 +303,7 @@ func pipelineManifest(name, contents string) string {
 	return fmt.Sprintf(`{"apiVersion":"fleetmanagement.grafana.com/v1alpha1","kind":"Pipeline","metadata":{"name":%q},"spec":{"contents":%q}}`, name, contents)
 }
 
-// expectRejection submits manifest as a dry run, asserts that the API server rejects it and returns the error message.
+// expectRejection submits a manifest as a dry run, asserts that the API server rejects it and returns the error message.
 func expectRejection(ctx context.Context, namespace, manifest string, more ...string) string {
 	GinkgoHelper()
 	cmd := exec.CommandContext(ctx, kubectlName(), append(more, "-n", namespace, "create", "--dry-run=server", "-f", "-")...)

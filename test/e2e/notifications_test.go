@@ -158,8 +158,8 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	})
 })
 
-// newSignalSender returns a function that signs body with key and posts it to the default SignalPolicy's endpoint. The function verifies
-// the manager's certificate and returns the HTTP status, followed by the response body if the signal was accepted.
+// newSignalSender returns a function that signs a body with a key and posts the body to the default SignalPolicy's endpoint. The function
+// verifies the manager's certificate and returns the HTTP status, followed by the response body if the signal was accepted.
 func newSignalSender(ctx context.Context, namespace string) func(body, key string) string {
 	GinkgoHelper()
 	var certSecret corev1.Secret

@@ -176,7 +176,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 			`{"spec":{"config":{"env":[{"name":"CANDOR_ENABLE_SUPPRESSION_CONTROLLER","value":"false"}]}}}`)
 		Eventually(func(ctx context.Context) types.UID { return managerPod(ctx).UID }).WithContext(ctx).ShouldNot(Equal(before))
 		waitUntilAvailable(ctx)
-		Expect(kubectl(ctx, "-n", system, "logs", deployment)).To(MatchRegexp(`Controller disabled.*suppression`))
+		Expect(kubectl(ctx, "-n", system, "logs", deployment)).To(ContainSubstring("--enable-suppression-controller=false"))
 		Expect(cluster.Create(ctx, builder.Suppression(namespace, "accepted", strings.Repeat("0", 64)))).To(Succeed())
 		Eventually(triggerWarning).WithContext(ctx).WithArguments(namespace).Should(ContainSubstring(unknownProvider))
 	})
@@ -191,7 +191,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		Expect(getCSVField(ctx, current, "{.metadata.name}")).NotTo(BeEmpty(), "the current version is kept")
 	})
 
-	It("keeps the Findings after the documented uninstall steps until the CRDs are deleted", func(ctx SpecContext) {
+	It("keeps the Findings after the documented uninstall steps, until the CRDs are deleted", func(ctx SpecContext) {
 		commands := documentedScripts("uninstall", "Uninstall with OLM")
 		runShell(ctx, commands[0])
 		// The timeout must be shorter than the termination grace period (300 seconds) to detect a manager that ignores SIGTERM.
@@ -208,7 +208,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 	})
 })
 
-// createBundle creates the bundle for a version. replaces is the previous version, or empty for the first version.
+// createBundle creates the bundle for a version. The replaces argument is the previous version, or empty for the first version.
 func createBundle(ctx context.Context, version, replaces string) {
 	GinkgoHelper()
 	By("creating the bundle for " + version)
@@ -235,8 +235,8 @@ func serveCatalog(ctx context.Context, versions ...string) {
 	run(ctx, "bash", "-euo", "pipefail", "-c", os.Getenv("E2E_CATALOG"), "bash", "candor-e2e", absolute)
 }
 
-// getCSVField evaluates a JSONPath expression against the ClusterServiceVersion for version. If that resource does not exist, the result is
-// empty.
+// getCSVField evaluates a JSONPath expression against the ClusterServiceVersion for the given version. If that resource does not exist, the
+// result is empty.
 func getCSVField(ctx context.Context, version, path string) string {
 	GinkgoHelper()
 	return kubectl(ctx, "-n", system, "get", "clusterserviceversion", "candor.v"+version, "--ignore-not-found", "-o", "jsonpath="+path)

@@ -31,7 +31,7 @@ type evaluation struct {
 	usage    llm.Usage
 	cost     float64
 	duration time.Duration
-	// applied and failed count how many times each check ran and failed, respectively. Both are keyed by check name.
+	// The applied and failed maps count how many times each check ran and failed, respectively. Both are keyed by check name.
 	applied, failed map[string]int
 }
 

@@ -48,7 +48,7 @@ func failedChecks(c testCase, hypotheses []candorv1alpha1.Hypothesis) []string {
 	return failed
 }
 
-// validateSchema validates response against the JSON schema sent to the LLM. It is stricter than Candor's own parser.
+// validateSchema validates a response against the JSON schema sent to the LLM. This check is stricter than Candor's own parser.
 func validateSchema(response string) error {
 	var schema spec.Schema
 	var value any

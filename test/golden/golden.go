@@ -27,8 +27,8 @@ const file = "testdata/messages.golden"
 // mu serializes access to the file, which parallel tests share.
 var mu sync.Mutex
 
-// Message succeeds if a string equals the entry that is named after the test. To check several messages in one test, give each a label.
-// If UPDATE_GOLDEN is set, the matcher stores the string instead.
+// Message returns a matcher that compares a string with the golden entry for the current test. To check several messages in one test, give
+// each message a label. If UPDATE_GOLDEN is set, the matcher updates the entry and succeeds.
 func Message(t *testing.T, label ...string) types.GomegaMatcher {
 	t.Helper()
 	name := strings.Join(append([]string{t.Name()}, label...), "/")

@@ -35,7 +35,7 @@ func buildContext(t *testing.T) string {
 	return dir
 }
 
-// runInstruction executes the builder stage's RUN instruction that contains fragment. The command runs in dir and writes its
+// runInstruction executes the builder stage's RUN instruction that contains the given fragment. The command runs in dir and writes its
 // output files there. Pass build arguments in the form NAME=value.
 func runInstruction(t *testing.T, dir, fragment string, arguments ...string) {
 	t.Helper()

@@ -67,7 +67,7 @@ func readFile(t *testing.T, file string) string {
 	return string(content)
 }
 
-// findSubmatch searches file for expression, which must have exactly one capture group, and returns the captured text.
+// findSubmatch searches a file for a regular expression, which must have exactly one capture group, and returns the captured text.
 func findSubmatch(t *testing.T, file, expression string) string {
 	t.Helper()
 	found := regexp.MustCompile(expression).FindStringSubmatch(readFile(t, file))

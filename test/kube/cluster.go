@@ -120,7 +120,7 @@ func (c *Cluster) Kubeconfig(path string) error {
 	return os.Chmod(path, 0o600) // WriteFile does not change the mode of an existing file
 }
 
-// apply creates or updates object with server-side apply, which makes the Install methods idempotent.
+// apply creates or updates an object with server-side apply, which makes the Install methods idempotent.
 func (c *Cluster) apply(ctx context.Context, object *unstructured.Unstructured) error {
 	err := c.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), fieldOwner, client.ForceOwnership)
 	if err != nil {

@@ -76,7 +76,7 @@ func (c *Counter) recordRequest(r *Request) {
 	c.active++
 }
 
-// recordStatus marks r as complete and records its HTTP status. status is 0 if the client received no response.
+// recordStatus marks r as complete and records its HTTP status, which is 0 if the client received no response.
 func (c *Counter) recordStatus(r *Request, status int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -69,7 +69,8 @@ func TestRequestsHaveRBACVerbsAndResources(t *testing.T) {
 	}
 }
 
-// newSender starts a test server and returns a function that sends requests to that server through counter. The server rejects every PUT.
+// newSender starts a test server and returns a function that sends requests to that server through the given Counter. The server rejects
+// every PUT.
 func newSender(t *testing.T, counter *Counter) func(method, path, body string) {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -125,7 +125,7 @@ func readCRD(dir, name string) (*unstructured.Unstructured, error) {
 	return objects[0], nil
 }
 
-// waitForCRD polls crd until done returns true. If the CRD does not exist, done is called with nil.
+// waitForCRD polls a CRD until the done function returns true. If the CRD does not exist, the function is called with nil.
 func (c *Cluster) waitForCRD(ctx context.Context, crd *unstructured.Unstructured, goal string, done func(*unstructured.Unstructured) bool) error {
 	err := wait.PollUntilContextTimeout(ctx, crdPoll, timeout, true, func(ctx context.Context) (bool, error) {
 		found := &unstructured.Unstructured{}

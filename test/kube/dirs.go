@@ -52,7 +52,7 @@ func moduleRoot() (string, error) {
 	}
 }
 
-// moduleName returns the module name declared in the go.mod file at path. If the file does not exist, it returns an empty string.
+// moduleName returns the module name declared in the go.mod file at path, or an empty string if the file does not exist.
 func moduleName(path string) (string, error) {
 	file, err := os.Open(path)
 	if errors.Is(err, os.ErrNotExist) {

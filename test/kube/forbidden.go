@@ -11,8 +11,9 @@ import (
 	"github.com/go-logr/logr"
 )
 
-// WatchForbidden wraps next so that every line containing "forbidden" is also recorded in the returned ForbiddenLog. These lines indicate
-// that the manager lacks a permission. client-go reports failed watches through klog, so pass the returned logger to klog.SetLogger too.
+// WatchForbidden wraps a logger so that every line containing "forbidden" is also recorded in the returned ForbiddenLog. These lines
+// indicate that the manager lacks a permission. client-go reports failed watches through klog, so pass the returned logger to
+// klog.SetLogger too.
 func WatchForbidden(next logr.Logger) (logr.Logger, *ForbiddenLog) {
 	log := &ForbiddenLog{}
 	return logr.New(&forbiddenSink{next: next.GetSink(), log: log}), log
@@ -54,7 +55,7 @@ func (s *forbiddenSink) Init(info logr.RuntimeInfo) {
 	}
 }
 
-// Enabled returns false above level 5 because client-go logs every request and response at those levels.
+// Enabled returns false for levels above 5 because client-go logs every request and response at those levels.
 func (*forbiddenSink) Enabled(level int) bool { return level <= 5 }
 
 func (s *forbiddenSink) Info(level int, message string, values ...any) {

@@ -65,8 +65,8 @@ func readPermissions(root string) (permissions, error) {
 	return r, nil
 }
 
-// setPrefixAndNamespace emulates kustomize's namePrefix and namespace fields. It updates a reference only if the target is in objects, so
-// references to built-in roles are unchanged.
+// setPrefixAndNamespace emulates kustomize's namePrefix and namespace fields. It updates a reference only if the target is one of the given
+// objects, so references to built-in roles are unchanged.
 func setPrefixAndNamespace(objects []*unstructured.Unstructured, prefix, namespace string) error {
 	included := map[string]bool{}
 	for _, object := range objects {

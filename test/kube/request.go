@@ -88,7 +88,7 @@ func rbacVerb(req *http.Request, named bool) string {
 	return strings.ToLower(req.Method)
 }
 
-// postedName extracts the object's name from the body of a create request. If the body is not JSON, it returns an empty string.
+// postedName extracts the object's name from the body of a create request. If the body is not JSON, the result is empty.
 func postedName(req *http.Request) string {
 	if req.GetBody == nil || !strings.HasPrefix(req.Header.Get("Content-Type"), "application/json") {
 		return ""

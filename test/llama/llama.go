@@ -39,8 +39,8 @@ func Install(root string) (string, error) {
 	return strings.TrimSpace(string(output)), err
 }
 
-// Start launches the server and waits until it is ready. program is the path returned by Install. contextSize caps the total number of
-// tokens in a request and its response. If chatTemplate is not empty, it overrides the model's chat template.
+// Start launches the server and waits until it is ready. The program argument is the path returned by Install. contextSize caps the total
+// number of tokens in a request and its response. If chatTemplate is not empty, it overrides the model's chat template.
 func Start(program string, contextSize int, chatTemplate string) (*Server, error) {
 	listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"github.com/onsi/gomega/types"
 )
 
-// Substrings succeeds if a string contains all of the given parts. It panics if parts is empty, because every string would match.
+// Substrings succeeds if a string contains all of the given parts. It panics if no parts are given, because every string would match.
 func Substrings(parts ...string) types.GomegaMatcher {
 	if len(parts) == 0 {
 		panic("match.Substrings requires at least one part")

@@ -48,7 +48,7 @@ func (m *memoryStorage) load(t *testing.T, descriptions ...string) {
 	}
 }
 
-// evaluate evaluates query at the given offset from Unix time 0.
+// evaluate runs a query at the given offset from Unix time 0.
 func (m memoryStorage) evaluate(t *testing.T, query string, at time.Duration) promql.Vector {
 	t.Helper()
 	g := NewWithT(t)

@@ -28,7 +28,7 @@ func promtool(t *testing.T, arguments ...string) {
 
 type object = map[string]any
 
-// promtoolTestFile returns a promtool test file. The test asserts that the alerts in want, and no others, are firing at the given time.
+// promtoolTestFile returns a promtool test file. The test asserts that the expected alerts, and no others, are firing at the given time.
 // Write each alert in series notation, for example CandorDown{severity="critical"}.
 func promtoolTestFile(t *testing.T, rules, name string, series []string, at time.Duration, want []string) []byte {
 	t.Helper()

@@ -125,7 +125,7 @@ func matchedValues(m *labels.Matcher) []string {
 
 var histogramSuffix = regexp.MustCompile(`_(bucket|sum|count)$`)
 
-// labels returns the observed values of each label on the named metric. If the metric does not exist, it returns nil.
+// labels returns the observed values of each label on the named metric, or nil if the metric does not exist.
 func (f families) labels(name string) map[string][]string {
 	family, ok := f[name]
 	if !ok {

@@ -16,7 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// withTarget adds the target labels for pod to each series description.
+// withTarget adds the target labels for the given pod to each series description.
 func withTarget(pod string, descriptions ...string) []string {
 	target := fmt.Sprintf(`namespace="candor-system", job="candor", pod=%q`, pod)
 	filled := make([]string, 0, len(descriptions))
@@ -99,7 +99,7 @@ func fleetScenarios() map[string]scenario {
 		"removals need approval": {
 			healthySeries(`fleet_resources{kind="PipelineDiscovery", ready="False", reason="RemovalSuspended"} _x60 1x400`,
 				`fleet_resources{kind="ExternalAttributeSync", ready="False", reason="Stalled"} _x60 2x400`), 3 * time.Hour,
-			[]string{`CandorFleetHeldBack{namespace="candor-system", kind="ExternalAttributeSync", reason="Stalled", ` + warning, `CandorFleetHeldBack{namespace="candor-system", kind="PipelineDiscovery", reason="RemovalSuspended", ` + warning},
+			[]string{`CandorFleetRemovalSuspended{namespace="candor-system", kind="ExternalAttributeSync", reason="Stalled", ` + warning, `CandorFleetRemovalSuspended{namespace="candor-system", kind="PipelineDiscovery", reason="RemovalSuspended", ` + warning},
 		},
 		"a removal needed approval for a short time": {
 			healthySeries(`fleet_resources{kind="ExternalAttributeSync", ready="False", reason="Stalled"} _x60 1x15 _x200`), 80 * time.Minute, nil,
@@ -135,7 +135,7 @@ func fleetScenarios() map[string]scenario {
 	}
 }
 
-// replaceSeries merges changes into series, replacing any entry that has the same metric name and labels.
+// replaceSeries merges the changes into the given series, replacing any entry that has the same metric name and labels.
 func replaceSeries(series []string, changes ...string) []string {
 	for _, change := range withTarget("candor-0", changes...) {
 		name := change[:strings.LastIndex(change, "}")]
@@ -185,12 +185,12 @@ func TestAlertsFireInEachScenario(t *testing.T) {
 		},
 		"the LLM provider rejects the API key": {
 			replaceSeries(healthySeries(), `candor_llm_paused{} 0x60 1x14 0 1x14 0 1x14 0 1x40`), 95 * time.Minute,
-			[]string{`CandorModelPaused{namespace="candor-system", severity="warning"}`},
+			[]string{`CandorLLMPaused{namespace="candor-system", severity="warning"}`},
 		},
 		"the LLM provider rate-limits requests for 10 minutes": {replaceSeries(healthySeries(), `candor_llm_paused{} 0x60 1x10 0x200`), 95 * time.Minute, nil},
 		"two thirds of the LLM requests fail": {
 			healthySeries(`candor_llm_calls_total{model="m", outcome="InvalidOutput"} 0+2x400`), 2 * time.Hour,
-			[]string{`CandorModelFailing{namespace="candor-system", model="m", severity="warning"}`},
+			[]string{`CandorLLMFailing{namespace="candor-system", model="m", severity="warning"}`},
 		},
 		"one third of the LLM requests fail": {
 			replaceSeries(healthySeries(`candor_llm_calls_total{model="m", outcome="InvalidOutput"} 0+1x400`),

@@ -15,8 +15,7 @@ import (
 
 const samples = 90
 
-// simulateScrapes simulates repeated scrapes of pod. Gauges stay constant, and on every scrape, each counter increases by the value that it
-// has in f.
+// simulateScrapes simulates repeated scrapes of a pod. Gauges stay constant. On every scrape, each counter increases by its value in f.
 func (f families) simulateScrapes(pod string) memoryStorage {
 	var m memoryStorage
 	for name, family := range f {

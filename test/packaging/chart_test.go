@@ -124,7 +124,7 @@ func (o objects) normalize() objects {
 	return compared
 }
 
-// sortByName walks value and sorts every list by the "name" field of its items.
+// sortByName walks a value and sorts every list by the "name" field of its items.
 func sortByName(value any) {
 	switch v := value.(type) {
 	case map[string]any:

@@ -10,8 +10,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Read returns one result for each subject of report, skipping subjects that cannot be translated. If only some subjects can be identified,
-// Read returns their results along with an error.
+// Read returns one result for each subject of a report, skipping subjects that cannot be translated. If only some subjects can be
+// identified, Read returns their results along with an error.
 func Read(reportType signals.ReportType, report *unstructured.Unstructured) ([]signals.Report, error) {
 	compacted, err := reportType.Compact(report)
 	if err != nil {

@@ -33,7 +33,7 @@ func (c *Cluster) CreateNamespace(ctx context.Context, name string) {
 	c.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}})
 }
 
-// DeleteAll deletes all objects of the given kinds in namespace, removing their finalizers first. For cluster-scoped kinds, pass an empty
+// DeleteAll deletes all objects of the given kinds in a namespace, removing their finalizers first. For cluster-scoped kinds, pass an empty
 // namespace. Kinds that are not installed are skipped.
 func (c *Cluster) DeleteAll(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) {
 	GinkgoHelper()
@@ -74,7 +74,7 @@ func (c *Cluster) Events(ctx context.Context, namespace string) []eventsv1.Event
 	return list.Items
 }
 
-// EventNotes returns the note of each event in namespace that has the given reason. The result is sorted.
+// EventNotes returns the notes of a namespace's events, filtered by reason. The result is sorted.
 func (c *Cluster) EventNotes(ctx context.Context, namespace, reason string) []string {
 	GinkgoHelper()
 	var notes []string

@@ -79,7 +79,7 @@ func dropUnusedMetrics() {
 	}
 }
 
-// Forbidden starts tracking log lines that contain "forbidden", which indicate that the manager lacks a permission. Call the returned
+// Forbidden starts tracking log lines that contain "forbidden". These lines indicate that the manager lacks a permission. Call the returned
 // function to get the lines logged since tracking started.
 func (c *Cluster) Forbidden() func() []string {
 	before := len(c.forbidden.Lines())

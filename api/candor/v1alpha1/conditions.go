@@ -3,7 +3,7 @@
 
 package v1alpha1
 
-// Condition types. True is the normal status, except for ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
+// Condition types. The normal status is True for all conditions except ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
 // LLMPaused, Expired, Suppressed and Overdue.
 const (
 	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the entire spec. On an Explanation,
@@ -17,7 +17,7 @@ const (
 	// ConditionReceiving is True when the signal receiver is accepting signals for the policy. The condition is absent if the policy does
 	// not use the receiver. Used on SignalPolicy.
 	ConditionReceiving = "Receiving"
-	// ConditionReceiverFull is True when new signals are rejected because the SignalPolicy has too many Findings. The condition is absent
+	// ConditionReceiverFull is True when the SignalPolicy has too many Findings to accept new signals. The condition is absent
 	// otherwise. Used on SignalPolicy.
 	ConditionReceiverFull = "ReceiverFull"
 	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect. The condition is absent otherwise. Used on
@@ -62,8 +62,7 @@ const (
 	ReasonUnknownProvider = "UnknownProvider"
 	// ReasonProviderUnavailable means that a provider's reports cannot be watched, usually because the provider's CRD is not installed.
 	ReasonProviderUnavailable = "ProviderUnavailable"
-	// ReasonProviderUnreachable means that Candor could not check whether a provider is available because a request to the API server
-	// failed.
+	// ReasonProviderUnreachable means that a request to the API server failed, so Candor could not check whether a provider is available.
 	ReasonProviderUnreachable = "ProviderUnreachable"
 	// ReasonProviderStarting means that Candor is still listing a provider's reports.
 	ReasonProviderStarting = "ProviderStarting"
@@ -116,7 +115,7 @@ type Outcome string
 const (
 	// OutcomeStillPresent means that the latest report contains the problem.
 	OutcomeStillPresent Outcome = "StillPresent"
-	// OutcomeRecurred means that the problem reappeared after it was resolved or its workload was deleted.
+	// OutcomeRecurred means that the problem reappeared after it was resolved or after its workload was deleted.
 	OutcomeRecurred Outcome = "Recurred"
 	// OutcomeResolved means that the latest report no longer contains the problem.
 	OutcomeResolved Outcome = "Resolved"
@@ -142,7 +141,8 @@ const (
 	ReasonSuppressed = "Suppressed"
 	// ReasonNotSuppressed means that no Suppression has ever matched the whole Finding.
 	ReasonNotSuppressed = "NotSuppressed"
-	// ReasonSuppressionEnded means that a Suppression has expired, has been deleted, or no longer matches the Finding's content.
+	// ReasonSuppressionEnded means that the Suppression that matched the Finding has expired, has been deleted, or no longer matches the
+	// Finding's content.
 	ReasonSuppressionEnded = "SuppressionEnded"
 )
 
@@ -180,7 +180,7 @@ const (
 	ReasonUnavailable = "Unavailable"
 	// ReasonTimeout means that the LLM provider did not respond within spec.model.timeoutSeconds.
 	ReasonTimeout = "Timeout"
-	// ReasonUnreachable means that the connection to the LLM endpoint failed, or its address is blocked.
+	// ReasonUnreachable means that the connection to the LLM endpoint failed, or the endpoint's address is blocked.
 	ReasonUnreachable = "Unreachable"
 )
 

@@ -131,7 +131,7 @@ type Evidence struct {
 	// +optional
 	BySeverity SeverityCounts `json:"bySeverity,omitzero"`
 
-	// suppressed is the number of entries matched by Suppressions. These entries are still included in total and digest.
+	// suppressed is the number of entries matched by Suppressions. These entries are still included in the total and digest fields.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Suppressed int32 `json:"suppressed,omitempty"`

@@ -81,8 +81,8 @@ type ExplanationAttempt struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// outcome is Succeeded, or the reason for the failure, such as Timeout or InvalidOutput. This field is unset while the attempt
-	// is in progress.
+	// outcome is the result of the attempt: Succeeded, or a failure reason such as Timeout or InvalidOutput. This field is unset while the
+	// attempt is in progress.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Outcome string `json:"outcome,omitempty"`

@@ -15,7 +15,7 @@ const AnnotationSignalTime = "candor.dev/signal-time"
 // Source identifies the affected resource and the report that describes the problem.
 // +kubebuilder:validation:XValidation:rule="self.provider == oldSelf.provider && self.kind == oldSelf.kind && self.name == oldSelf.name && has(self.container) == has(oldSelf.container) && (!has(self.container) || self.container == oldSelf.container)",message="provider, kind, name and container are immutable"
 type Source struct {
-	// provider identifies the type of report, such as trivy. SignalPolicies select reports by provider.
+	// provider identifies the type of report, such as "trivy". SignalPolicies select reports by provider.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
@@ -195,7 +195,7 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxLength=10
 	ExploitedDate string `json:"exploitedDate,omitempty"`
 
-	// lastChangeTime is the time when the Finding's outcome, severity, suppression, known exploits or deadline state last changed.
+	// lastChangeTime is the time when the Finding's outcome, severity, suppression state, known exploits or deadline state last changed.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Last change"
 	// +optional
 	LastChangeTime metav1.Time `json:"lastChangeTime,omitzero"`

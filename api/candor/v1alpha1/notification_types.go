@@ -96,7 +96,7 @@ type Sink struct {
 
 // SinkStatus is the current state of a notification sink.
 type SinkStatus struct {
-	// name is the name of the sink. The sink defined by spec.webhook is named webhook.
+	// name is the name of the sink. The sink defined by spec.webhook is named "webhook".
 	// +required
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`

@@ -244,7 +244,7 @@ type OperatingPolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// observedMode is the mode that is in effect.
+	// observedMode is the value of spec.mode that is currently in effect.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Observed mode"
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -275,7 +275,7 @@ type OperatingPolicyStatus struct {
 }
 
 // OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
-// only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
+// only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:scope=Cluster,path=operatingpolicies,shortName=oppol,categories=candor

@@ -14,8 +14,8 @@ const UnknownSeverityIgnore UnknownSeverity = "Ignore"
 
 // SignalPolicySpec selects the problems that become Findings, and configures explanations and notifications for them.
 type SignalPolicySpec struct {
-	// providers lists the types of reports to read, such as trivy, trivy/config or webhook. Unknown providers are reported in the Ready
-	// condition.
+	// providers lists the types of reports to read, such as "trivy", "trivy/config" or "webhook". Unknown providers are reported in the
+	// Ready condition.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Providers"
 	// +required
 	// +listType=atomic
@@ -67,7 +67,7 @@ type SignalPolicySpec struct {
 	// +optional
 	Budget *Budget `json:"budget,omitempty"`
 
-	// webhook is an endpoint that receives each notification as a JSON document. If the URL contains a secret, use sinks instead.
+	// webhook is an endpoint that receives each notification as a JSON document. If the URL contains a secret, use spec.sinks instead.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Webhook"
 	// +optional
 	Webhook *Webhook `json:"webhook,omitempty"`
@@ -80,7 +80,7 @@ type SignalPolicySpec struct {
 	// +kubebuilder:validation:MaxItems=8
 	Sinks []Sink `json:"sinks,omitempty"`
 
-	// webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add webhook to
+	// webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add "webhook" to
 	// spec.providers.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Signal receiver"
 	// +optional
@@ -171,9 +171,9 @@ type ExplanationPolicy struct {
 	// +kubebuilder:default=Active
 	Mode ExplanationMode `json:"mode,omitempty"`
 
-	// sharing is the scope within which Findings with identical content share an explanation. Cluster shares explanations across all
-	// namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
-	// workload, container or namespace names. Defaults to Cluster.
+	// sharing is the scope within which Findings with identical content share an explanation. With Cluster, explanations are shared across
+	// all namespaces. With Namespace, they are shared within one namespace. With None, they are not shared. Requests for shared
+	// explanations do not include workload, container or namespace names. Defaults to Cluster.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Sharing",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Cluster","urn:alm:descriptor:com.tectonic.ui:select:Namespace","urn:alm:descriptor:com.tectonic.ui:select:None"}
 	// +optional
 	// +kubebuilder:default=Cluster
@@ -264,7 +264,7 @@ type GitOpsRepo struct {
 	// +kubebuilder:validation:MaxLength=1024
 	YAMLPath string `json:"yamlPath"`
 
-	// baseBranch is the target branch for pull requests. Defaults to main.
+	// baseBranch is the target branch for pull requests. Defaults to "main".
 	// +optional
 	// +kubebuilder:default=main
 	// +kubebuilder:validation:MaxLength=253
@@ -277,7 +277,7 @@ type GitOpsRepo struct {
 
 // PullRequestBudget limits the number of pull requests within a time window.
 type PullRequestBudget struct {
-	// maxPullRequests is the maximum number of pull requests.
+	// maxPullRequests is the maximum number of pull requests per window. This field has no effect.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	MaxPullRequests int32 `json:"maxPullRequests,omitempty"`

@@ -70,15 +70,16 @@ type CollectorSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) <= 1024)",message="an attribute value must be at most 1024 characters long"
 	RemoteAttributes map[string]string `json:"remoteAttributes,omitempty"`
 
-	// conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the other
-	// client's value, Skip keeps it, and Fail leaves all of the collector's attributes unchanged. Defaults to Overwrite.
+	// conflictPolicy defines what happens if another client has set a remote attribute to a different value. With Overwrite, Candor
+	// replaces the other client's value. With Skip, it keeps that value. With Fail, it leaves all of the collector's attributes unchanged.
+	// Defaults to Overwrite.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Conflict policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Overwrite","urn:alm:descriptor:com.tectonic.ui:select:Skip","urn:alm:descriptor:com.tectonic.ui:select:Fail"}
 	// +optional
 	// +kubebuilder:default=Overwrite
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
-	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to its
-	// original value, and Remove deletes it. Defaults to Restore.
+	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. With Restore, Candor reverts the
+	// attribute to its original value. With Remove, it deletes the attribute. Defaults to Restore.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Release policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Restore","urn:alm:descriptor:com.tectonic.ui:select:Remove"}
 	// +optional
 	// +kubebuilder:default=Restore
@@ -87,7 +88,7 @@ type CollectorSpec struct {
 
 // AttributeOwner identifies the resource that sets a remote attribute.
 type AttributeOwner struct {
-	// key is the name of the remote attribute, such as team.
+	// key is the name of the remote attribute, such as "team".
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
@@ -107,7 +108,7 @@ type AttributeOwner struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Value string `json:"value,omitempty"`
 
-	// previousValue is the value that Candor replaced and can restore later.
+	// previousValue is the value that the attribute had before Candor replaced it. Candor can restore this value later.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	PreviousValue *string `json:"previousValue,omitempty"`
@@ -130,8 +131,8 @@ type CollectorStatus struct {
 	// +optional
 	LastPing *metav1.Time `json:"lastPing,omitempty"`
 
-	// health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the Grafana
-	// Cloud stack does not support version 2 of the Fleet Management API.
+	// health is the health of the collector in Fleet Management, for example "healthy", "warning" or "error". This field is unset if the
+	// Grafana Cloud stack does not support version 2 of the Fleet Management API.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Health"
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -151,7 +152,7 @@ type CollectorStatus struct {
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 
-	// collectorType is the collector type: Alloy, OpenTelemetryCollector or Unspecified.
+	// collectorType identifies the software that the collector runs: Alloy, OpenTelemetryCollector or Unspecified.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Type"
 	// +optional
 	// +kubebuilder:validation:MaxLength=64

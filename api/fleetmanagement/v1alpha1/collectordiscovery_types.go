@@ -44,8 +44,8 @@ type CollectorDiscoveryPolicy struct {
 	// +kubebuilder:default=Keep
 	OnCollectorRemoved RemovalPolicy `json:"onCollectorRemoved,omitempty"`
 
-	// onConflict defines what happens if a Collector with the same name already exists. Skip leaves the existing Collector unchanged and
-	// reports the conflict in the status.
+	// onConflict defines what happens if a Collector with the same name already exists. With Skip, Candor leaves the existing Collector
+	// unchanged and reports the conflict in the status.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On conflict",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Skip"}
 	// +optional
 	// +kubebuilder:default=Skip

@@ -3,7 +3,7 @@
 
 package v1alpha1
 
-// Condition types. True is the normal status, except for Paused, Drifted, AttributesInvalid, Truncated, TruncatedConflicts,
+// Condition types. The normal status is True for all conditions except Paused, Drifted, AttributesInvalid, Truncated, TruncatedConflicts,
 // RemovalSuspended and Stalled.
 const (
 	// ConditionReady is True when the resource has been applied without errors. The condition remains True while Fleet Management is
@@ -45,7 +45,8 @@ const (
 const (
 	// ReasonSynced means that the state in Fleet Management matches the spec.
 	ReasonSynced = "Synced"
-	// ReasonReadOnly means that the Pipeline is a mirror. If the condition is False, Candor cannot find or copy the mirrored pipeline.
+	// ReasonReadOnly means that the Pipeline is a mirror (a read-only copy of a pipeline in Fleet Management). If the condition is False,
+	// Candor cannot find or copy the original.
 	ReasonReadOnly = "ReadOnly"
 	// ReasonSyncFailed means that a request to Fleet Management failed. Candor retries the request.
 	ReasonSyncFailed = "SyncFailed"
@@ -79,7 +80,7 @@ const (
 	ReasonNotRegistered = "NotRegistered"
 	// ReasonDuplicateCollectorID means that another Collector in the cluster has the same spec.id.
 	ReasonDuplicateCollectorID = "DuplicateCollectorID"
-	// ReasonAttributeConflict means that another client has set an attribute to a different value and spec.conflictPolicy is Fail.
+	// ReasonAttributeConflict means that another client has set an attribute to a different value, and spec.conflictPolicy is Fail.
 	ReasonAttributeConflict = "AttributeConflict"
 )
 
@@ -98,14 +99,14 @@ const (
 
 // Reasons for the Applied condition of a Pipeline, in addition to NoMatch.
 const (
-	// ReasonApplied means that the collectors are running the pipeline.
+	// ReasonApplied means that the collectors that receive the pipeline are running it.
 	ReasonApplied = "Applied"
 	// ReasonApplying means that some collectors have not loaded the pipeline yet. By default, collectors poll for a new configuration every
 	// minute.
 	ReasonApplying = "Applying"
 	// ReasonCollectorsFailed means that collectors are rejecting the pipeline. See status.collectors.errors for details.
 	ReasonCollectorsFailed = "CollectorsFailed"
-	// ReasonErrorsUnattributed means that collectors are rejecting their configuration with an error that does not mention the pipeline.
+	// ReasonErrorsUnattributed means that collectors are rejecting their configuration, but the errors do not mention this pipeline.
 	// Another pipeline may be the cause.
 	ReasonErrorsUnattributed = "ErrorsUnattributed"
 	// ReasonStateNotReported means that no collector has reported whether it is running the pipeline. State reporting requires version 2 of
@@ -121,8 +122,8 @@ const (
 	ReasonAttributesRefused = "AttributesRefused"
 	// ReasonMatched means that the selector matches at least one collector.
 	ReasonMatched = "Matched"
-	// ReasonNoMatch means that no collectors match. On an ExternalAttributeSync, this reason can also mean that no record applies to a
-	// selected collector.
+	// ReasonNoMatch means that the resource does not select any collectors. On an ExternalAttributeSync, this reason can also mean that no
+	// record applies to a selected collector.
 	ReasonNoMatch = "NoMatch"
 	// ReasonListFailed means that Candor could not read the Collectors or TenantPolicies. Candor retries the request.
 	ReasonListFailed = "ListFailed"
@@ -211,17 +212,17 @@ const (
 	// EventOrphaned reports that the Pipeline resource was deleted, but Candor kept the pipeline in Fleet Management because of
 	// spec.deletionPolicy or the skip-remote-delete annotation.
 	EventOrphaned = "Orphaned"
-	// EventAttributesUpdated reports the number of changed attributes.
+	// EventAttributesUpdated reports the number of attributes that Candor changed on the collector.
 	EventAttributesUpdated = "AttributesUpdated"
-	// EventAttributeTakenOver reports that Candor overwrote an attribute value set by another client.
-	EventAttributeTakenOver = "AttributeTakenOver"
-	// EventPipelineDiscovered reports the number of new Pipelines.
+	// EventAttributeOverwritten reports that Candor overwrote an attribute value set by another client.
+	EventAttributeOverwritten = "AttributeOverwritten"
+	// EventPipelineDiscovered reports the number of Pipelines that a PipelineDiscovery created.
 	EventPipelineDiscovered = "PipelineDiscovered"
-	// EventDiscovered reports the number of new Collectors.
+	// EventDiscovered reports the number of Collectors that a CollectorDiscovery created.
 	EventDiscovered = "Discovered"
-	// EventPipelinePruned reports the number of deleted Pipelines.
+	// EventPipelinePruned reports the number of Pipelines that a PipelineDiscovery deleted.
 	EventPipelinePruned = "PipelinePruned"
-	// EventPruned reports the number of deleted Collectors.
+	// EventPruned reports the number of Collectors that a CollectorDiscovery deleted.
 	EventPruned = "Pruned"
 	// EventPipelineConflict reports that Candor cannot import a pipeline.
 	EventPipelineConflict = "PipelineConflict"

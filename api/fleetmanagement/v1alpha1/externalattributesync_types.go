@@ -53,7 +53,7 @@ type HTTPSource struct {
 	// +kubebuilder:default=GET
 	Method HTTPMethod `json:"method,omitempty"`
 
-	// recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself must be the
+	// recordsPath is the path to the list of records in the response, for example "data.items". If unset, the response itself must be the
 	// list.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Records path",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
@@ -71,7 +71,7 @@ type HTTPSource struct {
 // +kubebuilder:validation:XValidation:rule="has(self.driver) && self.driver in ['postgres', 'mysql']",message="driver must be postgres or mysql"
 // +kubebuilder:validation:XValidation:rule="has(self.query) && self.query.matches('\\\\S')",message="query must be set"
 type SQLSource struct {
-	// driver is the database type: postgres or mysql. Use mysql for MariaDB.
+	// driver is the database type: "postgres" or "mysql". Use "mysql" for MariaDB.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Driver",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:postgres","urn:alm:descriptor:com.tectonic.ui:select:mysql"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
@@ -229,7 +229,7 @@ type OwnedKeys struct {
 	// +kubebuilder:validation:MaxLength=512
 	CollectorID string `json:"collectorID,omitempty"`
 
-	// attributes are the keys and values from the source, for example team: platform.
+	// attributes are the keys and values from the source, for example "team: platform".
 	// +optional
 	// +kubebuilder:validation:MaxProperties=100
 	Attributes map[string]string `json:"attributes,omitempty"`

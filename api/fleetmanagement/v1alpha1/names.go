@@ -9,7 +9,7 @@ const (
 	CollectorFinalizer = "collector.fleetmanagement.grafana.com/finalizer"
 )
 
-// AnnotationRetry triggers a reconciliation each time it is set to a new value. It works on any resource in this API group.
+// AnnotationRetry triggers a reconciliation each time it is set to a new value. The annotation works on any resource in this API group.
 const AnnotationRetry = "fleetmanagement.grafana.com/retry"
 
 // Annotations set on a Pipeline by users or by a PipelineDiscovery.
@@ -31,19 +31,19 @@ const (
 	AnnotationSkipRemoteDelete = "fleetmanagement.grafana.com/skip-remote-delete"
 )
 
-// Labels and annotations that a discovery sets on the resources it creates. Owner references are not used because the resources must
-// outlive the discovery.
+// Labels and annotations that a PipelineDiscovery or CollectorDiscovery sets on the resources it creates. Owner references are not used
+// because the resources must outlive the discovery.
 const (
 	LabelPipelineDiscoveryName      = "fleetmanagement.grafana.com/pipeline-discovery-name"
 	LabelPipelineDiscoveryNamespace = "fleetmanagement.grafana.com/pipeline-discovery-namespace"
-	// AnnotationPipelineDiscoveredBy is the namespace and name of the discovery, separated by a slash.
+	// AnnotationPipelineDiscoveredBy is the namespace and name of the PipelineDiscovery, separated by a slash.
 	AnnotationPipelineDiscoveredBy = "fleetmanagement.grafana.com/pipeline-discovered-by"
 	// AnnotationPipelineStale is "true" if the pipeline was deleted in Fleet Management.
 	AnnotationPipelineStale = "fleetmanagement.grafana.com/pipeline-discovery-stale"
 
 	LabelCollectorDiscoveryName      = "fleetmanagement.grafana.com/discovery-name"
 	LabelCollectorDiscoveryNamespace = "fleetmanagement.grafana.com/discovery-namespace"
-	// AnnotationCollectorDiscoveredBy is the namespace and name of the discovery, separated by a slash.
+	// AnnotationCollectorDiscoveredBy is the namespace and name of the CollectorDiscovery, separated by a slash.
 	AnnotationCollectorDiscoveredBy = "fleetmanagement.grafana.com/discovered-by"
 	// AnnotationCollectorID is the exact ID of the collector in Fleet Management.
 	AnnotationCollectorID = "fleetmanagement.grafana.com/fleet-collector-id"
@@ -51,15 +51,15 @@ const (
 	AnnotationCollectorStale = "fleetmanagement.grafana.com/discovery-stale"
 )
 
-// Annotations that users set on a discovery or an ExternalAttributeSync.
+// Annotations that users set on a PipelineDiscovery, CollectorDiscovery or ExternalAttributeSync.
 const (
 	// AnnotationApproveRemoval approves a mass removal. The value is the approval token from the condition message. Each token is valid for
 	// only one removal.
 	AnnotationApproveRemoval = "fleetmanagement.grafana.com/approve-removal"
 	// AnnotationFetchNow triggers a fetch each time it is set to a new value.
 	AnnotationFetchNow = "fleetmanagement.grafana.com/fetch-now"
-	// DryRunRedacted is an AnnotationDryRun value for ExternalAttributeSyncs. It works like "true", but hides the attribute values in
-	// status.sample.
+	// DryRunRedacted is an AnnotationDryRun value for ExternalAttributeSyncs. The value has the same effect as "true", but also hides the
+	// attribute values in status.sample.
 	DryRunRedacted = "redacted"
 )
 

@@ -64,7 +64,7 @@ const (
 // PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
 	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror, which Candor never writes to
-	// Fleet Management. The value Kubernetes is accepted but ignored.
+	// Fleet Management. The value "Kubernetes" is accepted but ignored.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
@@ -135,15 +135,15 @@ type PipelineSpec struct {
 	// +kubebuilder:default=IfIdentical
 	AdoptionPolicy AdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
-	// deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete removes the pipeline,
-	// and Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
+	// deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. With Delete, Candor deletes the
+	// pipeline. With Orphan, Candor keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Deletion policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Delete","urn:alm:descriptor:com.tectonic.ui:select:Orphan"}
 	// +optional
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 
-	// driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct reverts the change, Warn
-	// sets the Drifted condition, and Ignore does nothing. If unset, Candor uses the value of --pipeline-drift-policy, which defaults to
-	// Correct.
+	// driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
+	// change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
+	// --pipeline-drift-policy, which defaults to Correct.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Drift policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Correct","urn:alm:descriptor:com.tectonic.ui:select:Warn","urn:alm:descriptor:com.tectonic.ui:select:Ignore"}
 	// +optional
 	DriftPolicy DriftPolicy `json:"driftPolicy,omitempty"`

@@ -47,7 +47,7 @@ type PipelineDiscoverySelector struct {
 	// +optional
 	ConfigType *ConfigType `json:"configType,omitempty"`
 
-	// enabled filters pipelines by whether they are enabled (true) or disabled (false). If unset, all pipelines are selected.
+	// enabled selects only enabled pipelines if true, and only disabled pipelines if false. If unset, all pipelines are selected.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 }

@@ -10,7 +10,7 @@ import (
 
 // AllowedAttribute is an attribute that tenants can set.
 type AllowedAttribute struct {
-	// key is the name of a remote attribute, such as team. Keys that start with "collector." are reserved for Fleet Management.
+	// key is the name of a remote attribute, such as "team". Keys that start with "collector." are reserved for Fleet Management.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=100
@@ -49,7 +49,7 @@ type TenantPolicySpec struct {
 	RequiredMatchers []string `json:"requiredMatchers,omitempty"`
 
 	// namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-	// selected namespaces, regardless of who created them. If unset, the policy applies to requests made by the subjects in any namespace.
+	// selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in all namespaces.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Namespace selector"
 	// +optional
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`

@@ -60,7 +60,7 @@ spec:
     {{- .Values.webhook.certManager.issuerRef | default (dict "kind" "Issuer" "name" (printf "%s-webhook-issuer" $prefix)) | toYaml | nindent 4 }}
   secretName: webhook-server-cert
 {{- else }}
-# The manager creates the certificate, stores it in this Secret and adds its CA to the webhook configuration.
+# The manager creates the certificate, stores it in this Secret and adds the CA to the webhook configuration.
 apiVersion: v1
 kind: Secret
 metadata:

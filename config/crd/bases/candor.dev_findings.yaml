@@ -215,7 +215,7 @@ spec:
                     type: integer
                   suppressed:
                     description: suppressed is the number of entries matched by Suppressions.
-                      These entries are still included in total and digest.
+                      These entries are still included in the total and digest fields.
                     format: int32
                     minimum: 0
                     type: integer
@@ -330,7 +330,7 @@ spec:
                     minLength: 1
                     type: string
                   provider:
-                    description: provider identifies the type of report, such as trivy.
+                    description: provider identifies the type of report, such as "trivy".
                       SignalPolicies select reports by provider.
                     maxLength: 63
                     minLength: 1
@@ -529,7 +529,8 @@ spec:
                 x-kubernetes-list-type: atomic
               lastChangeTime:
                 description: lastChangeTime is the time when the Finding's outcome,
-                  severity, suppression, known exploits or deadline state last changed.
+                  severity, suppression state, known exploits or deadline state last
+                  changed.
                 format: date-time
                 type: string
               notifiedStates:

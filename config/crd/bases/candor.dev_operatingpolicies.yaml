@@ -49,7 +49,7 @@ spec:
       openAPIV3Schema:
         description: |-
           OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
-          only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
+          only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
         properties:
           apiVersion:
             description: |-
@@ -294,7 +294,8 @@ spec:
                   has no effect.
                 properties:
                   maxPullRequests:
-                    description: maxPullRequests is the maximum number of pull requests.
+                    description: maxPullRequests is the maximum number of pull requests
+                      per window. This field has no effect.
                     format: int32
                     minimum: 1
                     type: integer
@@ -474,7 +475,8 @@ spec:
                 minimum: 0
                 type: integer
               observedMode:
-                description: observedMode is the mode that is in effect.
+                description: observedMode is the value of spec.mode that is currently
+                  in effect.
                 maxLength: 64
                 type: string
             type: object

@@ -102,8 +102,8 @@ spec:
                   onConflict:
                     default: Skip
                     description: |-
-                      onConflict defines what happens if a Collector with the same name already exists. Skip leaves the existing Collector unchanged and
-                      reports the conflict in the status.
+                      onConflict defines what happens if a Collector with the same name already exists. With Skip, Candor leaves the existing Collector
+                      unchanged and reports the conflict in the status.
                     enum:
                     - Skip
                     type: string

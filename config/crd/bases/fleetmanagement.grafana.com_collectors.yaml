@@ -69,8 +69,9 @@ spec:
               conflictPolicy:
                 default: Overwrite
                 description: |-
-                  conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the other
-                  client's value, Skip keeps it, and Fail leaves all of the collector's attributes unchanged. Defaults to Overwrite.
+                  conflictPolicy defines what happens if another client has set a remote attribute to a different value. With Overwrite, Candor
+                  replaces the other client's value. With Skip, it keeps that value. With Fail, it leaves all of the collector's attributes unchanged.
+                  Defaults to Overwrite.
                 enum:
                 - Overwrite
                 - Skip
@@ -100,8 +101,8 @@ spec:
               releasePolicy:
                 default: Restore
                 description: |-
-                  releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to its
-                  original value, and Remove deletes it. Defaults to Restore.
+                  releasePolicy defines what happens to a remote attribute that is no longer set by any resource. With Restore, Candor reverts the
+                  attribute to its original value. With Remove, it deletes the attribute. Defaults to Restore.
                 enum:
                 - Restore
                 - Remove
@@ -139,7 +140,7 @@ spec:
                   properties:
                     key:
                       description: key is the name of the remote attribute, such as
-                        team.
+                        "team".
                       maxLength: 1024
                       minLength: 1
                       type: string
@@ -155,8 +156,8 @@ spec:
                       maxLength: 512
                       type: string
                     previousValue:
-                      description: previousValue is the value that Candor replaced
-                        and can restore later.
+                      description: previousValue is the value that the attribute had
+                        before Candor replaced it. Candor can restore this value later.
                       maxLength: 1024
                       type: string
                     value:
@@ -175,8 +176,8 @@ spec:
                 - key
                 x-kubernetes-list-type: map
               collectorType:
-                description: 'collectorType is the collector type: Alloy, OpenTelemetryCollector
-                  or Unspecified.'
+                description: 'collectorType identifies the software that the collector
+                  runs: Alloy, OpenTelemetryCollector or Unspecified.'
                 maxLength: 64
                 type: string
               conditions:
@@ -264,8 +265,8 @@ spec:
                 type: boolean
               health:
                 description: |-
-                  health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the Grafana
-                  Cloud stack does not support version 2 of the Fleet Management API.
+                  health is the health of the collector in Fleet Management, for example "healthy", "warning" or "error". This field is unset if the
+                  Grafana Cloud stack does not support version 2 of the Fleet Management API.
                 maxLength: 64
                 type: string
               lastPing:

@@ -71,8 +71,8 @@ spec:
                   properties:
                     key:
                       description: key is the name of a remote attribute, such as
-                        team. Keys that start with "collector." are reserved for Fleet
-                        Management.
+                        "team". Keys that start with "collector." are reserved for
+                        Fleet Management.
                       maxLength: 100
                       minLength: 1
                       type: string
@@ -105,7 +105,7 @@ spec:
               namespaceSelector:
                 description: |-
                   namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-                  selected namespaces, regardless of who created them. If unset, the policy applies to requests made by the subjects in any namespace.
+                  selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in all namespaces.
                 properties:
                   matchExpressions:
                     description: matchExpressions is a list of label selector requirements.

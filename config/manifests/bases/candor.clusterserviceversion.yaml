@@ -82,8 +82,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Keep
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
       - description: |-
-          onConflict defines what happens if a Collector with the same name already exists. Skip leaves the existing Collector unchanged and
-          reports the conflict in the status.
+          onConflict defines what happens if a Collector with the same name already exists. With Skip, Candor leaves the existing Collector
+          unchanged and reports the conflict in the status.
         displayName: On conflict
         path: policy.onConflict
         x-descriptors:
@@ -134,8 +134,9 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          conflictPolicy defines what happens if another client has set a remote attribute to a different value. Overwrite replaces the other
-          client's value, Skip keeps it, and Fail leaves all of the collector's attributes unchanged. Defaults to Overwrite.
+          conflictPolicy defines what happens if another client has set a remote attribute to a different value. With Overwrite, Candor
+          replaces the other client's value. With Skip, it keeps that value. With Fail, it leaves all of the collector's attributes unchanged.
+          Defaults to Overwrite.
         displayName: Conflict policy
         path: conflictPolicy
         x-descriptors:
@@ -149,8 +150,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          releasePolicy defines what happens to a remote attribute that is no longer set by any resource. Restore reverts the attribute to its
-          original value, and Remove deletes it. Defaults to Restore.
+          releasePolicy defines what happens to a remote attribute that is no longer set by any resource. With Restore, Candor reverts the
+          attribute to its original value. With Remove, it deletes the attribute. Defaults to Restore.
         displayName: Release policy
         path: releasePolicy
         x-descriptors:
@@ -162,8 +163,8 @@ spec:
         displayName: Remote attributes
         path: remoteAttributes
       statusDescriptors:
-      - description: 'collectorType is the collector type: Alloy, OpenTelemetryCollector
-          or Unspecified.'
+      - description: 'collectorType identifies the software that the collector runs:
+          Alloy, OpenTelemetryCollector or Unspecified.'
         displayName: Type
         path: collectorType
       - description: conditions contains the Ready and Synced conditions, plus AttributesInvalid
@@ -173,8 +174,8 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:io.kubernetes.conditions
       - description: |-
-          health is the health of the collector in Fleet Management, for example healthy, warning or error. This field is unset if the Grafana
-          Cloud stack does not support version 2 of the Fleet Management API.
+          health is the health of the collector in Fleet Management, for example "healthy", "warning" or "error". This field is unset if the
+          Grafana Cloud stack does not support version 2 of the Fleet Management API.
         displayName: Health
         path: health
       - description: registered is true if the collector is registered in Fleet Management.
@@ -326,7 +327,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:GET
         - urn:alm:descriptor:com.tectonic.ui:select:POST
       - description: |-
-          recordsPath is the path to the list of records in the response, for example data.items. If unset, the response itself must be the
+          recordsPath is the path to the list of records in the response, for example "data.items". If unset, the response itself must be the
           list.
         displayName: Records path
         path: source.http.recordsPath
@@ -352,8 +353,8 @@ spec:
           Secret.
         displayName: Credentials Secret
         path: source.secretRef
-      - description: 'driver is the database type: postgres or mysql. Use mysql for
-          MariaDB.'
+      - description: 'driver is the database type: "postgres" or "mysql". Use "mysql"
+          for MariaDB.'
         displayName: Driver
         path: source.sql.driver
         x-descriptors:
@@ -464,7 +465,7 @@ spec:
         displayName: Hypotheses
         path: hypotheses
       - description: lastChangeTime is the time when the Finding's outcome, severity,
-          suppression, known exploits or deadline state last changed.
+          suppression state, known exploits or deadline state last changed.
         displayName: Last change
         path: lastChangeTime
       - description: severity is the highest severity of the unsuppressed entries.
@@ -483,7 +484,7 @@ spec:
       version: v1alpha1
     - description: |-
         OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
-        only one OperatingPolicy, which must be named default. Without an OperatingPolicy, the default budgets apply.
+        only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
       displayName: Operating Policy
       kind: OperatingPolicy
       name: operatingpolicies.candor.dev
@@ -649,7 +650,7 @@ spec:
           recent additions to the KEV catalog come first.
         displayName: Exploited vulnerabilities
         path: exploitedVulnerabilities
-      - description: observedMode is the mode that is in effect.
+      - description: observedMode is the value of spec.mode that is currently in effect.
         displayName: Observed mode
         path: observedMode
       version: v1alpha1
@@ -765,17 +766,17 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. Delete removes the pipeline,
-          and Orphan keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
+          deletionPolicy defines what happens to the pipeline in Fleet Management when the Pipeline is deleted. With Delete, Candor deletes the
+          pipeline. With Orphan, Candor keeps it. If unset, pipelines that Candor created are deleted, and adopted pipelines are kept.
         displayName: Deletion policy
         path: deletionPolicy
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
         - urn:alm:descriptor:com.tectonic.ui:select:Orphan
       - description: |-
-          driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. Correct reverts the change, Warn
-          sets the Drifted condition, and Ignore does nothing. If unset, Candor uses the value of --pipeline-drift-policy, which defaults to
-          Correct.
+          driftPolicy defines how Candor reacts when another client changes the pipeline in Fleet Management. With Correct, Candor reverts the
+          change. With Warn, it sets the Drifted condition. With Ignore, it does nothing. If unset, Candor uses the value of
+          --pipeline-drift-policy, which defaults to Correct.
         displayName: Drift policy
         path: driftPolicy
         x-descriptors:
@@ -919,9 +920,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Audit
         - urn:alm:descriptor:com.tectonic.ui:select:Disabled
       - description: |-
-          sharing is the scope within which Findings with identical content share an explanation. Cluster shares explanations across all
-          namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
-          workload, container or namespace names. Defaults to Cluster.
+          sharing is the scope within which Findings with identical content share an explanation. With Cluster, explanations are shared across
+          all namespaces. With Namespace, they are shared within one namespace. With None, they are not shared. Requests for shared
+          explanations do not include workload, container or namespace names. Defaults to Cluster.
         displayName: Sharing
         path: explanations.sharing
         x-descriptors:
@@ -961,8 +962,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: |-
-          providers lists the types of reports to read, such as trivy, trivy/config or webhook. Unknown providers are reported in the Ready
-          condition.
+          providers lists the types of reports to read, such as "trivy", "trivy/config" or "webhook". Unknown providers are reported in the
+          Ready condition.
         displayName: Providers
         path: providers
       - description: pullRequestBudget is accepted for compatibility and has no effect.
@@ -984,11 +985,11 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
       - description: webhook is an endpoint that receives each notification as a JSON
-          document. If the URL contains a secret, use sinks instead.
+          document. If the URL contains a secret, use spec.sinks instead.
         displayName: Webhook
         path: webhook
       - description: |-
-          webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add webhook to
+          webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add "webhook" to
           spec.providers.
         displayName: Signal receiver
         path: webhookReceiver
@@ -1120,7 +1121,7 @@ spec:
         path: collectorMatchers
       - description: |-
           namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-          selected namespaces, regardless of who created them. If unset, the policy applies to requests made by the subjects in any namespace.
+          selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in all namespaces.
         displayName: Namespace selector
         path: namespaceSelector
       - description: |-

@@ -13,8 +13,9 @@ resources:
 - ../../manager
 - ../../webhook
 
-# OLM does not support the matchConditions that make the update webhooks skip resources that are being deleted. With failurePolicy: Ignore,
-# finalizers can still be removed while no replica is available. To catch invalid updates, the controllers also validate resources.
+# OLM does not support the matchConditions that make the update webhooks skip resources that are being deleted. With
+# "failurePolicy: Ignore", finalizers can still be removed while no replica is available. To catch invalid updates, the controllers also
+# validate resources.
 patches:
 - target: {kind: ValidatingWebhookConfiguration}
   patch: |-

@@ -22,6 +22,7 @@ swap:
   '(?:is|are|be|was|were) told': notified
   'told of': notified about
   'tried again': retried
-  'the former(?! one)': the previous
+  'the former': the previous
   'the rights?(?: to|,|\.| of)': permission
   'unless you say otherwise': by default
+  'worse': more severe

@@ -30,9 +30,10 @@ const (
 	indexExplanation = "explanation"
 	// indexReceiverPolicy indexes the webhook provider's Findings by the name of the SignalPolicy that received the signal.
 	indexReceiverPolicy = "receiverPolicy"
-	// indexExploited indexes Findings with known exploits under the key "true".
+	// indexExploited has a single key, "true", which selects the Findings with known exploits.
 	indexExploited = "exploited"
-	// indexAttempted indexes Explanations with at least one attempt under the key "true". Other Explanations do not count towards a budget.
+	// indexAttempted has a single key, "true", which selects the Explanations with at least one attempt. Other Explanations do not count
+	// towards a budget.
 	indexAttempted = "attempted"
 	// indexController indexes ReplicaSets and Jobs by their controller. Query this index with listByInformerIndex.
 	indexController = "controller"
@@ -107,8 +108,8 @@ func listByInformerIndex[T client.Object](ctx context.Context, c cache.Cache, ob
 	return asObjects[T](items), err
 }
 
-// listCachedObjects returns all cached objects of a kind. The caller must not modify them. List would copy the objects, which takes several
-// megabytes in a large cluster.
+// listCachedObjects returns all cached objects of a kind. The caller must not modify them. Client.List would copy the objects, and the
+// copies would take several megabytes in a large cluster.
 func listCachedObjects[T client.Object](ctx context.Context, c cache.Cache, object T) ([]T, error) {
 	indexer, err := getIndexer(ctx, c, object)
 	if err != nil {
@@ -169,7 +170,7 @@ func isPlaceholder(entries []candorv1alpha1.Entry) bool {
 	return len(entries) == 1 && strings.HasPrefix(entries[0].ID, placeholderPrefix)
 }
 
-// reusePlaceholder keeps unchanged entries out of a patch. If the hash of evidence.Top matches the cached Finding's placeholder,
+// reusePlaceholder keeps unchanged entries out of a patch. If the cached Finding's placeholder contains the hash of evidence.Top,
 // reusePlaceholder sets evidence.Top to that placeholder.
 func reusePlaceholder(cached *candorv1alpha1.Finding, evidence *candorv1alpha1.Evidence) {
 	placeholder := placeholderFor(evidence.Top)

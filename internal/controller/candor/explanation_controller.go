@@ -171,7 +171,8 @@ func (r *ExplanationReconciler) sendRequest(ctx context.Context, request *explan
 	})
 }
 
-// confirmRequest checks that request is still needed and allowed, and returns the current model. It bypasses the cache, which may be stale.
+// confirmRequest checks that the request is still needed and allowed, and returns the current model. It bypasses the cache, which may be
+// stale.
 func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *explanation.PendingRequest, startTime time.Time) (*candorv1alpha1.Model, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.APIReader)
 	if err != nil {
@@ -197,8 +198,8 @@ func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *exp
 	return model, r.Watchdog.Check()
 }
 
-// updateStatus applies change to the latest version of e and stores the status. Losing an LLM response would mean paying for another
-// request, so every error except NotFound is retried until storeTimeout.
+// updateStatus calls the change function on the latest version of e and stores the status. Losing an LLM response would mean paying for
+// another request, so every error except NotFound is retried until storeTimeout.
 func (r *ExplanationReconciler) updateStatus(ctx context.Context, e *candorv1alpha1.Explanation, change func(*candorv1alpha1.Explanation)) error {
 	var lastErr error
 	err := wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, storeTimeout, true, func(ctx context.Context) (bool, error) {

@@ -462,7 +462,7 @@ func TestBillableFailuresCountAsAttempts(t *testing.T) {
 		behavior llmserver.Behavior
 		requests int
 	}{
-		"invalid responses":   {llmserver.Answer("I would update the image."), 2},
+		"invalid responses":   {llmserver.Text("I would update the image."), 2},
 		"truncated responses": {llmserver.Truncated(), 2},
 		"gateway errors":      {llmserver.Broken(), 5},
 		"closed connections":  {llmserver.Drop(), 5},

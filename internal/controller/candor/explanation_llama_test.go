@@ -64,7 +64,7 @@ var _ = Describe("Explanation controller with llama.cpp", Label("long"), Ordered
 		return all
 	}
 
-	It("explains identical content once, sends two requests at a time, and stays within the budget", func(ctx SpecContext) {
+	It("shares one Explanation between identical Findings, sends two requests at a time, and stays within the budget", func(ctx SpecContext) {
 		server := start(512, hypothesesTemplate)
 		Expect(server.Suspend()).To(Succeed())
 		proxy := startCountingProxy(ctx, server, func(s *candorv1alpha1.OperatingPolicySpec) {

@@ -70,7 +70,7 @@ func listExplanations(ctx context.Context) []candorv1alpha1.Explanation {
 }
 
 var _ = Describe("Explanation controller", func() {
-	It("explains identical content once, across namespaces, restarts, rescans and rollbacks", func(ctx SpecContext) {
+	It("shares one Explanation between identical Findings, across namespaces, restarts, rescans and rollbacks", func(ctx SpecContext) {
 		server := startLLM(ctx)
 		teams := []*team{newTeam(ctx), newTeam(ctx), newTeam(ctx)}
 		for i, t := range teams {
@@ -236,7 +236,7 @@ var _ = Describe("Explanation controller", func() {
 		Eventually(callsLeft).Should(BeEquivalentTo(3))
 	})
 
-	It("sends one request for identical content in 50 namespaces, even if the leader changes during the request", Label("long"), func(ctx SpecContext) {
+	It("sends one request for identical Findings in 50 namespaces, even if the leader changes during the request", Label("long"), func(ctx SpecContext) {
 		manager.Stop()
 		replica := options
 		replica.LeaderElect, replica.LeaderElectionNamespace, replica.RetryPeriod = true, "candor-system", 100*time.Millisecond

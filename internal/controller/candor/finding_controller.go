@@ -198,7 +198,7 @@ func (r *FindingReconciler) deleteFinding(ctx context.Context, f *candorv1alpha1
 }
 
 // verifiedCondition returns the SyncResult that determines the Verified condition. No event is recorded if the Finding is new, is
-// unmanaged, or is entering or leaving OutOfPolicy.
+// unmanaged, or is entering or leaving the OutOfPolicy state.
 func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcome, isManaged bool) lifecycle.SyncResult {
 	current := f.Status.VerificationOutcome
 	result := lifecycle.SyncResult{
@@ -210,7 +210,7 @@ func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcom
 	}
 	if !isManaged {
 		result.Reason, result.Silent = candorv1alpha1.ReasonNotManaged, true
-		result.Message = fmt.Sprintf("Candor does not manage this Finding because it does not have the expected name, %s. Delete the Finding.", signals.IdentityOf(f).FindingName())
+		result.Message = fmt.Sprintf("Candor does not manage this Finding because the Finding does not have the expected name (%s). Delete the Finding.", signals.IdentityOf(f).FindingName())
 	}
 	return result
 }

@@ -112,7 +112,7 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 	return c
 }
 
-// getExplanation returns an Explanation from the cache, or nil if it does not exist.
+// getExplanation returns an Explanation from the cache, or nil if the Explanation does not exist.
 func getExplanation(ctx context.Context, cache client.Reader, name string) (*candorv1alpha1.Explanation, error) {
 	var e candorv1alpha1.Explanation
 	err := cache.Get(ctx, client.ObjectKey{Name: name}, &e)

@@ -25,7 +25,7 @@ type Models struct {
 	Default candorv1alpha1.Model
 	// NewBackend returns a client for a provider's API.
 	NewBackend func(provider candorv1alpha1.ModelProvider, baseURL string) llm.Backend
-	// CheckURL returns an error if requests to a base URL are not allowed.
+	// CheckURL returns an error if requests to the given base URL are not allowed.
 	CheckURL func(baseURL string) error
 	// APIKey returns the current API key for a provider, or an empty string if there is none.
 	APIKey func(provider candorv1alpha1.ModelProvider) string
@@ -49,7 +49,7 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	return &spec
 }
 
-// CheckModel returns a reason and message for the Ready condition if model is misconfigured, and empty strings otherwise.
+// CheckModel returns a reason and message for the Ready condition if the model is misconfigured, and empty strings otherwise.
 func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string) {
 	if err := m.CheckURL(model.BaseURL); err != nil {
 		return candorv1alpha1.ReasonModelInvalid, fmt.Sprintf("spec.model.baseURL: %v.", err)

@@ -108,8 +108,8 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 		Cluster: r.Cluster, Policy: &policy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 	}
 
-	// Store the last delivered states before sending, because their only copy might be in status.previousState, which the next change
-	// overwrites.
+	// Before sending, store the states that were last delivered. Their only copy might be in status.previousState, which is overwritten
+	// when the Finding next changes.
 	var errs []error
 	for _, state := range target.StatesBeforeDelivery(findings.Items) {
 		if err := r.storeNotifiedStates(ctx, key, state); err != nil {

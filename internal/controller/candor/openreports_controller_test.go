@@ -36,7 +36,7 @@ func (t *team) publishedResults(ctx context.Context) func() []string {
 	}
 }
 
-// reportWritesDuring calls change and returns the manager's resulting writes to Reports.
+// reportWritesDuring calls the change function and returns the manager's resulting writes to Reports.
 func (t *team) reportWritesDuring(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	before := len(t.writes())
@@ -63,7 +63,7 @@ var _ = Describe("Publishing Findings as Reports", func() {
 		})
 	})
 
-	It("writes one Report for each namespace, and only if its content changes", func(ctx SpecContext) {
+	It("writes one Report for each namespace and updates the Report only when its content changes", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy", "openreports")
 		Expect(t.reportWritesDuring(ctx, func() {
 			t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))

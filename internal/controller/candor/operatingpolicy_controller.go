@@ -74,8 +74,8 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		if !budget.Allows(cost) {
 			exhausted = &budget
 		} else {
-			// Ignore Findings that are blocked by their namespace's budget, so that they do not prevent the cluster's condition from
-			// clearing.
+			// Ignore Findings that are blocked by their namespace's budget, so that they do not prevent the OperatingPolicy's
+			// BudgetExhausted condition from clearing.
 			unblocked := slices.DeleteFunc(findings.Items, func(f candorv1alpha1.Finding) bool { return budgets.FindExhausted(f.Namespace, cost) != nil })
 			_, isWaiting = explanation.PendingCost(explanations.Items, unblocked, budgets, model)
 		}

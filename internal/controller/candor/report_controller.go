@@ -326,7 +326,7 @@ func (r *ReportReconciler) forgetMissingReport(id signals.Identity) {
 	delete(r.missingSince, id)
 }
 
-// getFinding returns the Finding for an identity, or nil if it does not exist.
+// getFinding returns the Finding for an identity, or nil if there is none.
 func getFinding(ctx context.Context, reader client.Reader, id signals.Identity) (*candorv1alpha1.Finding, error) {
 	var finding candorv1alpha1.Finding
 	err := reader.Get(ctx, client.ObjectKey{Namespace: id.Namespace, Name: id.FindingName()}, &finding)
@@ -371,7 +371,7 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 	result := suppression.ForEntries(suppressions, f, evidence.Entries, maxAge, now)
 	f.Spec.Evidence.Suppressed, f.Spec.Evidence.SuppressedBy, f.Spec.Evidence.UnsuppressedSeverity = int32(result.Suppressed), result.Names, ""
 	if result.Suppressed > 0 && len(result.Remaining) > 0 {
-		f.Spec.Evidence.UnsuppressedSeverity = filter.Select(result.Remaining).Worst.Severity()
+		f.Spec.Evidence.UnsuppressedSeverity = filter.Select(result.Remaining).MaxRank.Severity()
 	}
 	exploits.SetEvidence(f.Spec.Evidence, result.Remaining)
 	return result.NextExpiration, nil

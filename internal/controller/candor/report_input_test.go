@@ -73,7 +73,7 @@ var _ = Describe("Report controller with unusual reports", func() {
 		Expect(len(encoded)).To(BeNumerically("<", 16<<10))
 	})
 
-	It("reads deleted pods only once", func(ctx SpecContext) {
+	It("looks up each deleted pod only once", func(ctx SpecContext) {
 		t := newTeam(ctx, "policyreport")
 		t.apply(ctx, builder.StatefulSet(t.name, "web"))
 		var results []any

@@ -37,7 +37,7 @@ func (r *ReportReconciler) reconcileSignal(ctx context.Context, id signals.Ident
 		setObserved(desired, observed)
 	}
 	evidence := signals.WebhookEvidence(id, signals.RankOf(string(finding.Spec.Severity)))
-	nextExpiration, err := suppressEntries(ctx, r.Client, desired, evidence, policy.Filter{MinRank: evidence.Worst}, r.Clock.Now())
+	nextExpiration, err := suppressEntries(ctx, r.Client, desired, evidence, policy.Filter{MinRank: evidence.MaxRank}, r.Clock.Now())
 	if err != nil {
 		return ctrl.Result{}, err
 	}

@@ -54,7 +54,7 @@ func (p *Providers) Cache(provider string) (cache.Cache, bool) {
 	return gate.Cache()
 }
 
-// State returns the state of a provider. It returns false if the provider is unknown, or if the report controller is disabled.
+// State returns the state of a provider. The second result is false if the provider is unknown or the report controller is disabled.
 func (p *Providers) State(provider string) (crdgate.State, bool) {
 	gate, ok := p.Gates[provider]
 	if !ok {
@@ -186,7 +186,7 @@ func (r *ReportReconciler) watchExploitData(ctx context.Context, _ identityQueue
 	return nil
 }
 
-// enqueueProvider enqueues a provider's identities in each namespace that selects the provider.
+// enqueueProvider enqueues a provider's identities in each namespace where a SignalPolicy selects the provider.
 func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string) {
 	var policies candorv1alpha1.SignalPolicyList
 	if err := r.Client.List(ctx, &policies, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
@@ -293,7 +293,7 @@ func (r *ReportReconciler) identitiesForReports(ctx context.Context, index, key 
 }
 
 // resolveSubjects maps subjects to the identities of their workloads. It skips subjects that refer to a ReplicaSet or Job that is not in
-// the cache. If one of them arrives later, its own event enqueues the identity.
+// the cache. If that ReplicaSet or Job is cached later, its own event enqueues the identity.
 func (r *ReportReconciler) resolveSubjects(ctx context.Context, reportType signals.ReportType, subjects []signals.Subject) []signals.Identity {
 	var ids []signals.Identity
 	for _, subject := range subjects {

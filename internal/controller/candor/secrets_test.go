@@ -68,6 +68,7 @@ func TestMissingSecretIsNotReadOnEveryRequest(t *testing.T) {
 	for range 10 {
 		_, err := secrets.Get(t.Context(), slackSecret, "url")
 		g.Expect(err).To(BeAssignableToTypeOf(&SecretError{}))
+		g.Expect(err).To(MatchError(ContainSubstring("not exist")))
 	}
 	g.Expect(api.reads).To(Equal(1))
 	api.data, api.err = map[string][]byte{"url": []byte("a")}, nil

@@ -31,7 +31,7 @@ const (
 	signingKeyName, tokenKeyName = "secret", "token"
 	// minCredentialBytes is the minimum length of a signing key or token.
 	minCredentialBytes = 16
-	// signalTimeUpdates is the maximum number of times that repeated signals can update AnnotationSignalTime per staleAfterHours period.
+	// signalTimeUpdates is how many times in each staleAfterHours period repeated signals can update AnnotationSignalTime.
 	signalTimeUpdates = 8
 )
 
@@ -45,7 +45,7 @@ type SignalReceiver struct {
 	Clock     clock.PassiveClock
 }
 
-// GetCredentials implements receiver.Backend.
+// GetCredentials implements receiver.Store.
 func (r *SignalReceiver) GetCredentials(ctx context.Context, name types.NamespacedName) (receiver.Credentials, error) {
 	p, err := r.getPolicy(ctx, name)
 	if p == nil || err != nil {
@@ -103,7 +103,7 @@ func (r *SignalReceiver) readCredentials(ctx context.Context, p *candorv1alpha1.
 	return credentials, warning, nil
 }
 
-// WriteSignal implements receiver.Backend.
+// WriteSignal implements receiver.Store.
 func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.NamespacedName, signal receiver.Signal) (receiver.Result, error) {
 	p, err := r.getPolicy(ctx, policyName)
 	if err != nil {
@@ -156,7 +156,7 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 		}
 		if desired.Spec.Observed == candorv1alpha1.OutcomeStillPresent {
 			evidence := signals.WebhookEvidence(id, signals.RankOf(string(desired.Spec.Severity)))
-			if _, err := suppressEntries(ctx, r.Client, desired, evidence, policy.Filter{MinRank: evidence.Worst}, r.Clock.Now()); err != nil {
+			if _, err := suppressEntries(ctx, r.Client, desired, evidence, policy.Filter{MinRank: evidence.MaxRank}, r.Clock.Now()); err != nil {
 				return err
 			}
 		}

@@ -40,7 +40,7 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update
 
 const (
-	// countDelay is how long a controller batches changes before it updates the counts in a status.
+	// countDelay is how long a controller batches changes before it updates the counts in a resource's status.
 	countDelay = 5 * time.Second
 	// recountDelay is a longer delay for counts that change often, such as a SignalPolicy's number of Findings. If these counts used
 	// countDelay, status updates would account for much of the API server traffic during a scan.
@@ -92,8 +92,8 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	return result, nil
 }
 
-// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. Only Findings selected by p are counted. It
-// returns the names of the pending Explanations.
+// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. It counts only the Findings that p selects,
+// and returns the names of the pending Explanations.
 func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding) sets.Set[string] {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0
 	pending := sets.New[string]()
@@ -175,7 +175,7 @@ type providerState struct {
 
 // updateProviders sets the ProviderAvailable condition and returns the SyncResult for the Ready condition.
 func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy, receiver receiverState) lifecycle.SyncResult {
-	worst := providerState{status: metav1.ConditionTrue, reason: candorv1alpha1.ReasonAvailable}
+	mostSevere := providerState{status: metav1.ConditionTrue, reason: candorv1alpha1.ReasonAvailable}
 	var messages, unknown []string
 	for _, provider := range p.Spec.Providers {
 		state := receiver.providerState()
@@ -188,8 +188,8 @@ func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy,
 			state = r.checkProvider(reportType)
 		}
 		messages = append(messages, state.message)
-		if state.priority > worst.priority {
-			worst = state
+		if state.priority > mostSevere.priority {
+			mostSevere = state
 		}
 	}
 	if len(unknown) > 0 {
@@ -198,18 +198,18 @@ func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy,
 	message := strings.Join(messages, " ")
 
 	last := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionReady)
-	if worst.reason == candorv1alpha1.ReasonProviderStarting && last != nil && last.ObservedGeneration == p.Generation {
+	if mostSevere.reason == candorv1alpha1.ReasonProviderStarting && last != nil && last.ObservedGeneration == p.Generation {
 		// After a restart, the reports are listed within seconds. Keep the previous condition until then to avoid an unnecessary status
 		// update.
 		return lifecycle.SyncResult{Reason: last.Reason, Message: last.Message, Status: last.Status}
 	}
-	available := metav1.Condition{Type: candorv1alpha1.ConditionProviderAvailable, Status: worst.status, Reason: worst.reason, Message: message}
+	available := metav1.Condition{Type: candorv1alpha1.ConditionProviderAvailable, Status: mostSevere.status, Reason: mostSevere.reason, Message: message}
 	if len(unknown) == len(p.Spec.Providers) {
 		available.Status, available.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonUnknownProvider
 	}
 	lifecycle.SetCondition(p, r.Clock.Now(), available)
-	result := lifecycle.SyncResult{Reason: worst.reason, Status: worst.status, Message: message}
-	if worst.priority == priorityAvailable {
+	result := lifecycle.SyncResult{Reason: mostSevere.reason, Status: mostSevere.status, Message: message}
+	if mostSevere.priority == priorityAvailable {
 		result.Reason = candorv1alpha1.ReasonActive
 	}
 	if len(unknown) > 0 {
@@ -229,9 +229,9 @@ func (r *SignalPolicyReconciler) checkProvider(reportType signals.ReportType) pr
 	case state.Phase == crdgate.Absent:
 		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("The %s CRD is not installed. To use the %s provider, %s.", kind, reportType.Provider, reportType.Install)}
 	case state.Phase >= crdgate.Starting && state.Err != nil:
-		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("Failed to watch %ss: %v.", kind, state.Err)}
+		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("Failed to watch %ss: %v. Check the CRD and the manager's permissions.", kind, state.Err)}
 	case state.Err != nil:
-		return providerState{priorityUnreachable, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderUnreachable, fmt.Sprintf("Failed to check for the %s CRD: %v.", kind, state.Err)}
+		return providerState{priorityUnreachable, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderUnreachable, fmt.Sprintf("Failed to check for the %s CRD: %v. Candor will retry.", kind, state.Err)}
 	default:
 		return providerState{priorityStarting, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderStarting, fmt.Sprintf("Listing %ss.", kind)}
 	}

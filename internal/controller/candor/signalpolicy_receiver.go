@@ -34,7 +34,7 @@ const (
 type receiverState struct {
 	// condition has an empty Status if the SignalPolicy does not use the receiver.
 	condition metav1.Condition
-	// err is set if the state is unknown.
+	// err is set if the receiver's state could not be determined.
 	err          error
 	recheckAfter time.Duration
 }
@@ -48,9 +48,9 @@ func (r *SignalPolicyReconciler) checkReceiver(ctx context.Context, p *candorv1a
 	case !selectsProvider && !hasReceiver:
 		return receiverState{}
 	case !hasReceiver:
-		return notReady(candorv1alpha1.ReasonNotConfigured, "The webhook provider requires spec.webhookReceiver. Set spec.webhookReceiver, or remove webhook from spec.providers.")
+		return notReady(candorv1alpha1.ReasonNotConfigured, "The webhook provider requires spec.webhookReceiver. Set spec.webhookReceiver, or remove \"webhook\" from spec.providers.")
 	case !selectsProvider:
-		return notReady(candorv1alpha1.ReasonProviderNotNamed, "spec.webhookReceiver requires the webhook provider. Add webhook to spec.providers.")
+		return notReady(candorv1alpha1.ReasonProviderNotNamed, "spec.webhookReceiver requires the webhook provider. Add \"webhook\" to spec.providers.")
 	case r.Receiver == nil:
 		return notReady(candorv1alpha1.ReasonReceiverOff, "The signal receiver is disabled. To enable it, set the manager's --signal-receiver-port flag, for example to 9444.")
 	}

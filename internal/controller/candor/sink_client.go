@@ -101,7 +101,7 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 		text, field = string(value), "urlSecretRef"
 	}
 	address, err := url.Parse(strings.TrimSpace(text))
-	if err != nil || address.Host == "" || address.Scheme != "https" && address.Scheme != "http" {
+	if err != nil || address.Hostname() == "" || address.Scheme != "https" && address.Scheme != "http" {
 		return Destination{}, newMisconfiguredError("%s: The value is not a valid URL. It must start with https:// or http:// and contain a host name.", field)
 	}
 	if c.Guard.CheckURL(address) != nil {
@@ -129,7 +129,7 @@ func (c *SinkClient) readSecret(ctx context.Context, namespace, field string, re
 	return value, err
 }
 
-// Send posts message to a sink. If delivery fails, it returns a SinkError.
+// Send posts a message to a sink. It returns a SinkError if delivery fails.
 func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Message) error {
 	content, err := message.Request()
 	if err != nil {
@@ -139,7 +139,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, content.URL(to.url).String(), bytes.NewReader(content.Body))
 	if err != nil {
-		return newMisconfiguredError("The URL is not valid.")
+		return newMisconfiguredError("The sink's URL is not valid. Correct the URL.")
 	}
 	request.Header = content.Header(to.signingKey, c.Clock.Now())
 	request.Header.Set("User-Agent", "candor")
@@ -153,7 +153,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	if status >= 200 && status <= 299 {
 		return nil
 	}
-	failure := newDeliveryError("The sink responded with %s. Candor will retry.", strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status))))
+	failure := newDeliveryError("The sink responded with status %s. Candor will retry.", strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status))))
 	failure.RetryAfter = fault.RetryAfter(response.Header.Get("Retry-After"), c.Clock.Now())
 	failure.IsRejection = status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge || status == http.StatusUnprocessableEntity
 	return failure

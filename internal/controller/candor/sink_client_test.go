@@ -60,17 +60,17 @@ func TestOnly2xxResponsesCountAsDelivered(t *testing.T) {
 		respond                 http.HandlerFunc
 		isDelivered, isRejected bool
 	}{
-		"200":                 {status(200), true, false},
-		"299":                 {status(299), true, false},
-		"an endless body":     {endless, true, false},
-		"302":                 {status(302), false, false},
-		"400":                 {status(400), false, true},
-		"401":                 {status(401), false, false},
-		"413":                 {status(413), false, true},
-		"an unknown 520":      {status(520), false, false},
-		"no response":         {func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }, false, false},
-		"a long header":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }, false, false},
-		"a closed connection": {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, false, false},
+		"200":                 {respond: status(200), isDelivered: true},
+		"299":                 {respond: status(299), isDelivered: true},
+		"an endless body":     {respond: endless, isDelivered: true},
+		"302":                 {respond: status(302)},
+		"400":                 {respond: status(400), isRejected: true},
+		"401":                 {respond: status(401)},
+		"413":                 {respond: status(413), isRejected: true},
+		"an unknown 520":      {respond: status(520)},
+		"no response":         {respond: func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }},
+		"a long header":       {respond: func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("X-Long", strings.Repeat("x", 400<<10)) }},
+		"a closed connection": {respond: func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -128,21 +128,21 @@ func TestInvalidURLsAreReportedWithoutTheirContent(t *testing.T) {
 		url     string
 		isValid bool
 	}{
-		"a password":                 {"https://user:secret@hooks.example/x", true},
-		"surrounding line breaks":    {"\n https://hooks.example/secret\r\n", true},
-		"a line break":               {"https://hooks.example/\nsecret", false},
-		"a very long URL":            {"https://hooks.example/secret" + strings.Repeat("x", 1<<20), false},
-		"whitespace":                 {" \n", false},
-		"no host":                    {"https:///secret", false},
-		"another scheme":             {"file:///etc/passwd", false},
-		"no scheme":                  {"hooks.example", false},
-		"a port without a host":      {"https://:443/secret", false},
-		"a private address":          {"https://10.0.0.1/secret", false},
-		"a metadata service":         {"http://169.254.169.254/latest", false},
-		"an address as a number":     {"http://2130706433/secret", false},
-		"a local host name":          {"http://secret.localhost/", false},
-		"a mapped IPv4 address":      {"http://[::ffff:169.254.169.254]/secret", false},
-		"a backslash after the host": {"https://hooks.example\\@10.0.0.1/secret", false},
+		"a password":                 {url: "https://user:secret@hooks.example/x", isValid: true},
+		"surrounding line breaks":    {url: "\n https://hooks.example/secret\r\n", isValid: true},
+		"a line break":               {url: "https://hooks.example/\nsecret"},
+		"a very long URL":            {url: "https://hooks.example/secret" + strings.Repeat("x", 1<<20)},
+		"whitespace":                 {url: " \n"},
+		"no host":                    {url: "https:///secret"},
+		"another scheme":             {url: "file:///etc/passwd"},
+		"no scheme":                  {url: "hooks.example"},
+		"a port without a host":      {url: "https://:443/secret"},
+		"a private address":          {url: "https://10.0.0.1/secret"},
+		"a metadata service":         {url: "http://169.254.169.254/latest"},
+		"an address as a number":     {url: "http://2130706433/secret"},
+		"a local host name":          {url: "http://secret.localhost/"},
+		"a mapped IPv4 address":      {url: "http://[::ffff:169.254.169.254]/secret"},
+		"a backslash after the host": {url: "https://hooks.example\\@10.0.0.1/secret"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -70,7 +70,7 @@ func restartManager(ctx context.Context) {
 	startManager(ctx)
 }
 
-// metric returns a function that reads a metric from the shared manager. labels holds name-value pairs.
+// metric returns a function that reads a metric from the shared manager. The labels argument holds name-value pairs.
 func metric(name string, labels ...string) func() float64 {
 	return func() float64 { return suite.Sum(manager.Registry, name, labels...) }
 }
@@ -209,7 +209,7 @@ func (t *team) writes() []string {
 	return all
 }
 
-// writesDuring calls change and returns the manager's resulting writes to Findings.
+// writesDuring calls the change function and returns the manager's resulting writes to Findings.
 func (t *team) writesDuring(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	settle(ctx)

@@ -16,7 +16,7 @@ import (
 )
 
 var _ = Describe("Suppressions", func() {
-	It("suppress a Finding by fingerprint until its content changes", func(ctx SpecContext) {
+	It("suppress a Finding by fingerprint until the fingerprint changes", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)
@@ -94,14 +94,14 @@ var _ = Describe("Suppressions", func() {
 	})
 
 	DescribeTable("are validated",
-		func(ctx SpecContext, change func(*candorv1alpha1.SuppressionSpec), path, field string) {
+		func(ctx SpecContext, change func(*candorv1alpha1.SuppressionSpec), path, keyword string) {
 			t := newTeam(ctx)
 			s := builder.Suppression(t.name, "invalid", "")
 			change(&s.Spec)
-			Expect(cluster.Client.Create(ctx, s)).To(MatchError(match.Substrings(path+": ", field)))
+			Expect(cluster.Client.Create(ctx, s)).To(MatchError(match.Substrings(path+": ", keyword)))
 		},
 		Entry("no selector", func(*candorv1alpha1.SuppressionSpec) {}, "spec", "vulnerabilityIDs"),
 		Entry("no reason", func(s *candorv1alpha1.SuppressionSpec) { s.Packages, s.Reason = []string{"curl"}, "" }, "spec.reason", "reason"),
-		Entry("a blank reason", func(s *candorv1alpha1.SuppressionSpec) { s.Packages, s.Reason = []string{"curl"}, " " }, "spec", "reason"),
+		Entry("a blank reason", func(s *candorv1alpha1.SuppressionSpec) { s.Packages, s.Reason = []string{"curl"}, " " }, "spec", "blank"),
 	)
 })

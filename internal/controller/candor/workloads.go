@@ -59,7 +59,7 @@ type WorkloadResolver struct {
 	cached cache.Cache
 	// live reads pods and workloads from the API server. Watching all pods would use too much memory.
 	live client.Reader
-	// podOwners caches each pod's controller, since it rarely changes. Deleted pods map to an empty objectRef.
+	// podOwners caches each pod's controller, since a pod's owner rarely changes. Deleted pods map to an empty objectRef.
 	podOwners *lru.LRUExpireCache
 }
 
@@ -91,7 +91,7 @@ func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object
 	return controllerOf(metadata, object), true, nil
 }
 
-// getPodOwner returns a pod's controller, or the pod itself if it has none. It returns false if the pod does not exist.
+// getPodOwner returns a pod's controller, or the pod itself if it has none. The second result is false if the pod does not exist.
 func (r *WorkloadResolver) getPodOwner(ctx context.Context, namespace, name string) (objectRef, bool, error) {
 	key := types.NamespacedName{Namespace: namespace, Name: name}
 	if owner, known := r.podOwners.Get(key); known {
@@ -135,8 +135,8 @@ func (r *WorkloadResolver) resolveDeletedPod(ctx context.Context, namespace, pod
 	return objectRef{}, false, nil
 }
 
-// controllerOf returns the controller named in metadata, or object if there is none. Owner references can contain arbitrary text, so a
-// reference with an invalid kind or name is ignored.
+// controllerOf returns the controller named in metadata, or the object itself if there is none. Owner references can contain arbitrary
+// text, so a reference with an invalid kind or name is ignored.
 func controllerOf(metadata *metav1.PartialObjectMetadata, object objectRef) objectRef {
 	owner := metav1.GetControllerOfNoCopy(metadata)
 	if owner == nil || !signals.ValidObject(owner.Kind, owner.Name) {

@@ -16,8 +16,9 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// planAttributes plans the changes to live's remote attributes. The desired attributes come from c and from the RemoteAttributePolicies and
-// ExternalAttributeSyncs in its namespace. If TenantPolicies forbid setting attributes on the collector, forbidden holds the reason.
+// planAttributes plans the changes to the live collector's remote attributes. The desired attributes come from c and from the
+// RemoteAttributePolicies and ExternalAttributeSyncs in its namespace. If TenantPolicies forbid setting attributes on the collector, the
+// third result is the reason.
 func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, rules tenant.Rules,
 ) (plan attributes.Plan, desired attributes.Merged, forbidden string, err error) {
 	owned, f := c.Status.AttributeOwners, factsFromFleet(live, c.Status.AttributeOwners)
@@ -40,8 +41,8 @@ func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagement
 	return plan, desired, forbidden, nil
 }
 
-// buildLayers returns one layer for each resource that defines attributes for c. unknown lists the ExternalAttributeSyncs whose attributes
-// must not change yet. Their layers are built from c's status.
+// buildLayers returns one layer for each resource that defines attributes for c. The second result lists the ExternalAttributeSyncs whose
+// attributes must not change yet. Their layers are built from c's status.
 func (s *CollectorSyncer) buildLayers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
 ) (layers []attributes.Layer, unknown []string, err error) {
 	layers = []attributes.Layer{{

@@ -30,7 +30,7 @@ func TestRestartDuringAttributeUpdateChangesNothing(t *testing.T) {
 	}
 	x, y, previous := map[string]string{"team": "x"}, map[string]string{"team": "y"}, ptr.To("z")
 	for name, test := range map[string]struct {
-		// ownedKeys are the attributes in the sync's status, or nil if the status is truncated.
+		// ownedKeys are the attributes in the ExternalAttributeSync's status, or nil if the status is truncated.
 		ownedKeys      map[string]string
 		attributeOwner []fleetmanagementv1alpha1.AttributeOwner
 		live           map[string]string

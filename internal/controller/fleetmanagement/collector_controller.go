@@ -80,7 +80,8 @@ type CollectorConfig struct {
 }
 
 // CollectorSyncer sets the remote attributes defined by Collectors, RemoteAttributePolicies and ExternalAttributeSyncs. It submits changes
-// to a Writer, which batches the collectors that need the same change and enqueues their Collectors after each request.
+// to a Writer, which batches the collectors that need the same change. After each request, the Writer enqueues the corresponding Collector
+// resources.
 type CollectorSyncer struct {
 	CollectorConfig
 	Writer *collectors.Writer
@@ -221,7 +222,7 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	s.Writer.Submit(c.Spec.ID, plan.Ops)
 	if len(plan.Conflicts) > 0 && c.Spec.ConflictPolicy != fleetmanagementv1alpha1.ConflictSkip {
-		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventAttributeTakenOver, fmt.Sprintf(
+		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventAttributeOverwritten, fmt.Sprintf(
 			"Overwriting attributes that another client has set: %s.", joinItems(plan.Conflicts)))
 	}
 	if len(ties) > 0 {
@@ -517,8 +518,8 @@ func (s *CollectorSyncer) enqueueMatching(ctx context.Context, namespace string,
 	}
 }
 
-// requestsForSelected returns a request for each Collector selected by o, a RemoteAttributePolicy or ExternalAttributeSync. An invalid
-// selector is treated as selecting every registered Collector in o's namespace.
+// requestsForSelected returns a request for each Collector that o selects. o must be a RemoteAttributePolicy or an ExternalAttributeSync.
+// An invalid selector is treated as selecting every registered Collector in o's namespace.
 func (s *CollectorSyncer) requestsForSelected(ctx context.Context, o client.Object) []reconcile.Request {
 	selector, err := compileSelector(o)
 	var list fleetmanagementv1alpha1.CollectorList

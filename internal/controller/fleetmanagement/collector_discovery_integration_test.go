@@ -134,7 +134,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		eventually(env, env.eventNotes(ctx, "Pruned")).Should(And(ContainElement(ContainSubstring("c02")), ContainElement(ContainSubstring("c04"))))
 	})
 
-	It("keeps a Collector if a lookup finds the collector that the list response omitted", func(ctx SpecContext) {
+	It("keeps a Collector if its collector is missing from the list response but is found by ID", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(3)...)
 		env.createDiscovery(ctx, withCollectorRemoval)
@@ -160,7 +160,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(env.fleet.Count("GetCollector")).To(Equal(1))
 	})
 
-	It("requires approval if half or all of the collectors are missing", func(ctx SpecContext) {
+	It("requires approval for removals if half or all of the collectors are missing", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(collectorNames(20)...)
 		env.createDiscovery(ctx)
@@ -176,7 +176,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 			env.fleet.DeleteCollector(id)
 		}
 		env.discoverAgain()
-		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(MatchRegexp(`\b20\D+20 collectors.*approve-removal`))
+		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(match.Substrings("20 of", "20 collectors", "approve-removal"))
 		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(20)))
 		Expect(env.fleet.Count("GetCollector")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"False/NotRegistered": 20}))
@@ -247,7 +247,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		eventually(env, env.resourceNames(ctx)).Should(Equal([]string{"c00", "c01", "c02 (stale)"}), "the first discovery's policy applies")
 	})
 
-	It("adopts Collectors created by fleet-management-operator without writes or duplicates", func(ctx SpecContext) {
+	It("adopts Collectors created by fleet-management-operator without duplicating them or writing to Fleet Management", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors("Edge.1", "edge-2")
 		for name, id := range map[string]string{"edge-1-1a2b3": "Edge.1", "edge-2": "edge-2"} {

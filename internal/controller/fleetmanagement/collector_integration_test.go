@@ -226,7 +226,7 @@ var _ = Describe("A Collector", func() {
 		Expect(c.Status.OtherRemoteAttributes).To(Equal(map[string]string{"rack": "7"}))
 		Expect(c.Status.EffectiveRemoteAttributes).To(Equal(map[string]string{"team": "b", "tier": "platinum"}))
 		Expect(c.Finalizers).To(ConsistOf(fleetmanagementv1alpha1.CollectorFinalizer))
-		eventually(env, env.eventNotes(ctx, "AttributesUpdated")).Should(ConsistOf(MatchRegexp(`^\D*2\D*$`)))
+		eventually(env, env.eventNotes(ctx, "AttributesUpdated")).Should(ConsistOf(ContainSubstring("2 remote attributes")))
 		Expect(env.eventNotes(ctx, "Synced")()).To(BeEmpty(), "one event for one change")
 		for _, name := range []string{"team", "urgent"} {
 			eventually(env, env.policyStatus(ctx, name)).Should(Equal(oneMatch), name)
@@ -261,7 +261,7 @@ var _ = Describe("A Collector", func() {
 		Expect(env.remoteAttributes("edge-2")()).To(BeEmpty())
 	})
 
-	It("follows changes to its policies", func(ctx SpecContext) {
+	It("updates its attributes when its policies change", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, nil)
 		team := env.newPolicy("team", []string{`env="prod"`}, map[string]string{"team": "a", "tier": "gold"})
 		env.create(ctx, team, env.newCollector("edge", "edge-1"))
@@ -425,7 +425,7 @@ var _ = Describe("A Collector during failures", func() {
 	var env *environment
 	BeforeEach(func(ctx SpecContext) { env = newCollectorEnvironment(ctx) })
 
-	It("updates its status once while Fleet Management is unavailable", func(ctx SpecContext) {
+	It("updates its status only once while Fleet Management is unavailable", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, nil)
 		env.create(ctx, env.newPolicy("team", []string{"env=prod"}, map[string]string{"team": "a"}), env.newCollector("edge", "edge-1"))
 		env.fleet.Fail(fleetserver.Rule{Procedure: bulkUpdate, Respond: fleetserver.PlainText(http.StatusBadGateway, "bad gateway", nil)})

@@ -16,6 +16,7 @@ import (
 
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/test/fakes/fleetserver"
+	"github.com/candor-dev/candor/test/match"
 )
 
 type collectorOption = func(*fleetmanagementv1alpha1.Collector)
@@ -43,7 +44,7 @@ var _ = Describe("The attributes of a Collector", func() {
 			Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{
 				"team=team-a of Collector " + env.namespace + "/edge, before: team-b", "tier=gold of Collector " + env.namespace + "/edge",
 			}))
-			eventually(env, env.eventNotes(ctx, "AttributeTakenOver")).Should(ConsistOf(HaveSuffix(": team.")))
+			eventually(env, env.eventNotes(ctx, "AttributeOverwritten")).Should(ConsistOf(HaveSuffix(": team.")))
 			Expect(cluster.Client.Delete(ctx, edge)).To(Succeed())
 			eventually(env, env.isCollectorDeleted(ctx, "edge")).Should(BeTrue())
 			Expect(env.remoteAttributes("edge-1")()).To(Equal(released))
@@ -64,7 +65,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-b", "tier": "edited"}))
 	})
 
-	It("are kept when the Collector is deleted if they already had the same value", func(ctx SpecContext) {
+	It("are kept when the Collector is deleted if another client had already set the same value", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"team": "team-a"})
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "team-a", "tier": "gold"}))
 		env.create(ctx, edge)
@@ -219,7 +220,7 @@ var _ = Describe("Deleting a Collector", func() {
 		Expect(env.fleet.Collector("edge-1")).NotTo(BeNil(), "the collector itself is not deleted")
 	})
 
-	It("reports an error from Fleet Management, and continues when it is resolved", func(ctx SpecContext) {
+	It("reports an error from Fleet Management, and continues when the error is resolved", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))
 		env.create(ctx, edge)
@@ -306,7 +307,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 			eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("True/Synced"))
 			Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"rack": "7", "team": "b"}))
 			Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{"team=b of Collector " + env.namespace + "/edge"}))
-			Expect(env.eventNotes(ctx, "AttributeTakenOver")()).To(BeEmpty())
+			Expect(env.eventNotes(ctx, "AttributeOverwritten")()).To(BeEmpty())
 			deleteAndWait(ctx, edge)
 			Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"rack": "7"}))
 		},
@@ -428,7 +429,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		patch(ctx, env.newCollector("edge", ""), `{"spec": {"remoteAttributes": {"restored": null, "c": "2"}}}`)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		message := env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)
-		Expect(message).To(MatchRegexp(`"c".*Collector.*\b100\D+99\b`))
+		Expect(message).To(match.Substrings(`"c" from Collector`, "100 attributes", "99 set by"))
 		Expect(message).NotTo(ContainSubstring("é"))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "no request exceeds the limit")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
@@ -467,7 +468,7 @@ var _ = Describe("The path of a remote attribute in a bulk update", func() {
 		env.create(ctx, env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"})))
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(ContainSubstring(`"team"`))
+		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(match.Substrings(`"team"`, "not applied"))
 		Expect(env.fleet.Count(bulkUpdate)).To(Equal(2), "one request for each path")
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })
 	})

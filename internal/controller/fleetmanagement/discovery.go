@@ -153,7 +153,7 @@ func (s *discoverer) start(ctx context.Context, d lifecycle.Object, pollInterval
 	return r, nil
 }
 
-// hasResult returns a function that reports whether result is cached for a given ID.
+// hasResult returns a function that reports whether the given result is cached for an ID.
 func (r *discoveryRun) hasResult(result string) func(id string) bool {
 	return func(id string) bool {
 		_, exists := r.results.Get(resultKey{r.object.GetUID(), result, id})
@@ -165,7 +165,7 @@ func (r *discoveryRun) setResult(result, id string, value any, ttl time.Duration
 	r.results.Set(resultKey{r.object.GetUID(), result, id}, value, ttl)
 }
 
-// isAllowed reports whether check passes for every entry in r.rules.
+// isAllowed reports whether the check function passes for every entry in r.rules.
 func (r *discoveryRun) isAllowed(check func(tenant.Rules) bool) bool {
 	return !slices.ContainsFunc(r.rules, func(rules tenant.Rules) bool { return !check(rules) })
 }
@@ -189,8 +189,8 @@ func (r *discoveryRun) missingNamespaceError() error {
 	}
 }
 
-// wrapRequestError wraps err in a fault whose message starts with action. The fault uses the given reason unless err has a reason that is
-// more specific than SyncFailed.
+// wrapRequestError wraps err in a fault whose message starts with the given action. The fault uses the given reason unless err has a reason
+// that is more specific than SyncFailed.
 func wrapRequestError(err error, reason, action string) error {
 	f := *fault.Of(err, reason)
 	if f.Reason == fleetmanagementv1alpha1.ReasonSyncFailed {
@@ -253,8 +253,8 @@ func (r *discoveryRun) decide(remotes []discovery.Remote, resources []discovery.
 	return plan
 }
 
-// apply carries out plan. It calls exists to check each unconfirmed removal against Fleet Management, and calls build to construct each new
-// resource. If another reconciliation is needed, apply requeues the discovery and returns ErrPending.
+// apply carries out a plan. The exists function checks each unconfirmed removal against Fleet Management, and the build function constructs
+// each new resource. If another reconciliation is needed, apply requeues the discovery and returns ErrPending.
 func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists func(context.Context, string) (bool, error), build func(id string) client.Object) error {
 	var failure error
 	for _, id := range plan.Unconfirmed[:min(len(plan.Unconfirmed), maxConfirmations)] {
@@ -301,9 +301,9 @@ func (r *discoveryRun) apply(ctx context.Context, plan discovery.Plan, exists fu
 			failure = cmp.Or(failure, error(f))
 		}
 	}
-	r.reportChanges(r.kind.createdEvent, "Created", "", changed[discovery.Create])
-	r.reportChanges(r.kind.deletedEvent, "Deleted", " after removal from Fleet Management", changed[discovery.Delete])
-	r.reportChanges(fleetmanagementv1alpha1.EventPipelineRebound, "Updated", " after recreation in Fleet Management", changed[discovery.Rebind])
+	r.recordChanges(r.kind.createdEvent, "Created", "", changed[discovery.Create])
+	r.recordChanges(r.kind.deletedEvent, "Deleted", " after removal from Fleet Management", changed[discovery.Delete])
+	r.recordChanges(fleetmanagementv1alpha1.EventPipelineRebound, "Updated", " after recreation in Fleet Management", changed[discovery.Rebind])
 	// Requeue immediately only if this run made progress. If the API server rejected every change, for example because of a quota, the
 	// remaining changes wait until the next poll.
 	if failure == nil && (len(plan.Unconfirmed) > 0 || len(plan.Changes) > len(changes) && len(changed) > 0) {
@@ -351,7 +351,7 @@ func isRejection(err error) bool {
 		(apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsRequestEntityTooLargeError(err))
 }
 
-func (r *discoveryRun) reportChanges(reason, verb, cause string, names []string) {
+func (r *discoveryRun) recordChanges(reason, verb, cause string, names []string) {
 	if len(names) > 0 {
 		lifecycle.RecordEvent(r.Recorder, r.object, normal, reason, fmt.Sprintf("%s %s in %s%s: %s.", verb, formatCount(len(names), r.kind.resource), r.namespace, cause, joinItems(names)))
 	}
@@ -368,7 +368,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 			"%s could not be created, including the one for %s %s: %v", formatCount(len(plan.Rejected), r.kind.resource), r.kind.remote, id, cause)}
 	}
 	result := lifecycle.SyncResult{
-		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, AfterStatusUpdate: func() { r.reportConflicts(plan.Conflicts, isKnown) },
+		Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: r.interval, AfterStatusUpdate: func() { r.recordConflicts(plan.Conflicts, isKnown) },
 		Message: fmt.Sprintf("This discovery manages %ss for %d of %s.", r.kind.resource, plan.Managed, formatCount(int(plan.Observed), r.kind.remote)),
 	}
 	truncated := metav1.Condition{
@@ -417,9 +417,9 @@ func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 		fleetmanagementv1alpha1.AnnotationApproveRemoval, s.Token, r.kind.remote)
 }
 
-// reportConflicts records an event for each new conflict, up to maxConflictEvents. Each event has the existing resource as its related
+// recordConflicts records an event for each new conflict, up to maxConflictEvents. Each event has the existing resource as its related
 // object, so that the recorder does not merge the events.
-func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
+func (r *discoveryRun) recordConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
 	conflicts = slices.DeleteFunc(slices.Clone(truncateForStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
 	for _, c := range conflicts[:min(len(conflicts), maxConflictEvents)] {
 		message := fmt.Sprintf("%s %s/%s already refers to %s %s or has a conflicting name. Candor will not change the existing resource.", r.kind.resource, r.namespace, c.Name, r.kind.remote, c.ID)
@@ -433,5 +433,5 @@ func (r *discoveryRun) reportConflicts(conflicts []discovery.Conflict, isKnown f
 	}
 }
 
-// truncateForStatus truncates items to maxStatusItems.
+// truncateForStatus returns items, or its first maxStatusItems elements if the slice is longer.
 func truncateForStatus[T any](items []T) []T { return items[:min(len(items), maxStatusItems)] }

@@ -31,7 +31,7 @@ const untilNextDiscovery = 6 * time.Minute
 // discoveryEnvironment is an environment with a PipelineDiscovery or a CollectorDiscovery.
 type discoveryEnvironment struct {
 	*environment
-	// discovery holds only the namespace and name.
+	// discovery identifies the discovery under test. Only its namespace and name are set.
 	discovery client.Object
 	// status returns a discovery's status.
 	status func(client.Object) discoveryStatus

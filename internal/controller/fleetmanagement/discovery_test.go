@@ -18,7 +18,6 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/discovery"
 	"github.com/candor-dev/candor/internal/fleet/pipelines"
-	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
 )
 
@@ -152,5 +151,5 @@ func TestNewDiscoveredPipeline(t *testing.T) {
 func TestJoinFirst(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(joinFirst([]string{"a", "b"}, 2)).To(Equal("a, b"))
-	g.Expect(joinFirst([]string{"a", "b", "c"}, 2)).To(golden.Message(t))
+	g.Expect(joinFirst([]string{"a", "b", "c"}, 2)).To(Equal("a, b and 1 more"))
 }

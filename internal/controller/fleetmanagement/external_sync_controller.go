@@ -75,7 +75,8 @@ type ExternalSyncConfig struct {
 	EnqueueCollectors func(ctx context.Context, namespace string, ids []string)
 	// SecretSelector selects the Secrets that ExternalAttributeSyncs can use. A nil SecretSelector selects all Secrets.
 	SecretSelector labels.Selector
-	// TargetRate caps the fetches per second for each server or database. Zero means no limit. TargetBurst is the maximum burst of fetches.
+	// TargetRate caps the fetches per second for each server or database. Zero means no limit. TargetBurst is the number of fetches allowed
+	// at once before TargetRate applies.
 	TargetRate  float64
 	TargetBurst int
 	Recorder    events.EventRecorder
@@ -219,7 +220,7 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 }
 
 // listCollectors returns the Collectors in o's namespace, keyed by collector ID. The Collectors belong to the cache and must not be
-// modified. For each registered collector, selected indicates whether o's selector matches it.
+// modified. The second result indicates whether o's selector matches each registered collector.
 func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync,
 ) (existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool, err error) {
 	selector, err := s.Selectors.get(o)
@@ -436,7 +437,7 @@ func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *
 }
 
 // shortScheduleNote is appended to the Synced condition's message when schedule.IsTooShort is true.
-const shortScheduleNote = " spec.schedule is less than 30s, so Candor will fetch the records every 30s."
+const shortScheduleNote = " The interval in spec.schedule is shorter than 30s, so Candor will fetch the records every 30s."
 
 // describeResult returns the SyncResult of reconciling o. Call it only if o is paused or its last fetch succeeded.
 func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, isUpdated bool,

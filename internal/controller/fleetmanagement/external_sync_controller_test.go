@@ -174,7 +174,7 @@ func (e *externalSyncTest) get() *fleetmanagementv1alpha1.ExternalAttributeSync 
 	return o
 }
 
-// reconcile runs one reconciliation and returns the updated sync along with the result.
+// reconcile runs one reconciliation and returns the updated ExternalAttributeSync along with the result.
 func (e *externalSyncTest) reconcile() (*fleetmanagementv1alpha1.ExternalAttributeSync, ctrl.Result) {
 	e.Helper()
 	result, err := e.reconciler.Reconcile(e.Context(), e.get())

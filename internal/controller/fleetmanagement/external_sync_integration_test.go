@@ -247,7 +247,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 	var env *syncEnvironment
 	BeforeEach(func(ctx SpecContext) { env = newSyncEnvironment(ctx) })
 
-	It("sets attributes from the server, and restores the previous values when it is deleted", func(ctx SpecContext) {
+	It("sets attributes from the server, and restores the previous values on deletion", func(ctx SpecContext) {
 		env.inventory.respondWith(200, `{"data": {"hosts": [
 			{"host": "edge-0", "number": 1000000, "long": 9007199254740993, "price": 1.50, "on": true, "off": null, "list": ["x"], "owner": "from the server"}]}}`)
 		env.addRemoteCollector("edge-0", nil, map[string]string{"team": "of another client", "rack": "7"})
@@ -265,7 +265,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.attributeOwners(ctx, "edge")()).To(Equal([]string{
 			"long=9007199254740993" + by, "number=1000000" + by, "on=true" + by, "price=1.50" + by, "team=from the server" + by + ", before: of another client",
 		}))
-		Expect(env.syncMessage(ctx, "cmdb")).To(And(match.Substrings("5 attributes", "1 collector"), HaveSuffix(": 1.")))
+		Expect(env.syncMessage(ctx, "cmdb")).To(match.Substrings("5 attributes", "1 collector", "lists or objects: 1."))
 		eventually(env, env.eventNotes(ctx, "Synced")).Should(HaveLen(1))
 		Expect(cluster.Client.Delete(ctx, o)).To(Succeed())
 		eventually(env, env.remoteAttributes("edge-0")).Should(Equal(map[string]string{"rack": "7", "number": "0", "team": "of the Collector"}),
@@ -387,7 +387,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.countFetches()).To(Equal(2))
 	})
 
-	It("requires approval if a change to the selector or the collectors removes many attributes", func(ctx SpecContext) {
+	It("requires approval if a change to the selector or the collectors would remove many attributes", func(ctx SpecContext) {
 		const n = 6
 		env.inventory.respondWith(200, hostRecords(n, "x"))
 		env.createCollectors(ctx, n)
@@ -470,7 +470,7 @@ var _ = Describe("An ExternalAttributeSync's source", func() {
 		return `{"metadata": {"annotations": {"` + key + `": "` + value + `"}}}`
 	}
 
-	It("is read once for each value of the fetch-now annotation, and not while spec.paused is set", func(ctx SpecContext) {
+	It("is read once for each value of the fetch-now annotation, but not while spec.paused is set", func(ctx SpecContext) {
 		env.inventory.respondWith(200, hostRecords(1, "x"))
 		env.createCollectors(ctx, 1)
 		o := env.newSync("cmdb")
@@ -536,10 +536,10 @@ var _ = Describe("An ExternalAttributeSync's source", func() {
 			env.reconcileSync("cmdb")
 			return env.syncMessage(ctx, "cmdb")
 		}
-		eventually(env, fetch).Should(And(match.Substrings("Secret token", "spec.source.secretRef", env.namespace), Not(ContainSubstring("Role"))))
+		eventually(env, fetch).Should(match.Substrings("Secret token", "not exist", "spec.source.secretRef", env.namespace))
 		Expect(env.countFetches()).To(BeZero())
 		secret := env.createSecret(ctx, "token", "glsa_first")
-		eventually(env, fetch).Should(ContainSubstring("1 attribute"))
+		eventually(env, func() string { fetch(); return env.syncStatus(ctx, "cmdb")() }).Should(Equal("True/Synced 1"))
 		Expect(env.inventory.lastAuthorization()).To(Equal("Bearer glsa_first"))
 		patch(ctx, secret, `{"stringData": {"bearer-token": "glsa_second"}}`)
 		eventually(env, func() string { fetch(); return env.inventory.lastAuthorization() }).Should(Equal("Bearer glsa_second"))

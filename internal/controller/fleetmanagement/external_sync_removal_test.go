@@ -62,7 +62,8 @@ func TestLargeRemovalsNeedApproval(t *testing.T) {
 	e.Expect(e.enqueued).To(BeEmpty())
 	e.Expect(o.Status.OwnedKeys).To(HaveLen(500))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{1, 500}))
-	e.Expect(syncedMessage(o)).To(match.Substrings("499 of 500 collectors", "499 of 500 attributes", "spec.maxShrinkPercent", "25"))
+	e.Expect(syncedMessage(o)).To(match.Substrings("499 of 500 collectors", "499 of 500 attributes"))
+	e.Expect(syncedMessage(o)).To(MatchRegexp(`maxShrinkPercent\D+25\b`))
 	e.Expect(syncedMessage(o)).To(ContainSubstring(`["edge-0001" "edge-0002" "edge-0003" "edge-0004" "edge-0005"]`))
 	token := e.approvalToken(o)
 
@@ -156,7 +157,7 @@ func TestLargeRemovalsCausedBySpecEditsNeedApproval(t *testing.T) {
 		"selector while the source fails": {edit: setMatchers("os=linux"), sourceFails: true},
 		"collectorIDField": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) { s.Mapping.CollectorIDField = "hots" },
-			want: []string{"spec.mapping.collectorIDField", `"hots"`, `["host" "owner" "site"]`, ": 10."},
+			want: []string{"spec.mapping.collectorIDField", `"hots"`, `["host" "owner" "site"]`, "collector ID: 10."},
 		},
 		"field in attributeFields": {
 			edit: func(s *fleetmanagementv1alpha1.ExternalAttributeSyncSpec) {

@@ -26,6 +26,6 @@ func TestListErrorsAreLoggedOncePerReason(t *testing.T) {
 	g.Expect(lines).To(HaveExactElements(
 		And(HavePrefix("fleet "), ContainSubstring(`"reason"="SyncFailed"`), ContainSubstring("unavailable")),
 		ContainSubstring(`"reason"="AuthFailed"`),
-		Not(ContainSubstring(`"reason"`)),
+		ContainSubstring("responding again"),
 	))
 }

@@ -71,7 +71,7 @@ func NewMetrics() *Metrics {
 		}, []string{"kind", "reason"}),
 		drift: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_pipeline_drift_total",
-			Help: "Number of pipeline changes made by other clients, by field and action. The action is corrected, warned or contended.",
+			Help: "Number of pipeline changes made by other clients, by field and action (corrected, warned or contended).",
 		}, []string{"field", "action"}),
 		renames: prometheus.NewCounter(prometheus.CounterOpts{
 			Name: "fleet_pipeline_name_migrations_total",
@@ -92,7 +92,7 @@ func NewMetrics() *Metrics {
 		}, []string{"limit"}),
 		fetches: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_external_sync_fetches_total",
-			Help: "Number of ExternalAttributeSync fetches, by source kind and outcome. The outcome is fetched, unchanged or failed.",
+			Help: "Number of ExternalAttributeSync fetches, by source kind and outcome (fetched, unchanged or failed).",
 		}, []string{"kind", "outcome"}),
 		fetchTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Name:    "fleet_external_sync_fetch_duration_seconds",
@@ -101,7 +101,7 @@ func NewMetrics() *Metrics {
 		}, []string{"kind"}),
 		discoveryChanges: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_discovery_changes_total",
-			Help: "Number of changes made by discoveries, by discovery kind and change type. The type is created, rebound, stale, found_again or deleted.",
+			Help: "Number of changes made by discoveries, by discovery kind and change type (created, rebound, stale, found_again or deleted).",
 		}, []string{"kind", "change"}),
 		discoveredCollectors: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "fleet_discovery_list_collectors_result_size",
@@ -263,8 +263,8 @@ type kindMetrics struct {
 	reader client.Reader
 	// elected is closed when this replica becomes the leader. The caches are empty on non-leader replicas.
 	elected <-chan struct{}
-	// stackKind is the value of the "kind" label on fleet_stack_objects. stackCount returns that metric's value and reports whether it is
-	// known. Both fields are optional.
+	// stackKind is the value of the "kind" label on fleet_stack_objects. stackCount returns that metric's value and reports whether the
+	// value is known. Both fields are optional.
 	stackKind  string
 	stackCount func() (int, bool)
 	sums       []sum
@@ -307,7 +307,7 @@ func newScrapeCollector() *scrapeCollector {
 		stalled: prometheus.NewDesc("fleet_external_syncs_stalled",
 			"Number of ExternalAttributeSyncs that are waiting for a removal to be approved.", nil, nil),
 		discovered: prometheus.NewDesc("fleet_discovery_objects",
-			"Number of imported resources and import conflicts, by discovery kind and resource state. The state is managed, stale, out_of_scope or conflict.", []string{"kind", "state"}, nil),
+			"Number of imported resources and import conflicts, by discovery kind and resource state (managed, stale, out_of_scope or conflict).", []string{"kind", "state"}, nil),
 		deletionFailures: map[types.UID]string{},
 	}
 }
@@ -391,7 +391,7 @@ func (c *scrapeCollector) collectKind(ctx context.Context, ch chan<- prometheus.
 	return err
 }
 
-// readyCondition returns the status and reason of o's Ready condition. If the condition is missing, it returns Unknown and Pending.
+// readyCondition returns the status and reason of o's Ready condition. It returns "Unknown" and "Pending" if the condition is missing.
 func readyCondition(o lifecycle.Object) (status, reason string) {
 	ready := meta.FindStatusCondition(*o.StatusConditions(), fleetmanagementv1alpha1.ConditionReady)
 	if ready == nil {

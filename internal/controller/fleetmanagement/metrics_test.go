@@ -59,7 +59,7 @@ func newReplica(t *testing.T, objects ...client.Object) *replica {
 	return &replica{cache: replicaCache{objects: fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).Build()}, elected: make(chan struct{})}
 }
 
-// initObject sets o's namespace, name and UID. If reason is not empty, it also sets the Ready condition.
+// initObject sets o's namespace, name and UID. It also sets the Ready condition unless reason is empty.
 func initObject(o interface {
 	client.Object
 	StatusConditions() *[]metav1.Condition

@@ -36,7 +36,7 @@ func (env *environment) createMigratedPipeline(ctx context.Context, name, id, re
 }
 
 var _ = Describe("A Pipeline created by fleet-management-operator", func() {
-	It("keeps its pipeline without an update", func(ctx SpecContext) {
+	It("keeps its pipeline and sends no update request", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("one")
 		env.createMigratedPipeline(ctx, "one", id, "Synced")
@@ -56,7 +56,7 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 		Expect(env.fleet.Pipelines()).To(BeEmpty(), "the pipeline belongs to the Pipeline")
 	})
 
-	It("does not delete its pipeline if a discovery adopted it", func(ctx SpecContext) {
+	It("does not delete a pipeline that was adopted through a discovery", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("one")
 		env.createMigratedPipeline(ctx, "one", id, "Synced", withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id))
@@ -86,7 +86,7 @@ var _ = Describe("A Pipeline created by fleet-management-operator", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("mirrors its pipeline if it is read-only", func(ctx SpecContext) {
+	It("mirrors its pipeline if the import mode is read-only", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing", setContents("logging {}"))
 		env.createMigratedPipeline(ctx, "one", id, "ReadOnly", withName("existing"), withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly),
@@ -131,7 +131,7 @@ func createMigrated(ctx context.Context, o lifecycle.Object, finalizer string, s
 }
 
 var _ = Describe("Resources created by fleet-management-operator", func() {
-	It("are ready without changes in Fleet Management", func(ctx SpecContext) {
+	It("become ready without writing to Fleet Management", func(ctx SpecContext) {
 		env := newSyncEnvironment(ctx)
 		env.enableControllers("pipeline", "collector", "policy", "pipeline-discovery", "collector-discovery", "external-sync", "tenant-policy")
 		managedID, discoveredID := env.addRemotePipeline("managed"), env.addRemotePipeline("Discovered by it")

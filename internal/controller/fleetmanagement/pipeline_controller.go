@@ -279,7 +279,7 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 		switch {
 		case err == nil:
 			s.Inventory.Put(written)
-			s.reportWrite(p, decision)
+			s.recordWrite(p, decision)
 			decision.Live = &written
 			return decision, lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer)
 		case errors.Is(err, fleetclient.ErrExists):
@@ -335,7 +335,7 @@ func (s *PipelineSyncer) write(ctx context.Context, decision *pipelines.Decision
 	return written, err
 }
 
-func (s *PipelineSyncer) reportWrite(p *fleetmanagementv1alpha1.Pipeline, decision pipelines.Decision) {
+func (s *PipelineSyncer) recordWrite(p *fleetmanagementv1alpha1.Pipeline, decision pipelines.Decision) {
 	eventType := corev1.EventTypeNormal
 	if len(decision.Drifted) > 0 {
 		eventType = corev1.EventTypeWarning
@@ -455,7 +455,7 @@ func appliedMessage(p *fleetmanagementv1alpha1.Pipeline) string {
 // ownership metadata.
 func (s *PipelineSyncer) Delete(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	if pipelines.SkipsRemoteDelete(p) {
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline was kept in Fleet Management because of the "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+" annotation.")
+		s.recordDeletion(p, fleetmanagementv1alpha1.EventOrphaned, "The pipeline was kept in Fleet Management because of the "+fleetmanagementv1alpha1.AnnotationSkipRemoteDelete+" annotation.")
 		s.Metrics.clearDeletionFailure(p.UID)
 		return nil
 	}
@@ -485,12 +485,12 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 	input := s.buildInput(ctx, p)
 	managed := pipelines.Managed(input)
 	if live, exists := s.Inventory.Get(p.Status.ID); exists && len(managed) == 0 {
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("Kept pipeline %q because this resource does not manage it.", live.Name))
+		s.recordDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, fmt.Sprintf("Kept pipeline %q because this resource does not manage it.", live.Name))
 	}
 	for _, live := range managed {
 		if !input.Owns(live) {
 			if err := s.Tenancy.checkAdoption(ctx, p.Namespace, live); fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonTenantForbidden {
-				s.reportDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, err.Error())
+				s.recordDeletion(p, fleetmanagementv1alpha1.EventRemoteNotOwned, err.Error())
 				continue
 			} else if err != nil {
 				return err
@@ -500,18 +500,18 @@ func (s *PipelineSyncer) deleteManaged(ctx context.Context, p *fleetmanagementv1
 			if err := s.releasePipeline(ctx, input, live); err != nil {
 				return err
 			}
-			s.reportDeletion(p, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("Kept pipeline %q in Fleet Management.", live.Name))
+			s.recordDeletion(p, fleetmanagementv1alpha1.EventOrphaned, fmt.Sprintf("Kept pipeline %q in Fleet Management.", live.Name))
 			continue
 		}
 		if err := s.deletePipeline(ctx, live.ID); err != nil {
 			return err
 		}
-		s.reportDeletion(p, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted pipeline %q.", live.Name))
+		s.recordDeletion(p, fleetmanagementv1alpha1.EventDeleted, fmt.Sprintf("Deleted pipeline %q.", live.Name))
 	}
 	return nil
 }
 
-func (s *PipelineSyncer) reportDeletion(p *fleetmanagementv1alpha1.Pipeline, reason, message string) {
+func (s *PipelineSyncer) recordDeletion(p *fleetmanagementv1alpha1.Pipeline, reason, message string) {
 	lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeNormal, reason, message)
 }
 
@@ -579,8 +579,8 @@ func (s *PipelineSyncer) buildInput(ctx context.Context, p *fleetmanagementv1alp
 	}
 }
 
-// findManager returns the namespace and name of the Pipeline that manages live, or an empty string if this cluster has none. p's own
-// status.id is ignored.
+// findManager returns the namespace and name of the Pipeline that manages the live pipeline, or an empty string if this cluster has none.
+// p's own status.id is ignored.
 func (s *PipelineSyncer) findManager(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) string {
 	if owner, owned := pipelines.OwnerOf(live); owned && owner.Cluster == s.Cluster {
 		key := client.ObjectKey{Namespace: owner.Namespace, Name: owner.Name}
@@ -601,7 +601,7 @@ func (s *PipelineSyncer) findManager(ctx context.Context, p *fleetmanagementv1al
 	return ""
 }
 
-// recordPipeline copies live's ID, name, timestamps and source into status.
+// recordPipeline copies the live pipeline's ID, name, timestamps and source into the status.
 func recordPipeline(status *fleetmanagementv1alpha1.PipelineStatus, live fleetclient.Pipeline) {
 	status.ID, status.SyncedName = live.ID, live.Name
 	status.CreatedAt, status.UpdatedAt = toStatusTime(live.CreatedAt), toStatusTime(live.UpdatedAt)

@@ -143,8 +143,8 @@ func (s *PipelineDiscoverySyncer) exists(ctx context.Context, id string) (bool, 
 	return exists, err
 }
 
-// newDiscoveredPipeline builds a Pipeline from live. The Pipeline is a mirror if mode is not Adopt or if Grafana itself manages the
-// pipeline.
+// newDiscoveredPipeline builds a Pipeline from a live pipeline. The Pipeline is a mirror if mode is not Adopt or if Grafana itself manages
+// the pipeline.
 func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alpha1.ImportMode) *fleetmanagementv1alpha1.Pipeline {
 	p := &fleetmanagementv1alpha1.Pipeline{Spec: fleetmanagementv1alpha1.PipelineSpec{
 		Name: live.Name, Contents: live.Contents, Matchers: live.Matchers, Enabled: &live.Enabled, ConfigType: live.ConfigType,
@@ -161,8 +161,8 @@ func newDiscoveredPipeline(live fleetclient.Pipeline, mode fleetmanagementv1alph
 	return p
 }
 
-// findDeletingDiscovery returns the namespace and name of the PipelineDiscovery that created p, provided that its onPipelineRemoved policy
-// is Delete. Otherwise, it returns an empty string.
+// findDeletingDiscovery returns the namespace and name of the PipelineDiscovery that created p, provided that the discovery's
+// onPipelineRemoved policy is Delete. Otherwise, it returns an empty string.
 func (s *PipelineSyncer) findDeletingDiscovery(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) string {
 	key := discoveredPipeline.createdBy(p)
 	if key.Name == "" {

@@ -172,7 +172,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(BeZero())
 	})
 
-	It("adopts Pipelines created by fleet-management-operator without writes or duplicates", func(ctx SpecContext) {
+	It("adopts Pipelines created by fleet-management-operator without duplicating them or writing to Fleet Management", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		one, two := env.addRemotePipeline("Edge One"), env.addRemotePipeline("two")
 		discovered := func(id string, labels map[string]string) pipelineOption {
@@ -291,7 +291,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		env.expectNoRequests(func() { env.reconcileDiscovery() })
 	})
 
-	It("requires approval if half of the pipelines are missing", func(ctx SpecContext) {
+	It("requires approval for removals if half of the pipelines are missing", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(20)
 		env.createDiscovery(ctx, withPipelineRemoval)
@@ -304,7 +304,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
 		expectUnchanged(ctx, env, names)
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(Equal("True/RemovalSuspended"))
-		Expect(env.discoveryMessage(ctx)).To(MatchRegexp(`\b10\D+20 pipelines.*approve-removal`))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("10 of", "20 pipelines", "approve-removal"))
 		Expect(env.fleet.Count("GetPipeline")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 10, "False/ReadOnly": 10}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })
@@ -375,7 +375,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		Entry("with 429", fleetserver.PlainText(http.StatusTooManyRequests, "too many requests", map[string]string{"Retry-After": "60"}), "Unknown/RateLimited"),
 	)
 
-	It("keeps Pipelines if a lookup finds the pipeline that the list response omitted", func(ctx SpecContext) {
+	It("keeps a Pipeline if its pipeline is missing from the list response but is found by ID", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(3)
 		env.createDiscovery(ctx, withPipelineRemoval)

@@ -238,7 +238,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.startManager(ctx)
 		env.create(ctx, env.newPipeline("one", readOnly, withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)))
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("False/ReadOnly"))
-		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings(field, "Grafana"))
+		Expect(env.pipelineMessage(ctx, "one")).To(match.Substrings(field, "fix the pipeline"))
 		writes := env.writes()
 		env.reconcilePipelines("one", "one")
 		Expect(env.writes().Since(writes)).NotTo(HaveKey("update pipelines/status"))
@@ -282,7 +282,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		Expect(env.getPipeline(ctx, "one").Spec.Contents).To(Equal("logging { }"))
 	})
 
-	It("does not adopt its pipeline if its annotations are removed while Fleet Management is unavailable", func(ctx SpecContext) {
+	It("does not adopt its pipeline if the Pipeline's annotations are removed while Fleet Management is unavailable", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing")
 		env.startManager(ctx)

@@ -257,7 +257,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Expect(env.fleet.Count("ListPipelines")).To(BeNumerically("<=", 2))
 	})
 
-	It("about the contents appears in the condition but not in the event, because it can quote secrets", func(ctx SpecContext) {
+	It("about the contents appears in the condition but not in the event, because the error can quote secrets", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{Procedure: "CreatePipeline", Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, `3:12: token = "secret"`)})
 		env.startManager(ctx)
@@ -285,7 +285,7 @@ var _ = Describe("A Pipeline after a failed request", func() {
 		Expect(env.fleet.Count(pipelineWrites...)).To(Equal(1))
 	})
 
-	It("keeps an adopted pipeline when it is deleted, even after a conflict during the status update", func(ctx SpecContext) {
+	It("keeps an adopted pipeline when the Pipeline is deleted, even after a conflict during the status update", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		var conflicts atomic.Int32
 		env.wrapTransport = rejectStatusUpdates(func() bool { return conflicts.Add(1) <= 1 }, http.StatusConflict, metav1.StatusReasonConflict)

@@ -131,7 +131,7 @@ func (env *environment) reconcilePipelines(names ...string) {
 	}
 }
 
-// expectNoPipelineWrites calls do and asserts that no pipelines are written to Fleet Management.
+// expectNoPipelineWrites calls the given function and asserts that no pipelines are written to Fleet Management.
 func (env *environment) expectNoPipelineWrites(do func()) {
 	GinkgoHelper()
 	env.waitUntilIdle()
@@ -302,7 +302,7 @@ service:
 `),
 	)
 
-	It("deletes its pipeline when it is deleted", func(ctx SpecContext) {
+	It("deletes its pipeline on deletion", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))

@@ -76,8 +76,8 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	return lifecycle.SyncResult{}, s.copySpec(ctx, p, live)
 }
 
-// checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to adopt. A mirror's spec matches
-// its pipeline, so without this check, simply removing the annotation would trigger an adoption.
+// checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to "adopt". A mirror's spec matches
+// its pipeline, so without this check, simply removing the import-mode annotation would trigger an adoption.
 func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 	ready := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 	if ready == nil || ready.Reason != fleetmanagementv1alpha1.ReasonReadOnly && ready.Reason != fleetmanagementv1alpha1.ReasonMirrorEdited ||
@@ -109,7 +109,7 @@ func (s *PipelineSyncer) missingMessage(p *fleetmanagementv1alpha1.Pipeline) str
 	return fmt.Sprintf("No pipeline named %q exists in Fleet Management. Set the %s annotation to the pipeline's ID.", s.effectiveName(p), annotation)
 }
 
-// copySpec copies live into p's spec. The change triggers another reconciliation, which updates the status.
+// copySpec copies the live pipeline into p's spec. The change triggers another reconciliation, which updates the status.
 func (s *PipelineSyncer) copySpec(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) error {
 	matchers := make([]any, 0, len(live.Matchers))
 	for _, m := range live.Matchers {

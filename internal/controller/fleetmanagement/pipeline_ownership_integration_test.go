@@ -289,7 +289,7 @@ var _ = Describe("A pipeline whose Pipeline no longer exists", func() {
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one", "two"}))
 	})
 
-	It("is deleted after two polls with --gc-orphans", func(ctx SpecContext) {
+	It("is deleted after two polls if --gc-orphans is set", func(ctx SpecContext) {
 		env := start(ctx, true)
 		eventually(env, env.metric("fleet_pipelines_orphaned")).Should(Equal(1.0))
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one", "two"}), "after one poll")

@@ -30,7 +30,7 @@ const (
 	orphanedPolls = 2
 )
 
-// NewPipelineInventory returns an inventory that is populated by calling list. interval is the poll interval, or zero if polling is
+// NewPipelineInventory returns an inventory that is populated by the list function. interval is the poll interval, or zero if polling is
 // disabled.
 func NewPipelineInventory(list func(context.Context) ([]fleetclient.Pipeline, error), c clock.PassiveClock, interval time.Duration) *inventory.Inventory[fleetclient.Pipeline] {
 	maxAge := defaultDriftInterval
@@ -128,7 +128,7 @@ func (s *PipelineSyncer) Recovered() {
 	signal(s.recovered)
 }
 
-// ensureListed refreshes an inventory that is older than age. After a refresh, ensureListed enqueues all Pipelines.
+// ensureListed refreshes an inventory that is older than the given age. After a refresh, ensureListed enqueues all Pipelines.
 func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) error {
 	listed, err := s.Inventory.EnsureWithin(ctx, age)
 	if listed {
@@ -155,9 +155,9 @@ func (s *PipelineSyncer) enqueueAll(ctx context.Context) []fleetmanagementv1alph
 	return list.Items
 }
 
-// deleteOrphans counts the pipelines that belong to this cluster but no longer have a Pipeline resource. If GCOrphans is set, it also
-// deletes them. If existing is empty, no pipeline counts as an orphan, because the cluster is probably waiting to be restored from a
-// backup.
+// deleteOrphans counts the pipelines that belong to this cluster but no longer have a Pipeline resource. It also deletes them if GCOrphans
+// is set. If the list of existing Pipelines is empty, no pipeline counts as an orphan, because the cluster is probably waiting to be
+// restored from a backup.
 func (p *pipelinePoller) deleteOrphans(ctx context.Context, existing []fleetmanagementv1alpha1.Pipeline) {
 	owners := make(map[types.NamespacedName]bool, len(existing))
 	for i := range existing {

@@ -92,8 +92,8 @@ func (s selector) matches(f facts) bool {
 type facts struct {
 	id         string
 	registered bool
-	// local holds the attributes that the collector reports. others holds the remote attributes set by other clients. Candor's own changes
-	// are excluded so that they cannot affect the selection.
+	// local holds the attributes that the collector reports. The others field holds the remote attributes set by other clients. Candor's
+	// own changes are excluded so that they cannot affect the selection.
 	local, others map[string]string
 }
 
@@ -179,7 +179,7 @@ func (s *Selectors) enqueueSelecting(reader client.Reader, list client.ObjectLis
 			})
 		}
 		if err != nil {
-			logf.FromContext(ctx).Error(err, "Failed to list the objects that select a Collector")
+			logf.FromContext(ctx).Error(err, "Failed to list the resources that select a Collector")
 		}
 	}
 	collector := func(o client.Object) *fleetmanagementv1alpha1.Collector {

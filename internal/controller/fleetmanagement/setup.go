@@ -44,8 +44,8 @@ func builderFor(mgr manager.Manager, options controller.Options, name string, ob
 	return lifecycle.BuilderFor(mgr, options, name, object, predicate.AnnotationChangedPredicate{})
 }
 
-// reconcilerFor wraps s in a reconciler that counts reconciliations by reason. If timestamp is not nil, it returns the reference time for
-// fleet_resource_sync_age_seconds.
+// reconcilerFor wraps s in a reconciler that counts reconciliations by reason. The optional timestamp function returns the reference time
+// for fleet_resource_sync_age_seconds.
 func reconcilerFor[T lifecycle.Object](mgr manager.Manager, c clock.PassiveClock, s lifecycle.Syncer[T], kind, finalizer string, m *Metrics,
 	timestamp func(T) *metav1.Time,
 ) reconcile.Reconciler {
@@ -132,7 +132,7 @@ func signal(c chan<- struct{}) {
 	}
 }
 
-// isOlder reports whether a was created before b. If both were created in the same second, it compares their UIDs.
+// isOlder reports whether a was created before b. If both were created in the same second, isOlder compares their UIDs.
 func isOlder(a, b client.Object) bool {
 	createdA, createdB := a.GetCreationTimestamp(), b.GetCreationTimestamp()
 	if !createdA.Equal(&createdB) {

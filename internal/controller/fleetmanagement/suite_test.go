@@ -54,7 +54,7 @@ const (
 	timeout = 5 * time.Minute
 )
 
-// environment holds one spec's manager and fake Fleet Management server. Its clock is frozen until the spec advances it.
+// environment holds one spec's manager and fake Fleet Management server. The clock is frozen until the spec advances it.
 type environment struct {
 	namespace string
 	clock     *clocktesting.FakeClock
@@ -231,7 +231,8 @@ func (env *environment) observeActivity() (activity string, isActive bool) {
 	return fmt.Sprint(len(env.requests.Requests()), env.fleet.Count(), suite.Sum(current, "controller_runtime_reconcile_total"), env.clock.Waiters()), active != 0
 }
 
-// observeCache returns the versions of all resources that the manager watches, and reports whether its cache contains these versions.
+// observeCache returns the versions of all resources that the manager watches, and reports whether the manager's cache contains those
+// versions.
 func (env *environment) observeCache() (versions string, isCurrent bool) {
 	GinkgoHelper()
 	watched := map[string]bool{}

@@ -25,8 +25,8 @@ import (
 // listRequests returns a reconcile request for each object of a controller's kind in namespace.
 type listRequests func(ctx context.Context, namespace string) []reconcile.Request
 
-// watch adds TenantPolicy and Namespace watches to b. When the policies for a namespace change, the objects in that namespace are
-// reconciled. If t is nil, watch returns b unchanged.
+// watch adds TenantPolicy and Namespace watches to b. The objects in a namespace are reconciled when the policies that apply to it change.
+// If t is nil, watch returns b unchanged.
 func (t *Tenancy) watch(b *builder.Builder, list listRequests) *builder.Builder {
 	if t == nil {
 		return b

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	collectorv1 "github.com/grafana/fleet-management-api/api/gen/proto/go/collector/v1"
@@ -35,15 +36,15 @@ func newTenantEnvironment(ctx context.Context) *environment {
 	return env
 }
 
-// enforceTenantPolicies labels the test namespace so that newTenantPolicy selects it. It also enables enforcement, which takes effect when
-// the manager next starts.
+// enforceTenantPolicies labels the test namespace so that policies from newTenantPolicy select it. The method also enables enforcement,
+// which takes effect when the manager next starts.
 func (env *environment) enforceTenantPolicies(ctx context.Context) {
 	GinkgoHelper()
 	env.options.Fleet.EnforceTenantPolicies = true
 	setTeam(ctx, env.namespace, env.namespace)
 }
 
-// setTeam sets the namespace label that newTenantPolicy selects on.
+// setTeam sets the namespace label that policies from newTenantPolicy use in their selector.
 func setTeam(ctx context.Context, namespace, team string) {
 	GinkgoHelper()
 	patch(ctx, newNamespace(namespace), fmt.Sprintf(`{"metadata": {"labels": {"team": %q}}}`, team))
@@ -53,7 +54,7 @@ func newNamespace(name string) *corev1.Namespace {
 	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
 }
 
-// createOtherNamespace creates a namespace that newTenantPolicy does not select, and returns its name.
+// createOtherNamespace creates a namespace that policies from newTenantPolicy do not select. It returns the namespace's name.
 func (env *environment) createOtherNamespace(ctx context.Context) string {
 	GinkgoHelper()
 	name := env.namespace + "-other"
@@ -174,9 +175,9 @@ var _ = Describe("A TenantPolicy", func() {
 		eventually(env, env.tenantPolicyStatus(ctx, "one")).Should(Equal(validPolicy + " 1 subjects 1 namespaces"))
 		eventually(env, env.tenantPolicyStatus(ctx, "all")).Should(Equal(fmt.Sprintf(validPolicy+" 1 subjects %d namespaces", len(all.Items))))
 		eventually(env, env.tenantPolicyStatus(ctx, "none")).Should(Equal(validPolicy + " 1 subjects 0 namespaces"))
-		Expect(env.tenantPolicyMessage(ctx, "one")).To(And(match.Substrings("1 subject", "1 namespace"), Not(ContainSubstring("spec.namespaceSelector"))))
+		Expect(env.tenantPolicyMessage(ctx, "one")).To(match.Substrings("1 subject", "1 namespace", "all existing resources"))
 		Expect(env.tenantPolicyMessage(ctx, "none")).To(match.Substrings("0 namespaces", "spec.namespaceSelector"))
-		Expect(env.tenantPolicyMessage(ctx, "all")).To(ContainSubstring("spec.namespaceSelector"))
+		Expect(env.tenantPolicyMessage(ctx, "all")).To(ContainSubstring("Without spec.namespaceSelector"))
 
 		other := env.createOtherNamespace(ctx)
 		eventually(env, env.tenantPolicyStatus(ctx, "all")).Should(HaveSuffix(fmt.Sprintf(" %d namespaces", len(all.Items)+1)))
@@ -279,7 +280,7 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 		Expect(env.remoteContents("a")()).To(Equal("logging { }"))
 	})
 
-	It("is checked against its pipeline's matchers if it is read-only", func(ctx SpecContext) {
+	It("is checked using the remote pipeline's matchers in read-only mode", func(ctx SpecContext) {
 		readOnly := func(id string) pipelineOption {
 			return func(p *fleetmanagementv1alpha1.Pipeline) {
 				withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)(p)
@@ -319,16 +320,18 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal("False/ValidationError"))
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(withRack(map[string]string{"tier": "gold", "owner": "anna", "rack": "7"})))
-		refusal := func(key, kind, name, allowed string) string {
-			return fmt.Sprintf(`[^"]*%q[^"]*%s %s/%s[^"]*TenantPolicy %s[^"]*%s[^"]*`, key, kind, env.namespace, name, env.newTenantPolicy("p").Name, allowed)
+		refusal := func(key, kind, name, allowed string) OmegaMatcher {
+			return match.Substrings(key+`"`, kind+" "+env.namespace+"/"+name, "TenantPolicy "+env.newTenantPolicy("p").Name, allowed)
 		}
 		const keys = "owner, rack, tier"
-		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)).To(MatchRegexp("^" +
-			refusal("cost", "ExternalAttributeSync", "inventory", keys) +
-			refusal("team", "Collector", "edge", keys) +
-			refusal("env", "RemoteAttributePolicy", "keys", keys) +
-			refusal("owner", "RemoteAttributePolicy", "values", `a\.\*`) +
-			refusal("tier", "RemoteAttributePolicy", "values", `gold\|silver`) + "$"))
+		message := env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)
+		Expect(strings.Split(message, `, "`)).To(HaveExactElements( // each refusal starts with a quoted key
+			refusal("cost", "ExternalAttributeSync", "inventory", keys),
+			refusal("team", "Collector", "edge", keys),
+			refusal("env", "RemoteAttributePolicy", "keys", keys),
+			refusal("owner", "RemoteAttributePolicy", "values", "a.*"),
+			refusal("tier", "RemoteAttributePolicy", "values", "gold|silver"),
+		))
 		eventually(env, env.policyStatus(ctx, "keys")).Should(Equal(oneMatch))
 		eventually(env, env.policyStatus(ctx, "values")).Should(Equal(oneMatch))
 		env.expectNoRequests(func() { env.reconcileCollectors("edge") })

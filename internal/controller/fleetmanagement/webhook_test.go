@@ -258,7 +258,7 @@ var _ = Describe("The webhooks for discoveries, ExternalAttributeSyncs and Tenan
 			exampleTenantPolicy(env.namespace, rbacv1.Subject{Kind: rbacv1.UserKind, Name: "ann"}, "a=b"),
 		} {
 			Expect(dryRunCreate(ctx, user, o)()).To(Succeed(), "%T", o)
-			Expect(user.NewWarnings()).To(ContainElement(match.Substrings("controller", "disabled")), "%T", o)
+			Expect(user.NewWarnings()).To(ContainElement(MatchRegexp(`--enable-[a-z-]+-controller=false`)), "%T", o)
 		}
 	})
 })
@@ -321,7 +321,7 @@ var _ = Describe("A discovery that targets another namespace", func() {
 
 var _ = Describe("The webhooks with TenantPolicies", func() {
 	ann := rbacv1.Subject{Kind: rbacv1.UserKind, Name: "ann"}
-	// start starts a manager with webhooks that enforce TenantPolicies.
+	// start starts a manager whose webhooks enforce TenantPolicies.
 	start := func(ctx context.Context) *environment {
 		GinkgoHelper()
 		env := newEnvironment(ctx)
@@ -456,7 +456,7 @@ var _ = Describe("The webhooks with TenantPolicies", func() {
 		Expect(dryRunCreate(ctx, cluster.Client, examplePipeline(env.namespace, "a=b"))()).To(Succeed(), "another user")
 	})
 
-	It("respond within 250 ms with 500 TenantPolicies", Label("long"), func(ctx SpecContext) {
+	It("respond within 250 ms when there are 500 TenantPolicies", Label("long"), func(ctx SpecContext) {
 		env := start(ctx)
 		tenant := newEditor(ctx, "ann")
 		for i := range 500 {
@@ -491,8 +491,12 @@ func failRequests(part string) func(http.RoundTripper) http.RoundTripper {
 	}
 }
 
-// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
-const validationProcedure = "UpsertPipeline"
+const (
+	// validationProcedure is the procedure that Candor calls to validate a pipeline without storing it.
+	validationProcedure = "UpsertPipeline"
+	// notValidated is a substring of the warning returned when Fleet Management cannot validate a pipeline.
+	notValidated = "could not validate"
+)
 
 var rejectPipelineRule = fleetserver.Rule{Procedure: validationProcedure, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "no such component")}
 
@@ -511,8 +515,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		env.fleet.Fail(rejectPipelineRule)
 		user := env.startManagerWithWebhooks(ctx, "warn")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(And(match.Substrings("spec.contents:", "no such component"), Not(ContainSubstring(validationProcedure)))),
-			"the warning is not the one for a failed request")
+		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", "rejected", "no such component")))
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(1))
 		env.fleet.ClearFaults()
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
@@ -537,7 +540,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		for range 2 {
 			Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-			Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", cause)))
+			Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated, cause)))
 		}
 		Expect(env.fleet.Count(validationProcedure)).To(Equal(requests))
 	},
@@ -546,15 +549,15 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		Entry("because a permission is missing", fleetserver.ConnectError(connect.CodePermissionDenied, "missing scope"), "fleet-management:write", 1),
 		Entry("because Fleet Management is unavailable", fleetserver.PlainText(http.StatusServiceUnavailable, "unavailable", nil), "unavailable", 2),
 		Entry("because the deadline was exceeded", fleetserver.ConnectError(connect.CodeDeadlineExceeded, "too long"), "too long", 2),
-		Entry("because the request timed out", fleetserver.Hang(), validationProcedure, 2),
+		Entry("because the request timed out", fleetserver.Hang(), "timed out", 2),
 	)
 
-	It("accepts the pipeline without credentials", func(ctx SpecContext) {
+	It("accepts the pipeline if the credentials are missing", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.removeCredentials()
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(HavePrefix("spec.contents:")))
+		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated)))
 		Expect(env.fleet.Count()).To(BeZero())
 	})
 
@@ -564,7 +567,7 @@ var _ = Describe("The Pipeline webhook with remote validation", func() {
 		user := env.startManagerWithWebhooks(ctx, "enforce")
 		Expect(env.fleet.Count()).To(Equal(1), "the list")
 		Expect(user.Create(ctx, env.newPipeline("one"), client.DryRunAll)).To(Succeed())
-		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", validationProcedure)))
+		Expect(user.NewWarnings()).To(ConsistOf(match.Substrings("spec.contents:", notValidated, "rate limiter")))
 		Expect(env.fleet.Count(validationProcedure)).To(BeZero())
 	})
 

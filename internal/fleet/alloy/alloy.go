@@ -61,7 +61,7 @@ func newProblem(at token.Position, message string) lint.Problem {
 	return lint.Problem{Line: at.Line, Column: at.Column, Message: message}
 }
 
-// maxKeyLength is the maximum number of characters of a YAML key to include in an error.
+// maxKeyLength is the maximum length of a YAML key in an error message, in characters.
 const maxKeyLength = 120
 
 // yamlKey matches the start of a YAML mapping. It never matches a valid Alloy configuration.

@@ -65,7 +65,7 @@ func scan(src []byte) scanResult {
 		result.empty = result.empty && tok == token.TERMINATOR
 		if nesting > maxNesting || operators > maxOperators {
 			problem := newProblem(file.PositionFor(pos),
-				fmt.Sprintf("the value is too complex: the maximum is %d nested brackets and %d operators per value", maxNesting, maxOperators))
+				fmt.Sprintf("the value is too complex: the maximum is %d nested brackets and %d operators", maxNesting, maxOperators))
 			result.tooComplex = &problem
 			return result
 		}

@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// Policies control how Diff treats existing attributes. Conflict applies to attributes set by other clients and defaults to Overwrite.
+// Policies controls how Diff treats existing attributes. Conflict applies to attributes set by other clients and defaults to Overwrite.
 // Release applies to attributes that are no longer desired and defaults to Restore.
 type Policies struct {
 	Conflict fleetmanagementv1alpha1.ConflictPolicy
@@ -162,7 +162,7 @@ func sortOwners(owners []fleetmanagementv1alpha1.AttributeOwner) {
 	slices.SortFunc(owners, func(a, b fleetmanagementv1alpha1.AttributeOwner) int { return cmp.Compare(a.Key, b.Key) })
 }
 
-// Apply returns the remote attributes that result from applying ops to live.
+// Apply returns the remote attributes that result from applying ops to the live attributes.
 func Apply(live map[string]string, ops []client.Op) map[string]string {
 	after := make(map[string]string, len(live)+len(ops))
 	maps.Copy(after, live)
@@ -176,8 +176,8 @@ func Apply(live map[string]string, ops []client.Op) map[string]string {
 	return after
 }
 
-// Fits reports whether ops can be applied to live. Keys being added must not exist yet, and keys being replaced or removed must have the
-// expected value.
+// Fits reports whether ops can be applied to the live attributes. Keys being added must not exist yet, and keys being replaced or removed
+// must have the expected value.
 func Fits(live map[string]string, ops []client.Op) bool {
 	for _, op := range ops {
 		value, present := live[op.Key]

@@ -102,7 +102,7 @@ type Merged struct {
 	// Invalid lists the attributes that cannot be set, sorted by precedence, then by key. If a lower-precedence layer defines the same key,
 	// Merge falls back to that layer's value.
 	Invalid []InvalidAttribute
-	// Ties lists the keys on which equally ranked resources disagree, sorted by key.
+	// Ties lists the attributes for which equally ranked resources define different values, sorted by key.
 	Ties []Tie
 }
 

@@ -124,7 +124,7 @@ func TestMergeOmitsOnlyInvalidAttributes(t *testing.T) {
 	}
 }
 
-// matchInvalid matches an InvalidAttribute that has the same key and owner as want, and the reason that is in the golden file.
+// matchInvalid matches an InvalidAttribute whose key and owner equal those of `want` and whose reason matches the golden file.
 func matchInvalid(t *testing.T, want InvalidAttribute, label ...string) types.GomegaMatcher {
 	t.Helper()
 	return And(HaveField("Key", want.Key), HaveField("Kind", want.Kind), HaveField("Name", want.Name), HaveField("Reason", golden.Message(t, label...)))
@@ -156,7 +156,7 @@ func TestMergeLimitsTheNumberOfAttributes(t *testing.T) {
 	g.Expect(limits.Others).To(Equal(7), "other clients' attributes, plus the restored and changed ones")
 	merged = Merge(layers, limits)
 	g.Expect(merged.Attributes).To(HaveLen(93))
-	g.Expect(merged.Invalid[0].Reason).To(MatchRegexp(`\b7\b`))
+	g.Expect(merged.Invalid[0].Reason).To(ContainSubstring(" 7 "))
 	g.Expect(DefaultLimits().WithOthers(live, owned, layers, fleetmanagementv1alpha1.ReleaseRemove).Others).To(Equal(6), "nothing is restored")
 	g.Expect(Merge(layers, DefaultLimits().WithOthers(numberedAttributes("other", 200), nil, nil, "")).Attributes).To(BeEmpty())
 }

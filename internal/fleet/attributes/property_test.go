@@ -38,14 +38,14 @@ func randomLayers(random *rand.Rand) []Layer {
 	return layers
 }
 
-// randomLive returns random live attributes. It omits the empty key because Fleet Management does not allow it.
+// randomLive returns random live attributes. It omits empty keys, which Fleet Management does not allow.
 func randomLive(random *rand.Rand) attrs {
 	live := randomAttributes(random)
 	delete(live, "")
 	return live
 }
 
-// applyPlan applies plan to live and returns the result. It fails the test if an operation cannot be applied.
+// applyPlan applies a plan to the live attributes and returns the result. It fails the test if an operation cannot be applied.
 func applyPlan(g *WithT, live attrs, plan Plan) attrs {
 	before := maps.Clone(live)
 	g.Expect(Fits(live, plan.Ops)).To(BeTrue(), "%v on %v", plan.Ops, live)

@@ -31,7 +31,7 @@ const (
 	defaultRPS   = 3
 	defaultBurst = 50
 
-	// callTimeout and listTimeout limit the duration of one request, from the dial to the last byte of the response.
+	// callTimeout and listTimeout limit the duration of one request, from opening the connection to reading the last byte of the response.
 	callTimeout = 30 * time.Second
 	listTimeout = 2 * time.Minute
 
@@ -44,7 +44,7 @@ const (
 	pauseAfterFailures = 30 * time.Second
 )
 
-// Options configure a Client.
+// Options configures a Client.
 type Options struct {
 	// Credentials returns the current credentials, or an error that wraps ErrNoCredentials. It is called for each request. Required.
 	Credentials func() (Credentials, error)
@@ -54,7 +54,7 @@ type Options struct {
 	Clock clock.Clock
 	// RPS is the maximum average number of requests per second. Defaults to 3.
 	RPS float64
-	// Burst is the maximum number of requests in a burst. Defaults to 50.
+	// Burst is the maximum number of requests that can be sent at once, without waiting for the rate limiter. Defaults to 50.
 	Burst int
 	// Metrics records the number and duration of requests. Optional.
 	Metrics *Metrics
@@ -74,8 +74,8 @@ type Client struct {
 	paths   attributePaths
 
 	mu sync.Mutex
-	// fingerprint and stack identify the last valid credentials. If the current credentials are missing or invalid, unusable holds the
-	// condition reason to report.
+	// fingerprint and stack identify the last valid credentials. If the current credentials are missing or invalid, the `unusable` field
+	// holds the condition reason to report.
 	fingerprint, stack string
 	unusable           string
 	// pauses holds the current pauses, keyed by procedure. A pause under the empty key applies to all procedures.

@@ -20,7 +20,7 @@ import (
 
 const (
 	collectorService = "/collector.v1.CollectorService/"
-	// listCollectorsV2 is a procedure that not every stack supports.
+	// listCollectorsV2 is version 2 of the ListCollectors procedure. Not every stack supports it.
 	listCollectorsV2 = "/collector.v2.CollectorService/ListCollectors"
 	// pageSize is the number of collectors per page. Version 2 of the API allows at most 500.
 	pageSize = 500

@@ -21,16 +21,16 @@ import (
 // ErrNoCredentials means that the credentials are missing, incomplete or unreadable.
 var ErrNoCredentials = errors.New("no credentials for Fleet Management")
 
-// Keys in the credentials Secret. In a mounted Secret, each key is a file.
+// These are the keys in the credentials Secret. In a mounted Secret, each key is a file.
 const (
 	fileBaseURL  = "base-url"
 	fileUsername = "username"
 	filePassword = "password"
 )
 
-// Credentials contain the URL, username and password for Fleet Management. When printed or marshaled, they reveal only the host.
+// Credentials holds the URL, username and password for Fleet Management. Printing or marshaling the value reveals only the host.
 type Credentials struct {
-	// BaseURL must start with https://. It may end with a service name, as the URLs shown in Grafana do.
+	// BaseURL must start with https://. Like the URLs shown in Grafana, it may end with a service name.
 	BaseURL string
 	// Username is the stack ID, and Password is an access policy token.
 	Username, Password string
@@ -53,8 +53,8 @@ func (c Credentials) Format(state fmt.State, _ rune) { _, _ = io.WriteString(sta
 // MarshalJSON encodes the result of String as a JSON string.
 func (c Credentials) MarshalJSON() ([]byte, error) { return json.Marshal(c.String()) }
 
-// DirectoryCredentials returns a function that loads credentials from the base-url, username and password files in dir. The files are read
-// on every call. If all three are missing or empty, the function returns fallback.
+// DirectoryCredentials returns a function that loads credentials from the files "base-url", "username" and "password" in dir. The files are
+// read on every call. If all three are missing or empty, the function returns fallback.
 func DirectoryCredentials(dir string, fallback Credentials) func() (Credentials, error) {
 	return func() (Credentials, error) {
 		read, err := readDirectory(dir)

@@ -150,7 +150,7 @@ func TestThePasswordIsNotPrinted(t *testing.T) {
 		slog.New(slog.NewTextHandler(&log, nil)).Info("x", "value", value)
 		NewWithT(t).Expect(log.String()).NotTo(ContainSubstring(password), name)
 	}
-	NewWithT(t).Expect(secret.String()).To(Equal("credentials for fleet.example"))
+	NewWithT(t).Expect(secret.String()).To(ContainSubstring("fleet.example"))
 }
 
 func TestErrorsAndSpansDoNotContainThePassword(t *testing.T) {

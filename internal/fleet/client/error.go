@@ -56,7 +56,7 @@ func (e *Error) describeFailure() string {
 	if e.Message != "" {
 		text += ": " + e.Message
 	}
-	if remedy := remedies[e.class]; remedy != "" {
+	if remedy := classes[e.class].remedy; remedy != "" {
 		text = strings.TrimSuffix(text, ".") + "; " + remedy
 	}
 	return text
@@ -110,21 +110,26 @@ var classes = map[class]struct {
 	kind   fault.Kind
 	reason string
 	text   string
+	remedy string
 }{
-	failed:          {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "no valid response from Fleet Management"},
-	rejected:        {fault.Terminal, fleetmanagementv1alpha1.ReasonValidationError, "Fleet Management rejected the request"},
-	unauthenticated: {fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed, "Fleet Management rejected the credentials"},
-	forbidden: {
-		fault.Wait, fleetmanagementv1alpha1.ReasonAuthFailed,
-		"the credentials have insufficient permissions: the access policy needs the fleet-management:read and fleet-management:write scopes",
+	failed:   {kind: fault.Retry, reason: fleetmanagementv1alpha1.ReasonSyncFailed, text: "no valid response from Fleet Management"},
+	rejected: {kind: fault.Terminal, reason: fleetmanagementv1alpha1.ReasonValidationError, text: "Fleet Management rejected the request"},
+	unauthenticated: {
+		kind: fault.Wait, reason: fleetmanagementv1alpha1.ReasonAuthFailed,
+		text: "Fleet Management rejected the credentials", remedy: "check the username and password",
 	},
-	notFound:    {fault.NotFound, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management did not find the pipeline or collector"},
-	unsupported: {fault.Wait, fleetmanagementv1alpha1.ReasonBaseURLWrong, "the URL does not point to the Fleet Management API"},
-	conflict:    {fault.Retry, fleetmanagementv1alpha1.ReasonSyncFailed, "Fleet Management reported a conflict"},
-	rateLimited: {fault.Wait, fleetmanagementv1alpha1.ReasonRateLimited, "Fleet Management is rate limiting requests"},
+	forbidden: {
+		kind: fault.Wait, reason: fleetmanagementv1alpha1.ReasonAuthFailed,
+		text: "the credentials have insufficient permissions: the access policy needs the fleet-management:read and fleet-management:write scopes",
+	},
+	notFound: {kind: fault.NotFound, reason: fleetmanagementv1alpha1.ReasonSyncFailed, text: "Fleet Management did not find the pipeline or collector"},
+	unsupported: {
+		kind: fault.Wait, reason: fleetmanagementv1alpha1.ReasonBaseURLWrong,
+		text: "the URL does not point to the Fleet Management API", remedy: "check base-url",
+	},
+	conflict:    {kind: fault.Retry, reason: fleetmanagementv1alpha1.ReasonSyncFailed, text: "Fleet Management reported a conflict"},
+	rateLimited: {kind: fault.Wait, reason: fleetmanagementv1alpha1.ReasonRateLimited, text: "Fleet Management is rate limiting requests"},
 }
-
-var remedies = map[class]string{unauthenticated: "check the username and password", unsupported: "check base-url"}
 
 // toFault wraps e in a Fault whose kind, reason and retry delay depend on the error class.
 func (e *Error) toFault() *fault.Fault {
@@ -139,16 +144,16 @@ func (e *Error) toFault() *fault.Fault {
 	return f
 }
 
-// tooLargeMessage is the text that identifies the error for an oversized request. The resource_exhausted code alone is ambiguous because
+// tooLargePattern is the text that identifies the error for an oversized request. The resource_exhausted code alone is ambiguous because
 // Fleet Management also uses it for rate limiting.
-const tooLargeMessage = "larger than configured max"
+const tooLargePattern = "larger than configured max"
 
 func classifyCode(code, message string) class {
 	switch code {
 	case "invalid_argument", "out_of_range":
 		return rejected
 	case "resource_exhausted":
-		if strings.Contains(message, tooLargeMessage) {
+		if strings.Contains(message, tooLargePattern) {
 			return rejected
 		}
 		return rateLimited

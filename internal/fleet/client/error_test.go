@@ -114,7 +114,10 @@ func TestErrorMessages(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t, fleetserver.Options{})
 			f.server.Fail(fleetserver.Rule{Respond: response})
-			NewWithT(t).Expect(listPipelines(t.Context(), f.Client)).To(MatchError(golden.Message(t)))
+			err := listPipelines(t.Context(), f.Client)
+			NewWithT(t).Expect(err).To(HaveOccurred())
+			message, _, _ := strings.Cut(err.Error(), ": stream error") // the rest comes from net/http
+			NewWithT(t).Expect(message).To(golden.Message(t))
 		})
 	}
 }

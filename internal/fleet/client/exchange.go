@@ -167,7 +167,8 @@ func (c Credentials) noResponseError(ctx context.Context, procedure string, stat
 	return e
 }
 
-// minRedactedLength is the length below which a password is not redacted, because a short password could match ordinary words in a message.
+// minRedactedLength is the minimum length that a password must have to be redacted. A shorter password could match ordinary words in a
+// message.
 const minRedactedLength = 8
 
 // sanitize redacts the password from text, collapses the text to one line, and truncates it to maxMessage bytes.

@@ -35,7 +35,7 @@ func NewMetrics() *Metrics {
 			Name: "fleet_api_errors_total", Help: "Number of failed requests to Fleet Management, by Connect error code.",
 		}, []string{"operation", "status"}),
 		duration: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "fleet_api_request_duration_seconds", Help: "Duration of requests to Fleet Management in seconds. The status label is ok or a Connect error code.", Buckets: buckets,
+			Name: "fleet_api_request_duration_seconds", Help: "Duration of requests to Fleet Management in seconds. The \"status\" label is \"ok\" or a Connect error code.", Buckets: buckets,
 		}, []string{"operation", "status"}),
 		wait: prometheus.NewHistogram(prometheus.HistogramOpts{
 			Name: "fleet_api_rate_limiter_wait_duration_seconds", Help: "Time that requests spent waiting for the rate limiter, in seconds.", Buckets: buckets,

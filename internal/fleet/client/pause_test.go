@@ -33,7 +33,7 @@ func expectPaused(t *testing.T, err error, reason string, after time.Duration) {
 	g.Expect(f.After).To(Equal(after))
 	var cause *client.Error
 	g.Expect(errors.As(err, &cause)).To(BeTrue())
-	g.Expect(f.Error()).NotTo(ContainSubstring(cause.Procedure), "only the error of a request that was sent names a procedure")
+	g.Expect(f.Error()).NotTo(ContainSubstring(cause.Procedure), "a paused request is not sent, so its error has no procedure")
 }
 
 func TestRejectedCredentialsPauseAllRequestsForAMinute(t *testing.T) {

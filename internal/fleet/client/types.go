@@ -34,7 +34,7 @@ type Collector struct {
 	ID, Name string
 	// Enabled is nil if Fleet Management does not return the field.
 	Enabled *bool
-	// Type is Alloy, OpenTelemetryCollector or Unspecified.
+	// Type is "Alloy", "OpenTelemetryCollector" or "Unspecified".
 	Type                                   string
 	LocalAttributes, RemoteAttributes      map[string]string
 	CreatedAt, UpdatedAt, MarkedInactiveAt time.Time
@@ -44,7 +44,7 @@ type Collector struct {
 
 // CollectorState is the state that a collector reports.
 type CollectorState struct {
-	// Health is healthy, warning or error.
+	// Health is "healthy", "warning" or "error".
 	Health string
 	// LastSeen is the time of the last heartbeat.
 	LastSeen time.Time
@@ -54,7 +54,7 @@ type CollectorState struct {
 	ConfigError string
 }
 
-// States of a remote configuration.
+// These are the possible states of a remote configuration.
 const (
 	ConfigApplied  = "APPLIED"
 	ConfigApplying = "APPLYING"

@@ -32,7 +32,7 @@ type Cache struct {
 	Changed func(ids map[string]bool)
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
-	// failure is the cached error from the last list request, and failedAt is when it occurred. Both fields are guarded by the listing
+	// failure is the cached error from the last list request, and failedAt is when it occurred. Both fields are guarded by the `listing`
 	// mutex.
 	failure  error
 	failedAt time.Time
@@ -62,7 +62,8 @@ func (c *Cache) Get(id string) (client.Collector, bool) {
 	return client.Collector{}, false
 }
 
-// All calls visit for each collector, in no particular order, until visit returns false. visit must not call any Cache methods.
+// All passes each collector to the visit function, in no particular order, until that function returns false. The function must not call
+// any Cache methods.
 func (c *Cache) All(visit func(client.Collector) bool) {
 	c.mu.RLock()
 	defer c.mu.RUnlock()

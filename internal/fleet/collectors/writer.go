@@ -104,8 +104,8 @@ type group struct {
 	key string
 	ops []client.Op
 	ids map[string]bool
-	// ticks is the group's age in flush intervals. It is set to maxTicks if the group does not grow for a whole interval. grew is true if
-	// the group has grown in the current interval.
+	// ticks is the group's age in flush intervals. It is set to maxTicks if the group does not grow for a whole interval. The `grew` field
+	// is true if the group has grown in the current interval.
 	ticks int
 	grew  bool
 }
@@ -177,7 +177,8 @@ func (w *Writer) TakeFailure(id string) error {
 	return err
 }
 
-// AllowRetry clears a collector's rejections if value has changed since the last call. Pass the value of the Collector's retry annotation.
+// AllowRetry clears a collector's rejections if the given value has changed since the last call. Pass the value of the Collector's retry
+// annotation.
 func (w *Writer) AllowRetry(id, value string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -347,7 +348,7 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 		return
 	case kind == fault.Terminal && len(ids) > 2:
 		// Most rejections are caused by the operation rather than by a collector. Try two collectors individually, and if both attempts are
-		// rejected, assume that the remaining collectors would also be rejected.
+		// rejected, assume that the operation would also be rejected for the remaining collectors.
 		w.write(ctx, ids[:1], ops)
 		w.write(ctx, ids[1:2], ops)
 		rejected := w.isRejected(ids[0], ops[0]) && w.isRejected(ids[1], ops[0])
@@ -400,8 +401,8 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 	return nil
 }
 
-// reread refreshes a cached collector after a not-found or mismatch error. If the Cache was already up to date, reread records cause as the
-// collector's failure.
+// reread refreshes a cached collector after a not-found or mismatch error. If the Cache was already up to date, reread records that error
+// as the collector's failure.
 func (w *Writer) reread(ctx context.Context, id string, cause error) {
 	cached, _ := w.Cache.Get(id)
 	switch live, err := w.API.GetCollector(ctx, id); {

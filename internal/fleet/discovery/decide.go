@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package discovery decides which Pipelines or Collectors a discovery creates, updates and deletes. A remote is a pipeline or collector in
-// Fleet Management, and a resource is a Pipeline or Collector in the cluster.
+// Package discovery decides which Pipelines or Collectors a discovery creates, updates and deletes. In this package, a "remote" is a
+// pipeline or collector in Fleet Management, and a "resource" is a Pipeline or Collector in the cluster.
 package discovery
 
 import (
@@ -28,7 +28,7 @@ const (
 
 // Remote is a pipeline or collector in Fleet Management.
 type Remote struct {
-	// ID is unique. Name is the pipeline name or the collector ID.
+	// ID uniquely identifies the remote. Name is the pipeline name or the collector ID.
 	ID, Name string
 	// Selected is true if the discovery should import the remote.
 	Selected bool
@@ -74,7 +74,7 @@ type Input struct {
 	IsApproved    func(id string) bool
 }
 
-// Action is the type of a change. It is used as the change label on fleet_discovery_changes_total.
+// Action is the type of a change. It is used as the value of the "change" label on fleet_discovery_changes_total.
 type Action string
 
 // Values of Change.Action.
@@ -87,7 +87,7 @@ const (
 	Delete      Action = "deleted"
 )
 
-// Change is a change to a resource. ID is the ID of the resource's remote after the change.
+// Change describes an action to perform on one resource. ID is the ID of the resource's remote after the change.
 type Change struct {
 	Action   Action
 	Name, ID string
@@ -219,7 +219,7 @@ func (in Input) precedence(r *Resource) int {
 	}
 }
 
-// planRebinds plans Rebind changes for those resources in the removed slice whose pipelines were recreated under the same name. It returns
+// planRebinds plans Rebind changes for each resource in `removed` whose pipeline was recreated under the same name. It returns
 // the remaining resources.
 func (in Input) planRebinds(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
 	unused := map[string][]string{} // IDs by name
@@ -244,7 +244,7 @@ func (in Input) planRebinds(plan *Plan, removed []*Resource, remotes []Remote, b
 	})
 }
 
-// planRemovals plans Delete and MarkStale changes for the resources in the removed slice. A large removal is suspended until a user
+// planRemovals plans Delete and MarkStale changes for the resources in `removed`. A large removal is suspended until a user
 // approves it.
 func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothingListed bool) {
 	removed = slices.DeleteFunc(removed, func(r *Resource) bool { return r.ID == "" || r.Stale && !in.shouldDelete(r) })

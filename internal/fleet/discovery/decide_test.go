@@ -28,7 +28,7 @@ func newRemotes(ids ...string) []Remote {
 	return all
 }
 
-// ownedResource returns a resource that is owned by self and named after its ID.
+// ownedResource returns a resource that is owned by the `self` discovery and named after its ID.
 func ownedResource(id string, change ...func(*Resource)) Resource {
 	r := Resource{Name: id, Discovery: self, ID: id}
 	for _, c := range change {
@@ -57,7 +57,7 @@ func numberedIDs(n int) []string {
 	return all
 }
 
-// decideWithDefaults calls Decide with self as the discovery, filling in defaults for any unset functions.
+// decideWithDefaults calls Decide with `self` as the discovery, filling in defaults for any unset functions.
 func decideWithDefaults(in Input) Plan {
 	in.Discovery, in.Prefix = self, "c"
 	for _, f := range []*func(string) bool{&in.IsGone, &in.IsRejected, &in.IsApproved} {
@@ -247,7 +247,7 @@ func TestDecideSuspendsMassRemovals(t *testing.T) {
 		token    string
 		approved []string
 		delete   bool
-		// percent is the MaxShrinkPercent to use. It defaults to 20, so pass a negative value to get 0.
+		// percent is the MaxShrinkPercent to use. Zero selects the default of 20. To test a threshold of 0, use a negative value.
 		percent int
 	}
 	token := func(from, to int) string { return Token(numberedIDs(to)[from:]) }

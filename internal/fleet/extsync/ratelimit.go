@@ -12,8 +12,8 @@ import (
 
 // RateLimiter limits the rate of fetches from each server or database. A RateLimiter is safe for concurrent use.
 type RateLimiter struct {
-	// Rate is the maximum number of fetches per second for each target. Zero means no limit. Burst is the maximum number of fetches in a
-	// burst. A Burst below 1 is treated as 1.
+	// Rate is the maximum number of fetches per second for each target. Zero means no limit. Burst is the maximum number of fetches from a
+	// target that can start without a delay. A Burst below 1 is treated as 1.
 	Rate  float64
 	Burst int
 

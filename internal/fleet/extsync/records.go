@@ -22,7 +22,7 @@ const (
 	maxIDLength, maxValueLength = 512, 1024
 	// maxExamples caps the number of IDs or names listed in a message. It also caps the number of records in status.sample.
 	maxExamples = 5
-	// maxFieldLength is the maximum number of bytes of a field name to include in a message.
+	// maxFieldLength is the maximum length of a field name in a message, in bytes.
 	maxFieldLength = 60
 )
 
@@ -79,7 +79,7 @@ func NewRecords(mapping fleetmanagementv1alpha1.AttributeMapping, onDuplicate fl
 
 var hashSeed = maphash.MakeSeed()
 
-// Add converts record to attributes and adds them to r.
+// Add converts a record to attributes and adds them to r.
 func (r *Records) Add(record source.Record) {
 	if r.Count++; r.Count == 1 {
 		names := slices.Sorted(maps.Keys(record))
@@ -117,7 +117,7 @@ func (r *Records) Finish(result source.Result) {
 	r.exists = nil // release the Collectors that the closure references
 }
 
-// mapRecord returns a record's collector ID and attributes. If the record is skipped, attributes is empty.
+// mapRecord returns a record's collector ID and attributes. If the record is skipped, no attributes are returned.
 func (r *Records) mapRecord(record source.Record) (id string, attributes map[string]string) {
 	id, isText := source.Text(record[r.mapping.CollectorIDField])
 	if !isText || strings.TrimSpace(id) == "" || !utf8.ValidString(id) || utf8.RuneCountInString(id) > maxIDLength {
@@ -191,7 +191,7 @@ func (r *Records) DescribeSkipped() string {
 		count int
 	}{
 		{"records without a valid collector ID", r.MissingID},
-		{"records that lack a field in mapping.requiredKeys", r.MissingRequired},
+		{"records that lack a field in spec.mapping.requiredKeys", r.MissingRequired},
 		{"records without any mapped field", r.MissingAttributes},
 		{"records with a duplicate collector ID", r.Duplicates},
 		{"list items that are not objects", r.Skipped},

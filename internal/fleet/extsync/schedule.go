@@ -41,8 +41,8 @@ type Schedule struct {
 }
 
 // ParseSchedule parses schedule as either a five-field cron expression or an interval of up to ten years. If timeZone is empty, a cron
-// expression may start with its own time zone, for example CRON_TZ=Europe/Berlin. Errors start with the name of the invalid field: schedule
-// or timeZone.
+// expression may start with its own time zone, for example CRON_TZ=Europe/Berlin. Errors start with the name of the invalid field:
+// "schedule" or "timeZone".
 func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	text := strings.TrimSpace(schedule)
 	if first, rest, named := strings.Cut(text, " "); named {
@@ -82,7 +82,8 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 }
 
 // Next returns the time of the next fetch, given the time of the last fetch. To spread the load, Next varies intervals by up to 10% and
-// delays cron schedules by up to 30 seconds. This jitter is derived from last and uid, so it is stable across restarts.
+// delays cron schedules by up to 30 seconds. This jitter is derived from the time of the last fetch and the UID, so it is stable across
+// restarts.
 func (s Schedule) Next(last time.Time, uid string) time.Time {
 	if s.cron == nil {
 		jitter := s.interval / jitterDivisor
@@ -125,7 +126,7 @@ func pseudoRandom(limit time.Duration, at time.Time, uid string) time.Duration {
 }
 
 // Backoff returns how long to wait after the given number of consecutive failures. The delay starts at MinInterval, doubles with each
-// failure, and is capped at interval.
+// failure, and is capped at the given interval.
 func Backoff(failures int, interval time.Duration) time.Duration {
 	limit, wait := max(interval, MinInterval), MinInterval
 	for range failures - 1 {

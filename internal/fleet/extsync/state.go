@@ -28,7 +28,7 @@ const (
 	maxRetryAfter = time.Hour
 	// maxHandledLength is the maximum length of status.handledFetchNow, in characters.
 	maxHandledLength = 1024
-	// maxTokenLength is the maximum number of bytes of an invalid approval token to include in a message.
+	// maxTokenLength is the maximum length of an invalid approval token in a message, in bytes.
 	maxTokenLength = 32
 )
 
@@ -54,7 +54,8 @@ type State struct {
 	// OwnedKeysTime is when status.ownedKeys was last updated.
 	OwnedKeysTime time.Time
 
-	// target is the server or database for which the rate limiter has reserved a fetch. reserved is when that fetch may start.
+	// target is the server or database for which the rate limiter has reserved a fetch. The `reserved` field is the earliest time at which
+	// that fetch may start.
 	target   string
 	reserved time.Time
 }
@@ -70,14 +71,14 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 	}
 	synced := meta.FindStatusCondition(status.Conditions, fleetmanagementv1alpha1.ConditionSynced)
 	if s.Failures > 0 {
-		reason, message := fleetmanagementv1alpha1.ReasonSourceFailed, "The last fetch failed."
+		reason, message := fleetmanagementv1alpha1.ReasonSourceFailed, "The last fetch failed. Candor will retry."
 		failures := []string{reason, fleetmanagementv1alpha1.ReasonSecretUnreadable, fleetmanagementv1alpha1.ReasonDuplicateRecords}
 		if synced != nil && slices.Contains(failures, synced.Reason) {
 			reason, message = synced.Reason, synced.Message
 		}
 		s.Failure = &fault.Fault{Reason: reason, Err: errors.New(message)}
 	}
-	// These reasons are set without a fetch, so the observed generation may be newer than the spec that was last fetched.
+	// Candor sets these condition reasons without fetching, so the observed generation may be newer than the spec that was last fetched.
 	notFetched := []string{fleetmanagementv1alpha1.ReasonPaused, fleetmanagementv1alpha1.ReasonRateLimited}
 	if synced != nil && synced.ObservedGeneration == sync.Generation && !slices.Contains(notFetched, synced.Reason) {
 		s.sourceHash = hashSource(sync.Spec)
@@ -99,7 +100,7 @@ func (s *State) CorrectTimes(now time.Time, interval time.Duration) {
 	}
 }
 
-// IsDue reports whether to fetch the records now. The next argument is the time returned by NextFetch.
+// IsDue reports whether to fetch the records now. The `next` argument is the time returned by NextFetch.
 func (s *State) IsDue(sync *fleetmanagementv1alpha1.ExternalAttributeSync, now, next time.Time) bool {
 	requested, retry := fetchNowValue(sync), sync.Annotations[fleetmanagementv1alpha1.AnnotationRetry]
 	switch {
@@ -123,8 +124,8 @@ func (s *State) hasNewRecords(sync *fleetmanagementv1alpha1.ExternalAttributeSyn
 	return s.Records != nil && !s.Applied && s.Failures == 0 && s.HasFetched(sync)
 }
 
-// isUnblocked reports whether records held back before a restart might now be ready to apply. The status does not store the records, so
-// they must be fetched again.
+// isUnblocked reports whether records that were not applied before a restart might now be ready to apply. The status does not store the
+// records, so they must be fetched again.
 func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	if DryRunMode(sync) != "" {
 		return false
@@ -159,7 +160,7 @@ func (s *State) KnownVersion(sync *fleetmanagementv1alpha1.ExternalAttributeSync
 	return s.Records.Version
 }
 
-// RecordFetch stores the result of a fetch. If the source reported no changes, records must be s.Records.
+// RecordFetch stores the result of a fetch. If the source reported no changes, pass s.Records as the records argument.
 func (s *State) RecordFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, schedule Schedule, now time.Time, records *Records, err error,
 ) {
 	if !s.HasFetched(sync) && s.Records != nil {
@@ -228,8 +229,8 @@ func StalledCondition(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *meta
 	return stalled
 }
 
-// DescribeWrongToken returns the message to report when sync's approval token does not match the pending removal. It does not validate the
-// token. The message is empty if no token is set.
+// DescribeWrongToken returns the message to report when sync's approval token does not match the pending removal. The caller is responsible
+// for comparing the tokens. The message is empty if no token is set.
 func DescribeWrongToken(sync *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	token := sync.Annotations[fleetmanagementv1alpha1.AnnotationApproveRemoval]
 	if token == "" {

@@ -20,7 +20,7 @@ type Store struct {
 	MaxBytes int64
 
 	mu sync.RWMutex
-	// fetched holds the attributes for all Collectors in a sync's namespace. assigned holds only those for selected Collectors.
+	// fetched holds the attributes for all Collectors in a sync's namespace. The `assigned` field holds only those for selected Collectors.
 	fetched, assigned map[types.UID]Attributes
 	sizes             map[types.UID]int64
 }
@@ -74,8 +74,8 @@ func (s *Store) Assigned(uid types.UID) Attributes {
 }
 
 // Get returns the attributes that sync defines for the collector with the given ID. The caller must check that the selector matches the
-// collector. Until this process has fetched the records, Get falls back to the status. If known is false, the collector must keep its
-// current attributes.
+// collector. Until this process has fetched the records, Get falls back to the status. If the `known` result is false, the collector must
+// keep its current attributes.
 func (s *Store) Get(sync *fleetmanagementv1alpha1.ExternalAttributeSync, id string) (attributes map[string]string, known bool) {
 	s.mu.RLock()
 	fetched := s.fetched[sync.UID]
@@ -114,8 +114,8 @@ const (
 	idOverhead, keyOverhead = 120, 40
 )
 
-// OwnedKeys converts attributes to status.ownedKeys entries, sorted by collector ID. If the result would be too large, owned is nil and
-// truncated is true.
+// OwnedKeys converts attributes to status.ownedKeys entries, sorted by collector ID. If the result would be too large, OwnedKeys returns no
+// entries and sets `truncated` to true.
 func OwnedKeys(attributes Attributes) (owned []fleetmanagementv1alpha1.OwnedKeys, truncated bool) {
 	if len(attributes) > maxOwnedKeys {
 		return nil, true

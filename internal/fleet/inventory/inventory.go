@@ -46,7 +46,7 @@ func (i *Inventory[T]) Ensure(ctx context.Context) error {
 	return err
 }
 
-// EnsureWithin is like Ensure but uses the given age instead of MaxAge. The listed result is true if this call refreshed the cache.
+// EnsureWithin is like Ensure but uses the given age instead of MaxAge. The `listed` result is true if this call refreshed the cache.
 func (i *Inventory[T]) EnsureWithin(ctx context.Context, age time.Duration) (listed bool, err error) {
 	if i.isYoungerThan(age) {
 		return false, nil
@@ -150,7 +150,8 @@ func (i *Inventory[T]) get(ids []string) []T {
 	return items
 }
 
-// All calls visit for each item, in no particular order, until visit returns false. visit must not call any Inventory methods.
+// All passes each item to the visit function, in no particular order, until that function returns false. The function must not call any
+// Inventory methods.
 func (i *Inventory[T]) All(visit func(T) bool) {
 	i.mu.RLock()
 	defer i.mu.RUnlock()
@@ -161,7 +162,7 @@ func (i *Inventory[T]) All(visit func(T) bool) {
 	}
 }
 
-// Put adds or replaces item in the cache. Call Put whenever an item is read from or written to Fleet Management.
+// Put adds or replaces an item in the cache. Call Put whenever an item is read from or written to Fleet Management.
 func (i *Inventory[T]) Put(item T) {
 	i.mu.Lock()
 	defer i.mu.Unlock()

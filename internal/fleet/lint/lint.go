@@ -45,7 +45,7 @@ const (
 )
 
 var (
-	// secretName matches a name that suggests a secret, such as password, followed by "=" or ":".
+	// secretName matches a name that suggests a secret, such as "password", followed by "=" or ":".
 	secretName = regexp.MustCompile(`(?i)[\w.\-"']*(passw|passphrase|secret|token|credential|bearer|auth|private|api_?-?key|access_?-?key|` +
 		`account_?-?key|cookie|dsn|data_source|connection_?string)[\w.\-"']*\s*[:=]`)
 	userinfo = regexp.MustCompile(`://[^/\s"']*@`)
@@ -54,8 +54,8 @@ var (
 	quoted = regexp.MustCompile("[A-Za-z_][\\w.]*\\s+\"[A-Za-z_]\\w*\"|\"(\\\\.|[^\"\\\\])*(\"|$)|'[^']*('|$)|`[^`]*(`|$)")
 )
 
-// Excerpt returns the given line of text, or an empty string if there is no such line. Line numbers start at 1. Excerpt redacts quoted
-// values and potential secrets, and truncates the result to 120 characters.
+// Excerpt returns the line with the given number, or an empty string if there is no such line. Line numbers start at 1. Excerpt redacts
+// quoted values and potential secrets, and truncates the result to 120 characters.
 func Excerpt(text string, line int) string {
 	for i := 1; i < line; i++ {
 		_, rest, found := strings.Cut(text, "\n")

@@ -8,8 +8,6 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-
-	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestExcerptsContainNoSecrets(t *testing.T) {
@@ -47,6 +45,6 @@ func TestExcerptsContainNoSecrets(t *testing.T) {
 func TestProblemStringContainsThePosition(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Problem{Message: "is wrong"}.String()).To(Equal("is wrong"))
-	g.Expect(Problem{Message: "is wrong", Line: 3}.String()).To(golden.Message(t, "line"))
-	g.Expect(Problem{Message: "is wrong", Line: 3, Column: 4, Excerpt: "a = }"}.String()).To(golden.Message(t, "excerpt"))
+	g.Expect(Problem{Message: "is wrong", Line: 3}.String()).To(Equal("line 3: is wrong"))
+	g.Expect(Problem{Message: "is wrong", Line: 3, Column: 4, Excerpt: "a = }"}.String()).To(And(HavePrefix("line 3, column 4: is wrong"), HaveSuffix(": a = }")))
 }

@@ -51,8 +51,8 @@ func randomMatcher(random *rand.Rand) string {
 	return string(runes[:at]) + pick(random, []string{"", "=", "!", "~", `"`, `\`, " ", "'", "x"}) + string(runes[at+1:])
 }
 
-// parseBoth passes text to both Parse and Alertmanager's parser, and fails the test if the results differ. ok is false if text is invalid
-// or the parsers are allowed to disagree on it.
+// parseBoth passes text to both Parse and Alertmanager's parser, and fails the test if the results differ. The `ok` result is false if the
+// text is invalid or the parsers are allowed to disagree on it.
 func parseBoth(g *WithT, text string) (ours Matcher, matches func(string) bool, ok bool) {
 	ours, err := Parse(text)
 	theirs, theirErr := parse.Matcher(text)

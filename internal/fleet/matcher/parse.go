@@ -136,7 +136,7 @@ func parseValue(name string, op Operator, text string) (string, error) {
 }
 
 // parseLiteral consumes a bare word or quoted string from the start of text. If text starts with a reserved character other than a double
-// quote, value is empty.
+// quote, the returned value is empty.
 func parseLiteral(text string) (value, rest string, err error) {
 	if text[0] != '"' {
 		if end := strings.IndexFunc(text, isReserved); end >= 0 {
@@ -170,7 +170,8 @@ func findClosingQuote(text string) int {
 	return -1
 }
 
-// Anchored compiles expression so that it matches only entire values. It returns an error if expression is invalid or too large.
+// Anchored compiles a regular expression so that it matches only entire values. Anchored returns an error if the expression is invalid or
+// too large.
 func Anchored(expression string) (*regexp.Regexp, error) {
 	// Validate the expression before anchoring it. Otherwise, the enclosing group would make an expression such as a)|(b valid.
 	parsed, err := syntax.Parse(expression, syntax.Perl)

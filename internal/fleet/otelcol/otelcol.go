@@ -20,8 +20,8 @@ import (
 const (
 	// maxNesting is the maximum depth of a document. Real configurations are far below this limit.
 	maxNesting = 100
-	// maxSeparators caps the number of YAML separators to bound the parser's memory usage. Each parsed value takes up to 350 bytes, and a
-	// realistic 1 MiB configuration has up to 90,000 separators.
+	// maxSeparators limits the parser's memory usage by capping the number of YAML separators. Each parsed value takes up to 350 bytes, and
+	// a realistic 1 MiB configuration has up to 90,000 separators.
 	maxSeparators = 100_000
 	// maxKeys caps the number of keys in a mapping because the parser's check for duplicates takes quadratic time.
 	maxKeys = 2000

@@ -21,7 +21,7 @@ var (
 	Switches    = []string{"true", "false"}
 )
 
-// maxValueLength is the maximum number of characters of an annotation value to include in a message.
+// maxValueLength is the maximum length of an annotation value in a message, in characters.
 const maxValueLength = 100
 
 // CheckAnnotation checks that the annotation named key is either absent from o or set to one of the given values.
@@ -30,7 +30,7 @@ func CheckAnnotation(o metav1.Object, key string, values ...string) error {
 	if !set || slices.Contains(values, value) {
 		return nil
 	}
-	return fmt.Errorf("metadata.annotations[%s] is %q, but must be one of: %s. Correct or remove the annotation",
+	return fmt.Errorf("metadata.annotations[%s] is %q, but must be one of %s: correct or remove the annotation",
 		key, lint.Shorten(value, maxValueLength), strings.Join(values, ", "))
 }
 
@@ -43,7 +43,7 @@ func CheckModeAnnotations(p *fleetmanagementv1alpha1.Pipeline) error {
 }
 
 // SkipsRemoteDelete reports whether Candor should leave Fleet Management untouched when o is deleted. An invalid skip-remote-delete
-// annotation is treated as true so that a typo cannot cause a remote deletion.
+// annotation is treated as "true" so that a typo cannot cause a remote deletion.
 func SkipsRemoteDelete(o metav1.Object) bool {
 	value, set := o.GetAnnotations()[fleetmanagementv1alpha1.AnnotationSkipRemoteDelete]
 	return set && value != "false"

@@ -43,7 +43,7 @@ const (
 type Live interface {
 	Get(id string) (fleetclient.Pipeline, bool)
 	Named(name string) []fleetclient.Pipeline
-	// OwnedBy returns the pipelines that belong to owner. Use Owner.String to format the argument.
+	// OwnedBy returns the pipelines that belong to the given owner. Use Owner.String to format the argument.
 	OwnedBy(owner string) []fleetclient.Pipeline
 }
 
@@ -271,7 +271,7 @@ func (in Input) write(d Decision, want fleetclient.Pipeline, reason, format stri
 	return d
 }
 
-// Owns reports whether live's ownership metadata identifies in.Pipeline as the owner.
+// Owns reports whether the live pipeline's ownership metadata identifies in.Pipeline as the owner.
 func (in Input) Owns(live fleetclient.Pipeline) bool {
 	owner, _ := OwnerOf(live)
 	return owner == in.owner()

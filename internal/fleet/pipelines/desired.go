@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/otelcol"
 )
 
-// Field names used to report differences in status.drift, events and metrics.
+// These field names are used to report differences in status.drift, events and metrics.
 const (
 	fieldName       = "name"
 	fieldContents   = "contents"
@@ -64,8 +64,8 @@ func Hash(p fleetclient.Pipeline) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// Diff returns the names of the fields that differ between want and live. It ignores metadata and compares the source only if it is set in
-// want.
+// Diff returns the names of the fields that differ between the desired pipeline and the live pipeline. Metadata is ignored. The source is
+// compared only if the desired pipeline sets one.
 func Diff(want, live fleetclient.Pipeline) []string {
 	var fields []string
 	compare := func(field string, differs bool) {

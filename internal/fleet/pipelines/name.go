@@ -34,7 +34,7 @@ func EffectiveName(p *fleetmanagementv1alpha1.Pipeline, defaultScope, clusterID 
 	}
 }
 
-// NameScope returns the value of p's name-scope annotation. If the annotation is missing or invalid, it returns defaultScope.
+// NameScope returns the value of p's name-scope annotation. If the annotation is missing or invalid, NameScope returns defaultScope.
 func NameScope(p *fleetmanagementv1alpha1.Pipeline, defaultScope string) string {
 	switch scope := p.Annotations[fleetmanagementv1alpha1.AnnotationNameScope]; scope {
 	case fleetmanagementv1alpha1.NameScopeNamespace, fleetmanagementv1alpha1.NameScopeNone:

@@ -9,7 +9,7 @@ import (
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
 
-// Keys in a pipeline's ownership metadata.
+// These are the keys in a pipeline's ownership metadata.
 const (
 	keyManagedBy = "k8s.managed-by"
 	keyCluster   = "k8s.cluster"
@@ -31,7 +31,7 @@ type Owner struct {
 // String returns the Owner as cluster/namespace/name.
 func (o Owner) String() string { return o.Cluster + "/" + o.Namespace + "/" + o.Name }
 
-// OwnerOf returns the owner recorded in live's metadata and reports whether there is one.
+// OwnerOf returns the owner recorded in the live pipeline's metadata and reports whether there is one.
 func OwnerOf(live fleetclient.Pipeline) (Owner, bool) {
 	text := func(key string) string {
 		value, _ := live.Metadata[key].(string)
@@ -41,7 +41,7 @@ func OwnerOf(live fleetclient.Pipeline) (Owner, bool) {
 	return owner, owner.Cluster != ""
 }
 
-// IsAdopted reports whether live is marked as adopted in its metadata. An adopted pipeline predates its owning Pipeline.
+// IsAdopted reports whether the live pipeline's metadata marks it as adopted. An adopted pipeline predates its owning Pipeline.
 func IsAdopted(live fleetclient.Pipeline) bool { return live.Metadata[keyAdopted] == adopted }
 
 // withOwner returns a copy of p with ownership metadata added. Other metadata is kept.

@@ -144,8 +144,8 @@ func Condition(c *fleetmanagementv1alpha1.PipelineCollectors) metav1.Condition {
 	return condition
 }
 
-// Differ reports whether before and after differ enough to justify a status update. It returns true if a count has changed by more than 1%
-// of the matched collectors, or if there is a new error message.
+// Differ reports whether `before` and `after` differ enough to justify a status update. It returns true if a count has changed by more than
+// 1% of the matched collectors, or if there is a new error message.
 func Differ(before, after *fleetmanagementv1alpha1.PipelineCollectors) bool {
 	if before == nil || after == nil {
 		return before != after

@@ -25,7 +25,7 @@ func newPipeline(matchers ...string) fleetclient.Pipeline {
 	}
 }
 
-// newCollector returns a collector in the given state. The after argument is the time between the pipeline's last change and the
+// newCollector returns a collector in the given state. The `after` argument is the time between the pipeline's last change and the
 // collector's last heartbeat.
 func newCollector(id, config, message string, after time.Duration) fleetclient.Collector {
 	return fleetclient.Collector{ID: id, State: fleetclient.CollectorState{Config: config, ConfigError: message, LastSeen: changedAt.Add(after)}}

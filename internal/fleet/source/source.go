@@ -33,8 +33,9 @@ type Result struct {
 // Source fetches records from an external system. All errors are *fault.Fault values and contain no credentials, query parameters or record
 // values.
 type Source interface {
-	// Fetch calls visit for each record. The visit function may retain the record. The known argument is the Version of a previous Result,
-	// or an empty string to fetch unconditionally. If Fetch returns an error, the caller must discard all records already passed to visit.
+	// Fetch calls visit for each record. The visit function may retain the record. The `known` argument is the Version of a previous
+	// Result, or an empty string to fetch unconditionally. If Fetch returns an error, the caller must discard all records already passed to
+	// visit.
 	Fetch(ctx context.Context, known string, visit func(Record)) (Result, error)
 	// Close closes the source's connections.
 	Close() error

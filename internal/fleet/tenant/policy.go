@@ -63,7 +63,7 @@ func Compile(p *fleetmanagementv1alpha1.TenantPolicy) (Policy, error) {
 	if len(r.errs) == 0 {
 		return compiled, nil
 	}
-	compiled.invalid = fmt.Sprintf("TenantPolicy %s is invalid: %s", p.Name, joinFirst(r.errorMessages(), "; "))
+	compiled.invalid = fmt.Sprintf("TenantPolicy %s is invalid: %s", p.Name, joinFirst(r.errorMessages(), "; ", ", and "))
 	return compiled, r.errs.ToAggregate()
 }
 

@@ -65,11 +65,11 @@ func (r Rules) InvalidPolicies() error {
 	if len(invalid) == 0 {
 		return nil
 	}
-	return errors.New(joinFirst(invalid, "; "))
+	return errors.New(joinFirst(invalid, "; ", ", and "))
 }
 
-// CheckMatchers checks that texts includes at least one required matcher. Formatting differences are ignored, but a matcher that merely
-// implies a required one does not count. If no policies apply, the check always passes.
+// CheckMatchers checks that at least one required matcher is among the given matchers. Formatting differences are ignored, but a matcher
+// that merely implies a required one does not count. If no policies apply, the check always passes.
 func (r Rules) CheckMatchers(texts []string) error {
 	if !r.HasPolicies() {
 		return nil
@@ -89,7 +89,7 @@ func (r Rules) CheckMatchers(texts []string) error {
 	for _, p := range r.policies {
 		required = slices.AppendSeq(required, maps.Keys(p.required))
 	}
-	return fmt.Errorf("%s: one of the matchers must be %s", r.describePolicies(nil), joinShortened(required, " or "))
+	return fmt.Errorf("%s: one of the matchers must be %s", r.describePolicies(nil), joinShortened(required, " or ", " or "))
 }
 
 func (r Rules) requires(canonical string) bool {
@@ -132,7 +132,7 @@ func (r Rules) CheckAttribute(key, value string) string {
 	for _, p := range patterns {
 		texts = append(texts, p.text)
 	}
-	return fmt.Sprintf("%s: the value must match %s", r.describePolicies(restrictsAttributes), joinShortened(texts, " or "))
+	return fmt.Sprintf("%s: the value must match %s", r.describePolicies(restrictsAttributes), joinShortened(texts, " or ", " or "))
 }
 
 // allowedPatterns returns the allowed value patterns for key. If key is forbidden, it returns the reason for the denial instead. If both
@@ -153,7 +153,7 @@ func (r Rules) allowedPatterns(key string) (reason string, patterns []pattern) {
 	for _, p := range r.policies {
 		keys = slices.AppendSeq(keys, maps.Keys(p.attributes))
 	}
-	return fmt.Sprintf("%s: only these attributes are allowed: %s", r.describePolicies(restrictsAttributes), joinShortened(keys, ", ")), nil
+	return fmt.Sprintf("%s: only these attributes are allowed: %s", r.describePolicies(restrictsAttributes), joinShortened(keys, ", ", ", and ")), nil
 }
 
 // CheckCollector checks whether attributes may be set on the collector with the given ID. It returns the reason for a denial, or an empty
@@ -192,12 +192,16 @@ func (r Rules) checkCollector(matches func(matcher.Matcher) bool) string {
 		for _, m := range p.collectors {
 			texts = append(texts, m.Canonical())
 		}
-		allowed = append(allowed, strings.Join(texts, " and "))
+		text := shorten(strings.Join(texts, " and "))
+		if len(texts) > 1 && len(r.policies) > 1 {
+			text = "(" + text + ")"
+		}
+		allowed = append(allowed, text)
 	}
 	if len(allowed) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s: the collector must match %s", r.describePolicies(restrictsCollectors), joinShortened(allowed, ", or "))
+	return fmt.Sprintf("%s: the collector must match %s", r.describePolicies(restrictsCollectors), joinFirst(allowed, " or ", " or "))
 }
 
 func restrictsAttributes(p Policy) bool { return p.attributes != nil }
@@ -214,29 +218,26 @@ func (r Rules) describePolicies(filter func(Policy) bool) string {
 		}
 	}
 	if len(names) == 1 {
-		return "TenantPolicy " + joinFirst(names, ", ")
+		return "TenantPolicy " + joinFirst(names, ", ", ", and ")
 	}
-	return "TenantPolicies " + joinFirst(names, ", ")
+	return "TenantPolicies " + joinFirst(names, ", ", ", and ")
 }
 
 // joinShortened is like joinFirst, but also shortens long strings.
-func joinShortened(texts []string, separator string) string {
+func joinShortened(texts []string, separator, conjunction string) string {
 	shortened := make([]string, 0, len(texts))
 	for _, text := range texts {
 		shortened = append(shortened, shorten(text))
 	}
-	return joinFirst(shortened, separator)
+	return joinFirst(shortened, separator, conjunction)
 }
 
-// joinFirst sorts and deduplicates texts, then joins the first maxListed entries. It appends the number of omitted entries, if any.
-func joinFirst(texts []string, separator string) string {
+// joinFirst sorts and deduplicates texts, then joins the first maxListed entries. If entries are omitted, it appends conjunction and
+// their number.
+func joinFirst(texts []string, separator, conjunction string) string {
 	texts = slices.Compact(slices.Sorted(slices.Values(texts)))
 	more := ""
 	if len(texts) > maxListed {
-		conjunction := ", and "
-		if strings.HasSuffix(separator, " or ") {
-			conjunction = separator
-		}
 		texts, more = texts[:maxListed], fmt.Sprintf("%s%d more", conjunction, len(texts)-maxListed)
 	}
 	return strings.Join(texts, separator) + more

@@ -49,7 +49,7 @@ func withCollectors(texts ...string) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) { s.CollectorMatchers = texts }
 }
 
-// withAllowed returns a change that appends to spec.allowedAttributes. The arguments are alternating keys and patterns.
+// withAllowed returns a function that adds entries to spec.allowedAttributes. The arguments are alternating keys and patterns.
 func withAllowed(all ...string) change {
 	return func(s *fleetmanagementv1alpha1.TenantPolicySpec) {
 		for i := 0; i < len(all); i += 2 {
@@ -183,16 +183,22 @@ func TestRequiredMatchersIgnoreFormatting(t *testing.T) {
 	}
 }
 
-func TestMessagesExplainViolations(t *testing.T) {
-	two := []*fleetmanagementv1alpha1.TenantPolicy{
+// newExamplePolicies returns two policies that restrict attributes and collectors, and one that does not.
+func newExamplePolicies() []*fleetmanagementv1alpha1.TenantPolicy {
+	return []*fleetmanagementv1alpha1.TenantPolicy{
 		newPolicy("b", withRequired("team=payments", "env = dev"), withAllowed("tier", "gold|silver", "team", "payments"), withCollectors("site=berlin", "collector.id=~edge-.*")),
 		newPolicy("a", withAllowed("tier", "bronze", "note", ""), withCollectors("site=paris")),
 		newPolicy("c"),
 	}
-	withSite := func(site string) func(string) string {
-		return func(key string) string { return map[string]string{"site": site}[key] }
-	}
-	rules, basic := newRules(two...), newRules(newPolicy("p"))
+}
+
+func withSite(site string) func(string) string {
+	return func(key string) string { return map[string]string{"site": site}[key] }
+}
+
+func TestMessagesExplainViolations(t *testing.T) {
+	policies := newExamplePolicies()
+	rules, basic := newRules(policies...), newRules(newPolicy("p"))
 	for name, message := range map[string]string{
 		"missing matchers":                             errorText(rules.CheckMatchers([]string{"x=y"})),
 		"collector IDs":                                errorText(basic.CheckIDs([]string{"edge-1"})),
@@ -204,10 +210,15 @@ func TestMessagesExplainViolations(t *testing.T) {
 		"a value allowed for another attribute":        rules.CheckAttribute("env", "gold"),
 		"a collector that is not allowed":              rules.CheckCollector("edge-1", withSite("rome")),
 		"a collector that matches one of two matchers": rules.CheckCollector("core-1", withSite("berlin")),
-		"an ID that is not allowed":                    newRules(two[0]).CheckCollectorID("core-1"),
+		"an ID that is not allowed":                    newRules(policies[0]).CheckCollectorID("core-1"),
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(message).To(And(Not(BeEmpty()), golden.Message(t))) })
 	}
+}
+
+func TestAllowedValuesHaveNoViolation(t *testing.T) {
+	policies := newExamplePolicies()
+	rules, basic := newRules(policies...), newRules(newPolicy("p"))
 	for name, message := range map[string]string{
 		"no collector IDs":                                   errorText(basic.CheckSelector([]string{"team=payments"}, nil)),
 		"an allowed attribute":                               rules.CheckKey("tier"),
@@ -219,7 +230,7 @@ func TestMessagesExplainViolations(t *testing.T) {
 		"a collector that the first policy allows":           rules.CheckCollector("edge-1", withSite("berlin")),
 		"a collector that the second policy allows":          rules.CheckCollector("core-1", withSite("paris")),
 		"policies that allow all collectors":                 basic.CheckCollector("core-1", withSite("")),
-		"an ID that can be allowed":                          newRules(two[0]).CheckCollectorID("edge-1"),
+		"an ID that can be allowed":                          newRules(policies[0]).CheckCollectorID("edge-1"),
 		"an ID that a policy ignores":                        rules.CheckCollectorID("core-1"),
 	} {
 		t.Run(name, func(t *testing.T) { NewWithT(t).Expect(message).To(BeEmpty()) })

@@ -55,7 +55,7 @@ func pipelineDiscoveryRules() []rule[pipelineDiscovery] {
 	}
 }
 
-// adoptsAllPipelines reports whether a discovery adopts all pipelines in the stack.
+// adoptsAllPipelines reports whether a PipelineDiscovery adopts all pipelines in the stack.
 func adoptsAllPipelines(d pipelineDiscovery) bool {
 	return d.Spec.ImportMode == fleetmanagementv1alpha1.ImportAdopt && d.Spec.Selector == (fleetmanagementv1alpha1.PipelineDiscoverySelector{})
 }
@@ -90,7 +90,7 @@ func collectorDiscoveryRules() []rule[collectorDiscovery] {
 	}
 }
 
-// MinPollInterval is the minimum pollInterval of a discovery.
+// MinPollInterval is the lowest spec.pollInterval allowed for a PipelineDiscovery or CollectorDiscovery.
 const MinPollInterval = time.Minute
 
 func pollRule[T metav1.Object](interval func(T) string) rule[T] {

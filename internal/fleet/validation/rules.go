@@ -55,7 +55,7 @@ var omitted = field.OmitValueType{}
 
 // rule checks one or more fields of a resource of type T.
 type rule[T metav1.Object] struct {
-	// inputs returns all values that check depends on.
+	// inputs returns all values that the check function depends on.
 	inputs func(T) any
 	// check validates the resource and records any problems in f. On create, old is the zero value.
 	check func(old, cur T, f *feedback)

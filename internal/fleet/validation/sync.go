@@ -207,12 +207,12 @@ func checkSchedule(s externalSync, f *feedback) {
 		return
 	}
 	if _, err := extsync.ParseSchedule(placeholderSchedule, s.Spec.TimeZone); err != nil {
-		f.reject(zone, omitted, trimFieldName(err, "timeZone"))
+		f.reject(zone, omitted, formatFieldDetail(err, "timeZone"))
 		return
 	}
 	schedule, err := extsync.ParseSchedule(s.Spec.Schedule, s.Spec.TimeZone)
 	if err != nil {
-		f.reject(path, omitted, trimFieldName(err, "schedule"))
+		f.reject(path, omitted, formatFieldDetail(err, "schedule"))
 		return
 	}
 	if schedule.IsTooShort {
@@ -226,9 +226,9 @@ func checkSchedule(s externalSync, f *feedback) {
 // placeholderSchedule is a valid schedule for checking the time zone in isolation.
 const placeholderSchedule = "1h"
 
-// trimFieldName strips the field name from err's message, because the field path already includes it. If the message starts with
-// a quoted value, trimFieldName adds a colon after the value, as in other field errors.
-func trimFieldName(err error, name string) string {
+// formatFieldDetail strips the field name from err's message, because the field path already includes it. If the message starts with
+// a quoted value, formatFieldDetail adds a colon after the value, as in other field errors.
+func formatFieldDetail(err error, name string) string {
 	message := strings.TrimPrefix(err.Error(), name+": ")
 	if value, err := strconv.QuotedPrefix(message); err == nil {
 		return value + ":" + message[len(value):]

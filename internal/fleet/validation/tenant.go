@@ -72,7 +72,7 @@ func specOrZero(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
 }
 
 // checkPolicyField rejects a list with more than limit items. Otherwise, it reports the errors that tenant.Validate finds under path.
-// It ignores errors in items that already appear in the before list.
+// It ignores errors in items that were in the list before the update.
 func checkPolicyField[T comparable](path *field.Path, before, items []T, limit int, p tenantPolicy, f *feedback) {
 	if len(items) > limit {
 		f.errs = append(f.errs, field.TooMany(path, len(items), limit))
@@ -107,7 +107,7 @@ func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *feedback) {
 			f.errs = append(f.errs, field.NotSupported(path.Index(i).Child("apiGroup"), shorten(subject.APIGroup), []string{"", rbacv1.GroupName}))
 		}
 		if subject.Kind == rbacv1.GroupKind && slices.Contains(broadGroups, subject.Name) {
-			f.warn(path.Index(i).Child("name"), fmt.Sprintf("%s also includes administrators and controllers. The policy restricts every member of the group except Candor: use a group that contains only tenants", subject.Name))
+			f.warn(path.Index(i).Child("name"), fmt.Sprintf("%s also includes administrators and controllers, and the policy restricts every member except Candor: use a group that contains only tenants", subject.Name))
 		}
 	}
 }

@@ -20,7 +20,8 @@ import (
 )
 
 const (
-	// maxAttempts is the maximum number of attempts, not counting those made while the LLM provider is unavailable.
+	// maxAttempts limits how many times Candor sends an Explanation's request. Attempts made while the LLM provider is unavailable do not
+	// count.
 	maxAttempts = 2
 	// maxRecorded is the maximum number of attempts recorded in an Explanation.
 	maxRecorded = 32
@@ -171,7 +172,7 @@ func IsPending(e *candorv1alpha1.Explanation) bool {
 	return ready == nil || ready.Status == metav1.ConditionUnknown
 }
 
-// attemptDeadline returns the latest attempt's deadline, or zero if that attempt has finished.
+// attemptDeadline returns the latest attempt's deadline, or the zero time if that attempt has finished.
 func attemptDeadline(e *candorv1alpha1.Explanation) time.Time {
 	if n := len(e.Status.Attempts); n > 0 && e.Status.Attempts[n-1].Outcome == "" {
 		return e.Status.Attempts[n-1].DeadlineTime.Time

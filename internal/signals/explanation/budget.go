@@ -58,16 +58,16 @@ type Budget struct {
 	ResetTime time.Time
 }
 
-// Allows reports whether the remaining budget covers cost.
+// Allows reports whether the remaining budget covers the given cost.
 func (b Budget) Allows(cost Cost) bool { return b.Used.plus(cost).fits(b.Limit) }
 
-// String returns a description of the budget, for example "the cluster: 200 requests and 1000000 tokens in 24h".
+// String returns a description of the budget, for example "the cluster: 200 requests and 1000000 tokens per 24h".
 func (b Budget) String() string {
-	text := fmt.Sprintf("%s: %s and %d tokens", b.Owner, signals.FormatCount(b.Limit.Calls, "request"), b.Limit.Tokens)
-	if b.Limit.Money != unlimited {
-		text += fmt.Sprintf(" at a cost of %s", cmp.Or(formatAmount(b.Limit.Money), "0"))
+	requests, window := signals.FormatCount(b.Limit.Calls, "request"), duration.HumanDuration(b.Window)
+	if b.Limit.Money == unlimited {
+		return fmt.Sprintf("%s: %s and %d tokens per %s", b.Owner, requests, b.Limit.Tokens, window)
 	}
-	return text + " in " + duration.HumanDuration(b.Window)
+	return fmt.Sprintf("%s: %s, %d tokens and a cost of %s per %s", b.Owner, requests, b.Limit.Tokens, cmp.Or(formatAmount(b.Limit.Money), "0"), window)
 }
 
 // Status returns the budget as it appears in a policy's status.
@@ -91,7 +91,7 @@ type Budgets struct {
 	cluster  Budget
 	// namespaceDefault holds the default limits for a namespace, without any usage.
 	namespaceDefault Budget
-	// policies is keyed by namespace.
+	// policies holds SignalPolicies, keyed by namespace.
 	policies   map[string][]candorv1alpha1.SignalPolicy
 	namespaces map[string][]Budget
 }
@@ -146,8 +146,8 @@ func (b *Budgets) Namespace(namespace string) []Budget {
 	return budgets
 }
 
-// FindExhausted returns the first budget that cannot cover cost, or nil if they all can. It checks the cluster budget before the
-// namespace's budgets.
+// FindExhausted returns the first budget that cannot cover the given cost, or nil if every budget can. It checks the cluster budget before
+// the namespace's budgets.
 func (b *Budgets) FindExhausted(namespace string, cost Cost) *Budget {
 	for _, budget := range append([]Budget{b.cluster}, b.Namespace(namespace)...) {
 		if !budget.Allows(cost) {

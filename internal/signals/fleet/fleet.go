@@ -20,7 +20,7 @@ import (
 
 var kind = schema.GroupVersionKind{Group: "fleetmanagement.grafana.com", Version: "v1alpha1", Kind: "Pipeline"}
 
-// maxSummaryBytes is the maximum length of an error in a summary.
+// maxSummaryBytes is the maximum length, in bytes, of the error message quoted in a summary.
 const maxSummaryBytes = 256
 
 // Pipelines returns the report type for the "fleet" provider. Each entry is an error from a collector that rejects the Pipeline.
@@ -34,8 +34,8 @@ func Pipelines() signals.ReportType {
 
 // compactErrors encodes the collector errors in a Pipeline's status as a header followed by one entry per error.
 //
-// If the status is unusable, the header holds the reason. The number of affected collectors is omitted so that changes to it do not update
-// the Finding.
+// If the status is unusable, the header holds the reason. The number of affected collectors is omitted so that the Finding is not updated
+// whenever that number changes.
 func compactErrors(pipeline *unstructured.Unstructured) string {
 	errors, _, err := unstructured.NestedSlice(pipeline.Object, "status", "collectors", "errors")
 	if err != nil {
@@ -68,7 +68,7 @@ func isPending(pipeline *unstructured.Unstructured) bool {
 	})
 }
 
-// readEntries returns the entries in pipeline. It accepts both full and compacted Pipelines.
+// readEntries returns a Pipeline's collector errors as entries. It accepts both full and compacted Pipelines.
 func readEntries(pipeline *unstructured.Unstructured) ([]signals.Entry, *signals.Drop) {
 	text, compacted := packed.Text(pipeline)
 	if !compacted && pipeline.GroupVersionKind() == kind {

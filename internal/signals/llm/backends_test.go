@@ -42,7 +42,7 @@ func encodeSchema(t *testing.T) string {
 	return string(schema)
 }
 
-func TestSchema(t *testing.T) {
+func TestSchemaMatchesTheGoldenFile(t *testing.T) {
 	schema, err := json.MarshalIndent(llm.Schema(), "", "  ")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	NewWithT(t).Expect(string(schema)).To(golden.Message(t))

@@ -98,8 +98,8 @@ type testCase struct {
 	usage bool
 	// wantMessage is a field name, value or server response that the error message must contain.
 	wantMessage string
-	// golden is true if the error message must equal the test's golden message.
-	golden bool
+	// wantGolden is true if the error message must equal the test's golden message.
+	wantGolden bool
 	// wantHypotheses lists the hypotheses that the response should decode to.
 	wantHypotheses []candorv1alpha1.Hypothesis
 }
@@ -108,7 +108,7 @@ func newHypotheses(cause string, confidence int32, action candorv1alpha1.Action)
 	return []candorv1alpha1.Hypothesis{{Cause: cause, Rationale: "because", Confidence: confidence, RecommendedAction: action}}
 }
 
-func respondWithText(text string) llmserver.Behavior { return llmserver.Answer(text) }
+func respondWithText(text string) llmserver.Behavior { return llmserver.Text(text) }
 
 func respondWithBody(status int, contentType, body string) llmserver.Behavior {
 	return llmserver.Raw(status, contentType, []byte(body))
@@ -134,15 +134,15 @@ var conformanceCases = map[string]testCase{
 	"punctuation copied from the example": {behavior: respondWithText(strings.Replace(validResponse, "old image", "…", 1)), usage: true},
 	"prose without JSON":                  {behavior: respondWithText("I think it is the image."), usage: true},
 	"a truncated response":                {behavior: llmserver.Truncated(), reason: llm.Truncated, billed: true, usage: true, wantMessage: "model.maxOutputTokens"},
-	"a refusal":                           {behavior: llmserver.Refusal(), reason: llm.Refused, billed: true, usage: true, golden: true},
+	"a refusal":                           {behavior: llmserver.Refusal(), reason: llm.Refused, billed: true, usage: true, wantGolden: true},
 	"400":                                 {behavior: respondWithError(400, "invalid_request_error", "", "that is wrong"), reason: llm.ConfigInvalid, wantMessage: "400 Bad Request: that is wrong"},
-	"400 for an account without credit":   {behavior: respondWithError(400, "invalid_request_error", "", "Your credit balance is too low to access the API."), reason: llm.QuotaExhausted, golden: true},
+	"400 for an account without credit":   {behavior: respondWithError(400, "invalid_request_error", "", "Your credit balance is too low to access the API."), reason: llm.QuotaExhausted, wantGolden: true},
 	"400 for an unknown model":            {behavior: respondWithError(400, "invalid_request_error", "model_not_found", "no"), reason: llm.ModelNotFound},
-	"401":                                 {behavior: respondWithError(401, "authentication_error", "", "wrong key"), reason: llm.AuthFailed, golden: true},
+	"401":                                 {behavior: respondWithError(401, "authentication_error", "", "wrong key"), reason: llm.AuthFailed, wantGolden: true},
 	"402":                                 {behavior: respondWithError(402, "billing_error", "", "pay"), reason: llm.QuotaExhausted},
 	"403":                                 {behavior: respondWithError(403, "permission_error", "", "not you"), reason: llm.AuthFailed},
-	"404":                                 {behavior: respondWithError(404, "not_found_error", "", "model: some-model-5"), reason: llm.ModelNotFound, golden: true},
-	"404 without JSON":                    {behavior: respondWithBody(404, "text/plain", "404 page not found"), reason: llm.ModelNotFound, golden: true},
+	"404":                                 {behavior: respondWithError(404, "not_found_error", "", "model: some-model-5"), reason: llm.ModelNotFound, wantGolden: true},
+	"404 without JSON":                    {behavior: respondWithBody(404, "text/plain", "404 page not found"), reason: llm.ModelNotFound, wantGolden: true},
 	"404 whose error is a string":         {behavior: respondWithBody(404, "application/json", `{"error":"no such model, pull it first"}`), reason: llm.ModelNotFound, wantMessage: "pull it first"},
 	"408":                                 {behavior: respondWithError(408, "timeout", "", "too slow"), reason: llm.Unavailable},
 	"409":                                 {behavior: respondWithError(409, "conflict_error", "", "again"), reason: llm.Unavailable},
@@ -156,7 +156,7 @@ var conformanceCases = map[string]testCase{
 	"429 with an invalid delay":           {behavior: llmserver.RateLimited("soon"), reason: llm.RateLimited},
 	"429 without a delay":                 {behavior: llmserver.RateLimited(""), reason: llm.RateLimited},
 	"429 for a spending limit":            {behavior: respondWithError(429, "rate_limit_error", "enforced_spend_limit_reached", "limit"), reason: llm.QuotaExhausted},
-	"an exhausted quota":                  {behavior: llmserver.QuotaExhausted(), reason: llm.QuotaExhausted, golden: true},
+	"an exhausted quota":                  {behavior: llmserver.QuotaExhausted(), reason: llm.QuotaExhausted, wantGolden: true},
 	"500":                                 {behavior: llmserver.Broken(), reason: llm.Unavailable, billed: true},
 	"502 with HTML":                       {behavior: respondWithBody(502, "text/html", html), reason: llm.Unavailable, billed: true, wantMessage: "502 Bad Gateway"},
 	"503 with a delay":                    {behavior: llmserver.WithHeader("Retry-After", "30", respondWithError(503, "server_error", "", "busy")), reason: llm.Unavailable, billed: true, retryAfter: 30 * time.Second},
@@ -199,7 +199,7 @@ func TestBothBackendsReturnTheSameResults(t *testing.T) {
 					return
 				}
 				expectError(g, err, test, server.Stats())
-				if test.golden {
+				if test.wantGolden {
 					g.Expect(err).To(MatchError(golden.Message(t)))
 				}
 				g.Expect(response).To(BeZero())
@@ -294,9 +294,9 @@ func TestErrorsBeforeSendingAreNotBilled(t *testing.T) {
 			"a refused connection":                  {t.Context(), func(*llm.Options) {}, testCase{reason: llm.Unreachable, wantMessage: "connection refused"}},
 			"an untrusted certificate":              {t.Context(), func(o *llm.Options) { o.BaseURL = untrusted.URL }, testCase{reason: llm.Unreachable, wantMessage: "certificate"}},
 			"a cloud metadata address":              {t.Context(), func(o *llm.Options) { o.BaseURL = "http://169.254.169.254/v1" }, testCase{reason: llm.Unreachable, wantMessage: "169.254.169.254"}},
-			"a canceled context":                    {canceled, func(*llm.Options) {}, testCase{reason: llm.Unreachable, golden: true}},
-			"a multi-line key":                      {t.Context(), func(o *llm.Options) { o.Key = func() string { return key + "\n" + key } }, testCase{reason: llm.AuthFailed, golden: true}},
-			"a key with non-ASCII characters":       {t.Context(), func(o *llm.Options) { o.Key = func() string { return key + "é" } }, testCase{reason: llm.AuthFailed, golden: true}},
+			"a canceled context":                    {canceled, func(*llm.Options) {}, testCase{reason: llm.Unreachable, wantGolden: true}},
+			"a multi-line key":                      {t.Context(), func(o *llm.Options) { o.Key = func() string { return key + "\n" + key } }, testCase{reason: llm.AuthFailed, wantGolden: true}},
+			"a key with non-ASCII characters":       {t.Context(), func(o *llm.Options) { o.Key = func() string { return key + "é" } }, testCase{reason: llm.AuthFailed, wantGolden: true}},
 			"a base URL without a scheme":           {t.Context(), func(o *llm.Options) { o.BaseURL = "user:pass@example.com/" + key }, testCase{reason: llm.Unreachable, wantMessage: "model.baseURL"}},
 			"a base URL with an unsupported scheme": {t.Context(), func(o *llm.Options) { o.BaseURL = "ftp://example.com" }, testCase{reason: llm.Unreachable, wantMessage: "model.baseURL"}},
 		} {
@@ -312,7 +312,7 @@ func TestErrorsBeforeSendingAreNotBilled(t *testing.T) {
 				g.Expect(err).NotTo(HaveOccurred())
 				_, err = backend.Call(test.ctx, body)
 				expectError(g, err, test.testCase, llmserver.Stats{})
-				if test.golden {
+				if test.wantGolden {
 					g.Expect(err).To(MatchError(golden.Message(t)))
 				}
 				g.Expect(closedServer.Stats().Calls).To(BeZero())

@@ -36,10 +36,10 @@ const searchEffort = 8
 // actions lists the actions that a model can recommend.
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
-// Decode finds the first JSON object in text that contains hypotheses and returns up to three hypotheses, highest confidence first. It
-// removes links from the hypotheses and truncates them to the API's limits. Any error is an *Error whose Reason is InvalidOutput.
+// Decode searches text for the first JSON object that contains hypotheses. It returns up to three hypotheses, highest confidence first.
+// Decode removes links from the hypotheses and truncates them to the API's limits. Any error is an *Error whose Reason is InvalidOutput.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
-	problem := "no JSON object with a list named hypotheses"
+	problem := `no JSON object with a list named "hypotheses"`
 	for object := range findObjects(text) {
 		hypotheses, ok := parseHypotheses(object)
 		if len(hypotheses) > 0 {

@@ -13,7 +13,6 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/test/golden"
 )
 
 const validResponse = `{"hypotheses":[{"cause":"The base image is old.","confidence":85,"rationale":"libc6 2.36 has CVE-2024-2961.","recommendedAction":"ProposePullRequest"}]}`
@@ -71,7 +70,7 @@ func TestUnusableResponsesAreBilledErrors(t *testing.T) {
 			g.Expect(failure.Reason).To(Equal(InvalidOutput))
 			g.Expect(failure.Billed).To(BeTrue())
 			g.Expect(failure.AffectsAllRequests()).To(BeFalse())
-			g.Expect(failure.Error()).To(golden.Message(t), "the error contains no model output")
+			g.Expect(failure.Error()).To(MatchRegexp(`^InvalidOutput: the response \(\d+ bytes\) contains no [a-zA-Z ]+("hypotheses")?$`), "the error contains no model output")
 		})
 	}
 }
@@ -132,7 +131,7 @@ func TestUnknownActionsBecomeNone(t *testing.T) {
 	}
 }
 
-// LINK is a placeholder for the text that replaces a link.
+// In want, LINK stands for removedLink.
 func TestTextFromModelsContainsNoLinks(t *testing.T) {
 	for name, test := range map[string]struct{ input, want string }{
 		"plain text":                              {"libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2", "libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2"},

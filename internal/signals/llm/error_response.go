@@ -20,8 +20,8 @@ var (
 		"insufficient_quota", "billing_not_active", "billing_hard_limit_reached", "billing_error", "contract_spend_limit_reached", "enforced_spend_limit_reached",
 		"linked_organization_spend_limit_reached", "linked_organization_billing_unavailable",
 	}
-	// quotaMessages are message prefixes that identify a quota error when the response contains none of the quotaCodes.
-	quotaMessages = []string{"Your credit balance is too low", "You have reached your specified "}
+	// quotaPatterns are message prefixes that identify a quota error when the response contains none of the quotaCodes.
+	quotaPatterns = []string{"Your credit balance is too low", "You have reached your specified "}
 	// modelLoadingCode is the error type that llama.cpp returns while it is loading the model.
 	modelLoadingCode = "unavailable_error"
 	remedies         = map[ErrorReason]string{
@@ -76,7 +76,7 @@ type errorDetails struct {
 
 func (d errorDetails) isAboutQuota() bool {
 	return slices.ContainsFunc(d.codes, func(code string) bool { return slices.Contains(quotaCodes, code) }) ||
-		slices.ContainsFunc(quotaMessages, func(start string) bool { return strings.HasPrefix(d.message, start) })
+		slices.ContainsFunc(quotaPatterns, func(start string) bool { return strings.HasPrefix(d.message, start) })
 }
 
 // parseErrorDetails parses error responses from Anthropic, OpenAI and compatible servers. Some servers return the error as a string, or

@@ -64,16 +64,16 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	trace := &httptrace.ClientTrace{GetConn: func(string) { sent.Store(false) }, WroteHeaders: func() { sent.Store(true) }}
 	request, err := http.NewRequestWithContext(httptrace.WithClientTrace(ctx, trace), http.MethodPost, x.base.JoinPath(path).String(), bytes.NewReader(body))
 	if err != nil {
-		return &Error{Reason: Unreachable, Err: x.wrap("model.baseURL is invalid", err)}
+		return &Error{Reason: Unreachable, Err: x.wrap("model.baseURL is invalid", err, "")}
 	}
 	request.Header = header
 	request.Header.Set("Content-Type", "application/json")
 	response, err := x.client.Do(request)
 	switch {
 	case errors.Is(err, egress.ErrRedirect):
-		return &Error{Reason: Unreachable, Err: x.wrap("the request was redirected; set model.baseURL to the URL of the API", err)}
+		return &Error{Reason: Unreachable, Err: x.wrap("the request was redirected", err, "set model.baseURL to the URL of the API")}
 	case err != nil && !sent.Load():
-		return &Error{Reason: Unreachable, Err: x.wrap("the connection failed; check model.baseURL and the network", err)}
+		return &Error{Reason: Unreachable, Err: x.wrap("the connection failed", err, "check model.baseURL and the network")}
 	case err != nil:
 		return x.interruptionError(ctx, err)
 	}
@@ -91,7 +91,7 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	}
 	// Ignore fields of an unexpected type. The request has already been billed, and the remaining fields may be sufficient.
 	if err := json.Unmarshal(content, result); err != nil && !errors.As(err, new(*json.UnmarshalTypeError)) {
-		return &Error{Reason: InvalidOutput, Billed: true, Err: x.wrap("the response could not be parsed; check model.provider and model.baseURL", err)}
+		return &Error{Reason: InvalidOutput, Billed: true, Err: x.wrap("the response could not be parsed", err, "check model.provider and model.baseURL")}
 	}
 	return nil
 }
@@ -100,9 +100,9 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 // because it may have been billed.
 func (x *Exchange) interruptionError(ctx context.Context, err error) *Error {
 	if ctx.Err() != nil || isTimeoutError(err) {
-		return &Error{Reason: Timeout, Billed: true, Err: x.wrap("timed out waiting for the response; check the LLM provider, or increase model.timeoutSeconds", err)}
+		return &Error{Reason: Timeout, Billed: true, Err: x.wrap("timed out waiting for the response", err, "check the LLM provider, or increase model.timeoutSeconds")}
 	}
-	return &Error{Reason: Unavailable, Billed: true, Err: x.wrap("the connection was closed before the response was complete", err)}
+	return &Error{Reason: Unavailable, Billed: true, Err: x.wrap("the connection was closed before the response was complete", err, "")}
 }
 
 // UnusableResponse returns the error for a response that was billed but contains no usable text.
@@ -134,14 +134,13 @@ func (x *Exchange) redact(text string, limit int) string {
 	return sanitizeText(text, limit)
 }
 
-// wrap prefixes cause with message. If cause is a *url.Error, the URL is stripped.
-func (x *Exchange) wrap(message string, cause error) error {
+// wrap returns an error of the form "problem: cause; remedy". The remedy is optional. If cause is a *url.Error, the URL is stripped.
+func (x *Exchange) wrap(problem string, cause error, remedy string) error {
 	if withURL := (*url.Error)(nil); errors.As(cause, &withURL) {
 		cause = withURL.Err
 	}
-	problem, remedy, hasRemedy := strings.Cut(message, "; ")
 	text := fmt.Sprintf("%s: %s", problem, x.redact(cause.Error(), maxQuoted))
-	if hasRemedy { // the remedy follows the cause
+	if remedy != "" {
 		text += "; " + remedy
 	}
 	return &redactedError{text: text, cause: cause}

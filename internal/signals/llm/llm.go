@@ -11,7 +11,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// MaxResponse is the maximum size of a response in bytes.
+// MaxResponse is the maximum size of a response, in bytes.
 const MaxResponse = 1 << 20
 
 // Prompt is the text that Candor sends to a model.

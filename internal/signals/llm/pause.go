@@ -17,8 +17,8 @@ var pauseDelays = map[ErrorReason]struct{ first, longest time.Duration }{
 	QuotaExhausted: {time.Hour, time.Hour},
 }
 
-// Pause is a period during which Candor sends no requests to an LLM provider. It starts after an error that affects all requests. The zero
-// value means that requests are not paused.
+// Pause is a period during which Candor sends no requests to an LLM provider. A pause starts after an error that affects all requests. The
+// zero value means that requests are not paused.
 type Pause struct {
 	// Err is the latest error, or nil if requests are not paused.
 	Err *Error

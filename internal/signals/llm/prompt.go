@@ -66,7 +66,7 @@ type evidence struct {
 }
 
 // Compose returns the prompt for a Finding. It replaces workload, container and namespace names in messages with placeholders, so Findings
-// with the same evidence get the same prompt. The exception is SharingNone, which adds the workload's kind and container to the prompt.
+// with the same evidence get the same prompt. With SharingNone, however, the prompt also includes the workload's kind and container.
 func Compose(spec candorv1alpha1.FindingSpec, namespace string, sharing candorv1alpha1.Sharing) Prompt {
 	reported := spec.Evidence
 	if reported == nil {
@@ -87,8 +87,8 @@ func Compose(spec candorv1alpha1.FindingSpec, namespace string, sharing candorv1
 	return Prompt{System: system, User: markAsData(encode(e))}
 }
 
-// Subject returns a human-readable summary of the evidence, such as "library/nginx: 2 critical, 3 high" or "KSV014, KSV118". It never
-// includes anything that Compose removes.
+// Subject returns a human-readable summary of the evidence, such as "library/nginx: 2 critical, 3 high" or "KSV014, KSV118". The summary
+// never includes anything that Compose removes.
 func Subject(spec candorv1alpha1.FindingSpec) string {
 	if spec.Evidence == nil {
 		return spec.Source.Provider
@@ -186,7 +186,7 @@ func describeEvidence(source candorv1alpha1.Source, entries []candorv1alpha1.Ent
 	}
 }
 
-// parseRepository strips the registry, tag and digest from image, because some scanners include them in the repository name.
+// parseRepository strips the registry, tag and digest from an image name, because some scanners include them in the repository name.
 func parseRepository(image string) string {
 	image, _, _ = strings.Cut(image, "@")
 	if tag := strings.LastIndexByte(image, ':'); tag > strings.LastIndexByte(image, '/') {
@@ -205,7 +205,7 @@ func encode(value any) string {
 }
 
 // markAsData encloses data in markers that include a hash of the data. An attacker cannot forge a marker: the data cannot contain its own
-// hash, and encode escapes every <.
+// hash, and the encode function escapes every "<".
 func markAsData(data string) string {
 	hash := sha256.Sum256([]byte(data))
 	return fmt.Sprintf("Evidence:\n<evidence-%[1]s>\n%[2]s\n</evidence-%[1]s>\nReturn the JSON object with the hypotheses.", hex.EncodeToString(hash[:16]), data)

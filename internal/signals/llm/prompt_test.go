@@ -23,7 +23,6 @@ import (
 	"github.com/candor-dev/candor/internal/signals/policy"
 	"github.com/candor-dev/candor/internal/signals/trivy"
 	"github.com/candor-dev/candor/test/builder"
-	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/reports"
 )
 
@@ -187,7 +186,7 @@ func TestIdenticalEvidenceProducesIdenticalPrompts(t *testing.T) {
 	})
 	t.Run("even if long names leave room for fewer entries in the Finding", func(t *testing.T) {
 		g := NewWithT(t)
-		evidence := signals.Evidence{Worst: signals.High}
+		evidence := signals.Evidence{MaxRank: signals.High}
 		for i := range 100 {
 			evidence.Entries = append(evidence.Entries, signals.Entry{
 				Rank: signals.High, ID: fmt.Sprintf("CVE-2026-%055d", i), Package: strings.Repeat("p", 128),
@@ -244,7 +243,7 @@ func TestSubjectSummarizesTheEvidence(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Subject(newImageSpec())).To(Equal("library/nginx: 1 critical, 2 high"))
 	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "one", "two"))).To(Equal("KSV001, KSV002"))
-	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "1", "2", "3", "4", "5"))).To(golden.Message(t))
+	g.Expect(Subject(newChecksSpec("trivy/config", "ReplicaSet", "coredns", "1", "2", "3", "4", "5"))).To(Equal("KSV001, KSV002, KSV003 and 2 more"))
 	g.Expect(Subject(candorv1alpha1.FindingSpec{Source: candorv1alpha1.Source{Provider: "webhook"}})).To(Equal("webhook"))
 	g.Expect(len(Subject(newLargestSpec()))).To(BeNumerically("<=", 128))
 }

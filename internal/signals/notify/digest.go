@@ -35,7 +35,7 @@ type Digest struct {
 	Recurred     int `json:"recurred"`
 	Resolved     int `json:"resolved"`
 	Stale        int `json:"stale"`
-	// Changes counts the changes by event type.
+	// Changes holds the number of changes for each event type.
 	Changes map[candorv1alpha1.EventType]int `json:"changes"`
 	// LLMUsage is the usage in the budget window, which can differ from the digest period.
 	LLMUsage *candorv1alpha1.BudgetStatus `json:"llmUsage,omitempty"`

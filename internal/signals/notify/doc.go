@@ -11,8 +11,8 @@
 //	Message.Request     the HTTP request for a message
 //	Message.Record      updates the sink's status after delivery
 //
-// Alertmanager is an exception: Candor sends all open Findings every five minutes, because Alertmanager resolves alerts that are not
-// resent.
+// Alertmanager is an exception: Candor sends alerts for all open Findings every five minutes, because Alertmanager resolves alerts that are
+// not resent.
 //
 // Messages contain names, numbers and the evidence summary, but no LLM output. Each format must escape all strings because some of them,
 // such as image names, come from third parties.

@@ -63,6 +63,6 @@ func (t Target) describeSkipReason(f *candorv1alpha1.Finding) string {
 	case !t.isRelevant(f):
 		return fmt.Sprintf("Severity %s is below the sink's minimum severity.", f.Status.Severity)
 	default:
-		return "The sink is not subscribed to this event type. Check the sink's events field."
+		return "The sink is not subscribed to this event type. Check the sink's \"events\" field."
 	}
 }

@@ -61,7 +61,7 @@ type Message struct {
 
 // Event is a change to a Finding. Its JSON encoding is part of the Webhook and CloudEvents formats.
 type Event struct {
-	// Kind is the event type prefixed with Finding, such as FindingCreated.
+	// Kind is the event type prefixed with "Finding", such as "FindingCreated".
 	Kind      string                  `json:"kind"`
 	Cluster   string                  `json:"cluster,omitempty"`
 	Namespace string                  `json:"namespace"`
@@ -166,7 +166,7 @@ func (m Message) withEvents(events []Event) Message {
 	return m
 }
 
-// Split divides m's events evenly between two messages. If m has fewer than two events, it returns nil.
+// Split divides m's events evenly between two messages. It returns nil if m has fewer than two events.
 func (m Message) Split() []Message {
 	if len(m.Events) < 2 {
 		return nil

@@ -66,7 +66,7 @@ func (m Message) Request() (Request, error) {
 	return r, nil
 }
 
-// URL returns the URL to send the request to. For Alertmanager, it appends the API path unless sink already ends with that path.
+// URL returns the URL to send the request to. For Alertmanager, it appends the API path unless the sink's URL already ends with that path.
 func (r Request) URL(sink *url.URL) *url.URL {
 	if r.path == "" || strings.HasSuffix(strings.TrimSuffix(sink.Path, "/"), r.path) {
 		return sink

@@ -23,7 +23,7 @@ const (
 	maxSlackWorkloads = 5
 )
 
-// slackMessage is the body of a request to an incoming webhook. Compatible services, such as Mattermost, show only Text.
+// slackMessage is the body of a request to an incoming webhook. Compatible services, such as Mattermost, show only the Text field.
 type slackMessage struct {
 	Text        string       `json:"text"`
 	Blocks      []slackBlock `json:"blocks"`

@@ -28,7 +28,7 @@ const overdueMark = "!"
 // state is the part of a Finding's status that triggers notifications. In its text form, the fields are separated by slashes and trailing
 // empty fields are omitted. Examples include "HIGH/0", "Resolved/0", "Suppressed" and "HIGH/0/2026-03-01T12:00:00Z/2026-02-27/2026-03-08!".
 type state struct {
-	// status is the severity if the Finding is open, and Resolved or Suppressed otherwise. It is empty for a new Finding.
+	// status is the severity if the Finding is open, and "Resolved" or "Suppressed" otherwise. It is empty for a new Finding.
 	status string
 	// recurrences is the value of status.timesRecurred.
 	recurrences string

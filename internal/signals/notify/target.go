@@ -22,8 +22,8 @@ const (
 	quietPeriod = 30 * time.Second
 	// maxSummaryDelay is the maximum time to wait before sending the first summary, even if Findings are still changing.
 	maxSummaryDelay = 10 * time.Minute
-	// budgetInterval is the minimum time between notifications about an exhausted budget. Because the window is sliding, a budget can be
-	// exhausted many times a day.
+	// budgetInterval is the minimum time between notifications about an exhausted budget. Because budgets use a sliding window, a budget
+	// can be exhausted many times a day.
 	budgetInterval = 24 * time.Hour
 	// maxWait is the maximum time between checks of a sink.
 	maxWait = 24 * time.Hour
@@ -141,7 +141,7 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 }
 
 // lastNotifiedState returns the last state of f that the sink is assumed to have received. The boolean reports whether f's status has an
-// entry for the sink. summarized is the cutoff time for the changes included in the sink's summary.
+// entry for the sink. The summarized argument is the cutoff time for the changes included in the sink's summary.
 func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
 	known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
 	switch {

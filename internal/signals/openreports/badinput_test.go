@@ -29,7 +29,7 @@ func newResultWith(key string, value any) map[string]any {
 	return result
 }
 
-// beDrop matches a *signals.Drop with the given reason. Its Detail must equal the test's golden message.
+// beDrop matches a *signals.Drop with the given reason. The Drop's Detail must equal the test's golden message.
 func beDrop(t *testing.T, reason string) types.GomegaMatcher {
 	t.Helper()
 	return And(HaveField("Reason", reason), HaveField("Detail", golden.Message(t)))

@@ -5,6 +5,7 @@ package openreports
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -74,7 +75,7 @@ func (c *compactor) read(report map[string]any) error {
 	c.source = f.Text("source")
 	results := f.List("results")
 	if problem := f.Problem(); problem != "" {
-		return fmt.Errorf("the field %s", problem)
+		return errors.New(problem)
 	}
 	for i, item := range results {
 		r, err := readResult(item, c.source)
@@ -110,8 +111,8 @@ func (c *compactor) offset(e signals.Entry) string {
 	return offset
 }
 
-// add records offset for each object in references. An empty offset registers the objects without an entry. If references is empty, add
-// falls back to the report's scope. It returns false if there is no scope to fall back to.
+// add records an entry's offset for each object in references. An empty offset registers the objects without an entry. If references is
+// empty, add falls back to the report's scope. It returns false if there is no scope to fall back to.
 func (c *compactor) add(references []any, offset string) bool {
 	if len(references) == 0 {
 		if c.scope == nil {
@@ -132,7 +133,7 @@ func (c *compactor) add(references []any, offset string) bool {
 			c.recordDrop(signals.DropMalformed, "in a resource reference, "+f.Problem())
 		case kind == "" || name == "":
 			c.recordDrop(signals.DropNoResourceName, "a resource reference is missing a kind or name")
-		case !signals.ValidObject(kind, "name"):
+		case !signals.ValidKind(kind):
 			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid kind", kind))
 		case !signals.ValidObject(kind, name):
 			c.recordDrop(signals.DropMalformed, fmt.Sprintf("%q is not a valid name for kind %q", name, kind))

@@ -86,7 +86,7 @@ func urgency(f *candorv1alpha1.Finding) int {
 }
 
 // ResultOf converts f to a Report result. Suppressed Findings are reported as "skip". ResultOf returns nil if f is not open. It also
-// returns nil if f comes from a Report or PolicyReport, because other tools can read those directly.
+// returns nil if f comes from a Report or PolicyReport, because other tools can read those reports directly.
 func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 	source := f.Spec.Source
 	if !verify.IsOpen(f.Status.VerificationOutcome) || source.Provider == Reports().Provider || source.Provider == PolicyReports().Provider {

@@ -33,7 +33,7 @@ func newReportType(provider string, kind schema.GroupVersionKind, plural, instal
 	}
 }
 
-// fields are the paths that compact reads in addition to the metadata.
+// fields are the paths that the compact method reads in addition to the metadata.
 var fields = []string{
 	"source", "scope.kind", "scope.name", "scope.namespace",
 	"results.source", "results.policy", "results.rule", "results.severity", "results.result", "results.message",

@@ -18,14 +18,14 @@ import (
 const (
 	// Key is the field that holds a compacted report's content.
 	Key = "candor"
-	// Mark is the header prefix.
+	// Mark is the prefix of a compacted report's header line.
 	Mark = "candor/1"
 	// FieldBytes is the maximum length of a string read from a report, in bytes.
 	FieldBytes = 512
 )
 
-// Transform returns an informer transform that replaces a report's content with the output of compact. Informers can also pass tombstones
-// and objects that are already transformed, so the transform changes only uncompacted reports of the given kind.
+// Transform returns an informer transform that replaces a report's content with the output of the compact function. Informers can also pass
+// tombstones and objects that are already transformed, so the transform changes only uncompacted reports of the given kind.
 func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstructured) string) func(any) (any, error) {
 	return func(object any) (any, error) {
 		full, ok := object.(*unstructured.Unstructured)
@@ -89,7 +89,7 @@ func Line(e signals.Entry) string {
 	return strings.Join([]string{strconv.Itoa(int(e.Rank)), e.ID, e.Package, e.Installed, e.Fixed, e.Source, e.Message + "\n"}, "\t")
 }
 
-// Entries parses the output of Lines and reports whether it is valid. The returned entries share memory with lines.
+// Entries parses the output of Lines and reports whether it is valid. The returned entries share memory with the input string.
 func Entries(lines string) ([]signals.Entry, bool) {
 	entries := make([]signals.Entry, 0, strings.Count(lines, "\n"))
 	for line := range strings.Lines(lines) {

@@ -10,7 +10,6 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/test/golden"
 )
 
 func TestHeaderAndEntriesRoundTrip(t *testing.T) {
@@ -32,31 +31,27 @@ func TestHeaderAndEntriesRoundTrip(t *testing.T) {
 func TestItemReportsTheFirstInvalidField(t *testing.T) {
 	object := map[string]any{"text": "a\x1b", "number": int64(1), "flag": true, "list": []any{"x", 1}, "null": nil, "empty": ""}
 	for name, test := range map[string]struct {
-		read         func(Item) any
-		want         any
-		invalidField string
+		read    func(Item) any
+		want    any
+		problem string
 	}{
 		"a string":                      {func(i Item) any { return i.Text("text") }, "a", ""},
 		"a missing string":              {func(i Item) any { return i.Text("none") }, "", ""},
 		"null instead of a string":      {func(i Item) any { return i.Text("null") }, "", ""},
-		"a number instead of a string":  {func(i Item) any { return i.Text("number") }, "", "number"},
-		"an empty required string":      {func(i Item) any { return i.Required("empty") }, "", "empty"},
+		"a number instead of a string":  {func(i Item) any { return i.Text("number") }, "", "number is not a string"},
+		"an empty required string":      {func(i Item) any { return i.Required("empty") }, "", "empty is empty"},
 		"a boolean":                     {func(i Item) any { return i.Flag("flag") }, true, ""},
-		"a string instead of a boolean": {func(i Item) any { return i.Flag("text") }, false, "text"},
+		"a string instead of a boolean": {func(i Item) any { return i.Flag("text") }, false, "text is not a boolean"},
 		"a list":                        {func(i Item) any { return len(i.List("list")) }, 2, ""},
-		"a string instead of a list":    {func(i Item) any { return len(i.List("text")) }, 0, "text"},
+		"a string instead of a list":    {func(i Item) any { return len(i.List("text")) }, 0, "text is not a list"},
 		"the first item of a list":      {func(i Item) any { return i.First("list") }, "x", ""},
 		"the first item of a string":    {func(i Item) any { return i.First("text") }, "", ""},
-		"two problems":                  {func(i Item) any { i.Text("number"); return i.Flag("text") }, false, "number"},
+		"two problems":                  {func(i Item) any { i.Text("number"); return i.Flag("text") }, false, "number is not a string"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			item := NewItem(object)
 			NewWithT(t).Expect(test.read(item)).To(Equal(test.want))
-			if test.invalidField == "" {
-				NewWithT(t).Expect(item.Problem()).To(BeEmpty())
-				return
-			}
-			NewWithT(t).Expect(item.Problem()).To(And(HavePrefix(test.invalidField), golden.Message(t)))
+			NewWithT(t).Expect(item.Problem()).To(Equal(test.problem))
 		})
 	}
 }

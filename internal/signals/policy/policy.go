@@ -29,8 +29,8 @@ type Filter struct {
 
 const trivy = "trivy"
 
-// FilterFor merges the policies that select provider into one Filter, using the most inclusive value of each setting. The boolean is false
-// if no policy selects provider.
+// FilterFor merges the policies that select the given provider into one Filter, using the most inclusive value of each setting. The boolean
+// is false if no policy selects that provider.
 func FilterFor(policies []candorv1alpha1.SignalPolicy, provider string) (Filter, bool) {
 	filter, selected := Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false
 	for i := range policies {
@@ -73,8 +73,8 @@ func MinRankFor(p *candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding) signa
 	return MinRank(p)
 }
 
-// ExplanationSettings merges the explanation settings of the policies that select provider. Explanations cost money and send data to a
-// third party, so the most restrictive settings win. If no policy selects provider, explanations are disabled.
+// ExplanationSettings merges the explanation settings of the policies that select the given provider. Explanations cost money and send data
+// to a third party, so the most restrictive settings win. If no policy selects the provider, explanations are disabled.
 func ExplanationSettings(policies []candorv1alpha1.SignalPolicy, provider string) (candorv1alpha1.ExplanationMode, candorv1alpha1.Sharing) {
 	modes := []candorv1alpha1.ExplanationMode{candorv1alpha1.ExplanationModeActive, candorv1alpha1.ExplanationModeAudit, candorv1alpha1.ExplanationModeDisabled}
 	sharings := []candorv1alpha1.Sharing{candorv1alpha1.SharingCluster, candorv1alpha1.SharingNamespace, candorv1alpha1.SharingNone}
@@ -102,7 +102,7 @@ func (f Filter) Select(entries []signals.Entry) signals.Evidence {
 	for _, entry := range entries {
 		if f.Matches(entry) {
 			evidence.Entries = append(evidence.Entries, entry)
-			evidence.Worst = max(evidence.Worst, f.rank(entry))
+			evidence.MaxRank = max(evidence.MaxRank, f.rank(entry))
 		}
 	}
 	return evidence

@@ -99,13 +99,13 @@ func TestFilter_Select(t *testing.T) {
 		want   signals.Evidence
 	}{
 		"no entries":                                      {Filter{MinRank: signals.Low}, nil, signals.Evidence{}},
-		"entries at the minimum severity":                 {Filter{MinRank: signals.High}, []signals.Entry{critical, high, low}, signals.Evidence{Entries: []signals.Entry{critical, high}, Worst: signals.Critical}},
+		"entries at the minimum severity":                 {Filter{MinRank: signals.High}, []signals.Entry{critical, high, low}, signals.Evidence{Entries: []signals.Entry{critical, high}, MaxRank: signals.Critical}},
 		"entries below the minimum severity":              {Filter{MinRank: signals.High}, []signals.Entry{low}, signals.Evidence{}},
-		"entries with a fix":                              {Filter{MinRank: signals.Low, IgnoreUnfixed: true}, []signals.Entry{critical, high, low}, signals.Evidence{Entries: []signals.Entry{high}, Worst: signals.High}},
-		"failed checks, which never have a fixed version": {Filter{MinRank: signals.Low, IgnoreUnfixed: true}, []signals.Entry{check}, signals.Evidence{Entries: []signals.Entry{check}, Worst: signals.High}},
-		"entries without a severity are ignored":          {Filter{MinRank: signals.Low}, []signals.Entry{high, unknownEntry}, signals.Evidence{Entries: []signals.Entry{high}, Worst: signals.High}},
+		"entries with a fix":                              {Filter{MinRank: signals.Low, IgnoreUnfixed: true}, []signals.Entry{critical, high, low}, signals.Evidence{Entries: []signals.Entry{high}, MaxRank: signals.High}},
+		"failed checks, which never have a fixed version": {Filter{MinRank: signals.Low, IgnoreUnfixed: true}, []signals.Entry{check}, signals.Evidence{Entries: []signals.Entry{check}, MaxRank: signals.High}},
+		"entries without a severity are ignored":          {Filter{MinRank: signals.Low}, []signals.Entry{high, unknownEntry}, signals.Evidence{Entries: []signals.Entry{high}, MaxRank: signals.High}},
 		"entries without a severity use unknownSeverity": {
-			Filter{MinRank: signals.High, UnknownRank: signals.High}, []signals.Entry{unknownEntry}, signals.Evidence{Entries: []signals.Entry{unknownEntry}, Worst: signals.High},
+			Filter{MinRank: signals.High, UnknownRank: signals.High}, []signals.Entry{unknownEntry}, signals.Evidence{Entries: []signals.Entry{unknownEntry}, MaxRank: signals.High},
 		},
 		"unknownSeverity is below the minimum severity": {Filter{MinRank: signals.Medium, UnknownRank: signals.Low}, []signals.Entry{unknownEntry}, signals.Evidence{}},
 		"entries without a severity and without a fix":  {Filter{MinRank: signals.Low, UnknownRank: signals.High, IgnoreUnfixed: true}, []signals.Entry{unknownEntry}, signals.Evidence{}},

@@ -30,6 +30,9 @@ func parseCloudEvent(h http.Header, body []byte) (Signal, error) {
 		return Signal{}, errors.New("the request must contain a single CloudEvent with specversion, id, source and type")
 	}
 	s, err := parseData(event.Data())
+	if errors.Is(err, errNotObject) {
+		return Signal{}, errors.New("data: must be a JSON object")
+	}
 	if err != nil {
 		return Signal{}, fmt.Errorf("data: %w", err)
 	}

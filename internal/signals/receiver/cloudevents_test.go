@@ -68,13 +68,17 @@ func TestInvalidCloudEvents(t *testing.T) {
 		"unknown format":                     {[]string{"Content-Type", "application/cloudevents+avro"}, diskFull},
 		"no data":                            {structuredMode, `{"specversion":"1.0","id":"1","source":"/s","type":"t"}`},
 		"invalid field":                      {structuredMode, cloudEvent(`{}`)},
-		"unsigned subject":                   {slices.Concat(binaryMode, signed), withoutID},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := parseSignal(newHeader(test.header...), []byte(test.body))
 			NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
 		})
 	}
+}
+
+func TestAnUnsignedSubjectIsNotUsedAsTheID(t *testing.T) {
+	_, err := parseSignal(newHeader(slices.Concat(binaryMode, signed)...), []byte(withoutID))
+	NewWithT(t).Expect(err).To(MatchError(HavePrefix("id:")))
 }
 
 func TestRequestsFromTheCloudEventsSDK(t *testing.T) {

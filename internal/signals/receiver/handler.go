@@ -36,10 +36,10 @@ const (
 	maxLimiters = 10_000
 )
 
-// Backend reads credentials and writes Findings through the Kubernetes API. If a method returns an error, the sender should retry the
+// Store reads credentials and writes Findings through the Kubernetes API. If a method returns an error, the sender should retry the
 // signal.
-type Backend interface {
-	// GetCredentials returns the credentials for policy. If policy does not accept signals, the credentials are empty.
+type Store interface {
+	// GetCredentials returns the credentials for a SignalPolicy. If the policy does not accept signals, the credentials are empty.
 	GetCredentials(ctx context.Context, policy types.NamespacedName) (Credentials, error)
 	// WriteSignal writes an authenticated signal to its Finding.
 	WriteSignal(ctx context.Context, policy types.NamespacedName, signal Signal) (Result, error)
@@ -47,7 +47,7 @@ type Backend interface {
 
 // Options configures a handler.
 type Options struct {
-	Backend Backend
+	Store   Store
 	Clock   clock.Clock
 	Metrics *Metrics
 	Log     logr.Logger
@@ -81,7 +81,7 @@ func NewHandler(o Options) http.Handler {
 	return mux
 }
 
-// receive authenticates a request, parses its signal, and passes the signal to the backend.
+// receive authenticates a request, parses its signal, and passes the signal to the store.
 func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	policy := types.NamespacedName{Namespace: r.PathValue("namespace"), Name: r.PathValue("policy")}
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBodyBytes))
@@ -93,7 +93,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	startTime := h.Clock.Now()
 	ctx, cancel := context.WithTimeout(r.Context(), backendTimeout)
 	defer cancel()
-	credentials, err := h.Backend.GetCredentials(ctx, policy)
+	credentials, err := h.Store.GetCredentials(ctx, policy)
 	if err != nil {
 		return h.refuseUnavailable(policy, err)
 	}
@@ -101,8 +101,8 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	if reason != "" {
 		h.Metrics.countRefused(reason)
 		h.Clock.Sleep(max(0, rejectionTime-h.Clock.Since(startTime)))
-		return response{status: http.StatusUnauthorized, Error: "not authenticated: check the path, the signature or token, and the sender's clock. " +
-			"The SignalPolicy's Receiving condition must be True"}
+		return response{status: http.StatusUnauthorized, Error: "not authenticated: check the path, the signature or token, and the sender's clock; " +
+			"also check that the SignalPolicy's Receiving condition is True"}
 	}
 	signal, err := parseSignal(r.Header, body)
 	if err != nil {
@@ -120,7 +120,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 		return response{status: http.StatusTooManyRequests, retryAfter: 1, Error: fmt.Sprintf("the SignalPolicy is receiving more than %d signals per second: retry later", signalsPerSecond)}
 	}
 	signal.Time = signedAt
-	result, err := h.Backend.WriteSignal(ctx, policy, signal)
+	result, err := h.Store.WriteSignal(ctx, policy, signal)
 	if err != nil {
 		return h.refuseUnavailable(policy, err)
 	}

@@ -34,14 +34,14 @@ const (
 
 var start = time.Unix(1700000000, 0)
 
-// fakeBackend simulates two SignalPolicies, "signals" and "token", in the team-a namespace.
-type fakeBackend struct {
+// fakeStore simulates two SignalPolicies, "signals" and "token", in the team-a namespace.
+type fakeStore struct {
 	result         Result
 	err, policyErr error
 	signals        []Signal
 }
 
-func (f *fakeBackend) GetCredentials(_ context.Context, policy types.NamespacedName) (Credentials, error) {
+func (f *fakeStore) GetCredentials(_ context.Context, policy types.NamespacedName) (Credentials, error) {
 	switch policy.String() {
 	case "team-a/signals":
 		return Credentials{SigningKey: []byte(signingKey), Token: []byte(token)}, f.policyErr
@@ -52,25 +52,25 @@ func (f *fakeBackend) GetCredentials(_ context.Context, policy types.NamespacedN
 	}
 }
 
-func (f *fakeBackend) WriteSignal(_ context.Context, _ types.NamespacedName, s Signal) (Result, error) {
+func (f *fakeStore) WriteSignal(_ context.Context, _ types.NamespacedName, s Signal) (Result, error) {
 	f.signals = append(f.signals, s)
 	return f.result, f.err
 }
 
 type fixture struct {
 	http.Handler
-	backend *fakeBackend
+	store   *fakeStore
 	clock   *clocktesting.FakeClock
 	metrics *Metrics
 }
 
 func newFixture() *fixture {
-	f := &fixture{backend: &fakeBackend{result: Created}, clock: clocktesting.NewFakeClock(start), metrics: NewMetrics(nil)}
-	f.Handler = NewHandler(Options{Backend: f.backend, Clock: f.clock, Metrics: f.metrics, Log: logr.Discard()})
+	f := &fixture{store: &fakeStore{result: Created}, clock: clocktesting.NewFakeClock(start), metrics: NewMetrics(nil)}
+	f.Handler = NewHandler(Options{Store: f.store, Clock: f.clock, Metrics: f.metrics, Log: logr.Discard()})
 	return f
 }
 
-// send sends a request. header contains alternating names and values.
+// send sends a request. The header arguments are alternating names and values.
 func (f *fixture) send(method, path, body string, header ...string) *httptest.ResponseRecorder {
 	request, response := httptest.NewRequest(method, path, strings.NewReader(body)), httptest.NewRecorder()
 	request.Header = newHeader(header...)
@@ -115,7 +115,7 @@ func TestAnAuthenticatedSignalIsWritten(t *testing.T) {
 			g, f := NewWithT(t), newFixture()
 			response := f.send(http.MethodPost, path, diskFull, test.header...)
 			g.Expect(formatResponse(response)).To(Equal(`202 {"result":"created"}`))
-			g.Expect(f.backend.signals).To(Equal([]Signal{{Format: FormatCandor, Severity: "HIGH", Kind: "Deployment", Name: "web", ID: "a", Time: test.time}}))
+			g.Expect(f.store.signals).To(Equal([]Signal{{Format: FormatCandor, Severity: "HIGH", Kind: "Deployment", Name: "web", ID: "a", Time: test.time}}))
 			g.Expect(counterValue(f.metrics.received.WithLabelValues("candor", "created"))).To(Equal(1.0))
 		})
 	}
@@ -123,17 +123,17 @@ func TestAnAuthenticatedSignalIsWritten(t *testing.T) {
 
 func TestTheSenderIsAskedToRetryWhenThereAreTooManyFindings(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
-	f.backend.result = Full
+	f.store.result = Full
 	response := f.send(http.MethodPost, path, diskFull, withToken(token)...)
 	g.Expect(formatResponse(response)).To(match.Substrings(`429 {"result":"full","error":`, "spec.webhookReceiver.maxFindings"))
 	g.Expect(response.Header().Get("Retry-After")).To(Equal("60"))
 }
 
 func TestTheSenderIsAskedToRetryWhenTheAPIServerIsUnavailable(t *testing.T) {
-	for name, backend := range map[string]*fakeBackend{"reading": {policyErr: errors.New("timeout")}, "writing": {err: errors.New("timeout")}} {
+	for name, store := range map[string]*fakeStore{"reading": {policyErr: errors.New("timeout")}, "writing": {err: errors.New("timeout")}} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), newFixture()
-			*f.backend = *backend
+			*f.store = *store
 			response := f.send(http.MethodPost, path, diskFull, withToken(token)...)
 			g.Expect(formatResponse(response)).To(And(HavePrefix(`503 {"error":`), Not(ContainSubstring("timeout"))), "the cause is not revealed")
 			g.Expect(response.Header().Get("Retry-After")).To(Equal("1"))
@@ -145,7 +145,7 @@ func TestTheResponseNamesAnInvalidField(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	response := f.send(http.MethodPost, path, `{"severity":"high"}`, withToken(token)...)
 	g.Expect(formatResponse(response)).To(HavePrefix(`400 {"error":"severity:`))
-	g.Expect(f.backend.signals).To(BeEmpty())
+	g.Expect(f.store.signals).To(BeEmpty())
 }
 
 func TestARequestThatIsTooLargeIsRejected(t *testing.T) {
@@ -184,7 +184,7 @@ func TestResponsesDoNotRevealWhichPoliciesExist(t *testing.T) {
 		g.Expect(f.clock.Since(start)).To(Equal(rejectionTime), name)
 		responses[fmt.Sprint(response.Header(), formatResponse(response))] = true
 		g.Expect(counterValue(f.metrics.refused.WithLabelValues(string(test.reason)))).To(Equal(1.0), name)
-		g.Expect(f.backend.signals).To(BeEmpty())
+		g.Expect(f.store.signals).To(BeEmpty())
 	}
 	NewWithT(t).Expect(responses).To(HaveLen(1))
 }
@@ -217,6 +217,6 @@ func TestFalcoEventsFromOtherNamespacesAreFiltered(t *testing.T) {
 		f.send(http.MethodPost, "/webhook/team-a/signals", strings.Replace(falcoPodEvent, `"team-a"`, `"team-b"`, 1), withToken(token)...)
 	}
 	g.Expect(formatResponse(f.send(http.MethodPost, "/webhook/team-a/signals", strings.Replace(falcoPodEvent, `"team-a"`, `"team-b"`, 1), withToken(token)...))).To(Equal(`202 {"result":"filtered"}`))
-	g.Expect(f.backend.signals).To(BeEmpty())
+	g.Expect(f.store.signals).To(BeEmpty())
 	g.Expect(formatResponse(f.send(http.MethodPost, "/webhook/team-a/signals", falcoPodEvent, withToken(token)...))).To(Equal(`202 {"result":"created"}`))
 }

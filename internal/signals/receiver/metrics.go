@@ -21,8 +21,8 @@ type Metrics struct {
 	up                prometheus.GaugeFunc
 }
 
-// NewMetrics returns the metrics, which the caller must register. isUp reports whether the receiver is listening and has a valid
-// certificate.
+// NewMetrics returns the metrics, which the caller must register. The isUp function reports whether the receiver is listening and has a
+// valid certificate.
 func NewMetrics(isUp func() bool) *Metrics {
 	return &Metrics{
 		received: prometheus.NewCounterVec(prometheus.CounterOpts{

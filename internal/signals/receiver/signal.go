@@ -57,7 +57,7 @@ func parseSignal(h http.Header, body []byte) (Signal, error) {
 	}
 	s.Summary = signals.Clean(s.Summary, maxSummaryBytes)
 	switch {
-	case !signals.ValidObject(s.Kind, "name"):
+	case !signals.ValidKind(s.Kind):
 		return Signal{}, fmt.Errorf("kind: must be a valid kind, such as Deployment (at most %d alphanumeric characters)", signals.MaxKind)
 	case !signals.ValidObject(s.Kind, s.Name):
 		return Signal{}, fmt.Errorf("name: must be a valid object name of at most %d characters", signals.MaxName)
@@ -97,7 +97,7 @@ func parseData(body []byte) (Signal, error) {
 		return Signal{}, errors.New("severity: must be LOW, MEDIUM, HIGH or CRITICAL")
 	}
 	if data.Status != "" && data.Status != "firing" && data.Status != "resolved" {
-		return Signal{}, errors.New("status: must be firing or resolved")
+		return Signal{}, errors.New(`status: must be "firing" or "resolved"`)
 	}
 	return Signal{
 		Format: FormatCandor, Kind: data.Kind, Name: data.Name, Container: data.Container, ID: data.ID,
@@ -105,8 +105,10 @@ func parseData(body []byte) (Signal, error) {
 	}, nil
 }
 
-// jsonTypes holds the JSON types whose names differ from those of the Go kinds.
+// jsonTypes maps Go kinds to JSON type names where the two differ.
 var jsonTypes = map[reflect.Kind]string{reflect.Slice: "array", reflect.Struct: "object", reflect.Map: "object"}
+
+var errNotObject = errors.New("the body must be a single JSON object")
 
 // unmarshal parses a JSON object. Error messages never include values from the body.
 func unmarshal(body []byte, into any) error {
@@ -119,6 +121,6 @@ func unmarshal(body []byte, into any) error {
 		kind := typeError.Type.Kind()
 		return fmt.Errorf("%s: expected %s, got %s", typeError.Field, cmp.Or(jsonTypes[kind], kind.String()), typeError.Value)
 	default:
-		return errors.New("the body must be a single JSON object")
+		return errNotObject
 	}
 }

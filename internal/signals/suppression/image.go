@@ -13,7 +13,8 @@ import (
 // dockerHubNames are Docker Hub's host names. Scanners report index.docker.io, but users usually write docker.io.
 var dockerHubNames = []string{"index.docker.io", "docker.io", "registry-1.docker.io"}
 
-// matchesImage reports whether image matches any of the patterns. The pattern PREFIX/* matches all repositories that start with PREFIX/.
+// matchesImage reports whether image matches any of the patterns. The pattern "PREFIX/*" matches all repositories that start with
+// "PREFIX/".
 func matchesImage(patterns []string, image candorv1alpha1.Artifact) bool {
 	names := imageNames(image)
 	return slices.ContainsFunc(patterns, func(pattern string) bool {
@@ -24,7 +25,7 @@ func matchesImage(patterns []string, image candorv1alpha1.Artifact) bool {
 	})
 }
 
-// imageNames returns the names by which users can refer to image. Users can omit the registry and, for Docker Hub images, the library/
+// imageNames returns the names by which users can refer to image. Users can omit the registry and, for Docker Hub images, the "library/"
 // prefix.
 func imageNames(image candorv1alpha1.Artifact) []string {
 	if image.Repository == "" {

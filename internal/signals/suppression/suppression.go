@@ -16,7 +16,7 @@ import (
 // maxNames is the maximum number of names in evidence.suppressedBy.
 const maxNames = 5
 
-// MaxAge returns the maximum age of a Suppression. It returns zero if operating is nil or sets no limit.
+// MaxAge returns the maximum age of a Suppression. It returns zero if the OperatingPolicy is nil or sets no limit.
 func MaxAge(operating *candorv1alpha1.OperatingPolicy) time.Duration {
 	if operating == nil || operating.Spec.Suppression == nil {
 		return 0
@@ -24,8 +24,8 @@ func MaxAge(operating *candorv1alpha1.OperatingPolicy) time.Duration {
 	return time.Duration(operating.Spec.Suppression.MaxDays) * 24 * time.Hour
 }
 
-// ExpirationTime returns spec.expiresAt or the time when s reaches maxAge, whichever is earlier. If s never expires, it returns the zero
-// time.
+// ExpirationTime returns spec.expiresAt or the time when s reaches maxAge, whichever is earlier. The result is the zero time if s never
+// expires.
 func ExpirationTime(s *candorv1alpha1.Suppression, maxAge time.Duration) time.Time {
 	var expiration time.Time
 	if s.Spec.ExpiresAt != nil {

@@ -26,7 +26,7 @@ type compactor struct {
 	entry entryReader
 }
 
-// fields returns the paths that compact reads in addition to the metadata.
+// fields returns the paths that the compact method reads in addition to the metadata.
 func (c compactor) fields() []string {
 	paths := []string{
 		"report.updateTimestamp", "report.registry.server", "report.artifact.repository", "report.artifact.tag", "report.artifact.digest",
@@ -37,14 +37,15 @@ func (c compactor) fields() []string {
 	return paths
 }
 
-// compact encodes the data that subjects and translate need. If the report is unusable, the result is just a header that holds the reason.
+// compact encodes the data that the subjects and translate methods need. If the report is unusable, the result is just a header that holds
+// the reason.
 func (c compactor) compact(full *unstructured.Unstructured) string {
 	head := header{created: full.GetCreationTimestamp().UTC().Format(time.RFC3339), ttl: full.GetAnnotations()[annotationTTL]}
 	subject, drop := readSubject(full)
 	head.kind, head.name, head.container = subject.Kind, subject.Name, subject.Container
 	report, ok := full.Object["report"].(map[string]any)
 	if !ok && drop == nil {
-		drop = &signals.Drop{Reason: signals.DropMalformed, Detail: "the report field is missing or not an object"}
+		drop = &signals.Drop{Reason: signals.DropMalformed, Detail: `the "report" field is missing or not an object`}
 	}
 	entries, err := c.entry.readAll(report)
 	if err != nil && drop == nil {

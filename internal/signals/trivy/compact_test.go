@@ -46,7 +46,7 @@ func compactReport(t *testing.T, reportType signals.ReportType, object any) any 
 	return slim
 }
 
-// expectFieldsSuffice asserts that compacting the full report still produces slim when only reportType.Fields and the metadata are decoded.
+// expectFieldsSuffice asserts that decoding only the metadata and reportType.Fields is enough to produce the expected compacted report.
 func expectFieldsSuffice(t *testing.T, reportType signals.ReportType, full *unstructured.Unstructured, slim any) {
 	t.Helper()
 	g := NewWithT(t)

@@ -29,7 +29,7 @@ func (c compactor) read(object *unstructured.Unstructured) (head header, lines s
 	return readHeader(text)
 }
 
-// subjects returns a report's subject. If the report is unusable, it returns an error along with the subject, if known.
+// subjects returns a report's subject. For an unusable report, it returns an error along with the subject, if known.
 func (c compactor) subjects(object *unstructured.Unstructured) ([]signals.Subject, error) {
 	head, _, ok := c.read(object)
 	subject := signals.Subject{Namespace: object.GetNamespace(), Kind: head.kind, Name: head.name, Container: head.container}
@@ -100,11 +100,11 @@ func readSubject(report *unstructured.Unstructured) (signals.Subject, *signals.D
 	switch {
 	case subject.Kind == "" || subject.Name == "":
 		return subject, &signals.Drop{Reason: signals.DropNoResourceName, Detail: fmt.Sprintf(
-			"the report must have the %s and %s labels, or a controller owner reference", labelKind, labelName)}
+			"the report does not identify its resource: expected the %s and %s labels or a controller owner reference", labelKind, labelName)}
 	case len(subject.Kind) > signals.MaxKind || len(subject.Name) > signals.MaxName:
 		return subject, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
 			"the kind (%d characters) or name (%d characters) is too long; the limits are %d and %d, respectively", len(subject.Kind), len(subject.Name), signals.MaxKind, signals.MaxName)}
-	case !signals.ValidObject(subject.Kind, "name"):
+	case !signals.ValidKind(subject.Kind):
 		return signals.Subject{}, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf("%q is not a valid kind", subject.Kind)}
 	case !signals.ValidObject(subject.Kind, subject.Name):
 		return signals.Subject{}, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(

@@ -29,7 +29,7 @@ func SignalPolicy(old, p *candorv1alpha1.SignalPolicy, knownProviders []string) 
 	case selectsProvider && !hasReceiver:
 		warnings = append(warnings, "spec.webhookReceiver: required for the webhook provider; without it, signals will be rejected")
 	case hasReceiver && !selectsProvider:
-		warnings = append(warnings, "spec.providers: must include webhook for spec.webhookReceiver to take effect")
+		warnings = append(warnings, "spec.providers: must include \"webhook\" for spec.webhookReceiver to take effect")
 	}
 	if fields := FieldsWithoutEffect(p); len(fields) > 0 {
 		warnings = append(warnings, strings.Join(fields, ", ")+": ignored by this version of Candor")

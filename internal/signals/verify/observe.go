@@ -30,7 +30,7 @@ type Snapshot struct {
 	MissingFor, Grace time.Duration
 }
 
-// Observe returns the new value of spec.observed. If the problem is still present, it also returns the evidence. The boolean reports
+// Observe returns the new value of spec.observed. If the problem is still present, Observe also returns the evidence. The boolean reports
 // whether the caller should create or update the Finding.
 func Observe(s Snapshot) (candorv1alpha1.Outcome, signals.Evidence, bool) {
 	switch {

@@ -29,7 +29,7 @@ var (
 func newReport(entries ...signals.Entry) *signals.Report { return &signals.Report{Entries: entries} }
 
 func newEvidence(entries ...signals.Entry) signals.Evidence {
-	return signals.Evidence{Entries: entries, Worst: signals.High}
+	return signals.Evidence{Entries: entries, MaxRank: signals.High}
 }
 
 type decision struct {

@@ -43,7 +43,7 @@ prelude: |
   oc() { kubectl "$@"; }
   # helm uses the chart and the image under test.
   helm() {
-    if [ "$1" != uninstall ]; then
+    if [ "$1" = install ] || [ "$1" = upgrade ]; then
       set -- "${@#oci://ghcr.io/candor-dev/}" --set "image.repository=${E2E_IMG%:*},image.tag=${E2E_IMG##*:}" \
         --set manager.envOverrides.CANDOR_LEADER_ELECTION_RETRY_PERIOD=1s --wait
     fi
@@ -265,6 +265,15 @@ pages:
   after: |
     kubectl delete networkpolicies -n candor-system --all
     kubectl delete validatingadmissionpolicy,validatingadmissionpolicybinding candor-fleet-access
+
+- files: charts/candor/README.md
+  before:
+    helm uninstall: kubectl delete $MANAGER --cascade=foreground
+    helm get values: helm install candor charts/candor -n candor-system
+  replace:
+    helm install: helm upgrade --install # Candor is already installed
+    NAMESPACE: candor-system
+    RELEASE: candor
 
 - files: docs/operations/upgrade.md
   before:

@@ -74,7 +74,7 @@ func applySteps(steps []step, id string, remote map[string]string) error {
 	return checkAttributeCount(remote)
 }
 
-// withRemote returns a shallow copy of existing with its remote attributes replaced by remote.
+// withRemote returns a shallow copy of the existing collector with the given remote attributes.
 func withRemote(existing *collectorv1.Collector, remote map[string]string) *collectorv1.Collector {
 	return &collectorv1.Collector{
 		Id: existing.Id, Name: existing.Name, RemoteAttributes: remote, LocalAttributes: existing.LocalAttributes, Enabled: existing.Enabled,

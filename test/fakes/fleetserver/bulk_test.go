@@ -200,7 +200,7 @@ func TestABulkUpdateAcceptsOnePathForEachKey(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		accepted fleetserver.AttributePaths
-		// applied maps accepted paths to attribute keys. rejected lists the paths that the server must reject.
+		// The applied field maps accepted paths to attribute keys. The rejected field lists the paths that the server must reject.
 		applied  map[string]string
 		rejected []string
 	}{

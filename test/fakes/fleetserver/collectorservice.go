@@ -117,7 +117,7 @@ func (c collectorService) BulkDeleteCollectors(_ context.Context, request *conne
 	return connect.NewResponse(&collectorv1.BulkDeleteCollectorsResponse{}), nil
 }
 
-// delete deletes the collectors with the given IDs. If any of them does not exist, it returns an error and deletes nothing.
+// delete deletes the collectors with the given IDs. If any of them does not exist, the method returns an error and deletes nothing.
 func (c collectorService) delete(ids ...string) error {
 	c.server.mutex.Lock()
 	defer c.server.mutex.Unlock()

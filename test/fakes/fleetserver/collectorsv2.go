@@ -21,7 +21,7 @@ const (
 
 // CollectorState is the state that a collector reports. Only version 2 of the API returns it.
 type CollectorState struct {
-	// Health is healthy, warning or error. Defaults to healthy.
+	// Health is "healthy", "warning" or "error". Defaults to "healthy".
 	Health string
 	// LastSeen is the time of the last heartbeat. Defaults to the time of the request.
 	LastSeen time.Time

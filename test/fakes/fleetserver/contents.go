@@ -29,7 +29,7 @@ func checkPipeline(pipeline *pipelinev1.Pipeline) error {
 	return checkSource(pipeline.GetSource())
 }
 
-// formatContents formats contents the way Fleet Management does, or returns an error if they are invalid. For Alloy configurations, it
+// formatContents formats the contents the way Fleet Management does, or returns an error if they are invalid. For Alloy configurations, it
 // preserves comments and block order. The formatting is not idempotent.
 func formatContents(configType pipelinev1.ConfigType, contents string) (string, error) {
 	if !utf8.ValidString(contents) {
@@ -58,7 +58,8 @@ func formatContents(configType pipelinev1.ConfigType, contents string) (string, 
 	}
 }
 
-// checkSource validates source. A source with a type must also have a namespace, because SyncPipelines deletes pipelines by namespace.
+// checkSource validates a pipeline's source. A source with a type must also have a namespace, because SyncPipelines deletes pipelines by
+// namespace.
 func checkSource(source *pipelinev1.PipelineSource) error {
 	switch kind := source.GetType(); {
 	case kind < 0 || kind > sourceTypeGrafana:

@@ -13,7 +13,7 @@ import (
 // The following methods simulate collector registration and changes made by other clients. They bypass validation, limits and rules, and do
 // not appear in Calls. All arguments and results are copied.
 
-// PutPipeline stores pipeline, replacing any pipeline with the same ID or name, and returns the result. It fills in the ID and timestamps
+// PutPipeline stores a pipeline, replacing any pipeline with the same ID or name, and returns the result. It fills in the ID and timestamps
 // if they are missing. Enabled defaults to true, and ConfigType defaults to Alloy.
 func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline {
 	s.mutex.Lock()
@@ -41,8 +41,8 @@ func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline
 	return proto.CloneOf(next)
 }
 
-// EditPipeline applies edit to a pipeline. Changes to the ID are ignored. EditPipeline panics if the pipeline does not exist or if the new
-// name is already in use.
+// EditPipeline applies the edit function to a pipeline. Changes to the ID are ignored. EditPipeline panics if the pipeline does not exist
+// or if the new name is already in use.
 func (s *Server) EditPipeline(idOrName string, edit func(*pipelinev1.Pipeline)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -91,8 +91,8 @@ func (s *Server) Revisions() []*pipelinev1.PipelineRevision {
 	return cloneAll(listed)
 }
 
-// PutCollector stores collector, replacing any collector with the same ID. Missing timestamps are filled in, and Enabled defaults to true.
-// PutCollector panics if collector has no ID.
+// PutCollector stores a collector, replacing any collector with the same ID. Missing timestamps are filled in, and Enabled defaults to
+// true. PutCollector panics if the collector has no ID.
 func (s *Server) PutCollector(collector *collectorv1.Collector) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -124,7 +124,8 @@ func (s *Server) putCollector(next *collectorv1.Collector) {
 	s.collectors.put(next.GetId(), next)
 }
 
-// EditCollector applies edit to a collector. Changes to the ID are ignored. EditCollector panics if the collector does not exist.
+// EditCollector applies the edit function to a collector. Changes to the ID are ignored. EditCollector panics if the collector does not
+// exist.
 func (s *Server) EditCollector(id string, edit func(*collectorv1.Collector)) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

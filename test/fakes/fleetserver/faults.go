@@ -33,7 +33,7 @@ type Rule struct {
 // the normal handler.
 type Response struct {
 	do func(context.Context, *exchange) error
-	// continues is true if the server continues to handle the request after do returns.
+	// continues is true if the server continues to handle the request after the do function returns.
 	continues bool
 }
 
@@ -64,7 +64,7 @@ func Hang() Response {
 	}}
 }
 
-// Hold delays the request until release is closed.
+// Hold delays the request until the release channel is closed.
 func Hold(release <-chan struct{}) Response {
 	return Response{continues: true, do: func(_ context.Context, e *exchange) error {
 		if !wait(e, release) {
@@ -74,7 +74,7 @@ func Hold(release <-chan struct{}) Response {
 	}}
 }
 
-// Delay delays the request by latency. It uses the real clock, not Options.Clock.
+// Delay delays the request by the given latency. It uses the real clock, not Options.Clock.
 func Delay(latency time.Duration) Response {
 	return Response{continues: true, do: func(_ context.Context, e *exchange) error {
 		timer := time.NewTimer(latency)
@@ -162,7 +162,7 @@ func respond(ctx context.Context, e *exchange, responses []Response) error {
 	return nil
 }
 
-// wait blocks until it receives from release. It returns false if the client disconnects or the server is closed first.
+// wait blocks until it receives from the release channel. It returns false if the client disconnects or the server is closed first.
 func wait[T any](e *exchange, release <-chan T) bool {
 	e.server.addActive(-1)
 	defer e.server.addActive(1)

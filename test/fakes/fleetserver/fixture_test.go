@@ -69,7 +69,7 @@ func basicAuth(next connect.UnaryFunc) connect.UnaryFunc {
 	}
 }
 
-// inBothCodecs runs test twice: once with protobuf and once with JSON.
+// inBothCodecs runs a test twice: once with protobuf and once with JSON.
 func inBothCodecs(t *testing.T, options fleetserver.Options, test func(t *testing.T, f *fixture)) {
 	t.Run("protobuf", func(t *testing.T) { test(t, start(t, options)) })
 	t.Run("JSON", func(t *testing.T) { test(t, start(t, options, connect.WithProtoJSON())) })

@@ -40,8 +40,8 @@ func (p *pipelines) find(idOrName string) *pipelinev1.Pipeline {
 	return p.byName(idOrName)
 }
 
-// findTarget returns the stored pipeline that next would replace. It searches by ID, or by name if next has no ID. It returns an error if
-// there is no match or if the name is taken by another pipeline.
+// findTarget returns the stored pipeline that the given pipeline would replace. It searches by ID, or by name if the ID is empty. It
+// returns an error if there is no match or if the name is taken by another pipeline.
 func (p *pipelines) findTarget(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 	existing := p.byName(next.GetName())
 	if id := next.GetId(); id != "" {
@@ -56,7 +56,7 @@ func (p *pipelines) findTarget(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline,
 	return existing, nil
 }
 
-// setIDAndTimestamps fills in next's ID and timestamps. If existing is not nil, the ID and creation time are copied from existing.
+// setIDAndTimestamps fills in the new pipeline's ID and timestamps. If there is an existing pipeline, its ID and creation time are reused.
 func (p *pipelines) setIDAndTimestamps(next, existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
 	next.CreatedAt, next.UpdatedAt = now, now
 	switch {
@@ -71,7 +71,8 @@ func (p *pipelines) setIDAndTimestamps(next, existing *pipelinev1.Pipeline, now 
 	}
 }
 
-// store replaces existing with next, which must have an ID and a unique name. To create a pipeline, pass nil for existing.
+// store replaces the existing pipeline with a new one, which must have an ID and a unique name. To create a pipeline, pass nil as the
+// existing pipeline.
 func (p *pipelines) store(next, existing *pipelinev1.Pipeline, now *timestamppb.Timestamp) {
 	if other := p.byName(next.GetName()); other != nil && other != existing {
 		panic("fleetserver: another pipeline is named " + next.GetName())

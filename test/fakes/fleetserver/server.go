@@ -43,7 +43,7 @@ type Options struct {
 	Clock clock.PassiveClock
 	// RPS is the maximum number of requests per second. Zero means no limit.
 	RPS float64
-	// Burst is the maximum burst of requests. Defaults to RPS, rounded up.
+	// Burst is the number of requests that the rate limiter allows at once. Defaults to RPS, rounded up.
 	Burst int
 	// Limited is the response to requests that exceed the rate limit. Defaults to the Connect error resource_exhausted. To simulate Grafana
 	// Cloud's load balancer, use PlainText(429, …) with Retry-After.

@@ -13,7 +13,7 @@ type table[M any] struct {
 	rows map[string]row[M]
 	// last is the sequence number of the most recently created row.
 	last int
-	// ordered is the cached result of list, or nil after a write.
+	// ordered is the cached result of the list method, or nil after a write.
 	ordered []M
 }
 

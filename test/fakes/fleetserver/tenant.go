@@ -32,7 +32,7 @@ func (s *Server) tenantService(options ...connect.HandlerOption) http.Handler {
 	return onlyJSON(procedure)
 }
 
-// onlyJSON wraps procedure so that it accepts only JSON requests. The server replaces the real message types with structpb.Struct, which
+// onlyJSON wraps a procedure so that it accepts only JSON requests. The server replaces the real message types with structpb.Struct, which
 // works only with the JSON encoding.
 func onlyJSON(procedure http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -16,11 +16,11 @@ type Behavior func(w http.ResponseWriter, r *http.Request, call *Call)
 
 // Good responds with one to three hypotheses. The same request body always produces the same hypotheses.
 func Good() Behavior {
-	return func(w http.ResponseWriter, r *http.Request, call *Call) { Answer(Hypotheses(call))(w, r, call) }
+	return func(w http.ResponseWriter, r *http.Request, call *Call) { Text(Hypotheses(call))(w, r, call) }
 }
 
-// Answer responds with text, truncated to the request's token limit.
-func Answer(text string) Behavior {
+// Text responds with the given text, truncated to the request's token limit.
+func Text(text string) Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, call *Call) {
 		result := reply{text: text}
 		if longest := 4 * call.MaxTokens; call.MaxTokens > 0 && int64(len(text)) > longest {
@@ -33,7 +33,7 @@ func Answer(text string) Behavior {
 // Fenced responds with hypotheses in a Markdown code block, with prose before and after the block.
 func Fenced() Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
-		Answer("Here you are:\n```json\n"+Hypotheses(call)+"\n```\nI hope that helps.")(w, r, call)
+		Text("Here you are:\n```json\n"+Hypotheses(call)+"\n```\nI hope that helps.")(w, r, call)
 	}
 }
 
@@ -50,7 +50,7 @@ func Refusal() Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, call *Call) { call.respond(w, reply{stop: stopRefused}) }
 }
 
-// Failure responds with an API error. code can be empty.
+// Failure responds with an API error. The error code can be empty.
 func Failure(status int, kind, code, message string) Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, call *Call) {
 		call.dialect.fail(w, &apiError{status: status, kind: kind, code: code, message: message}, call.requestID())
@@ -153,7 +153,7 @@ func Hang() Behavior {
 	return func(_ http.ResponseWriter, r *http.Request, call *Call) { call.wait(r.Context(), nil) }
 }
 
-// Slow sends the first byte of a response immediately, and the rest when release is closed.
+// Slow sends the first byte of a response immediately, and the rest when the release channel is closed.
 func Slow(release <-chan struct{}) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		w.Header().Set("Content-Type", "application/json")
@@ -195,7 +195,7 @@ func (g *Gate) Arrived() <-chan *Call { return g.arrived }
 // Open releases all current and future requests. Call it only once.
 func (g *Gate) Open() { close(g.open) }
 
-// Then wraps behavior so that it runs only after the gate has been opened.
+// Then wraps a behavior so that it runs only after the gate has been opened.
 func (g *Gate) Then(behavior Behavior) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		g.arrived <- call
@@ -205,7 +205,7 @@ func (g *Gate) Then(behavior Behavior) Behavior {
 	}
 }
 
-// wait blocks until release is closed. It returns false if the client disconnects or the server is closed first.
+// wait blocks until the release channel is closed. It returns false if the client disconnects or the server is closed first.
 func (c *Call) wait(ctx context.Context, release <-chan struct{}) bool {
 	select {
 	case <-release:

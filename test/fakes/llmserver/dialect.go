@@ -65,8 +65,7 @@ func dialectForPath(path string) dialect {
 
 func contains(list []string, word string) bool { return slices.Contains(list, word) }
 
-// unknownField returns the first key, in alphabetical order, that is in fields but not in known. If there is none, it returns an empty
-// string.
+// unknownField returns the name of the first unknown field in alphabetical order, or an empty string if all fields are known.
 func unknownField(fields object, known ...string) string {
 	unknown := ""
 	for name := range fields {

@@ -91,7 +91,7 @@ func toStrings(list any) []string {
 	return found
 }
 
-// checkSubschemas runs check on each subschema under "properties" and "items", and returns the first error message.
+// checkSubschemas runs the check function on each subschema under "properties" and "items", and returns the first error message.
 func checkSubschemas(schema object, check func(object) string) string {
 	properties, _ := schema["properties"].(object)
 	for _, name := range slices.Sorted(maps.Keys(properties)) {

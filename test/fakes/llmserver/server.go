@@ -130,8 +130,8 @@ func (s *Server) Queue(behaviors ...Behavior) {
 	s.queue = append(s.queue, behaviors...)
 }
 
-// Script sets a function that selects the behavior for valid requests when the queue is empty. If script is nil or returns nil, the server
-// uses Good.
+// Script sets a function that selects the behavior for valid requests when the queue is empty. If the function is nil or returns nil, the
+// server uses Good.
 func (s *Server) Script(script func(*Call) Behavior) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

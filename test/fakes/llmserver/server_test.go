@@ -163,10 +163,10 @@ func TestBehaviorsApplyInOrder(t *testing.T) {
 			g := NewWithT(t)
 			server := llmserver.Start(llmserver.Options{Key: key})
 			defer server.Close()
-			server.Queue(llmserver.Truncated(), llmserver.Refusal(), llmserver.Answer(strings.Repeat("long ", 2000)))
+			server.Queue(llmserver.Truncated(), llmserver.Refusal(), llmserver.Text(strings.Repeat("long ", 2000)))
 			server.Script(func(call *llmserver.Call) llmserver.Behavior {
 				if call.Number == 4 {
-					return llmserver.Answer("from the script")
+					return llmserver.Text("from the script")
 				}
 				return nil
 			})
@@ -245,7 +245,7 @@ func TestSlowHugeAndRawResponses(t *testing.T) {
 	g := NewWithT(t)
 	server, release := llmserver.Start(llmserver.Options{Key: key}), make(chan struct{})
 	defer server.Close()
-	server.Queue(llmserver.Slow(release), llmserver.Answer("a \xff b \uFFFD"), llmserver.Huge(1<<20), llmserver.Drop())
+	server.Queue(llmserver.Slow(release), llmserver.Text("a \xff b \uFFFD"), llmserver.Huge(1<<20), llmserver.Drop())
 	request := func() (*http.Response, error) {
 		encoded, err := json.Marshal(message())
 		g.Expect(err).NotTo(HaveOccurred())

@@ -34,7 +34,7 @@ type Options struct {
 // Response writes the response to a request.
 type Response func(w http.ResponseWriter, r *http.Request)
 
-// Status responds with the given status code. headers contains alternating names and values.
+// Status responds with the given status code. Pass headers as alternating names and values.
 func Status(code int, headers ...string) Response {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		for i := 0; i < len(headers); i += 2 {
@@ -64,7 +64,7 @@ type Request struct {
 	Path   string
 	Header http.Header
 	Body   []byte
-	// Kind is the message kind, such as Events. For Slack, it holds the message title. For Alertmanager, it is empty.
+	// Kind is the message kind, such as "Events". For Slack, it holds the message title. For Alertmanager, it is empty.
 	Kind string
 	// Events holds the Finding changes reported in the message. It is empty for Slack.
 	Events []Event
@@ -131,8 +131,8 @@ func (s *Server) Respond(response Response) {
 	s.RespondTo(func(*Request) Response { return response })
 }
 
-// RespondTo sets a function that selects the response to each request. If respond returns nil, the server accepts the request as long as it
-// is valid.
+// RespondTo sets a function that selects the response to each request. If the function returns nil, the server accepts the request as long
+// as it is valid.
 func (s *Server) RespondTo(respond func(*Request) Response) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -11,6 +11,8 @@ import (
 	. "github.com/onsi/gomega"
 	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 func TestLeaderReleasesTheLeaseOnShutdown(t *testing.T) {
@@ -60,6 +62,6 @@ func TestSuspendedLeaderExitsWithoutReleasingTheLease(t *testing.T) {
 	g.Expect(suspended.Process.Signal(syscall.SIGCONT)).To(Succeed())
 	g.Eventually(suspended.exited, eventuallyTimeout).Should(BeClosed())
 	g.Expect(suspended.ProcessState.ExitCode()).To(Equal(1))
-	g.Expect(suspended.readLog()).To(ContainSubstring("the process was suspended"))
+	g.Expect(suspended.readLog()).To(ContainSubstring(lifecycle.ErrSuspended.Error()))
 	g.Expect(getLeaseHolder(ctx, cluster)).NotTo(BeElementOf("", oldLeader))
 }

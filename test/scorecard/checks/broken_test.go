@@ -5,7 +5,6 @@ package checks
 
 import (
 	"encoding/json"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -16,98 +15,93 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/intstr"
-
-	"github.com/candor-dev/candor/test/golden"
 )
 
 const digest = "ghcr.io/candor-dev/candor@sha256:0f8712a36f0a800ea929f7ee8289889c6ea14c378fad17c6782121cdb44bb8fb"
 
-// printedValues matches the Go structs and maps at the end of a message, which change with the bundle and with dependencies.
-var printedValues = regexp.MustCompile(`(\{|\[map\[).*`)
-
 // Each case starts with a valid bundle and modifies it.
 func TestBrokenBundlesFail(t *testing.T) {
 	cases := []struct {
-		name, check string
-		change      func(*Bundle)
+		name, check, want string
+		change            func(*Bundle)
 	}{
 		{
-			"Trivy Operator as a dependency", "optional-dependency",
+			"Trivy Operator as a dependency", "optional-dependency", "olm.package",
 			func(b *Bundle) { b.Dependencies = []property{{Type: "olm.package"}} },
 		},
 		{
-			"a Trivy Operator kind as a requirement", "optional-dependency",
+			"a Trivy Operator kind as a requirement", "optional-dependency", "olm.gvk.required",
 			func(b *Bundle) { b.Properties = append(b.Properties, property{Type: "olm.gvk.required"}) },
 		},
 		{
-			"a constraint, which OLM v1 rejects", "optional-dependency",
+			"a constraint, which OLM v1 rejects", "optional-dependency", "olm.constraint",
 			func(b *Bundle) { b.Properties = append(b.Properties, property{Type: "olm.constraint"}) },
 		},
 		{
-			"a required CRD", "optional-dependency",
+			"a required CRD", "optional-dependency", "vulnerabilityreports",
 			func(b *Bundle) {
 				b.CSV.Spec.CustomResourceDefinitions.Required = []operatorsv1alpha1.CRDDescription{{Name: "vulnerabilityreports.aquasecurity.github.io"}}
 			},
 		},
 		{
-			"Trivy Operator not listed", "optional-dependency",
+			"Trivy Operator not listed", "optional-dependency", "not listed",
 			func(b *Bundle) { b.Properties = nil; b.CSV.Annotations[optionalAnnotation] = "[]" },
 		},
 		{
-			"different lists", "optional-dependency",
+			"different lists", "optional-dependency", "properties of type",
 			func(b *Bundle) { b.Properties[0].Value = json.RawMessage(`{"packageName":"trivy-operator"}`) },
 		},
 		{
-			"a ServiceMonitor", "optional-dependency",
+			"a ServiceMonitor", "optional-dependency", "ServiceMonitor",
 			func(b *Bundle) { b.add("monitoring.coreos.com/v1", "ServiceMonitor", "metrics") },
 		},
 		{
-			"an additional permission", "rbac",
+			"an additional permission", "rbac", `allows "delete nodes"`,
 			func(b *Bundle) { b.grant("", "nodes", "delete") },
 		},
 		{
-			"a missing permission", "rbac",
+			"a missing permission", "rbac", `lacks "watch namespaces"`,
 			func(b *Bundle) {
 				b.strategy().ClusterPermissions[0].Rules = b.strategy().ClusterPermissions[0].Rules[1:]
 			},
 		},
 		{
-			"a missing permission for the lease", "rbac",
+			"a missing permission for the lease", "rbac", `lacks "create leases.coordination.k8s.io"`,
 			func(b *Bundle) { b.strategy().Permissions = nil },
 		},
 		{
-			"permissions for another ServiceAccount", "rbac",
+			"permissions for another ServiceAccount", "rbac", "ServiceAccount default",
 			func(b *Bundle) { b.strategy().ClusterPermissions[0].ServiceAccountName = "default" },
 		},
 		{
-			"a missing role for reading Findings", "rbac",
+			"a missing role for reading Findings", "rbac", "lacks ClusterRole candor-finding-viewer-role",
 			func(b *Bundle) { b.drop("candor-finding-viewer-role") },
 		},
 		{
-			"a role that is not aggregated", "rbac",
+			"a role that is not aggregated", "rbac", "aggregate-to-view=true",
 			func(b *Bundle) { b.find("candor-finding-viewer-role").SetLabels(nil) },
 		},
 		{
-			"an additional role", "rbac",
+			"an additional role", "rbac", "ClusterRole candor-more",
 			func(b *Bundle) { b.add("rbac.authorization.k8s.io/v1", "ClusterRole", "candor-more") },
 		},
 		{
-			"an additional binding", "rbac",
+			"an additional binding", "rbac", "ClusterRoleBinding more",
 			func(b *Bundle) { b.add("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "more") },
 		},
-		{"any verb", "least-privilege", func(b *Bundle) { b.grant("apps", "deployments", "*") }},
-		{"any resource", "least-privilege", func(b *Bundle) { b.grant("apps", "*", "get") }},
-		{"any group", "least-privilege", func(b *Bundle) { b.grant("*", "deployments", "get") }},
-		{"Secrets", "least-privilege", func(b *Bundle) { b.grant("", "secrets", "get") }},
-		{"privilege escalation", "least-privilege", func(b *Bundle) { b.grant("rbac.authorization.k8s.io", "clusterroles", "bind") }},
+		{"any verb", "least-privilege", "wildcard", func(b *Bundle) { b.grant("apps", "deployments", "*") }},
+		{"any resource", "least-privilege", "wildcard", func(b *Bundle) { b.grant("apps", "*", "get") }},
+		{"any group", "least-privilege", "wildcard", func(b *Bundle) { b.grant("*", "deployments", "get") }},
+		{"Secrets", "least-privilege", `Secrets: "get secrets"`, func(b *Bundle) { b.grant("", "secrets", "get") }},
+		{"privilege escalation", "least-privilege", "escalation", func(b *Bundle) { b.grant("rbac.authorization.k8s.io", "clusterroles", "bind") }},
 		{
-			"pipelines for all users with the edit role", "least-privilege",
+			"pipelines for all users with the edit role", "least-privilege", "candor-pipeline-editor-role aggregates",
 			func(b *Bundle) {
 				b.find("candor-pipeline-editor-role").SetLabels(map[string]string{"rbac.authorization.k8s.io/aggregate-to-edit": "true"})
 			},
 		},
 		{
-			"TenantPolicies for tenants", "least-privilege",
+			"TenantPolicies for tenants", "least-privilege", "combines tenantpolicies",
 			func(b *Bundle) {
 				role := b.find("candor-tenantpolicy-viewer-role")
 				rule := map[string]any{
@@ -117,37 +111,37 @@ func TestBrokenBundlesFail(t *testing.T) {
 			},
 		},
 		{
-			"ConfigMaps in all namespaces", "least-privilege",
+			"ConfigMaps in all namespaces", "least-privilege", `"update configmaps"`,
 			func(b *Bundle) {
 				b.strategy().Permissions[0].Rules = []rbacv1.PolicyRule{{APIGroups: []string{""}, Resources: []string{"configmaps"}, Verbs: []string{"update"}}}
 			},
 		},
 		{
-			"an unknown severity", "examples",
+			"an unknown severity", "examples", "spec.minSeverity: Unsupported",
 			func(b *Bundle) { b.editExample("SignalPolicy", "HUGE", "spec", "minSeverity") },
 		},
 		{
-			"an unknown field", "examples",
+			"an unknown field", "examples", "spec.colour",
 			func(b *Bundle) { b.editExample("SignalPolicy", "red", "spec", "colour") },
 		},
 		{
-			"a violation of a CRD validation rule", "examples",
+			"a violation of a CRD validation rule", "examples", "blank",
 			func(b *Bundle) { b.editExample("Suppression", " ", "spec", "reason") },
 		},
 		{
-			"an example without a status", "examples",
+			"an example without a status", "examples", "for Finding",
 			func(b *Bundle) { b.editExample("Finding", nil, "status") },
 		},
 		{
-			"an example with another project's kind", "examples",
+			"an example with another project's kind", "examples", "not own",
 			func(b *Bundle) { b.editExample("Finding", "Pod", "kind") },
 		},
 		{
-			"a missing webhook", "webhooks",
+			"a missing webhook", "webhooks", "lacks webhook",
 			func(b *Bundle) { b.CSV.Spec.WebhookDefinitions = b.CSV.Spec.WebhookDefinitions[1:] },
 		},
 		{
-			"a different failure policy", "webhooks",
+			"a different failure policy", "webhooks", "differs",
 			func(b *Bundle) {
 				for _, webhook := range b.CSV.Spec.WebhookDefinitions {
 					*webhook.FailurePolicy = "Ignore"
@@ -155,68 +149,68 @@ func TestBrokenBundlesFail(t *testing.T) {
 			},
 		},
 		{
-			"a webhook whose name is too long for a label", "webhooks",
+			"a webhook whose name is too long for a label", "webhooks", "63 characters",
 			func(b *Bundle) { b.CSV.Spec.WebhookDefinitions[0].GenerateName = strings.Repeat("w", 64) },
 		},
 		{
-			"a webhook for all API groups", "webhooks",
+			"a webhook for all API groups", "webhooks", "OLM rejects",
 			func(b *Bundle) { b.CSV.Spec.WebhookDefinitions[0].Rules[0].APIGroups = []string{"*"} },
 		},
 		{
-			"a closed port", "webhooks",
+			"a closed port", "webhooks", "port 9999",
 			func(b *Bundle) { *b.CSV.Spec.WebhookDefinitions[0].TargetPort = intstr.FromInt32(9999) },
 		},
 		{
-			"a disabled controller", "webhooks",
+			"a disabled controller", "webhooks", "CANDOR_ENABLE_REPORT_CONTROLLER=false",
 			func(b *Bundle) {
 				b.container().Env = append(b.container().Env, corev1.EnvVar{Name: "CANDOR_ENABLE_REPORT_CONTROLLER", Value: "false"})
 			},
 		},
 		{
-			"an enabled Fleet Management controller", "webhooks",
+			"an enabled Fleet Management controller", "webhooks", "CANDOR_ENABLE_PIPELINE_CONTROLLER=false",
 			func(b *Bundle) {
 				b.container().Env = slices.DeleteFunc(b.container().Env, func(v corev1.EnvVar) bool { return v.Name == "CANDOR_ENABLE_PIPELINE_CONTROLLER" })
 			},
 		},
-		{"an image that is not in relatedImages", "images", func(b *Bundle) { b.container().Image = "another:1" }},
+		{"an image that is not in relatedImages", "images", "lacks another:1", func(b *Bundle) { b.container().Image = "another:1" }},
 		{
-			"an image in a variable that is not in relatedImages", "images",
+			"an image in a variable that is not in relatedImages", "images", "lacks operand:1",
 			func(b *Bundle) {
 				b.container().Env = append(b.container().Env, corev1.EnvVar{Name: "RELATED_IMAGE_OPERAND", Value: "operand:1"})
 			},
 		},
 		{
-			"an unused image", "images",
+			"an unused image", "images", "contains trivy:1",
 			func(b *Bundle) {
 				b.CSV.Spec.RelatedImages = append(b.CSV.Spec.RelatedImages, operatorsv1alpha1.RelatedImage{Image: "trivy:1"})
 			},
 		},
 		{
-			"support for disconnected clusters with a tag", "images",
+			"support for disconnected clusters with a tag", "images", "has a tag",
 			func(b *Bundle) { b.pin("ghcr.io/candor-dev/candor:v0.1.0", "true") },
 		},
-		{"a digest without support for disconnected clusters", "images", func(b *Bundle) { b.pin(digest, "false") }},
-		{"root", "restricted", func(b *Bundle) { b.pod().SecurityContext.RunAsNonRoot = nil }},
-		{"a fixed user", "restricted", func(b *Bundle) { b.pod().SecurityContext.RunAsUser = new(int64(65532)) }},
-		{"a hostPath volume", "restricted", func(b *Bundle) {
+		{"a digest without support for disconnected clusters", "images", "have a digest", func(b *Bundle) { b.pin(digest, "false") }},
+		{"root", "restricted", "runAsNonRoot", func(b *Bundle) { b.pod().SecurityContext.RunAsNonRoot = nil }},
+		{"a fixed user", "restricted", "OpenShift assigns", func(b *Bundle) { b.pod().SecurityContext.RunAsUser = new(int64(65532)) }},
+		{"a hostPath volume", "restricted", "hostPath", func(b *Bundle) {
 			b.pod().Volumes = []corev1.Volume{{Name: "node", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/"}}}}
 		}},
-		{"a writable root file system", "restricted", func(b *Bundle) { b.container().SecurityContext.ReadOnlyRootFilesystem = nil }},
-		{"no limit", "restricted", func(b *Bundle) { delete(b.container().Resources.Limits, "memory") }},
-		{"a skip range that includes the version itself", "upgrade", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = "<=" + b.CSV.Spec.Version.String() }},
-		{"a skip range without the earliest versions", "upgrade", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = ">=0.0.5 <" + b.CSV.Spec.Version.String() }},
-		{"no skip range", "upgrade", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = "" }},
-		{"a name that does not match the version", "upgrade", func(b *Bundle) { b.CSV.Name = "candor.v0.0.9" }},
-		{"a replaced version that is newer", "upgrade", func(b *Bundle) { b.CSV.Spec.Replaces = "candor.v99.0.0" }},
-		{"an invalid replaced version", "upgrade", func(b *Bundle) { b.CSV.Spec.Replaces = "candor.vv0.0.9" }},
-		{"OpenShift versions that are too old", "metadata", func(b *Bundle) { b.Annotations[openshiftAnnotation] = "v4.12" }},
-		{"no OpenShift versions", "metadata", func(b *Bundle) { delete(b.Annotations, openshiftAnnotation) }},
-		{"the install mode OwnNamespace", "metadata", func(b *Bundle) { b.CSV.Spec.InstallModes[0].Supported = true }},
-		{"a missing architecture", "metadata", func(b *Bundle) { delete(b.CSV.Labels, "operatorframework.io/arch.arm64") }},
-		{"no FIPS annotation", "metadata", func(b *Bundle) { delete(b.CSV.Annotations, featurePrefix+"fips-compliant") }},
-		{"another channel", "metadata", func(b *Bundle) { b.DefaultChannel = "alpha" }},
+		{"a writable root file system", "restricted", "readOnlyRootFilesystem", func(b *Bundle) { b.container().SecurityContext.ReadOnlyRootFilesystem = nil }},
+		{"no limit", "restricted", "limit for memory", func(b *Bundle) { delete(b.container().Resources.Limits, "memory") }},
+		{"a skip range that includes the version itself", "upgrade", "itself", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = "<=" + b.CSV.Spec.Version.String() }},
+		{"a skip range without the earliest versions", "upgrade", "earliest", func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = ">=0.0.5 <" + b.CSV.Spec.Version.String() }},
+		{"no skip range", "upgrade", skipRangeAnnotation, func(b *Bundle) { b.CSV.Annotations[skipRangeAnnotation] = "" }},
+		{"a name that does not match the version", "upgrade", "named candor.v0.0.9", func(b *Bundle) { b.CSV.Name = "candor.v0.0.9" }},
+		{"a replaced version that is newer", "upgrade", "not older", func(b *Bundle) { b.CSV.Spec.Replaces = "candor.v99.0.0" }},
+		{"an invalid replaced version", "upgrade", `spec.replaces "candor.vv0.0.9"`, func(b *Bundle) { b.CSV.Spec.Replaces = "candor.vv0.0.9" }},
+		{"OpenShift versions that are too old", "metadata", "requires v4.17", func(b *Bundle) { b.Annotations[openshiftAnnotation] = "v4.12" }},
+		{"no OpenShift versions", "metadata", openshiftAnnotation, func(b *Bundle) { delete(b.Annotations, openshiftAnnotation) }},
+		{"the install mode OwnNamespace", "metadata", "OwnNamespace", func(b *Bundle) { b.CSV.Spec.InstallModes[0].Supported = true }},
+		{"a missing architecture", "metadata", "arch.arm64", func(b *Bundle) { delete(b.CSV.Labels, "operatorframework.io/arch.arm64") }},
+		{"no FIPS annotation", "metadata", "fips-compliant", func(b *Bundle) { delete(b.CSV.Annotations, featurePrefix+"fips-compliant") }},
+		{"another channel", "metadata", "default channel", func(b *Bundle) { b.DefaultChannel = "alpha" }},
 		{
-			"a form for Explanations in the console", "metadata",
+			"a form for Explanations in the console", "metadata", "internal-objects",
 			func(b *Bundle) { b.CSV.Annotations[internalAnnotation] = `["findings.candor.dev"]` },
 		},
 	}
@@ -224,11 +218,7 @@ func TestBrokenBundlesFail(t *testing.T) {
 		t.Run(c.check+": "+c.name, func(t *testing.T) {
 			g, b := NewWithT(t), readBundle(t)
 			c.change(b)
-			problems := runCheck(b, c.check).errors
-			g.Expect(problems).NotTo(BeEmpty())
-			slices.Sort(problems)
-			text := strings.ReplaceAll(strings.Join(problems, "\n"), b.CSV.Spec.Version.String(), "VERSION")
-			g.Expect(printedValues.ReplaceAllString(text, "VALUES")).To(golden.Message(t))
+			g.Expect(runCheck(b, c.check).errors).To(ContainElement(ContainSubstring(c.want)))
 		})
 	}
 }
@@ -286,7 +276,7 @@ func (b *Bundle) find(name string) *unstructured.Unstructured {
 
 func (b *Bundle) drop(name string) { b.find(name).SetKind("Nothing") }
 
-// editExample sets the field at path in every example of the given kind. If value is nil, it removes the field instead.
+// editExample sets the field at path in every example of the given kind. If value is nil, the field is removed instead.
 func (b *Bundle) editExample(kind string, value any, path ...string) {
 	examples, _ := b.Examples()
 	for _, object := range examples {

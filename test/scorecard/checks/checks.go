@@ -42,7 +42,7 @@ func Names() []string {
 	return names
 }
 
-// Run runs the named tests against the bundle in dir. If names is empty, it runs all tests.
+// Run runs the named tests against the bundle in dir. If no names are given, all tests are run.
 func Run(dir string, names ...string) v1alpha3.TestStatus {
 	if len(names) == 0 {
 		names = Names()

@@ -60,7 +60,7 @@ func checkOptionalDependency(b *Bundle, n *notes) {
 	}
 }
 
-// groupKinds returns the KIND.GROUP of each object in the bundle.
+// groupKinds returns the kind and API group of each object in the bundle, in the form KIND.GROUP.
 func (b *Bundle) groupKinds() []string {
 	var kinds []string
 	for _, o := range b.Objects {

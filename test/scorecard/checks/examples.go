@@ -31,7 +31,7 @@ func checkExamples(b *Bundle, n *notes) {
 		if object.Object["spec"] != nil && object.Object["status"] != nil {
 			complete[kind] = true
 		}
-		n.checkExample(validators, object, "the example "+object.GetKind()+" "+object.GetName())
+		n.checkExample(validators, object, fmt.Sprintf("example %s %q", object.GetKind(), object.GetName()))
 	}
 	for kind := range validators {
 		if !complete[kind] {

@@ -32,7 +32,7 @@ func TestExampleFindingMatchesManagerOutput(t *testing.T) {
 	g := NewWithT(t)
 	var finding candorv1alpha1.Finding
 	readExample(t, "Finding", &finding)
-	evidence := signals.Evidence{Worst: signals.RankOf(string(finding.Spec.Severity))}
+	evidence := signals.Evidence{MaxRank: signals.RankOf(string(finding.Spec.Severity))}
 	for _, e := range finding.Spec.Evidence.Top {
 		evidence.Entries = append(evidence.Entries, signals.Entry{
 			Rank: signals.RankOf(e.Severity), ID: e.ID, Package: e.Package, Installed: e.InstalledVersion, Fixed: e.FixedVersion,

@@ -14,7 +14,8 @@ const (
 	openshiftAnnotation = "com.redhat.openshift.versions"
 	featurePrefix       = "features.operators.openshift.io/"
 	supported           = "supported"
-	// internalAnnotation lists the CRDs that the console hides from its creation forms. Only Candor creates resources of these kinds.
+	// internalAnnotation is the annotation that lists the CRDs that the console hides from its creation forms. Only Candor creates
+	// resources of these kinds.
 	internalAnnotation = "operators.operatorframework.io/internal-objects"
 	internalObjects    = `["findings.candor.dev","explanations.candor.dev"]`
 	// minorVersionOffset is the difference between the minor versions of Kubernetes and OpenShift 4. For example, OpenShift 4.17 ships

@@ -131,8 +131,8 @@ func checkLeastPrivilege(b *Bundle, n *notes) {
 // fleet is the API group for Fleet Management. The resources in this group affect the whole Fleet Management stack.
 const fleet = "fleetmanagement.grafana.com"
 
-// checkUserRole reports an error if role aggregates Fleet Management permissions into a built-in role. It also reports an error if role
-// covers both TenantPolicies and the resources that they restrict.
+// checkUserRole reports an error if a role aggregates Fleet Management permissions into a built-in role. It also reports an error if the
+// role covers both TenantPolicies and the resources that they restrict.
 func (n *notes) checkUserRole(role rbacv1.ClusterRole) {
 	kinds := map[string]bool{}
 	for _, rule := range role.Rules {
@@ -160,7 +160,7 @@ func (n *notes) checkRules(where string, rules []rbacv1.PolicyRule) {
 		switch {
 		case strings.Contains(permission, "*"):
 			n.errorf("%s contains a wildcard: %q", where, permission)
-		case strings.HasPrefix(resource, "secrets.") || strings.HasPrefix(resource, "secrets/"):
+		case resource == "secrets" || strings.HasPrefix(resource, "secrets.") || strings.HasPrefix(resource, "secrets/"):
 			n.errorf("%s grants access to Secrets: %q", where, permission)
 		case slices.Contains([]string{"bind", "escalate", "impersonate"}, verb):
 			n.errorf("%s allows privilege escalation: %q", where, permission)
@@ -182,7 +182,7 @@ func (n *notes) compareRules(where string, got, want []rbacv1.PolicyRule) {
 	}
 }
 
-// expandRules splits rules into individual permissions, such as "get pods." or "get leases.coordination.k8s.io/name".
+// expandRules splits rules into individual permissions, such as "get pods" or "get leases.coordination.k8s.io/name".
 func expandRules(rules []rbacv1.PolicyRule) map[string]bool {
 	found := map[string]bool{}
 	for _, rule := range rules {
@@ -194,7 +194,7 @@ func expandRules(rules []rbacv1.PolicyRule) map[string]bool {
 		for _, group := range rule.APIGroups {
 			for _, resource := range rule.Resources {
 				for _, name := range names {
-					resources = append(resources, strings.TrimSuffix(fmt.Sprintf("%s.%s/%s", resource, group, name), "/"))
+					resources = append(resources, strings.TrimRight(fmt.Sprintf("%s.%s/%s", resource, group, name), "./"))
 				}
 			}
 		}

@@ -107,7 +107,7 @@ func listensOn(deployment appsv1.DeploymentSpec, port int32) bool {
 	})
 }
 
-// optIn lists the environment variables that the bundle must set to false. Fleet Management is opt-in because OLM lets any user with the
+// optIn lists the environment variables that the bundle must set to "false". Fleet Management is opt-in because OLM lets any user with the
 // edit role create Pipelines, Collectors and related resources.
 var optIn = []string{
 	"CANDOR_ENABLE_COLLECTOR_CONTROLLER", "CANDOR_ENABLE_COLLECTOR_DISCOVERY_CONTROLLER", "CANDOR_ENABLE_EXTERNAL_SYNC_CONTROLLER",
@@ -133,7 +133,7 @@ func (n *notes) checkEnabled(c corev1.Container) {
 	}
 	for _, name := range optIn {
 		if !slices.Contains(off, name) {
-			n.errorf("the container %s does not set %s=false, so users with the edit role could change the whole fleet", c.Name, name)
+			n.errorf("the container %s does not set %s=false, so users with the \"edit\" role could change the whole fleet", c.Name, name)
 		}
 	}
 }

@@ -164,8 +164,8 @@ spec:
                       type: string
                     outcome:
                       description: |-
-                        outcome is Succeeded, or the reason for the failure, such as Timeout or InvalidOutput. This field is unset while the attempt
-                        is in progress.
+                        outcome is the result of the attempt: Succeeded, or a failure reason such as Timeout or InvalidOutput. This field is unset while the
+                        attempt is in progress.
                       maxLength: 64
                       type: string
                     startTime:

@@ -178,9 +178,9 @@ spec:
                   sharing:
                     default: Cluster
                     description: |-
-                      sharing is the scope within which Findings with identical content share an explanation. Cluster shares explanations across all
-                      namespaces, Namespace shares them within one namespace, and None disables sharing. Requests for shared explanations do not include
-                      workload, container or namespace names. Defaults to Cluster.
+                      sharing is the scope within which Findings with identical content share an explanation. With Cluster, explanations are shared across
+                      all namespaces. With Namespace, they are shared within one namespace. With None, they are not shared. Requests for shared
+                      explanations do not include workload, container or namespace names. Defaults to Cluster.
                     enum:
                     - Cluster
                     - Namespace
@@ -204,7 +204,7 @@ spec:
                   baseBranch:
                     default: main
                     description: baseBranch is the target branch for pull requests.
-                      Defaults to main.
+                      Defaults to "main".
                     maxLength: 253
                     type: string
                   owner:
@@ -257,8 +257,8 @@ spec:
                 type: string
               providers:
                 description: |-
-                  providers lists the types of reports to read, such as trivy, trivy/config or webhook. Unknown providers are reported in the Ready
-                  condition.
+                  providers lists the types of reports to read, such as "trivy", "trivy/config" or "webhook". Unknown providers are reported in the
+                  Ready condition.
                 items:
                   maxLength: 63
                   minLength: 1
@@ -272,7 +272,8 @@ spec:
                   no effect.
                 properties:
                   maxPullRequests:
-                    description: maxPullRequests is the maximum number of pull requests.
+                    description: maxPullRequests is the maximum number of pull requests
+                      per window. This field has no effect.
                     format: int32
                     minimum: 1
                     type: integer
@@ -410,7 +411,8 @@ spec:
                 type: string
               webhook:
                 description: webhook is an endpoint that receives each notification
-                  as a JSON document. If the URL contains a secret, use sinks instead.
+                  as a JSON document. If the URL contains a secret, use spec.sinks
+                  instead.
                 properties:
                   url:
                     description: url is the URL of the endpoint.
@@ -421,7 +423,7 @@ spec:
                 type: object
               webhookReceiver:
                 description: |-
-                  webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add webhook to
+                  webhookReceiver configures the HTTPS endpoint that accepts signals from other tools. To enable the endpoint, also add "webhook" to
                   spec.providers.
                 properties:
                   maxFindings:
@@ -675,7 +677,7 @@ spec:
                       type: string
                     name:
                       description: name is the name of the sink. The sink defined
-                        by spec.webhook is named webhook.
+                        by spec.webhook is named "webhook".
                       maxLength: 63
                       type: string
                     summaryTime:

@@ -12,8 +12,8 @@ import (
 	"strings"
 )
 
-// ParseURL parses a source URL. If credentials is true, the URL must use HTTPS. Errors never include the URL because it can contain
-// secrets. ParseURL does not check whether the host is allowed; use a netguard.Guard for that.
+// ParseURL parses a source URL. If the `credentials` argument is true, the URL must use HTTPS. Errors never include the URL because it can
+// contain secrets. ParseURL does not check whether the host is allowed; use a netguard.Guard for that.
 func ParseURL(address string, credentials bool) (*url.URL, error) {
 	u, err := url.Parse(address)
 	switch {

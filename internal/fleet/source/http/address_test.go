@@ -149,7 +149,7 @@ func TestRedirectsToHTTPOrDeniedNetworksAreRejected(t *testing.T) {
 			server := startServer(t, (*httptest.Server).StartTLS, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, location, http.StatusFound) })
 			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), newSecret("bearer-token", "hunter2")), "")
 			g.Expect(err).To(HaveOccurred())
-			g.Expect(messageWithoutPorts(err)).To(golden.Message(t))
+			g.Expect(maskPorts(err)).To(golden.Message(t))
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 		})
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/source"
 )
 
-// Keys in the Secret referenced by secretRef. The token takes precedence over the username and password.
+// These are the keys in the Secret referenced by secretRef. The token takes precedence over the username and password.
 const (
 	tokenKey    = "bearer-token"
 	usernameKey = "username"

@@ -38,7 +38,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 		},
 		"an invalid compressed response": func(w http.ResponseWriter) {
 			w.Header().Set("Content-Encoding", "gzip")
-			_, _ = io.WriteString(w, `[]`)
+			_, _ = io.WriteString(w, `[{"id": "longer than a gzip header"}]`)
 		},
 		"an unsupported encoding": func(w http.ResponseWriter) {
 			w.Header().Set("Content-Encoding", "br")
@@ -62,7 +62,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 			server := startServer(t, (*httptest.Server).Start, func(w http.ResponseWriter, _ *http.Request) { respond(w) })
 			_, err := fetch(t.Context(), newSource(t, newSpec(server, ""), nil), "")
 			g.Expect(err).To(HaveOccurred())
-			g.Expect(messageWithoutPorts(err)).To(golden.Message(t))
+			g.Expect(maskPorts(err)).To(golden.Message(t))
 		})
 	}
 }

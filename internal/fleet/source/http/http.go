@@ -30,8 +30,8 @@ const (
 	maxResponse = 10 << 20
 	// maxRedirects is the maximum number of redirects to follow per fetch.
 	maxRedirects = 3
-	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum number of bytes of
-	// that response to include in a message.
+	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum number of those bytes
+	// to include in a message.
 	maxErrorMessage, maxErrorResponse = 200, 64 << 10
 )
 
@@ -39,8 +39,8 @@ const (
 type Options struct {
 	// Guard checks the server's address.
 	Guard *netguard.Guard
-	// Proxy returns the proxy for a request. If nil, no proxy is used. For proxied requests, Guard can check only the URL, because the
-	// proxy resolves the host name.
+	// Proxy returns the proxy for a request. If Proxy is nil, no proxy is used. For proxied requests, Guard can check only the URL, because
+	// the proxy resolves the host name.
 	Proxy func(*http.Request) (*url.URL, error)
 	// ProxyGuard checks the proxy's address. Defaults to Guard.
 	ProxyGuard *netguard.Guard
@@ -60,8 +60,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New creates a Source from spec without sending any requests. secret is the data from the credentials Secret, or nil if there is none.
-// Errors are *fault.Fault values.
+// New creates a Source from spec without sending any requests. The `secret` argument is the data from the credentials Secret, or nil if
+// there is none. Errors are *fault.Fault values.
 func New(options Options, spec *fleetmanagementv1alpha1.HTTPSource, secret map[string][]byte) (*Source, error) {
 	credentials, err := readCredentials(secret)
 	if err != nil {

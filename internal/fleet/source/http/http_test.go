@@ -321,7 +321,9 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 		endpoint := newSpec(startServer(t, (*httptest.Server).StartTLS, echo), "")
 		endpoint.CACertificates = ""
 		_, err := fetch(t.Context(), newSource(t, endpoint, newSecret("bearer-token", "hunter2")), "")
-		NewWithT(t).Expect(err).To(MatchError(golden.Message(t)))
+		NewWithT(t).Expect(err).To(MatchError(Not(ContainSubstring("hunter2"))))
+		message, _, _ := strings.Cut(err.Error(), ": x509:") // the rest depends on the operating system
+		NewWithT(t).Expect(message).To(golden.Message(t))
 	})
 	t.Run("a server without TLS", func(t *testing.T) {
 		endpoint := newSpec(startServer(t, (*httptest.Server).Start, echo), "")
@@ -331,8 +333,8 @@ func TestErrorsContainNoSecrets(t *testing.T) {
 	})
 }
 
-// messageWithoutPorts returns the message of err with a placeholder for the ports of test servers.
-func messageWithoutPorts(err error) string {
+// maskPorts returns err's message, with each test server's port replaced by a placeholder.
+func maskPorts(err error) string {
 	return regexp.MustCompile(`127\.0\.0\.1:\d+`).ReplaceAllString(fmt.Sprint(err), "127.0.0.1:PORT")
 }
 

@@ -6,6 +6,8 @@ package http
 import (
 	"bufio"
 	"bytes"
+	"compress/flate"
+	"compress/gzip"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,7 +20,7 @@ import (
 // maxElement is the maximum size of a single record, in bytes. The same limit applies to strings elsewhere in the response.
 const maxElement = 1 << 20
 
-// decode calls visit for each record in body, without buffering the whole response. Numbers keep their original notation. The skipped
+// decode calls visit for each record in body, without buffering the whole response. Numbers keep their original notation. The `skipped`
 // result is the number of list elements that are not records. If decode returns an error, visit might have received only some of the
 // records.
 func decode(body io.Reader, path []string, visit func(source.Record)) (skipped int, err error) {
@@ -172,6 +174,8 @@ func (d *decoder) explainError(err error) error {
 		return known.error
 	case errors.Is(d.body.readErr, errLargeElement):
 		return d.body.readErr
+	case errors.Is(d.body.readErr, gzip.ErrHeader), errors.Is(d.body.readErr, gzip.ErrChecksum), errors.As(d.body.readErr, new(flate.CorruptInputError)):
+		return errors.New("the response has Content-Encoding gzip, but is not valid gzip data")
 	case d.body.readErr != nil:
 		return fmt.Errorf("cannot read the response: %w", source.DescribeConnectionError(d.body.readErr))
 	case d.body.isEmpty():

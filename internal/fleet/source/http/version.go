@@ -24,8 +24,8 @@ func (s *Source) responseVersion(response *http.Response) string {
 	return version
 }
 
-// setKnownVersion makes the request conditional so that the server can respond with 304 Not Modified. It does nothing unless known is a
-// valid version for this source.
+// setKnownVersion makes the request conditional so that the server can respond with 304 Not Modified. It does nothing unless the `known`
+// argument is a valid version for this source.
 func (s *Source) setKnownVersion(request *http.Request, known string) {
 	parts := strings.Split(known, "\n")
 	if len(parts) != 3 || parts[0] != s.hash() || s.method != http.MethodGet {

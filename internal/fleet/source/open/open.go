@@ -21,7 +21,7 @@ import (
 type Opener struct {
 	// Guard checks the addresses of sources.
 	Guard *netguard.Guard
-	// Proxy returns the proxy for an HTTP request. If nil, no proxy is used. Database connections never use a proxy.
+	// Proxy returns the proxy for an HTTP request. If Proxy is nil, no proxy is used. Database connections never use a proxy.
 	Proxy func(*http.Request) (*url.URL, error)
 	// ProxyGuard checks the proxy's address. Defaults to Guard.
 	ProxyGuard *netguard.Guard
@@ -31,7 +31,7 @@ type Opener struct {
 // Open creates a source from spec but does not connect to it. It also returns the rate-limiting key for the source's server. The caller
 // must close the source.
 //
-// secret is the data from the Secret referenced by spec.SecretRef. Errors are *fault.Fault values and contain no secrets.
+// The `secret` argument is the data from the Secret referenced by spec.SecretRef. Errors are *fault.Fault values and contain no secrets.
 func (o *Opener) Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (source.Source, string, error) {
 	switch {
 	case spec.SecretRef == nil:

@@ -304,7 +304,7 @@ func leakyQuery(db testDatabase) string {
 	return "SELECT count(*), concat(a, floor(rand(0) * 2)) AS x FROM (SELECT 'hunter2' AS a UNION ALL SELECT 'hunter2' UNION ALL SELECT 'hunter2') t GROUP BY x"
 }
 
-// rewriteDSN returns db's DSN after applying change to the user, password and database name.
+// rewriteDSN returns db's DSN with the user, password and database name as modified by the change function.
 func rewriteDSN(t *testing.T, db testDatabase, change func(user, password, database *string)) string {
 	t.Helper()
 	if db.driver == mysqlDriver {

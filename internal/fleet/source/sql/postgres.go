@@ -34,7 +34,11 @@ type postgres struct{ config *pgconn.Config }
 // openPostgres parses and validates a DSN without connecting. Errors never include the DSN.
 func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	if found := postgresFileOptions.FindStringSubmatch(dsn); found != nil {
-		return nil, fmt.Errorf("contains the %s option, which is not supported: remove it. To trust a certificate authority, store its certificate in the Secret under the %s key", found[1], caKey)
+		remedy := "remove it"
+		if strings.HasPrefix(found[1], "ssl") {
+			remedy += "; to trust a certificate authority, store the CA certificate in the Secret under the " + caKey + " key"
+		}
+		return nil, fmt.Errorf("contains the %s option, which is not supported: %s", found[1], remedy)
 	}
 	allowed := pgconn.ParseConfigOptions{ConnStringAllowedKeys: postgresOptions}
 	if _, err := pgconn.ParseConfigWithOptions(dsn, allowed); err != nil {
@@ -162,7 +166,7 @@ func readPostgresRows(result *pgconn.ResultReader, rows *rowReader) error {
 	return nil
 }
 
-// parsePostgresValue converts raw from PostgreSQL's text format to a record value.
+// parsePostgresValue converts a value in PostgreSQL's text format to a record value.
 func parsePostgresValue(oid uint32, raw []byte) (any, error) {
 	if raw == nil {
 		return nil, nil

@@ -80,7 +80,7 @@ func parseText(raw []byte) (any, error) {
 	return string(raw), nil
 }
 
-// parseDecimal returns raw as a json.Number to preserve its notation. Special values such as NaN are returned as strings.
+// parseDecimal returns a decimal value as a json.Number to preserve its notation. Special values such as NaN are returned as strings.
 func parseDecimal(raw []byte) any {
 	if json.Valid(raw) {
 		return json.Number(raw)

@@ -122,7 +122,7 @@ func (s *Source) Fetch(ctx context.Context, _ string, visit func(source.Record))
 		err = rows.tooLargeError()
 	}
 	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
-		return source.Result{}, source.Failed("the database did not respond in time: check that it is reachable, or optimize the query")
+		return source.Result{}, source.Failed("the database did not respond in time: check that the database is reachable, or optimize the query")
 	}
 	if err != nil {
 		return source.Result{}, describeError(err, s.limits)

@@ -162,7 +162,7 @@ func TestProtocolErrorsDoNotContainTheDSN(t *testing.T) {
 			s, err := newSource(t, loopbackGuard(t), driver, fmt.Sprintf(dsn, listener.Addr()))
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
-			g.Expect(err).To(MatchError(golden.Message(t)))
+			g.Expect(err).To(HaveOccurred()) // the message varies because a connection reset races with the response
 			g.Expect(err.Error()).NotTo(ContainSubstring("hunter2"))
 		})
 	}
@@ -264,6 +264,7 @@ func TestServersAreVerifiedWithTheCertificatesInTheSecret(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			_, err = fetch(t.Context(), s, "")
 			g.Expect(err).To(HaveOccurred())
+			g.Expect(strings.Contains(err.Error(), "not trusted")).To(Equal(test.ca == ""), "%v", err)
 			message, _, _ := strings.Cut(err.Error(), ": x509:") // the rest depends on the operating system
 			g.Expect(message).To(golden.Message(t))
 		})

@@ -32,7 +32,7 @@ func SetupCollectorWebhook(mgr manager.Manager, o Options) error {
 
 func collectorValidator(o Options) validator[*fleetmanagementv1alpha1.Collector] {
 	v := validator[*fleetmanagementv1alpha1.Collector]{
-		kind: "Collector", controllerOff: o.ControllerOff,
+		kind: "Collector", disabledBy: o.DisabledBy,
 		validate: func(old, obj *fleetmanagementv1alpha1.Collector) ([]string, field.ErrorList) {
 			return validation.Collector(old, obj, o.Options)
 		},

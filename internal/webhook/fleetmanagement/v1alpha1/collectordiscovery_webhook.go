@@ -20,7 +20,7 @@ func SetupCollectorDiscoveryWebhook(mgr manager.Manager, o Options) error {
 
 func collectorDiscoveryValidator(o Options) validator[*fleetmanagementv1alpha1.CollectorDiscovery] {
 	return validator[*fleetmanagementv1alpha1.CollectorDiscovery]{
-		kind: "CollectorDiscovery", controllerOff: o.ControllerOff,
+		kind: "CollectorDiscovery", disabledBy: o.DisabledBy,
 		validate: validation.CollectorDiscovery,
 		authorize: []authorizeFunc[*fleetmanagementv1alpha1.CollectorDiscovery]{
 			collectorDiscoveryTenancy.authorizer(o), collectorDiscoveryAccess.authorizer(o),

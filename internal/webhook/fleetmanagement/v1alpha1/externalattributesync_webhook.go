@@ -21,7 +21,7 @@ func SetupExternalAttributeSyncWebhook(mgr manager.Manager, o Options) error {
 
 func externalAttributeSyncValidator(o Options) validator[*fleetmanagementv1alpha1.ExternalAttributeSync] {
 	return validator[*fleetmanagementv1alpha1.ExternalAttributeSync]{
-		kind: "ExternalAttributeSync", controllerOff: o.ControllerOff,
+		kind: "ExternalAttributeSync", disabledBy: o.DisabledBy,
 		validate: func(old, obj *fleetmanagementv1alpha1.ExternalAttributeSync) ([]string, field.ErrorList) {
 			return validation.ExternalAttributeSync(old, obj, o.Options)
 		},

@@ -27,8 +27,8 @@ type Checker interface {
 	Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error
 }
 
-// validateRemotely sends p to Fleet Management for validation. It skips mirrors, as well as updates that leave a managed pipeline
-// unchanged. If the validation cannot be completed, p is accepted with a warning.
+// validateRemotely sends p to Fleet Management for validation. Validation is skipped for mirrors and for updates that leave a managed
+// pipeline unchanged. If the validation cannot be completed, p is accepted with a warning.
 func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, o Options) ([]string, field.ErrorList) {
 	if o.Checker == nil || pipelines.IsMirror(p) || old != nil && !pipelines.IsMirror(old) && hashPipeline(old) == hashPipeline(p) {
 		return nil, nil

@@ -34,7 +34,7 @@ func SetupPipelineWebhook(mgr manager.Manager, o Options) error {
 
 func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 	return validator[*fleetmanagementv1alpha1.Pipeline]{
-		kind: "Pipeline", controllerOff: o.ControllerOff,
+		kind: "Pipeline", disabledBy: o.DisabledBy,
 		validate: func(old, obj *fleetmanagementv1alpha1.Pipeline) ([]string, field.ErrorList) {
 			return validation.Pipeline(old, obj, o.Options)
 		},
@@ -48,8 +48,8 @@ func pipelineValidator(o Options) validator[*fleetmanagementv1alpha1.Pipeline] {
 	}
 }
 
-// checkName rejects p if its Fleet Management name is already used by another Pipeline. The check is skipped if p is a mirror or names is
-// nil. If the lookup fails, p is accepted, and the controller reports any conflict later.
+// checkName rejects p if its Fleet Management name is already used by another Pipeline. The check is skipped if p is a mirror or if the
+// names argument is nil. If the lookup fails, p is accepted, and the controller reports any conflict later.
 func checkName(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, names Names) field.ErrorList {
 	if names == nil || pipelines.IsMirror(p) || old != nil && sameName(old, p) && !pipelines.IsMirror(old) {
 		return nil

@@ -20,7 +20,7 @@ func SetupPipelineDiscoveryWebhook(mgr manager.Manager, o Options) error {
 
 func pipelineDiscoveryValidator(o Options) validator[*fleetmanagementv1alpha1.PipelineDiscovery] {
 	return validator[*fleetmanagementv1alpha1.PipelineDiscovery]{
-		kind: "PipelineDiscovery", controllerOff: o.ControllerOff,
+		kind: "PipelineDiscovery", disabledBy: o.DisabledBy,
 		validate: validation.PipelineDiscovery,
 		authorize: []authorizeFunc[*fleetmanagementv1alpha1.PipelineDiscovery]{
 			pipelineDiscoveryTenancy.authorizer(o), pipelineDiscoveryAccess.authorizer(o),

@@ -21,7 +21,7 @@ func SetupRemoteAttributePolicyWebhook(mgr manager.Manager, o Options) error {
 
 func remoteAttributePolicyValidator(o Options) validator[*fleetmanagementv1alpha1.RemoteAttributePolicy] {
 	return validator[*fleetmanagementv1alpha1.RemoteAttributePolicy]{
-		kind: "RemoteAttributePolicy", controllerOff: o.ControllerOff,
+		kind: "RemoteAttributePolicy", disabledBy: o.DisabledBy,
 		validate: func(old, obj *fleetmanagementv1alpha1.RemoteAttributePolicy) ([]string, field.ErrorList) {
 			return validation.RemoteAttributePolicy(old, obj, o.Options)
 		},

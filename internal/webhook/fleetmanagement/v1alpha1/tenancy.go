@@ -33,7 +33,7 @@ const namespacePollInterval = 50 * time.Millisecond
 
 // Tenancy provides the rules defined by TenantPolicies.
 type Tenancy interface {
-	// RulesFor returns the rules that apply when user makes a request in namespace.
+	// RulesFor returns the rules that apply to the given user's requests in the given namespace.
 	RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error)
 }
 
@@ -84,8 +84,8 @@ func (r tenantRule[T]) authorizer(o Options) authorizeFunc[T] {
 	}
 }
 
-// rulesFor calls tenancy.RulesFor, retrying until namespace appears in the cache or ctx is done. Users often create a namespace together
-// with its resources, so the cache may not have caught up yet.
+// rulesFor calls tenancy.RulesFor, retrying until the namespace appears in the cache or ctx is done. Users often create a namespace
+// together with its resources, so the cache may not have caught up yet.
 func rulesFor(ctx context.Context, tenancy Tenancy, user tenant.User, namespace string) (rules tenant.Rules, err error) {
 	_ = wait.PollUntilContextCancel(ctx, namespacePollInterval, true, func(ctx context.Context) (bool, error) {
 		rules, err = tenancy.RulesFor(ctx, user, namespace)
@@ -142,8 +142,8 @@ var pipelineTenancy = tenantRule[*fleetmanagementv1alpha1.Pipeline]{
 	},
 }
 
-// existingPipeline returns the settings that determine which existing pipeline p mirrors or adopts. If p does not refer to an existing
-// pipeline, it returns nil.
+// existingPipeline returns the settings that determine which existing pipeline is mirrored or adopted by p. The result is nil if p does not
+// refer to an existing pipeline.
 func existingPipeline(p *fleetmanagementv1alpha1.Pipeline) []string {
 	mirror, adopts := pipelines.IsMirror(p), p.Spec.AdoptionPolicy == fleetmanagementv1alpha1.AdoptIfUnmanaged
 	id, scope := p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID], p.Annotations[fleetmanagementv1alpha1.AnnotationNameScope]

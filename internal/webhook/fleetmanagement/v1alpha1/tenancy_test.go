@@ -47,8 +47,8 @@ func (p *fakeTenancy) RulesFor(_ context.Context, user tenant.User, namespace st
 	return tenant.ForUser(p.all, user, nil), p.err
 }
 
-// newFakeTenancy returns a Tenancy with a single policy, which applies to the user ann and to all service accounts. The policy requires the
-// matcher team="a". It also allows setting the region attribute on non-Windows collectors whose ID starts with "a".
+// newFakeTenancy returns a Tenancy with a single policy, which applies to the user "ann" and to all service accounts. The policy requires
+// the matcher team="a". It also allows setting the "region" attribute on non-Windows collectors whose ID starts with "a".
 func newFakeTenancy(t *testing.T, changes ...func(*fleetmanagementv1alpha1.TenantPolicySpec)) *fakeTenancy {
 	t.Helper()
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
@@ -125,7 +125,7 @@ func newPipelineDiscovery(target string) *fleetmanagementv1alpha1.PipelineDiscov
 	return &fleetmanagementv1alpha1.PipelineDiscovery{ObjectMeta: newObjectMeta(), Spec: fleetmanagementv1alpha1.PipelineDiscoverySpec{TargetNamespace: target}}
 }
 
-// markRegistered marks a Collector as registered and sets its local os attribute.
+// markRegistered marks a Collector as registered and sets its local "os" attribute.
 func markRegistered(c *fleetmanagementv1alpha1.Collector, os string) *fleetmanagementv1alpha1.Collector {
 	c.Status.Registered, c.Status.LocalAttributes = true, map[string]string{"os": os}
 	return c

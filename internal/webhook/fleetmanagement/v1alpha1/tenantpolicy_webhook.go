@@ -21,7 +21,7 @@ func SetupTenantPolicyWebhook(mgr manager.Manager, o Options) error {
 
 func tenantPolicyValidator(o Options) validator[*fleetmanagementv1alpha1.TenantPolicy] {
 	return validator[*fleetmanagementv1alpha1.TenantPolicy]{
-		kind: "TenantPolicy", controllerOff: o.ControllerOff,
+		kind: "TenantPolicy", disabledBy: o.DisabledBy,
 		validate: func(old, obj *fleetmanagementv1alpha1.TenantPolicy) ([]string, field.ErrorList) {
 			return validation.TenantPolicy(old, obj, o.Options)
 		},

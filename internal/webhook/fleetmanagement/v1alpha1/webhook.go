@@ -22,9 +22,9 @@ import (
 // Options configures the webhooks.
 type Options struct {
 	validation.Options
-	// ControllerOff is true if the controller for this kind is disabled. The webhook then returns a warning for every create and update
-	// request.
-	ControllerOff bool
+	// DisabledBy is the flag that disables the controller for this kind, or an empty string if the controller is enabled. If DisabledBy is
+	// set, the webhook returns a warning for every create and update request.
+	DisabledBy string
 	// Names detects duplicate pipeline names. If it is nil, names are not checked.
 	Names Names
 	// Checker sends Pipelines to Fleet Management for validation. If it is nil, remote validation is skipped.
@@ -48,8 +48,8 @@ type authorizeFunc[T client.Object] func(ctx context.Context, old, obj T) (field
 
 // validator implements admission.Validator for one kind. On create, each check is called with old set to nil.
 type validator[T client.Object] struct {
-	kind          string
-	controllerOff bool
+	kind       string
+	disabledBy string
 	// validate checks the object itself. The checks below run only if validate returns no errors.
 	validate func(old, obj T) ([]string, field.ErrorList)
 	// authorize lists the authorization checks in the order they run. Nil entries are skipped.
@@ -110,8 +110,8 @@ func (v validator[T]) ValidateDelete(context.Context, T) (admission.Warnings, er
 }
 
 func (v validator[T]) buildResponse(obj T, warnings admission.Warnings, errs field.ErrorList) (admission.Warnings, error) {
-	if v.controllerOff && obj.GetDeletionTimestamp() == nil {
-		warnings = append(warnings, "the controller for this kind is disabled: ask an administrator to enable it")
+	if v.disabledBy != "" && obj.GetDeletionTimestamp() == nil {
+		warnings = append(warnings, fmt.Sprintf("the %s controller is disabled (%s): ask an administrator to enable it", v.kind, v.disabledBy))
 	}
 	if len(errs) == 0 {
 		return warnings, nil

@@ -105,7 +105,7 @@ func TestDuplicateCollectorIDsCauseAWarning(t *testing.T) {
 
 func TestDisabledControllersCauseAWarning(t *testing.T) {
 	g := NewWithT(t)
-	v := pipelineValidator(Options{ControllerOff: true})
+	v := pipelineValidator(Options{DisabledBy: "--enable-pipeline-controller=false"})
 	warnings, err := v.ValidateCreate(t.Context(), pipelineWithContents("loki.echo \"a\" { }"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(warnings).To(ConsistOf(golden.Message(t, "valid")))
