@@ -33,9 +33,7 @@ const (
 	// reconcileTimeout bounds a single reconciliation. Without a timeout, a read could wait forever for the cache to catch up with an
 	// earlier write.
 	reconcileTimeout = 2 * time.Minute
-	// requestTimeout bounds each request from the manager's client. Unlike HTTP/2, HTTP/1.1 has no pings to detect a broken connection.
-	requestTimeout = 30 * time.Second
-	leaseName      = "manager.candor.dev"
+	leaseName        = "manager.candor.dev"
 )
 
 // Dependencies holds the components that tests can replace. Unset fields use the production defaults.
@@ -44,11 +42,12 @@ type Dependencies struct {
 	Clock clock.WithTicker
 	// SinkTimeout is the timeout for requests to sinks. Defaults to DefaultSinkTimeout.
 	SinkTimeout time.Duration
-	// Registry is where metrics are registered. Defaults to the metrics endpoint's registry.
+	// Registry is the Prometheus registry for Candor's metrics. Defaults to the metrics endpoint's registry.
 	Registry Registry
 	// Tracer creates spans. If it is nil, tracing is disabled.
 	Tracer trace.TracerProvider
-	// Exit ends the process without a graceful shutdown. If Exit is nil, Candor does not detect that the leader's process was suspended.
+	// Exit ends the process without a graceful shutdown. If Exit is nil, Candor does not check whether the leader's process has been
+	// suspended.
 	Exit func(error)
 	// SkipNameValidation allows several managers to run in one process even though their controllers have the same names.
 	SkipNameValidation bool
@@ -75,7 +74,7 @@ func Run(ctx context.Context, options Options) error {
 		ctrl.Log.Info("Ignoring an unknown environment variable with the CANDOR_ prefix", "name", name)
 	}
 	// Start does not return until the cache has synced, even if ctx is canceled. If the manager lacks a list permission, the cache never
-	// syncs. Controllers start after the sync, so it is safe to exit before then.
+	// syncs. Controllers do not start until the cache has synced, so it is safe to exit while waiting for the sync.
 	// See https://github.com/kubernetes-sigs/controller-runtime/pull/3440.
 	cancelEarlyExit := context.AfterFunc(ctx, func() {
 		ctrl.Log.Info("Shutting down before the cache has synced")
@@ -147,11 +146,10 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 
 func managerOptions(options Options, deps Dependencies, certificate *webhookcert.Certificate) ctrl.Options {
 	return ctrl.Options{
-		Scheme:    NewScheme(),
-		Cache:     cacheOptions(),
-		NewCache:  newCache,
-		Client:    client.Options{Cache: &client.CacheOptions{EnableReadYourWritesConsistency: ptr.To(true)}},
-		NewClient: newClient,
+		Scheme:   NewScheme(),
+		Cache:    cacheOptions(),
+		NewCache: newCache,
+		Client:   clientOptions(),
 		Controller: ctrlconfig.Controller{
 			SkipNameValidation: ptr.To(deps.SkipNameValidation), ReconciliationTimeout: reconcileTimeout,
 		},
@@ -170,14 +168,26 @@ func managerOptions(options Options, deps Dependencies, certificate *webhookcert
 	}
 }
 
-// newClient returns the manager's client. The client writes over HTTP/1.1, which takes less CPU time than HTTP/2 (ADR 53). Watches and
-// leader election use other clients and stay on HTTP/2.
-func newClient(cfg *rest.Config, options client.Options) (client.Client, error) {
-	cfg = rest.CopyConfig(cfg)
-	cfg.NextProtos, cfg.Timeout = []string{"http/1.1"}, requestTimeout
-	options.HTTPClient = nil                               // client.New creates one from cfg
-	options.FieldValidation = metav1.FieldValidationIgnore // typed objects cannot have unknown or duplicate fields
-	return client.New(cfg, options)
+// clientOptions returns the options for a client that reads from the cache. Field validation is disabled because typed objects cannot have
+// unknown or duplicate fields.
+func clientOptions() client.Options {
+	return client.Options{
+		Cache:           &client.CacheOptions{EnableReadYourWritesConsistency: ptr.To(true)},
+		FieldValidation: metav1.FieldValidationIgnore,
+	}
+}
+
+// newHTTP1Client returns a client that uses less CPU time per write than the manager's client, but is slower to detect a broken connection.
+// Use it only for writes that cost nothing to repeat. See ADR 53.
+func newHTTP1Client(mgr manager.Manager) (client.Client, error) {
+	cfg, options := rest.CopyConfig(mgr.GetConfig()), clientOptions()
+	cfg.NextProtos = []string{"http/1.1"}
+	options.Scheme, options.Mapper, options.Cache.Reader = mgr.GetScheme(), mgr.GetRESTMapper(), mgr.GetCache()
+	c, err := client.New(cfg, options)
+	if err != nil {
+		return nil, fmt.Errorf("creating an HTTP/1.1 client: %w", err)
+	}
+	return c, nil
 }
 
 func metricsOptions(options Options) metricsserver.Options {

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/client-go/metadata"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -42,13 +43,13 @@ type setup struct {
 	name string
 	// group is the API group of the kinds that the controller reconciles.
 	group string
-	// description completes the usage text of the controller's flag: "Run the NAME controller: DESCRIPTION."
+	// description is inserted into the usage text of the flag that enables the controller: "Run the NAME controller: DESCRIPTION."
 	description string
 	// isOptional is true if the controller is disabled by default.
 	isOptional bool
 	// workers is the default number of concurrent reconciliations.
 	workers int
-	// shortName, if set, replaces name in the --controller-NAME-max-concurrent flag.
+	// shortName, if set, is used instead of the controller's name in the --controller-NAME-max-concurrent flag.
 	shortName string
 	// dependency, if set, is the name of another controller that must also be enabled. That controller must come earlier in setups.
 	dependency string
@@ -65,7 +66,8 @@ func (s setup) workersFlag() string {
 	return "controller-" + cmp.Or(s.shortName, s.name) + "-max-concurrent"
 }
 
-// disablingFlag returns the flag responsible for disabling s or its dependency. If both are enabled, it returns "".
+// disablingFlag returns the flag that disables the controller for s or the controller that it depends on. If both are enabled, it returns
+// "".
 func (o *Options) disablingFlag(s setup) string {
 	for _, controller := range []string{s.name, s.dependency} {
 		if controller != "" && !o.Controllers[controller].Enabled {
@@ -116,6 +118,8 @@ type builder struct {
 	models    *candorcontroller.Models
 	exploits  *exploits.Store
 	fleet     *fleet
+	// http1Client is the client for the report and finding controllers, which send most of the writes.
+	http1Client client.Client
 	// reportLimit limits the memory used by each namespace's reports.
 	reportLimit *packed.Limit
 	// watchdog is nil if leader election is disabled or Dependencies.Exit is unset.
@@ -142,8 +146,11 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 		metrics:   candorcontroller.NewMetrics(mgr.GetCache()),
 		exploits:  &exploits.Store{},
 	}
-	// Start with empty exploit data, because the operatingpolicy controller, which loads the data, might be disabled.
+	// Start with empty exploit data. The operatingpolicy controller loads the data, but that controller might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
+	if b.http1Client, err = newHTTP1Client(mgr); err != nil {
+		return nil, err
+	}
 	b.models, err = options.Models.newModels()
 	return b, err
 }
@@ -205,7 +212,7 @@ func (b *builder) logMissingCRDs(s setup) error {
 
 func addReports(b *builder, workers int) error {
 	r := &candorcontroller.ReportReconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Providers: b.providers, Workloads: b.workloads, Clock: b.deps.Clock,
+		Client: b.http1Client, APIReader: b.mgr.GetAPIReader(), Providers: b.providers, Workloads: b.workloads, Clock: b.deps.Clock,
 		Grace: b.options.EvidenceGrace, Metrics: b.metrics, Exploits: b.exploits,
 	}
 	if err := r.SetupWithManager(b.mgr, controller.TypedOptions[signals.Identity]{
@@ -213,12 +220,12 @@ func addReports(b *builder, workers int) error {
 	}); err != nil {
 		return err
 	}
-	client, err := metadata.NewForConfigAndClient(b.mgr.GetConfig(), b.mgr.GetHTTPClient())
+	metadataClient, err := metadata.NewForConfigAndClient(b.mgr.GetConfig(), b.mgr.GetHTTPClient())
 	if err != nil {
 		return fmt.Errorf("creating a metadata client: %w", err)
 	}
 	for _, reportType := range b.providers.ReportTypes {
-		gate := b.newGate(reportType, r, client)
+		gate := b.newGate(reportType, r, metadataClient)
 		b.providers.Gates[reportType.Provider] = gate
 		if err := b.mgr.Add(gate); err != nil {
 			return fmt.Errorf("adding the gate for %s: %w", reportType.CRD, err)
@@ -227,10 +234,10 @@ func addReports(b *builder, workers int) error {
 	return nil
 }
 
-func (b *builder) newGate(reportType signals.ReportType, r *candorcontroller.ReportReconciler, client metadata.Interface) *crdgate.Gate {
+func (b *builder) newGate(reportType signals.ReportType, r *candorcontroller.ReportReconciler, metadataClient metadata.Interface) *crdgate.Gate {
 	b.metrics.SetProviderUp(reportType.Provider, false)
 	gate := &crdgate.Gate{
-		CRD: reportType.CRD, Kind: reportType.Kind, Metadata: client, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
+		CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
 		NewCache: func(failed func(error)) (cache.Cache, error) {
 			return crdgate.NewCache(b.mgr, reportType.Kind, reportType.Fields, reportType.Compact, failed)
 		},
@@ -249,7 +256,7 @@ func (b *builder) newGate(reportType signals.ReportType, r *candorcontroller.Rep
 
 func addFindings(b *builder, workers int) error {
 	r := &candorcontroller.FindingReconciler{
-		Client: b.mgr.GetClient(), Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
+		Client: b.http1Client, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Retention: b.options.FindingRetention, Metrics: b.metrics, APIReader: b.mgr.GetAPIReader(), Models: b.models,
 	}
 	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))

@@ -42,11 +42,11 @@ import (
 // maxReasonBytes is the maximum length, in bytes, of the Suppression reason that is copied to a Finding.
 const maxReasonBytes = 256
 
-// FindingReconciler writes all of Finding.status except notifiedStates. It also creates Explanations as needed and deletes closed Findings
-// whose retention period has elapsed.
+// FindingReconciler manages every field in a Finding's status except notifiedStates. It also creates Explanations as needed and deletes
+// closed Findings whose retention period has elapsed.
 type FindingReconciler struct {
 	Client client.Client
-	// APIReader reads a Finding's entries, which the cache omits.
+	// APIReader is used to read a Finding's entries, because the cache omits them.
 	APIReader client.Reader
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
@@ -197,8 +197,8 @@ func (r *FindingReconciler) deleteFinding(ctx context.Context, f *candorv1alpha1
 	return lifecycle.SyncResult{Gone: true}, nil
 }
 
-// verifiedCondition returns the SyncResult that determines the Verified condition. No event is recorded if the Finding is new, is
-// unmanaged, or is entering or leaving the OutOfPolicy state.
+// verifiedCondition returns the SyncResult that determines the Verified condition. If the Finding is new, is unmanaged, or is entering or
+// leaving the OutOfPolicy state, the result is marked Silent so that no event is recorded.
 func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcome, isManaged bool) lifecycle.SyncResult {
 	current := f.Status.VerificationOutcome
 	result := lifecycle.SyncResult{
@@ -210,7 +210,7 @@ func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcom
 	}
 	if !isManaged {
 		result.Reason, result.Silent = candorv1alpha1.ReasonNotManaged, true
-		result.Message = fmt.Sprintf("Candor does not manage this Finding because the Finding does not have the expected name (%s). Delete the Finding.", signals.IdentityOf(f).FindingName())
+		result.Message = fmt.Sprintf("Candor does not manage this Finding because its name differs from the expected name (%s). Delete the Finding.", signals.IdentityOf(f).FindingName())
 	}
 	return result
 }
@@ -230,7 +230,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 	case candorv1alpha1.OutcomeRecurred:
 		return fmt.Sprintf("Detected again after being resolved (recurrence %d).", f.Status.TimesRecurred)
 	case candorv1alpha1.OutcomeResolved:
-		return fmt.Sprintf("Resolved according to the latest %s.", report)
+		return fmt.Sprintf("The latest %s shows that the Finding is resolved.", report)
 	case candorv1alpha1.OutcomeWorkloadGone:
 		return fmt.Sprintf("%s %s was deleted.", source.Kind, source.Name)
 	case candorv1alpha1.OutcomeOutOfPolicy:
@@ -240,7 +240,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 		return fmt.Sprintf("No SignalPolicy in this namespace selects this problem. Check that spec.providers contains %s. Also check spec.minSeverity and spec.ignoreUnfixed.", source.Provider)
 	default:
 		if isSignal {
-			return "The signal was not received again within the period set by spec.webhookReceiver.staleAfterHours. Check that the sender is running."
+			return "Candor did not receive the signal again within the period set by spec.webhookReceiver.staleAfterHours. Check that the sender is running."
 		}
 		return fmt.Sprintf("No usable %s was found for %s %s within the grace period (--evidence-grace). Check that the %s is running.", report, source.Kind, source.Name, reporter)
 	}
@@ -265,10 +265,11 @@ func (r *FindingReconciler) SetupWithManager(mgr manager.Manager, options contro
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{})
 		}), builder.WithPredicates(modelOrSuppressionLimitChanged))
 	b = r.watchExplanations(b)
-	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
+	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
 
-// modelOrSuppressionLimitChanged skips OperatingPolicy updates that do not affect the status of Findings, such as budget changes.
+// modelOrSuppressionLimitChanged matches OperatingPolicy updates that change the model or the maximum age of Suppressions. Other updates,
+// such as budget changes, do not affect the status of Findings.
 var modelOrSuppressionLimitChanged = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld.(*candorv1alpha1.OperatingPolicy), e.ObjectNew.(*candorv1alpha1.OperatingPolicy)
 	return !equality.Semantic.DeepEqual(before.Spec.Model, after.Spec.Model) || suppression.MaxAge(before) != suppression.MaxAge(after)
@@ -301,9 +302,9 @@ func listCachedFindings(ctx context.Context, cache client.Reader, namespace stri
 }
 
 // completeWithCondition builds a controller that sets a condition of the given type after each reconciliation.
-func completeWithCondition[T lifecycle.Object](b *builder.Builder, mgr manager.Manager, c clock.PassiveClock, syncer lifecycle.Syncer[T], condition string) error {
-	err := b.Complete(reconcile.AsReconciler(mgr.GetClient(), &lifecycle.Reconciler[T]{
-		Client: mgr.GetClient(), Recorder: mgr.GetEventRecorder("candor"), Syncer: syncer, Condition: condition, Now: c.Now,
+func completeWithCondition[T lifecycle.Object](b *builder.Builder, mgr manager.Manager, c client.Client, clk clock.PassiveClock, syncer lifecycle.Syncer[T], condition string) error {
+	err := b.Complete(reconcile.AsReconciler(c, &lifecycle.Reconciler[T]{
+		Client: c, Recorder: mgr.GetEventRecorder("candor"), Syncer: syncer, Condition: condition, Now: clk.Now,
 	}))
 	if err != nil {
 		return fmt.Errorf("setting up the controller: %w", err)

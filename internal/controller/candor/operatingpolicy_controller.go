@@ -74,7 +74,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		if !budget.Allows(cost) {
 			exhausted = &budget
 		} else {
-			// Ignore Findings that are blocked by their namespace's budget, so that they do not prevent the OperatingPolicy's
+			// Ignore Findings that are blocked by their namespace's budget. Counting them would prevent the OperatingPolicy's
 			// BudgetExhausted condition from clearing.
 			unblocked := slices.DeleteFunc(findings.Items, func(f candorv1alpha1.Finding) bool { return budgets.FindExhausted(f.Namespace, cost) != nil })
 			_, isWaiting = explanation.PendingCost(explanations.Items, unblocked, budgets, model)
@@ -115,7 +115,7 @@ func (r *OperatingPolicyReconciler) SetupWithManager(mgr manager.Manager, option
 	b := lifecycle.BuilderFor(mgr, options, "operatingpolicy", &candorv1alpha1.OperatingPolicy{}).
 		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(countDelay, requestsForPolicy)).
 		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, requestsForPolicy), builder.WithPredicates(exploitedChanged))
-	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
+	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
 // exploitedChanged matches the Finding events that can affect the OperatingPolicy's status.exploitedVulnerabilities.
@@ -132,8 +132,8 @@ var exploitedChanged = predicate.Funcs{
 	DeleteFunc: func(e event.DeleteEvent) bool { return exploits.LatestDate(e.Object.(*candorv1alpha1.Finding)) != "" },
 }
 
-// updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. The condition then stays True as long as
-// requests are waiting, so that it does not flap each time the budget allows another request.
+// updateBudgetExhausted sets the BudgetExhausted condition and reports whether it became True. Once True, the condition stays True as long
+// as requests are waiting. This prevents the condition from flapping each time the budget allows another request.
 func updateBudgetExhausted(o lifecycle.Object, isWaiting bool, exhausted *explanation.Budget, now time.Time) bool {
 	condition := metav1.Condition{
 		Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonWithinBudget,

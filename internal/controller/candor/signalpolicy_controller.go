@@ -92,8 +92,8 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	return result, nil
 }
 
-// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. It counts only the Findings that p selects,
-// and returns the names of the pending Explanations.
+// updateFindingCounts updates the counts of Findings and pending Explanations in p's status. It counts only the Findings that p selects. It
+// returns the names of the pending Explanations.
 func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding) sets.Set[string] {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0
 	pending := sets.New[string]()
@@ -199,8 +199,8 @@ func (r *SignalPolicyReconciler) updateProviders(p *candorv1alpha1.SignalPolicy,
 
 	last := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionReady)
 	if mostSevere.reason == candorv1alpha1.ReasonProviderStarting && last != nil && last.ObservedGeneration == p.Generation {
-		// After a restart, the reports are listed within seconds. Keep the previous condition until then to avoid an unnecessary status
-		// update.
+		// After a restart, the reports are listed within seconds. In the meantime, keep the previous condition to avoid an unnecessary
+		// status update.
 		return lifecycle.SyncResult{Reason: last.Reason, Message: last.Message, Status: last.Status}
 	}
 	available := metav1.Condition{Type: candorv1alpha1.ConditionProviderAvailable, Status: mostSevere.status, Reason: mostSevere.reason, Message: message}
@@ -231,7 +231,7 @@ func (r *SignalPolicyReconciler) checkProvider(reportType signals.ReportType) pr
 	case state.Phase >= crdgate.Starting && state.Err != nil:
 		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf("Failed to watch %ss: %v. Check the CRD and the manager's permissions.", kind, state.Err)}
 	case state.Err != nil:
-		return providerState{priorityUnreachable, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderUnreachable, fmt.Sprintf("Failed to check for the %s CRD: %v. Candor will retry.", kind, state.Err)}
+		return providerState{priorityUnreachable, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderUnreachable, fmt.Sprintf("Failed to check whether the %s CRD is installed: %v. Candor will retry.", kind, state.Err)}
 	default:
 		return providerState{priorityStarting, metav1.ConditionUnknown, candorv1alpha1.ReasonProviderStarting, fmt.Sprintf("Listing %ss.", kind)}
 	}
@@ -278,7 +278,7 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueAfter(countDelay, allPolicies), specChanged).
 		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(recountDelay, r.policiesForExplanation)).
 		WatchesRawSource(source.Func(r.watchProviders))
-	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
+	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
 // findingCountChanged matches the Finding events that can affect the counts in a SignalPolicy's status. It skips the initial list,

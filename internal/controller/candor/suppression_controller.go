@@ -27,8 +27,8 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=suppressions/status,verbs=update
 
-// SuppressionReconciler writes the status of Suppressions: the number of matching Findings and the expiration time. The report controller
-// and the finding controller apply Suppressions to Findings.
+// SuppressionReconciler updates each Suppression's status with the number of matching Findings and the expiration time. It does not apply
+// Suppressions to Findings. The report controller and the finding controller do that.
 type SuppressionReconciler struct {
 	Client client.Client
 	Clock  clock.PassiveClock
@@ -79,7 +79,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 	result.Message = fmt.Sprintf("Matches %d %s%s.", s.Status.Findings, noun, formatUntil(expiration))
 	if s.Status.Findings == 0 {
 		result.Reason = candorv1alpha1.ReasonNoMatch
-		result.Message = "No Findings in this namespace match the Suppression. All selectors in spec must match. Copy the values from the output of kubectl get finding -o yaml."
+		result.Message = "No Findings in this namespace match the Suppression. A Finding must match every selector in the spec. Copy the selector values from the output of 'kubectl get finding -o yaml'."
 	}
 	return result, nil
 }
@@ -89,7 +89,7 @@ func (r *SuppressionReconciler) updateExpired(s *candorv1alpha1.Suppression, isE
 	if isExpired {
 		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExpired, "spec.expiresAt is in the past. To renew the Suppression, set the field to a future time."
 		if !suppression.ExpirationTime(s, maxAge).Equal(suppression.ExpirationTime(s, 0)) {
-			condition.Message = fmt.Sprintf("The Suppression is older than the OperatingPolicy's spec.suppression.maxDays (%d days). To renew it, delete and recreate it.", int(maxAge.Hours()/24))
+			condition.Message = fmt.Sprintf("The Suppression is older than the OperatingPolicy's spec.suppression.maxDays allows (%d days). To renew the Suppression, delete and recreate it.", int(maxAge.Hours()/24))
 		}
 	}
 	lifecycle.SetCondition(s, r.Clock.Now(), condition)
@@ -104,10 +104,10 @@ func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options co
 		Watches(&candorv1alpha1.OperatingPolicy{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SuppressionList{})
 		}), builder.WithPredicates(predicate.GenerationChangedPredicate{}))
-	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
+	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
-// requestsForFinding maps a Finding to the Suppressions that match it in whole or in part.
+// requestsForFinding returns a request for each Suppression that matches the Finding or any of its entries.
 func (r *SuppressionReconciler) requestsForFinding(ctx context.Context, o client.Object) []reconcile.Request {
 	f := o.(*candorv1alpha1.Finding)
 	var names []string
