@@ -1,5 +1,5 @@
-# Checks the Kubernetes API conventions in api/. This file is separate because, in .golangci.yml, the linter would also analyze all
-# dependencies, which takes 15 minutes.
+# Checks that the types in api/ follow the Kubernetes API conventions. If this linter were configured in .golangci.yml, it would also
+# analyze all dependencies, which takes 15 minutes.
 version: "2"
 
 linters:

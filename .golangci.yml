@@ -25,7 +25,8 @@ linters:
   - unparam
   - unused
   settings:
-    # Imports go in one direction: app, then controllers and webhooks, then signals and fleet, then the shared packages.
+    # A layer must not import the layers above it. From top to bottom, the layers are app, controllers and webhooks, signals and fleet, and
+    # the shared packages.
     depguard:
       rules:
         api:
@@ -149,7 +150,7 @@ linters:
     - {linters: [forbidigo], path: "_test\\.go$|^test/"}
     - {linters: [forbidigo], path: ^(cmd|internal/app)/, text: "clock:"}
     - {linters: [forbidigo], path: ^internal/egress/, text: "http:"}
-    # Passing a client to another function is allowed.
+    # Passing an HTTP client to another function is allowed.
     - {linters: [forbidigo], source: '\*http\.Client\b', text: "http:"}
     - {linters: [forbidigo], path: "^internal/(lifecycle/|controller/candor/(exploitdata|explanation|notification)\\w*_controller\\.go$)", text: "status:"}
     - {linters: [forbidigo], path: ^(cmd|hack)/, text: "exit:"}

@@ -15,7 +15,7 @@ RUN CGO_ENABLED=0 GOOS=${TARGETOS} GOARCH=${TARGETARCH} go build -trimpath -buil
 
 FROM ${BASE}
 ARG VERSION=dev
-# hack/release.sh also reads these labels. OpenShift certification requires the first seven.
+# hack/release.sh also reads these labels. OpenShift certification requires the first seven labels.
 LABEL name="candor"
 LABEL vendor="The Candor Authors"
 LABEL maintainer="The Candor Authors"

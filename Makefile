@@ -9,7 +9,7 @@ IMAGE := ghcr.io/candor-dev/candor
 IMG ?= $(IMAGE):v$(VERSION)
 SCORECARD_IMG ?= $(IMAGE)-scorecard:v$(VERSION)
 FAKEFLEET_IMG ?= $(IMAGE)-fakefleet:v$(VERSION)
-# The bundle's OLM channels, the version that it replaces, and its directory.
+# The bundle's OLM channels, the version that the bundle replaces, and the bundle directory.
 CHANNELS ?= candidate
 DEFAULT_CHANNEL ?= candidate
 PREVIOUS_VERSION ?=
@@ -19,7 +19,7 @@ BUNDLE_IMG ?= $(IMAGE)-bundle:v$(VERSION)
 BUNDLES ?= $(BUNDLE)
 CATALOG ?= dist/catalog
 CATALOG_IMG ?= $(IMAGE)-catalog:v$(VERSION)
-# The namespace for the scorecard tests, and additional flags for operator-sdk scorecard, such as -s to set a ServiceAccount.
+# The namespace for the scorecard tests, and additional flags for "operator-sdk scorecard". For example, -s sets the ServiceAccount.
 SCORECARD_NAMESPACE ?= default
 SCORECARD_FLAGS ?=
 PLATFORMS ?= linux/amd64,linux/arm64
@@ -34,7 +34,7 @@ GRYPE ?= grype
 comma := ,
 CONTAINER_TOOL ?= docker
 KUBECTL ?= kubectl
-# The directory in config/ for the deploy, undeploy and build-installer targets: default, default-certmanager, signals or fleet.
+# The subdirectory of config/ that the deploy, undeploy and build-installer targets use: default, default-certmanager, signals or fleet.
 VARIANT ?= default
 # The demo that "make demo" runs: findings or fleet.
 TOUR ?= findings
@@ -47,7 +47,7 @@ PARALLEL_SUITES := '^(TestControllers|TestFleetManagement)$$'
 export CGO_ENABLED ?= 0
 # Omitting debug information saves about a quarter of the compile time.
 export GOFLAGS ?= -trimpath -gcflags=all=-dwarf=false
-# Collecting garbage less often speeds up the compiler and the API servers in tests.
+# Less frequent garbage collection speeds up both the compiler and the test API servers.
 test test-long: export GOGC ?= 300
 
 GO_BUILD = GOGC=400 CGO_ENABLED=$(or $(CGO_$(@F)),0) go build -trimpath -buildvcs=false
@@ -91,7 +91,7 @@ CGO_vale = 1
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
 
-# The variables for hack/bundle.sh, except for the image references.
+# All variables passed to hack/bundle.sh except the image references.
 bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) PREVIOUS_VERSION=$(PREVIOUS_VERSION) \
 	CHANNELS=$(CHANNELS) DEFAULT_CHANNEL=$(DEFAULT_CHANNEL)
 

@@ -64,13 +64,13 @@ validation:
   unrecognized_links: warn
   anchors: warn
 
-# The index page of each directory links to these pages.
+# Each of the following pages is linked from its directory's index page.
 not_in_nav: |
   /adr/0*.md
   /runbooks/Candor*.md
   /project/readme.md
 
-# test/docs applies the examples in this order.
+# The tests in test/docs apply the examples in the order that the pages are listed here.
 nav:
 - Home: README.md
 - Get started:

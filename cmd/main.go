@@ -36,7 +36,7 @@ func main() {
 		ctrl.Log.Error(err, "Candor stopped")
 		os.Exit(1)
 	}
-	// If Operator SDK scaffolds code here, move it to internal/app/scheme.go or to the table in internal/app/setups.go.
+	// If Operator SDK scaffolds code here, move that code to internal/app/scheme.go or to the table in internal/app/setups.go.
 	// +kubebuilder:scaffold:scheme
 	// +kubebuilder:scaffold:builder
 }

@@ -5,7 +5,7 @@
 #   PREVIOUS_VERSION            version that the bundle replaces, if any
 #   CREATED_AT                  release time; defaults to the time in config/manifests
 #   KUSTOMIZE OPERATOR_SDK      paths to the tools
-# The bundle is written to DIR, and the Dockerfile for its image to DIR.Dockerfile. If an error occurs, existing files are not changed.
+# Writes the bundle to DIR and the Dockerfile for the bundle image to DIR.Dockerfile. If an error occurs, existing files are not changed.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 out=${1%/}
@@ -32,12 +32,12 @@ sed -e "s|ghcr.io/candor-dev/candor:[^ \"]*|$IMG|" \
   -e "s;candor-dev/candor/\(blob\|tree\)/main/;candor-dev/candor/\1/v$VERSION/;g" \
   -e "$replaces" "$work/built.yaml" > "$work/manifests.yaml"
 
-# operator-sdk writes bundle.Dockerfile to the working directory, reads PROJECT there, and reads standard input only if it is a pipe.
+# operator-sdk reads PROJECT from the working directory and writes bundle.Dockerfile there. It accepts standard input only from a pipe.
 cp PROJECT "$work"
 cat "$work/manifests.yaml" | (cd "$work" && "$OPERATOR_SDK" generate bundle -q --package candor --version "$VERSION" \
   --channels "$CHANNELS" --default-channel "$DEFAULT_CHANNEL")
 
-# operator-sdk sets createdAt to the current time and adds an image to relatedImages only if the image is in a RELATED_IMAGE_ variable.
+# operator-sdk sets createdAt to the current time. It adds an image to relatedImages only if the image is in a RELATED_IMAGE_ variable.
 created=${CREATED_AT:+\"$CREATED_AT\"}
 created=${created:-$(sed -n 's/^    createdAt: //p' config/manifests/bases/candor.clusterserviceversion.yaml)}
 mv "$work/$csv" "$work/generated.yaml"

@@ -4,7 +4,7 @@
 #   CHANNEL            channel of the bundles
 #   PREVIOUS_VERSION   version that the first bundle replaces, if any
 # A BUNDLE is a directory or an image. List the bundles in ascending order: each bundle replaces the previous one, and users can upgrade to
-# each bundle directly from any older version. The catalog is written to DIR, and the Dockerfile for its image to DIR.Dockerfile. If
+# each bundle directly from any older version. Writes the catalog to DIR and the Dockerfile for the catalog image to DIR.Dockerfile. If
 # an error occurs, existing files are not changed.
 set -euo pipefail
 cd "$(dirname "$0")/.."

@@ -13,7 +13,7 @@ registry=candor-e2e-registry
 registry_image=registry:3@sha256:82f6ff4a7f982960c8aa51617fea3aabc485df6e55cce80d22deb1de36f1bc3c
 images=localhost:5001 # the registry, which has the same name on this machine and in the cluster
 
-# Use a registry instead of loading the images into the node because OLM always pulls catalog images.
+# OLM always pulls catalog images, so push the images to a registry instead of loading them into the node.
 start_registry() {
   docker run --detach --name "$registry" --publish 127.0.0.1:5001:5000 "$registry_image"
   docker network connect kind "$registry"

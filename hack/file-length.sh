@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fails if a .go file that is neither a test nor generated has more than 900 lines.
+# Fails if any .go file has more than 900 lines. Test files and generated files are excluded.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

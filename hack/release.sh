@@ -13,7 +13,7 @@ if [ "${TAG:-$tag}" != "$tag" ]; then
 fi
 out=dist/release
 base=$(sed -n 's/^ARG BASE=//p' Dockerfile)
-# ubi-micro is smaller, but has no CA certificates.
+# ubi-micro is smaller, but it is not used because it has no CA certificates.
 ubi=registry.access.redhat.com/ubi9/ubi-minimal:9.7-1778072020@sha256:b9b10f42d7eba7ad4a6d5ef26b7d34fdc892b2ffe59b8d0372ec884008569eb6
 rm -rf "$out"
 mkdir -p "$out"

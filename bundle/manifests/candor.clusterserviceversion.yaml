@@ -611,8 +611,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-          approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no collectors. If
-          this field is 100, approval is never required. Defaults to 20.
+          approval. Candor can remove up to five Collectors without approval, unless this field is 0 or Fleet Management returns no collectors.
+          If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
@@ -630,7 +630,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Keep
         - urn:alm:descriptor:com.tectonic.ui:select:Delete
       - description: |-
-          onConflict defines what happens if a Collector with the same name already exists. With Skip, Candor leaves the existing Collector
+          onConflict defines what happens if the name of a new Collector is already in use. With Skip, Candor leaves the existing Collector
           unchanged and reports the conflict in the status.
         displayName: On conflict
         path: policy.onConflict
@@ -683,8 +683,8 @@ spec:
       specDescriptors:
       - description: |-
           conflictPolicy defines what happens if another client has set a remote attribute to a different value. With Overwrite, Candor
-          replaces the other client's value. With Skip, it keeps that value. With Fail, it leaves all of the collector's attributes unchanged.
-          Defaults to Overwrite.
+          replaces the other client's value. With Skip, Candor keeps the other client's value. With Fail, Candor leaves all of the collector's
+          attributes unchanged. Defaults to Overwrite.
         displayName: Conflict policy
         path: conflictPolicy
         x-descriptors:
@@ -699,7 +699,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
           releasePolicy defines what happens to a remote attribute that is no longer set by any resource. With Restore, Candor reverts the
-          attribute to its original value. With Remove, it deletes the attribute. Defaults to Restore.
+          attribute to its original value. With Remove, Candor deletes the attribute. Defaults to Restore.
         displayName: Release policy
         path: releasePolicy
         x-descriptors:
@@ -732,9 +732,10 @@ spec:
       version: v1alpha1
     - description: |-
         Explanation records an LLM request and its response. By default, all Findings with the same content share one Explanation, so Candor
-        sends only one request for them. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no requests.
+        sends only one request for all of those Findings. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no
+        requests.
 
-        To see exactly what is sent, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
+        To view the exact request, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
       displayName: Explanation
       kind: Explanation
       name: explanations.candor.dev
@@ -808,7 +809,7 @@ spec:
         version: v1
       specDescriptors:
       - description: |-
-          allowEmptyResults controls what happens when the source returns no records. If this field is true and the result is empty, Candor
+          allowEmptyResults controls what happens when the source returns no records. If this field is true and no records are returned, Candor
           removes all attributes set by this resource without waiting for approval.
         displayName: Allow empty results
         path: allowEmptyResults
@@ -830,9 +831,9 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. This limit also
-          applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors require
-          approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to
+          maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. The same limit
+          applies to the percentage of collectors that can lose all their attributes. Removals that affect fewer than five collectors require
+          approval only if this field is 0 or if all attributes would be removed. If this field is 100, approval is never required. Defaults to
           25.
         displayName: Max shrink percent
         path: maxShrinkPercent
@@ -840,7 +841,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
           onDuplicate defines what happens if multiple records have the same collector ID. With Last, Candor uses the last record. With First,
-          it uses the first record. With Fail, it rejects all records. Defaults to Last.
+          it uses the first record. With Fail, it rejects all of the fetched records. Defaults to Last.
         displayName: On duplicate
         path: onDuplicate
         x-descriptors:
@@ -854,7 +855,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          schedule defines when Candor fetches the records. The value is either an interval, such as 10m, or a five-field cron expression.
+          schedule defines when Candor fetches the records. The value is either an interval, such as "10m", or a five-field cron expression.
           Intervals shorter than 30s are rounded up to 30s.
         displayName: Schedule
         path: schedule
@@ -888,8 +889,8 @@ spec:
         path: source.http.url
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
-      - description: 'kind is the source type: HTTP or SQL. The corresponding field,
-          http or sql, must be set.'
+      - description: 'kind is the source type: HTTP or SQL. You must also set the
+          corresponding field ("http" or "sql").'
         displayName: Source kind
         path: source.kind
         x-descriptors:
@@ -897,8 +898,8 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:SQL
       - description: |-
           secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
-          "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
-          Secret.
+          "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must grant Candor the "get"
+          permission on the Secret.
         displayName: Credentials Secret
         path: source.secretRef
       - description: 'driver is the database type: "postgres" or "mysql". Use "mysql"
@@ -916,14 +917,15 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: timeZone is the time zone of the cron expression, for example
-          Europe/Berlin. Defaults to UTC.
+          "Europe/Berlin". Defaults to UTC.
         displayName: Time zone
         path: timeZone
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       statusDescriptors:
-      - description: conditions contains the Ready, Synced and Truncated conditions,
-          plus Stalled while a removal is awaiting approval.
+      - description: |-
+          conditions contains the Ready, Synced and Truncated conditions. The Stalled condition is also present while a removal is awaiting
+          approval.
         displayName: Conditions
         path: conditions
         x-descriptors:
@@ -974,11 +976,12 @@ spec:
         path: evidence
       - description: |-
           observed is the state of the problem when Candor last checked the reports: StillPresent, Resolved, WorkloadGone, Stale or
-          OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields describe it as it
-          was last reported.
+          OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields keep their last
+          reported values.
         displayName: Observed
         path: observed
-      - description: severity is the highest severity of all entries.
+      - description: severity is the highest severity among all entries, including
+          suppressed ones.
         displayName: Severity
         path: severity
       - description: source identifies the affected resource.
@@ -1016,8 +1019,9 @@ spec:
           suppression state, known exploits or deadline state last changed.
         displayName: Last change
         path: lastChangeTime
-      - description: severity is the highest severity of the unsuppressed entries.
-          If every entry is suppressed, the highest overall severity is used.
+      - description: |-
+          severity is the highest severity of the unsuppressed entries. If every entry is suppressed, this field holds the highest severity
+          among all entries.
         displayName: Severity
         path: severity
       - description: timesRecurred is the number of times the problem has reappeared
@@ -1031,8 +1035,8 @@ spec:
         path: verificationOutcome
       version: v1alpha1
     - description: |-
-        OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
-        only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
+        OperatingPolicy contains the cluster-wide settings: the LLM configuration, LLM budgets, exploit data sources and Suppression limits. A
+        cluster can have only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
       displayName: Operating Policy
       kind: OperatingPolicy
       name: operatingpolicies.candor.dev
@@ -1069,14 +1073,15 @@ spec:
       - description: |-
           windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
           defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
-          Larger values in a SignalPolicy are capped at the maximum.
+          If a SignalPolicy specifies a larger value, Candor uses the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
       - description: |-
           defaultNamespaceBudget is the budget for namespaces whose SignalPolicies do not set one. Omitted limits default to 50 requests and
-          250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a hard limit, use spec.budget.
+          250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a limit that SignalPolicies cannot override, use
+          spec.budget.
         displayName: Default namespace budget
         path: defaultNamespaceBudget
       - description: maxCalls is the maximum number of requests to the LLM.
@@ -1097,7 +1102,7 @@ spec:
       - description: |-
           windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
           defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
-          Larger values in a SignalPolicy are capped at the maximum.
+          If a SignalPolicy specifies a larger value, Candor uses the maximum.
         displayName: Window in seconds
         path: defaultNamespaceBudget.windowSeconds
         x-descriptors:
@@ -1176,8 +1181,8 @@ spec:
       - description: suppression configures how long Suppressions can remain in effect.
         displayName: Suppressions
         path: suppression
-      - description: maxDays is the maximum age of a Suppression in days. Older Suppressions
-          have no effect. If unset, there is no limit.
+      - description: maxDays is the maximum age of a Suppression in days. Suppressions
+          that exceed this age have no effect. If unset, there is no limit.
         displayName: Maximum age in days
         path: suppression.maxDays
         x-descriptors:
@@ -1217,8 +1222,8 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          importMode defines whether the new Pipelines only mirror the pipelines in Fleet Management (ReadOnly) or also manage them (Adopt).
-          Defaults to ReadOnly.
+          importMode defines how pipelines are imported. With ReadOnly, each new Pipeline is a read-only copy of a pipeline in Fleet
+          Management. With Adopt, each new Pipeline manages its pipeline. Defaults to ReadOnly.
         displayName: Import mode
         path: importMode
         x-descriptors:
@@ -1226,13 +1231,14 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Adopt
       - description: |-
           maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-          approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no pipelines. If
-          this field is 100, approval is never required. Defaults to 20.
+          approval. Candor can remove up to five Pipelines without approval, unless this field is 0 or Fleet Management returns no pipelines.
+          If this field is 100, approval is never required. Defaults to 20.
         displayName: Max shrink percent
         path: maxShrinkPercent
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:number
-      - description: policy defines how Candor handles removed pipelines.
+      - description: policy defines how Candor handles pipelines that have been deleted
+          from Fleet Management.
         displayName: Policy
         path: policy
       - description: |-
@@ -1297,7 +1303,8 @@ spec:
       - description: |-
           adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor does not adopt the pipeline.
           With IfIdentical, Candor adopts an unmanaged pipeline only if it matches the spec. With IfUnmanaged, Candor adopts any unmanaged
-          pipeline and updates it to match the spec. A pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
+          pipeline and updates it to match the spec. Candor never adopts a pipeline that another Pipeline resource manages. Defaults to
+          IfIdentical.
         displayName: Adoption policy
         path: adoptionPolicy
         x-descriptors:
@@ -1338,7 +1345,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:booleanSwitch
       - description: |-
-          matchers use collector attributes to select the collectors that receive the configuration. Each matcher consists of a key, an
+          matchers select the collectors that receive the configuration, based on their attributes. Each matcher consists of a key, an
           operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
           all collectors whose type matches configType.
         displayName: Matchers
@@ -1388,7 +1395,7 @@ spec:
         path: attributes
       - description: |-
           priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
-          equal, the policy whose name comes first alphabetically wins. Defaults to 0.
+          equal, the policy whose name comes first in alphabetical order wins. Defaults to 0.
         displayName: Priority
         path: priority
         x-descriptors:
@@ -1409,7 +1416,7 @@ spec:
       version: v1alpha1
     - description: |-
         SignalPolicy defines which problems in its namespace become Findings. It also configures explanations and notifications for those
-        Findings. If several SignalPolicies select the same provider, the most inclusive filters apply.
+        Findings. If several SignalPolicies select the same provider, Candor applies the least restrictive of their filters.
       displayName: Signal Policy
       kind: SignalPolicy
       name: signalpolicies.candor.dev
@@ -1422,8 +1429,9 @@ spec:
         version: v1alpha1
       specDescriptors:
       - description: |-
-          budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
-          does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
+          budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
+          SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
+          defaultNamespaceBudget.
         displayName: LLM budget
         path: budget
       - description: maxCalls is the maximum number of requests to the LLM.
@@ -1444,7 +1452,7 @@ spec:
       - description: |-
           windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
           defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
-          Larger values in a SignalPolicy are capped at the maximum.
+          If a SignalPolicy specifies a larger value, Candor uses the maximum.
         displayName: Window in seconds
         path: budget.windowSeconds
         x-descriptors:
@@ -1454,8 +1462,8 @@ spec:
           earliest deadline applies.
         displayName: Deadlines
         path: deadlines
-      - description: explanations configures LLM explanations, which are generated
-          only if a model is configured.
+      - description: explanations contains the settings for LLM explanations. Candor
+          generates explanations only if a model is configured.
         displayName: Explanations
         path: explanations
       - description: |-
@@ -1478,9 +1486,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:Namespace
         - urn:alm:descriptor:com.tectonic.ui:select:None
       - description: |-
-          exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include less severe vulnerabilities when
-          they have known exploits, set this field lower than minSeverity. This field takes effect only if spec.exploitData.kev is set in the
-          OperatingPolicy. Defaults to minSeverity.
+          exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include these vulnerabilities even if their
+          severity is below minSeverity, set this field to a lower value than minSeverity. This field takes effect only if spec.exploitData.kev
+          is set in the OperatingPolicy. Defaults to minSeverity.
         displayName: Minimum severity of exploited vulnerabilities
         path: exploitedMinSeverity
         x-descriptors:
@@ -1495,7 +1503,7 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:hidden
       - description: |-
           ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
-          failed checks or secrets.
+          failed checks or exposed secrets.
         displayName: Ignore unfixed vulnerabilities
         path: ignoreUnfixed
         x-descriptors:
@@ -1532,8 +1540,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:MEDIUM
         - urn:alm:descriptor:com.tectonic.ui:select:HIGH
         - urn:alm:descriptor:com.tectonic.ui:select:CRITICAL
-      - description: webhook is an endpoint that receives each notification as a JSON
-          document. If the URL contains a secret, use spec.sinks instead.
+      - description: |-
+          webhook is an endpoint that receives each notification as a JSON document. If the endpoint's URL contains credentials, use spec.sinks
+          instead.
         displayName: Webhook
         path: webhook
       - description: |-
@@ -1592,8 +1601,9 @@ spec:
         - urn:alm:descriptor:com.tectonic.ui:select:FalsePositive
         - urn:alm:descriptor:com.tectonic.ui:select:AcceptedRisk
         - urn:alm:descriptor:com.tectonic.ui:select:NotAffected
-      - description: expiresAt is the time when the Suppression expires. If unset,
-          the Suppression expires only if the OperatingPolicy sets a maximum age.
+      - description: |-
+          expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
+          maximum age.
         displayName: Expires at
         path: expiresAt
         x-descriptors:
@@ -1606,7 +1616,7 @@ spec:
         x-descriptors:
         - urn:alm:descriptor:com.tectonic.ui:text
       - description: |-
-          imageRepositories selects entries by image repository, such as library/nginx. The registry is optional. A pattern such as
+          imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry. A pattern such as
           quay.io/prometheus/* selects all repositories under that path.
         displayName: Image repositories
         path: imageRepositories
@@ -1637,8 +1647,8 @@ spec:
         displayName: Example
         path: exampleFinding
       - description: |-
-          expirationTime is the time when the Suppression expires. The Suppression expires at spec.expiresAt or when it reaches the maximum age
-          set in the OperatingPolicy, whichever comes first.
+          expirationTime is the time when the Suppression expires. This is either spec.expiresAt or the time when the Suppression reaches the
+          maximum age set in the OperatingPolicy, whichever comes first.
         displayName: Expires
         path: expirationTime
       - description: findings is the number of Findings that are fully or partially
@@ -1669,7 +1679,7 @@ spec:
         path: collectorMatchers
       - description: |-
           namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-          selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in all namespaces.
+          selected namespaces, regardless of who created them. If unset, the policy applies to requests made by its subjects in any namespace.
         displayName: Namespace selector
         path: namespaceSelector
       - description: |-

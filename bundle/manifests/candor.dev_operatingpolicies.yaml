@@ -49,8 +49,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
-          only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
+          OperatingPolicy contains the cluster-wide settings: the LLM configuration, LLM budgets, exploit data sources and Suppression limits. A
+          cluster can have only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
         properties:
           apiVersion:
             description: |-
@@ -99,7 +99,7 @@ spec:
                     description: |-
                       windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
-                      Larger values in a SignalPolicy are capped at the maximum.
+                      If a SignalPolicy specifies a larger value, Candor uses the maximum.
                     format: int32
                     minimum: 60
                     type: integer
@@ -107,7 +107,8 @@ spec:
               defaultNamespaceBudget:
                 description: |-
                   defaultNamespaceBudget is the budget for namespaces whose SignalPolicies do not set one. Omitted limits default to 50 requests and
-                  250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a hard limit, use spec.budget.
+                  250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a limit that SignalPolicies cannot override, use
+                  spec.budget.
                 properties:
                   maxCalls:
                     description: maxCalls is the maximum number of requests to the
@@ -132,7 +133,7 @@ spec:
                     description: |-
                       windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
-                      Larger values in a SignalPolicy are capped at the maximum.
+                      If a SignalPolicy specifies a larger value, Candor uses the maximum.
                     format: int32
                     minimum: 60
                     type: integer
@@ -147,7 +148,7 @@ spec:
                       Scoring System (EPSS) scores, in CSV format.
                     properties:
                       file:
-                        description: file is the name of a file in the directory set
+                        description: file is the name of a file in the directory specified
                           by the --exploit-data-dir flag.
                         maxLength: 253
                         minLength: 1
@@ -170,7 +171,7 @@ spec:
                       dateReleased field, and each item in its vulnerabilities list must include cveID and dateAdded.
                     properties:
                       file:
-                        description: file is the name of a file in the directory set
+                        description: file is the name of a file in the directory specified
                           by the --exploit-data-dir flag.
                         maxLength: 253
                         minLength: 1
@@ -316,7 +317,8 @@ spec:
                 properties:
                   maxDays:
                     description: maxDays is the maximum age of a Suppression in days.
-                      Older Suppressions have no effect. If unset, there is no limit.
+                      Suppressions that exceed this age have no effect. If unset,
+                      there is no limit.
                     format: int32
                     maximum: 3650
                     minimum: 1
@@ -361,8 +363,8 @@ spec:
                     pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                     type: string
                   resetTime:
-                    description: resetTime is the time when the oldest request leaves
-                      the window and no longer counts against the budget.
+                    description: resetTime is the time when the oldest request in
+                      the budget window stops counting against the budget.
                     format: date-time
                     type: string
                   tokens:

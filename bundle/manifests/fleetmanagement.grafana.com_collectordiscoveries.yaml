@@ -79,8 +79,8 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-                  approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no collectors. If
-                  this field is 100, approval is never required. Defaults to 20.
+                  approval. Candor can remove up to five Collectors without approval, unless this field is 0 or Fleet Management returns no collectors.
+                  If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
                 minimum: 0
@@ -103,7 +103,7 @@ spec:
                   onConflict:
                     default: Skip
                     description: |-
-                      onConflict defines what happens if a Collector with the same name already exists. With Skip, Candor leaves the existing Collector
+                      onConflict defines what happens if the name of a new Collector is already in use. With Skip, Candor leaves the existing Collector
                       unchanged and reports the conflict in the status.
                     enum:
                     - Skip
@@ -242,7 +242,7 @@ spec:
                 x-kubernetes-list-type: map
               conflicts:
                 description: conflicts lists up to 100 collectors that Candor cannot
-                  import, in alphabetical order.
+                  import. The list is sorted alphabetically.
                 items:
                   description: CollectorConflict describes a collector that Candor
                     cannot import.
@@ -280,13 +280,15 @@ spec:
                 minimum: 0
                 type: integer
               lastSuccessTime:
-                description: lastSuccessTime is the time of the last successful check.
-                  To avoid unnecessary writes, this field can lag by up to 30 minutes.
+                description: |-
+                  lastSuccessTime is the time when Candor last polled Fleet Management successfully. To avoid unnecessary writes, this field can lag by
+                  up to 30 minutes.
                 format: date-time
                 type: string
               lastSyncTime:
-                description: lastSyncTime is the time of the last check. To avoid
-                  unnecessary writes, this field can lag by up to 30 minutes.
+                description: |-
+                  lastSyncTime is the time when Candor last polled Fleet Management. To avoid unnecessary writes, this field can lag by up to 30
+                  minutes.
                 format: date-time
                 type: string
               observedGeneration:
@@ -302,8 +304,9 @@ spec:
                 minimum: 0
                 type: integer
               staleCollectors:
-                description: staleCollectors lists the IDs of up to 100 removed collectors
-                  whose Collector resource is marked as stale, in alphabetical order.
+                description: |-
+                  staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale. The list is sorted
+                  alphabetically.
                 items:
                   maxLength: 512
                   type: string

@@ -71,7 +71,7 @@ spec:
             properties:
               allowEmptyResults:
                 description: |-
-                  allowEmptyResults controls what happens when the source returns no records. If this field is true and the result is empty, Candor
+                  allowEmptyResults controls what happens when the source returns no records. If this field is true and no records are returned, Candor
                   removes all attributes set by this resource without waiting for approval.
                 type: boolean
               mapping:
@@ -105,8 +105,8 @@ spec:
                     - message: a field name must not be blank
                       rule: self.matches('\\S')
                   requiredKeys:
-                    description: requiredKeys are fields that a record must contain.
-                      Candor skips records that lack a required field.
+                    description: requiredKeys lists the fields that each record must
+                      contain. Candor skips records that lack a required field.
                     items:
                       maxLength: 1024
                       minLength: 1
@@ -124,9 +124,9 @@ spec:
               maxShrinkPercent:
                 default: 25
                 description: |-
-                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. This limit also
-                  applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors require
-                  approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to
+                  maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. The same limit
+                  applies to the percentage of collectors that can lose all their attributes. Removals that affect fewer than five collectors require
+                  approval only if this field is 0 or if all attributes would be removed. If this field is 100, approval is never required. Defaults to
                   25.
                 format: int32
                 maximum: 100
@@ -136,7 +136,7 @@ spec:
                 default: Last
                 description: |-
                   onDuplicate defines what happens if multiple records have the same collector ID. With Last, Candor uses the last record. With First,
-                  it uses the first record. With Fail, it rejects all records. Defaults to Last.
+                  it uses the first record. With Fail, it rejects all of the fetched records. Defaults to Last.
                 enum:
                 - Last
                 - First
@@ -148,7 +148,7 @@ spec:
                 type: boolean
               schedule:
                 description: |-
-                  schedule defines when Candor fetches the records. The value is either an interval, such as 10m, or a five-field cron expression.
+                  schedule defines when Candor fetches the records. The value is either an interval, such as "10m", or a five-field cron expression.
                   Intervals shorter than 30s are rounded up to 30s.
                 maxLength: 128
                 minLength: 1
@@ -236,8 +236,8 @@ spec:
                     - url
                     type: object
                   kind:
-                    description: 'kind is the source type: HTTP or SQL. The corresponding
-                      field, http or sql, must be set.'
+                    description: 'kind is the source type: HTTP or SQL. You must also
+                      set the corresponding field ("http" or "sql").'
                     enum:
                     - HTTP
                     - SQL
@@ -245,8 +245,8 @@ spec:
                   secretRef:
                     description: |-
                       secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
-                      "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
-                      Secret.
+                      "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must grant Candor the "get"
+                      permission on the Secret.
                     properties:
                       name:
                         description: name is the name of the Secret.
@@ -297,7 +297,7 @@ spec:
                   rule: '!has(self.secretRef) || !has(self.http) || self.http.url.matches(''^[hH][tT][tT][pP][sS]:'')'
               timeZone:
                 description: timeZone is the time zone of the cron expression, for
-                  example Europe/Berlin. Defaults to UTC.
+                  example "Europe/Berlin". Defaults to UTC.
                 maxLength: 64
                 type: string
             required:
@@ -308,8 +308,8 @@ spec:
             type: object
           status:
             description: |-
-              status is the result of the last fetch. After a restart, Candor restores the attributes from the status, so any user who can update
-              the status can set attributes on collectors.
+              status describes the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user
+              who can update the status can set attributes on collectors.
             properties:
               attributesApplied:
                 description: attributesApplied is the total number of attributes that
@@ -318,8 +318,9 @@ spec:
                 minimum: 0
                 type: integer
               conditions:
-                description: conditions contains the Ready, Synced and Truncated conditions,
-                  plus Stalled while a removal is awaiting approval.
+                description: |-
+                  conditions contains the Ready, Synced and Truncated conditions. The Stalled condition is also present while a removal is awaiting
+                  approval.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

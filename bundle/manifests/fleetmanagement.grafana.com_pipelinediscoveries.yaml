@@ -77,8 +77,8 @@ spec:
               importMode:
                 default: ReadOnly
                 description: |-
-                  importMode defines whether the new Pipelines only mirror the pipelines in Fleet Management (ReadOnly) or also manage them (Adopt).
-                  Defaults to ReadOnly.
+                  importMode defines how pipelines are imported. With ReadOnly, each new Pipeline is a read-only copy of a pipeline in Fleet
+                  Management. With Adopt, each new Pipeline manages its pipeline. Defaults to ReadOnly.
                 enum:
                 - Adopt
                 - ReadOnly
@@ -87,15 +87,16 @@ spec:
                 default: 20
                 description: |-
                   maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-                  approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no pipelines. If
-                  this field is 100, approval is never required. Defaults to 20.
+                  approval. Candor can remove up to five Pipelines without approval, unless this field is 0 or Fleet Management returns no pipelines.
+                  If this field is 100, approval is never required. Defaults to 20.
                 format: int32
                 maximum: 100
                 minimum: 0
                 type: integer
               policy:
                 default: {}
-                description: policy defines how Candor handles removed pipelines.
+                description: policy defines how Candor handles pipelines that have
+                  been deleted from Fleet Management.
                 properties:
                   onPipelineRemoved:
                     default: Keep
@@ -133,9 +134,9 @@ spec:
                     - OpenTelemetryCollector
                     type: string
                   enabled:
-                    description: enabled selects only enabled pipelines if true, and
-                      only disabled pipelines if false. If unset, all pipelines are
-                      selected.
+                    description: |-
+                      enabled filters pipelines by state. If true, only enabled pipelines are selected. If false, only disabled pipelines are selected. If
+                      unset, both are selected.
                     type: boolean
                 type: object
               targetNamespace:
@@ -151,8 +152,8 @@ spec:
               rule: '(has(self.targetNamespace) ? self.targetNamespace : '''') ==
                 (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '''')'
           status:
-            description: status is the result of the last check for new and removed
-              pipelines.
+            description: status describes the result of the last check for new and
+              removed pipelines.
             properties:
               conditions:
                 description: conditions contains the Ready, Synced and TruncatedConflicts
@@ -217,8 +218,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               conflicts:
-                description: conflicts lists up to 100 pipelines that Candor cannot
-                  import, in alphabetical order.
+                description: conflicts lists the pipelines that Candor cannot import.
+                  The list is sorted alphabetically and limited to 100 entries.
                 items:
                   description: PipelineConflict describes a pipeline that Candor cannot
                     import.
@@ -255,13 +256,15 @@ spec:
                 minimum: 0
                 type: integer
               lastSuccessTime:
-                description: lastSuccessTime is the time of the last successful check.
-                  To avoid unnecessary writes, this field can lag by up to 30 minutes.
+                description: |-
+                  lastSuccessTime is the time when Candor last polled Fleet Management successfully. To avoid unnecessary writes, this field can lag by
+                  up to 30 minutes.
                 format: date-time
                 type: string
               lastSyncTime:
-                description: lastSyncTime is the time of the last check. To avoid
-                  unnecessary writes, this field can lag by up to 30 minutes.
+                description: |-
+                  lastSyncTime is the time when Candor last polled Fleet Management. To avoid unnecessary writes, this field can lag by up to 30
+                  minutes.
                 format: date-time
                 type: string
               observedGeneration:
@@ -288,8 +291,9 @@ spec:
                 minimum: 0
                 type: integer
               stalePipelines:
-                description: stalePipelines lists the IDs of up to 100 removed pipelines
-                  whose Pipeline resource is marked as stale, in alphabetical order.
+                description: |-
+                  stalePipelines lists the IDs of removed pipelines whose Pipeline resources are marked as stale. The list is sorted alphabetically and
+                  limited to 100 entries.
                 items:
                   maxLength: 512
                   type: string

@@ -86,7 +86,7 @@ spec:
                 default: 0
                 description: |-
                   priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
-                  equal, the policy whose name comes first alphabetically wins. Defaults to 0.
+                  equal, the policy whose name comes first in alphabetical order wins. Defaults to 0.
                 format: int32
                 type: integer
               selector:
@@ -196,8 +196,8 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               matchedCollectorIDs:
-                description: matchedCollectorIDs are the IDs of the first 1,000 selected
-                  collectors, in alphabetical order.
+                description: matchedCollectorIDs lists the IDs of the first 1,000
+                  selected collectors, in alphabetical order.
                 items:
                   maxLength: 512
                   type: string

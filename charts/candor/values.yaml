@@ -1,12 +1,12 @@
 # `make manifests` generates values.schema.json and the table in README.md from this file. Each value with a comment gets a row in the
-# table. Add a comment either to a map or to each of its keys.
-# If the map has the comment, the schema allows any keys in the map.
+# table. For a map, add a comment either to the map itself or to each of its keys. If the comment is on the map itself, the schema allows
+# arbitrary keys.
 
 # Prefix for all resource names. Defaults to the release name. If the release name does not contain `candor`, the chart appends
 # `-candor`.
 fullnameOverride: ""
 
-# Cluster name shown in notifications. Set this if several clusters send notifications to the same channel.
+# Cluster name shown in notifications. Set this value if several clusters send notifications to the same channel.
 clusterName: ""
 
 signals:
@@ -31,7 +31,7 @@ image:
 imagePullSecrets: []
 
 llm:
-  # Secret with the API keys for LLM providers, stored under `anthropic-api-key` and `openai-api-key`. You can create the Secret later.
+  # Secret that stores the LLM provider API keys in `anthropic-api-key` and `openai-api-key`. You can create the Secret later.
   existingSecret: candor-llm
 
 exploitData:
@@ -43,7 +43,7 @@ fleetManagement:
   baseUrl: ""
   # ID of the Grafana Cloud stack.
   username: ""
-  # Grafana Cloud access policy token. Prefer `existingSecret`, because Helm stores this value in the release history.
+  # Grafana Cloud access policy token. Helm stores this value in the release history, so prefer `existingSecret`.
   password: ""
   # Secret with the Fleet Management credentials. Defaults to `candor-fleet`. You can create the Secret later. Ignored if `baseUrl` is
   # set.
@@ -68,7 +68,7 @@ controllers:
     # Manage Collector attributes. Required by `remoteAttributePolicy`, `externalAttributeSync` and `collectorDiscovery`.
     enabled: true
   remoteAttributePolicy:
-    # Report which Collectors a RemoteAttributePolicy selects. The policy's attributes are applied even if this is false.
+    # Report which Collectors a RemoteAttributePolicy selects. The policy's attributes are applied even if this controller is disabled.
     enabled: true
   externalAttributeSync:
     # Fetch attributes from HTTP servers and databases.
@@ -120,7 +120,7 @@ alerts:
 
 grafana:
   dashboards:
-    # Create a dashboard ConfigMap for the Grafana sidecar to load.
+    # Create a ConfigMap with the dashboard, which the Grafana sidecar loads.
     enabled: false
 
 networkPolicy:

@@ -7,8 +7,8 @@ metadata:
 spec:
   selfSigned: {}
 ---
-# Signs the webhook certificate with the CA. This Issuer is applied last because its name sorts after "selfsigned-issuer". Otherwise,
-# cert-manager would back off while the CA's Secret is missing, which would slow down the installation.
+# Signs the webhook certificate with the CA. This Issuer is applied last because its name sorts after "selfsigned-issuer". If it were
+# applied earlier, cert-manager would back off while the CA's Secret is missing, which would slow down the installation.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 metadata:

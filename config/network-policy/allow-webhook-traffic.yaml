@@ -10,6 +10,6 @@ spec:
       app.kubernetes.io/name: candor
   policyTypes: [Ingress]
   ingress:
-  # Selectors cannot match the API server, so all sources are allowed.
+  # Selectors cannot match the API server, so traffic from all sources is allowed.
   - ports:
     - port: 9443

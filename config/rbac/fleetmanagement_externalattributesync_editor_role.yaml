@@ -3,7 +3,7 @@ kind: ClusterRole
 metadata:
   name: externalattributesync-editor-role
 # Not bound by default, and not aggregated into the standard roles: users with this role can change the whole Fleet Management stack. Only
-# the manager can change the status, because Candor restores collector attributes from it.
+# the manager can change the status, because Candor restores collector attributes from the status.
 rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [externalattributesyncs]

@@ -1,4 +1,5 @@
-# Accepts signals from other tools, such as Falco with falcosidekick. The "signals" Secret holds the key or token that senders use.
+# Accepts signals from other tools, such as Falco with falcosidekick. The "signals" Secret holds the key or token that senders authenticate
+# with.
 # A Role must allow Candor to read the Secret: see docs/guides/findings/receive.md.
 apiVersion: candor.dev/v1alpha1
 kind: SignalPolicy

@@ -1,4 +1,5 @@
-# Creates a Collector for each selected collector in Fleet Management so that RemoteAttributePolicies can set its attributes.
+# Creates a Collector for each selected collector in Fleet Management so that RemoteAttributePolicies can set attributes on those
+# collectors.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: CollectorDiscovery
 metadata:

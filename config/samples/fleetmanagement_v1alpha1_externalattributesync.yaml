@@ -1,4 +1,5 @@
-# Fetches data about collectors from an inventory system and stores it in remote attributes. A Role must allow Candor to read the Secret:
+# Fetches data about collectors from an inventory system and stores the data in remote attributes. A Role must allow Candor to read the
+# Secret:
 # see docs/guides/fleet/attributes.md.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: ExternalAttributeSync

@@ -1,4 +1,5 @@
-# Assigns a configuration to all matching collectors. The pipeline in Fleet Management has this resource's name unless spec.name is set.
+# Assigns a configuration to all matching collectors. The pipeline in Fleet Management has the same name as this resource unless spec.name
+# is set.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: Pipeline
 metadata:

@@ -1,5 +1,5 @@
-# The event type for each reason in conditions.go, and the kinds that the event is recorded on. Keys that start with "condition" refer to a
-# condition type.
+# Maps each reason in conditions.go to its event type and to the kinds that the event is recorded on. Keys that start with "condition"
+# refer to a condition type.
 condition Ready: by reason
 condition ProviderAvailable: none
 condition FieldsWithoutEffect: none

@@ -91,7 +91,7 @@ func readDescriptions(file string) (*descriptions, error) {
 
 func (d *descriptions) has(key string) bool { _, exists := d.texts[key]; return exists }
 
-// take returns the description for key and marks it as used. If there is none, take records key as missing.
+// take returns the description for key and marks it as used. If key has no description, it is added to the missing list.
 func (d *descriptions) take(key string) string {
 	text, exists := d.texts[key]
 	if !exists {

@@ -27,7 +27,8 @@ const (
 )
 
 var (
-	// A string counts as a message if it is a sentence or has at least three words. This filters out names, patterns, SQL and fragments.
+	// A string counts as a message if it is a sentence or has at least three words. This rule filters out names, patterns, SQL and
+	// fragments.
 	sentence = regexp.MustCompile(`^[\w…].*[a-z]{2} .*(\.$|\. [A-Z])`)
 	phrase   = regexp.MustCompile(`^([\w…*-]|[;:,] |==).* [a-z]{2,} .*[a-z]{2}`)
 	// errorContext matches the prefixes that are added to wrapped errors.
@@ -40,7 +41,7 @@ var (
 func messagesPage() (string, error) {
 	messages := map[string][]string{}
 	err := filepath.WalkDir("internal", func(path string, _ fs.DirEntry, err error) error {
-		// Skip the LLM prompt, which is covered by golden files, and the metrics, which have their own page.
+		// Skip the LLM prompt and the metrics. Golden files cover the prompt, and the metrics have their own page.
 		if err != nil || filepath.Ext(path) != ".go" || containsAny(path, "_test.go", "llm/prompt.go", "llm/schema.go", "metrics.go") {
 			return err
 		}
@@ -66,7 +67,7 @@ func messagesPage() (string, error) {
 		})
 		return nil
 	})
-	page := "This page lists the messages that Candor writes. An ellipsis (…) stands for a name, a number or another message.\n" +
+	page := "This page lists the messages that Candor produces. An ellipsis (…) stands for a name, a number or another message.\n" +
 		"Errors can appear in conditions, events and logs, often after the name of a field or flag.\n"
 	for _, section := range []string{conditionMessages, admissionMessages, notificationMessages, pluginMessages, logMessages, otherMessages} {
 		page += "\n## " + section + "\n\n" + strings.Join(sets.List(sets.New(messages[section]...)), "")
@@ -74,8 +75,8 @@ func messagesPage() (string, error) {
 	return page, err
 }
 
-// sectionFor returns the section that text belongs in, or "" if text is not a message. path is the source file, and function is the name of
-// the function that text is passed to.
+// sectionFor returns the section that text belongs in, or "" if text is not a message. path is the source file, and the "function" argument
+// names the function that text is passed to.
 func sectionFor(path, function, text string) string {
 	switch {
 	case !sentence.MatchString(text) && !phrase.MatchString(text), errorContext.MatchString(text), strings.HasPrefix(text, "kubectl "), strings.Contains(text, "SET LOCAL"):

@@ -19,7 +19,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/receiver"
 )
 
-// descPattern extracts the name, help text and labels from the output of prometheus.Desc.String. Desc has no accessors for them.
+// descPattern extracts the name, help text and labels from the output of prometheus.Desc.String. Parsing is necessary because Desc has no
+// accessors for these fields.
 var descPattern = regexp.MustCompile(`fqName: "(.*?)", help: "(.*?)", .*variableLabels: \{(.*)\}\}`)
 
 func metricsPage() (string, error) {

@@ -30,8 +30,7 @@ func flagsPage() (string, error) {
 		}
 		t = append(t, []string{inlineCode("--" + f.Name), inlineCode(variable), inlineCode(f.DefValue), f.Usage})
 	})
-	return `Every flag except --version has a corresponding environment variable. If both are set, the flag takes precedence.
-Durations require a unit, for example 90s, 2h or 720h.
+	return `Every flag except --version has a corresponding environment variable. If you set both a flag and its variable, the flag takes precedence. Durations require a unit, for example 90s, 2h or 720h.
 If a value is invalid or a flag is unknown, the manager exits with code 2. Unknown environment variables that start with CANDOR_ are
 logged and ignored.
 
@@ -53,7 +52,7 @@ func providersPage() (string, error) {
 func rbacPage() (string, error) {
 	body := "The manager's ServiceAccount has the following permissions.\n\n" +
 		"With `config/default`, the manager can read only the Secret that stores its webhook certificate. With\n" +
-		"`config/default-certmanager` or OLM, it cannot read any Secrets. To use a Secret for a\n" +
+		"`config/default-certmanager` or OLM, the manager cannot read any Secrets. To use a Secret for a\n" +
 		"[source](../guides/fleet/attributes.md#the-secret), a [sink](../guides/findings/notify.md) or a\n" +
 		"[receiver](../guides/findings/receive.md), create a Role that allows the manager to read that Secret.\n"
 	purposes, err := readDescriptions("hack/docgen/permissions.yaml")
@@ -123,11 +122,12 @@ func (s schema) text(key string) string { value, _ := s[key].(string); return va
 
 func (s schema) object(key string) schema { value, _ := s[key].(map[string]any); return value }
 
-// kubernetesTypes lists the properties that have standard Kubernetes types. Their fields are omitted because Kubernetes documents them.
+// kubernetesTypes lists the properties that have standard Kubernetes types. The reference omits the fields of these types because
+// Kubernetes documents them.
 var kubernetesTypes = []string{"conditions", "namespaceSelector", "subjects"}
 
-// appendFields recursively appends a row to t for each property of s. If names are passed in "only", all other top-level properties are
-// skipped.
+// appendFields recursively appends a row to t for each property of s. If the "only" argument is not empty, top-level properties that it
+// does not list are skipped.
 func (s schema) appendFields(t table, path string, only ...string) table {
 	properties := s.object("properties")
 	if len(only) == 0 {
@@ -183,7 +183,7 @@ func (s schema) validationRules(prefix string) []string {
 	return all
 }
 
-// conditionGroups lists the files containing each API group's condition constants and event descriptions.
+// conditionGroups lists, for each API group, the files that contain its condition constants and event descriptions.
 var conditionGroups = []struct{ name, constants, events string }{
 	{"candor.dev", "api/candor/v1alpha1/conditions.go", "hack/docgen/events.yaml"},
 	{"fleetmanagement.grafana.com", "api/fleetmanagement/v1alpha1/conditions.go", "hack/docgen/fleetevents.yaml"},
@@ -200,8 +200,8 @@ func conditionsPage() (string, error) {
 		body += "\n## " + group.name + "\n" + tables
 	}
 	return body + "\n## Events\n\nCandor records an event when a condition's status or reason changes. The event has the same reason and message as the\n" +
-		"condition. No event is recorded for a Finding's first outcome or for a change to or from OutOfPolicy.\n\n" +
-		"For BudgetExhausted, LLMPaused and ReceiverFull, the event reason is the condition type. Additional events for Fleet Management\n" +
+		"condition. No event is recorded for a Finding's first outcome, or when the outcome changes to or from OutOfPolicy.\n\n" +
+		"For the BudgetExhausted, LLMPaused and ReceiverFull conditions, the condition type is used as the event reason. Additional events for Fleet Management\n" +
 		"resources are listed above. The Exploited event, recorded on Findings and the OperatingPolicy, lists vulnerabilities\n" +
 		"that were added to the KEV catalog.\n", nil
 }
@@ -240,8 +240,8 @@ func conditionTables(path, eventsFile string) (string, error) {
 // constant holds a parsed string constant, its doc comment (meaning) and the doc comment of the enclosing block (group).
 type constant struct{ group, name, value, meaning string }
 
-// parseConstants returns the string constants in the Go file at path. If a constant is not defined by a literal, its value is assumed to be
-// its name without the Reason prefix.
+// parseConstants returns the string constants in the Go file at path. If a constant is not defined by a literal, parseConstants uses the
+// constant's name, without the "Reason" prefix, as the value.
 func parseConstants(path string) ([]constant, error) {
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments)
 	if err != nil {

@@ -15,8 +15,8 @@ aquasecurity.github.io/rbacassessmentreports get,list,watch: Read reports for th
 aquasecurity.github.io/exposedsecretreports get,list,watch: Read reports for the trivy/secrets provider.
 openreports.io/reports create,delete,get,list,update,watch: Read reports for the openreports provider. Publish Findings if --enable-openreports-controller is set.
 wgpolicyk8s.io/policyreports get,list,watch: Read reports for the policyreport provider.
-apiextensions.k8s.io/customresourcedefinitions get,list,watch: Start watching reports and Pipelines when their CRDs are installed.
-candor.dev/findings create,delete,get,list,patch,watch: Create and update Findings, and delete them after --finding-retention.
+apiextensions.k8s.io/customresourcedefinitions get,list,watch: Detect when the CRDs for reports and Pipelines are installed, so that Candor can start watching those resources.
+candor.dev/findings create,delete,get,list,patch,watch: Create and update Findings, and delete them when the --finding-retention period has passed.
 candor.dev/findings/status patch,update: Report the state of Findings and record which notifications were sent.
 candor.dev/signalpolicies get,list,watch: Determine which problems become Findings.
 candor.dev/signalpolicies/status update: Report the status.
@@ -47,6 +47,6 @@ fleetmanagement.grafana.com/pipelinediscoveries/status update: Report the status
 fleetmanagement.grafana.com/collectordiscoveries get,list,watch: Determine which collectors to import.
 fleetmanagement.grafana.com/collectordiscoveries/status update: Report the status.
 fleetmanagement.grafana.com/externalattributesyncs get,list,watch: Determine which sources to fetch attributes from. Reading a source's Secret requires a Role in the Secret's namespace.
-fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status and store the fetched attributes.
+fleetmanagement.grafana.com/externalattributesyncs/status update: Report the status of ExternalAttributeSyncs and store the fetched attributes.
 fleetmanagement.grafana.com/tenantpolicies get,list,watch: Determine each tenant's limits.
 fleetmanagement.grafana.com/tenantpolicies/status update: Report the status.

@@ -23,7 +23,7 @@ import (
 // licenseFile matches the names of license and copyright notice files.
 var licenseFile = regexp.MustCompile(`(?i)^(un)?(licen[cs]e|copying|notice|patents|copyright)([-._].*)?$`)
 
-// dependency is a package in the output of "go list".
+// dependency describes a package in the output of "go list".
 type dependency struct {
 	Dir      string
 	Standard bool

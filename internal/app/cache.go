@@ -29,7 +29,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// maxAnnotationBytes is the maximum length of a cached annotation value. All valid values for Candor's annotations are shorter.
+// maxAnnotationBytes is the maximum length of a cached annotation value. Every valid value of a Candor annotation is shorter than this
+// limit.
 const maxAnnotationBytes = 1024
 
 // cachedMetadata is the set of labels and annotations that controllers read. The cache omits all others.
@@ -67,7 +68,8 @@ func cacheOptions() cache.Options {
 	return options
 }
 
-// newCache returns the manager's cache. Findings are watched through package listwatch, which uses less memory than the default informer.
+// newCache returns the manager's cache. The cache watches Findings with the listwatch package, which uses less memory than the default
+// informer.
 func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	findings, err := listwatch.New(cfg, options.HTTPClient, candorv1alpha1.GroupVersion.WithResource("findings"),
 		listwatch.Typed[candorv1alpha1.Finding](), candorcontroller.TransformFinding)
@@ -116,8 +118,8 @@ func filterCachedKeys(all map[string]string) map[string]string {
 	return kept
 }
 
-// reportMemoryLimit returns the number of bytes available for each namespace's reports. The limit is a quarter of GOMEMLIMIT, so there is
-// no limit if GOMEMLIMIT is not set.
+// reportMemoryLimit returns the number of bytes available for each namespace's reports. The limit is a quarter of GOMEMLIMIT. If GOMEMLIMIT
+// is not set, there is no limit.
 func reportMemoryLimit() int { return int(debug.SetMemoryLimit(-1) / 4) }
 
 func releaseDeletedReports(ctx context.Context, reports cache.Cache, kind schema.GroupVersionKind, limit *packed.Limit) error {

@@ -29,13 +29,14 @@ type FleetOptions struct {
 	DriftInterval time.Duration
 	// DriftPolicy is the default for Pipelines that do not set spec.driftPolicy.
 	DriftPolicy string
-	// NameScope determines how pipeline names are prefixed. It is one of "none", "namespace" or "cluster".
+	// NameScope determines how pipeline names are prefixed. Valid values are "none", "namespace" and "cluster".
 	NameScope string
 	// ClusterID identifies this cluster in ownership metadata. Defaults to the UID of the kube-system namespace.
 	ClusterID string
-	// RetiredClusterIDs is a comma-separated list of the IDs of clusters that no longer exist.
+	// RetiredClusterIDs holds the comma-separated IDs of clusters that no longer exist.
 	RetiredClusterIDs string
-	// GCOrphans controls whether Candor deletes pipelines that this cluster owns but whose Pipeline resource no longer exists.
+	// GCOrphans controls whether Candor deletes orphaned pipelines. A pipeline is orphaned if this cluster owns it but its Pipeline
+	// resource no longer exists.
 	GCOrphans bool
 	// MaxPipelineBytes is the maximum size of a Pipeline's spec.contents.
 	MaxPipelineBytes int
@@ -55,7 +56,8 @@ type FleetOptions struct {
 	// Sources contains the options for ExternalAttributeSync sources.
 	Sources SourceOptions
 
-	// Environment holds the credentials read from environment variables. They are used if CredentialsDir contains no credentials.
+	// Environment holds the credentials read from environment variables. Candor falls back to these credentials if CredentialsDir contains
+	// none.
 	Environment client.Credentials
 }
 
@@ -72,7 +74,7 @@ const (
 )
 
 func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
-	fs.StringVar(&o.CredentialsDir, "fleet-credentials-dir", "/etc/candor/fleet", "Directory containing the base-url, username and password files, which are read for each request. If the files do not exist, the environment variables FLEET_MANAGEMENT_BASE_URL, FLEET_MANAGEMENT_USERNAME and FLEET_MANAGEMENT_PASSWORD are used.")
+	fs.StringVar(&o.CredentialsDir, "fleet-credentials-dir", "/etc/candor/fleet", "Directory containing the credential files (base-url, username and password). The files are read for each request. If the files do not exist, the environment variables FLEET_MANAGEMENT_BASE_URL, FLEET_MANAGEMENT_USERNAME and FLEET_MANAGEMENT_PASSWORD are used.")
 	fs.StringVar(&o.CAFile, "fleet-ca-file", "", "PEM file with additional CA certificates for the Fleet Management API.")
 	fs.Float64Var(&o.RPS, "fleet-api-rps", defaultFleetRPS, "Maximum number of requests per second to the Fleet Management API. Candor never uses more than 80% of the stack's rate limit. If 0, the default is used.")
 	fs.IntVar(&o.Burst, "fleet-api-burst", defaultFleetBurst, "Maximum burst of requests to the Fleet Management API. If 0, the default is used.")
@@ -80,14 +82,14 @@ func (o *FleetOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.DriftPolicy, "pipeline-drift-policy", string(fleetmanagementv1alpha1.DriftCorrect), "Drift policy for Pipelines that do not set spec.driftPolicy: Correct, Warn or Ignore.")
 	fs.StringVar(&o.NameScope, "pipeline-name-scope", fleetmanagementv1alpha1.NameScopeNone, "Scope of pipeline names in Fleet Management: none (NAME), namespace (NAMESPACE.NAME) or cluster (CLUSTER-ID.NAMESPACE.NAME).")
 	fs.StringVar(&o.ClusterID, "cluster-id", "", "Cluster ID to record in pipeline ownership metadata. Must be unique among the clusters that use the same stack. Defaults to the UID of the kube-system namespace.")
-	fs.StringVar(&o.RetiredClusterIDs, "retired-cluster-ids", "", "Comma-separated IDs of clusters that no longer exist. Their pipelines are treated as unmanaged, so Pipelines in this cluster can adopt them.")
+	fs.StringVar(&o.RetiredClusterIDs, "retired-cluster-ids", "", "Comma-separated list of IDs of clusters that no longer exist. Pipelines owned by these clusters are treated as unmanaged, so this cluster can adopt them.")
 	fs.BoolVar(&o.GCOrphans, "gc-orphans", false, "Delete a pipeline from Fleet Management if this cluster owns it and its Pipeline resource no longer exists.")
-	fs.IntVar(&o.MaxPipelineBytes, "max-pipeline-bytes", 512<<10, "Maximum size of a Pipeline's spec.contents in bytes, from 1 to 1048576.")
+	fs.IntVar(&o.MaxPipelineBytes, "max-pipeline-bytes", 512<<10, "Maximum size in bytes of a Pipeline's spec.contents, from 1 to 1048576.")
 	fs.StringVar(&o.WebhookRemoteValidate, "webhook-remote-validate", remoteOff, "Mode for validating new and updated Pipelines against the Fleet Management API: off, warn (return errors as warnings) or enforce (reject invalid Pipelines). If Fleet Management does not respond within 2s, the Pipeline is accepted with a warning.")
 	fs.DurationVar(&o.CollectorPollInterval, "collector-poll-interval", 2*time.Minute, "Interval at which Candor lists all collectors in Fleet Management. The minimum is 1s.")
-	fs.IntVar(&o.AttributeValueMax, "attribute-value-max", 150, "Maximum length of a remote attribute value in characters, from 1 to 1024.")
+	fs.IntVar(&o.AttributeValueMax, "attribute-value-max", 150, "Maximum number of characters in a remote attribute value, from 1 to 1024.")
 	fs.BoolVar(&o.EnforceTenantPolicies, "enable-tenant-policy-enforcement", false, "Enforce TenantPolicies. The webhooks check requests from each policy's subjects. The controllers check all resources in namespaces that match the policy's spec.namespaceSelector.")
-	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", false, "Reject a discovery resource that targets another namespace unless the user has permission to create Pipelines or Collectors there.")
+	fs.BoolVar(&o.AuthorizeDiscoveries, "enforce-cross-namespace-discovery-authz", false, "Reject a PipelineDiscovery or CollectorDiscovery that targets another namespace, unless the user can create Pipelines or Collectors in that namespace.")
 	o.Sources.addFlags(fs)
 }
 

@@ -38,7 +38,7 @@ type fleet struct {
 	collectorCache *collectors.Cache
 	// tenancy is nil if TenantPolicies are not enforced.
 	tenancy *fleetcontroller.Tenancy
-	// managerUsername is looked up when the first webhook that needs it is set up.
+	// managerUsername is the username that the manager authenticates as. It is looked up only when a webhook that needs it is set up.
 	managerUsername string
 	pipelines       *fleetcontroller.PipelineSyncer
 	collectors      *fleetcontroller.CollectorSyncer
@@ -48,8 +48,8 @@ type fleet struct {
 	onRecovery []func()
 }
 
-// newFleet creates the shared dependencies without sending any requests. All controllers use the same Fleet Management client, so that its
-// rate limit applies to their combined requests.
+// newFleet creates the shared dependencies without sending any requests. All controllers use the same Fleet Management client, so they
+// share one rate limit.
 func newFleet(options FleetOptions, deps Dependencies, reader ctrlclient.Reader) (*fleet, error) {
 	bundle, err := options.readCABundle()
 	if err != nil {

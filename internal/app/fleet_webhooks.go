@@ -63,7 +63,7 @@ func (b *builder) fleetWebhookOptions(controller string) (fleetwebhook.Options, 
 	return o, nil
 }
 
-// disablingFlagFor returns the flag that disables the named controller or its dependency, or an empty string if both are enabled.
+// disablingFlagFor returns the flag that disables the named controller or its dependency. If both are enabled, it returns an empty string.
 func (b *builder) disablingFlagFor(controller string) string {
 	all := setups()
 	return b.options.disablingFlag(all[slices.IndexFunc(all, func(s setup) bool { return s.name == controller })])

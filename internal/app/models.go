@@ -39,7 +39,7 @@ type ModelOptions struct {
 	keys map[candorv1alpha1.ModelProvider]string
 }
 
-// keySources lists the sources of each provider's API key: a file in the candor-llm Secret and a fallback environment variable.
+// keySources lists where each provider's API key is read from: a file in the candor-llm Secret or, as a fallback, an environment variable.
 var keySources = map[candorv1alpha1.ModelProvider]struct{ file, variable string }{
 	candorv1alpha1.ModelProviderAnthropic: {"anthropic-api-key", "ANTHROPIC_API_KEY"},
 	candorv1alpha1.ModelProviderOpenAI:    {"openai-api-key", "OPENAI_API_KEY"},
@@ -48,7 +48,7 @@ var keySources = map[candorv1alpha1.ModelProvider]struct{ file, variable string 
 func (o *ModelOptions) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.Provider, "llm-provider", "", "LLM provider (anthropic or openai) to use if the OperatingPolicy does not specify a model.")
 	fs.StringVar(&o.Model, "llm-model", "", "Name of the model to use with --llm-provider.")
-	fs.StringVar(&o.BaseURL, "llm-base-url", "", "Base URL of the LLM API selected by --llm-provider. For openai, the URL usually ends with /v1. Defaults to the provider's public API.")
+	fs.StringVar(&o.BaseURL, "llm-base-url", "", "Base URL of the LLM API selected by --llm-provider. For the openai provider, the URL usually ends with /v1. Defaults to the provider's public API.")
 	fs.StringVar(&o.KeyDir, "llm-key-dir", "/etc/candor/llm", "Directory containing the anthropic-api-key and openai-api-key files. If a file is missing, the ANTHROPIC_API_KEY or OPENAI_API_KEY environment variable is used.")
 	fs.StringVar(&o.CABundle, "llm-ca-bundle", "", "PEM file with additional CA certificates for LLM providers.")
 	fs.StringVar(&o.AllowCIDRs, "llm-allow-cidrs", "", "Comma-separated list of link-local or reserved networks that LLM requests can be sent to.")
@@ -75,7 +75,7 @@ func (o *ModelOptions) validate() error {
 	return errors.Join(err, guardErr)
 }
 
-// defaultModel returns the model configured by flags. If --llm-provider is not set, it returns the zero Model.
+// defaultModel returns the model configured by flags. It returns an empty Model if --llm-provider is not set.
 func (o *ModelOptions) defaultModel() (candorv1alpha1.Model, error) {
 	model := candorv1alpha1.Model{Name: o.Model, BaseURL: o.BaseURL}
 	switch strings.ToLower(o.Provider) {

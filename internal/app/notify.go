@@ -20,7 +20,7 @@ import (
 
 const (
 	flagNotificationAllow = "notification-allow-cidrs"
-	// maxClusterName is the maximum length of the cluster name, which has to fit in a message title.
+	// maxClusterName is the maximum length of the cluster name. The name must fit in a message title.
 	maxClusterName = 63
 )
 

@@ -20,14 +20,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 )
 
-// Version is set at build time for releases.
+// Version is Candor's version number. Release builds set it at build time.
 var Version = "development"
 
 // envPrefix is the prefix for environment variables that set flags. Candor supports these variables because an OLM Subscription cannot pass
 // command-line arguments.
 const envPrefix = "CANDOR_"
 
-// flagVersion has no environment variable because CANDOR_VERSION would be mistaken for Candor's version number.
+// flagVersion is the name of the --version flag. This flag has no environment variable because CANDOR_VERSION would be mistaken for
+// Candor's version number.
 const flagVersion = "version"
 
 // Options configures the manager.
@@ -57,9 +58,9 @@ type Options struct {
 	PodName      string
 	PodUID       string
 
-	// EvidenceGrace is how long a Finding can go without a report before it becomes Stale.
+	// EvidenceGrace is how long a Finding can go without a report before the Finding is marked Stale.
 	EvidenceGrace time.Duration
-	// FindingRetention is how long Findings are kept once they are no longer open. Zero keeps them forever.
+	// FindingRetention is how long Findings are kept once they are no longer open. If it is zero, Findings are kept indefinitely.
 	FindingRetention time.Duration
 
 	Models      ModelOptions
@@ -69,7 +70,7 @@ type Options struct {
 	Fleet       FleetOptions
 	Tracing     bool
 
-	// Controllers holds each controller's options, keyed by name.
+	// Controllers holds each controller's options, keyed by controller name.
 	Controllers map[string]*ControllerOptions
 
 	// UnknownVariables lists the CANDOR_* environment variables that do not correspond to a flag.
@@ -96,8 +97,8 @@ func DefaultOptions() Options {
 	return options
 }
 
-// Parse reads the options from args and from environment variables. Flags take precedence over variables. If a value is invalid, the error
-// identifies the flag or variable and describes the valid values.
+// Parse reads the options from args and from environment variables. Flags take precedence over environment variables. If a value is
+// invalid, the error identifies the flag or variable and describes the valid values.
 func Parse(args []string) (Options, error) {
 	return parse(args, os.Environ(), os.Stderr)
 }
@@ -131,13 +132,13 @@ func parse(args, environ []string, help io.Writer) (Options, error) {
 
 func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.BoolVar(&o.PrintVersion, flagVersion, false, "Print the version and exit.")
-	fs.BoolVar(&o.LeaderElect, "leader-elect", false, "Elect a leader among the replicas. Only the leader runs controllers.")
+	fs.BoolVar(&o.LeaderElect, "leader-elect", false, "Enable leader election. Only the leader runs controllers.")
 	fs.StringVar(&o.LeaderElectionNamespace, "leader-election-namespace", "", "Namespace of the leader election lease. Defaults to the pod's namespace.")
 	fs.DurationVar(&o.LeaseDuration, "leader-election-lease-duration", 137*time.Second, "How long standby replicas wait before acquiring a lease that has not been renewed.")
-	fs.DurationVar(&o.RenewDeadline, "leader-election-renew-deadline", 107*time.Second, "How long the leader tries to renew its lease before it exits.")
+	fs.DurationVar(&o.RenewDeadline, "leader-election-renew-deadline", 107*time.Second, "How long the leader keeps trying to renew its lease before exiting.")
 	fs.DurationVar(&o.RetryPeriod, "leader-election-retry-period", 26*time.Second, "Time between attempts to acquire or renew the lease.")
 	fs.StringVar(&o.MetricsBindAddress, "metrics-bind-address", "0", "Address of the metrics endpoint, for example :8443. Set to 0 to disable the endpoint.")
-	fs.BoolVar(&o.MetricsSecure, "metrics-secure", true, "Serve metrics over HTTPS to clients with permission to get /metrics. If false, any client can read metrics over HTTP.")
+	fs.BoolVar(&o.MetricsSecure, "metrics-secure", true, "Serve metrics over HTTPS, and only to clients that are authorized to read /metrics. If false, any client can read metrics over HTTP.")
 	fs.StringVar(&o.HealthProbeBindAddress, "health-probe-bind-address", ":8081", "Address on which the /healthz and /readyz probes are served. Set to 0 to disable the probes.")
 	fs.StringVar(&o.PprofBindAddress, "pprof-bind-address", "0", "Address on which pprof profiles are served at /debug/pprof, for example 127.0.0.1:6060. Clients are not authenticated. Set to 0 to disable profiling.")
 	fs.IntVar(&o.WebhookPort, "webhook-port", 9443, "Port for the admission webhooks.")
@@ -148,10 +149,10 @@ func (o *Options) addFlags(fs *flag.FlagSet) {
 	fs.StringVar(&o.WebhookService, "webhook-service", "candor-webhook-service", "Name of the Service for the admission webhooks. The manager issues the webhook certificate for this Service's DNS name.")
 	fs.StringVar(&o.WebhookConfiguration, "webhook-configuration", "candor-validating-webhook-configuration", "Name of the ValidatingWebhookConfiguration to inject the generated CA certificate into.")
 	fs.StringVar(&o.PodNamespace, "pod-namespace", "", "Namespace of the manager's pod. Detected automatically when the manager runs in a cluster.")
-	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used for recording events. If empty, no pod events are recorded.")
+	fs.StringVar(&o.PodName, "pod-name", "", "Name of the manager's pod, used for recording events. If empty, no events are recorded on the pod.")
 	fs.StringVar(&o.PodUID, "pod-uid", "", "UID of the manager's pod, used for recording events.")
-	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Serve HTTP/2 on the metrics port.")
-	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before it becomes Stale. Must be between 0 and 24h.")
+	fs.BoolVar(&o.EnableHTTP2, "enable-http2", false, "Enable HTTP/2 for the metrics server.")
+	fs.DurationVar(&o.EvidenceGrace, "evidence-grace", 2*time.Hour, "How long a Finding can go without a report before the Finding is marked Stale. Must be between 0 and 24h.")
 	fs.DurationVar(&o.FindingRetention, "finding-retention", 30*24*time.Hour, "How long to keep Findings that are no longer open. The minimum is 1m. Set to 0 to keep Findings indefinitely.")
 	o.Models.addFlags(fs)
 	o.ExploitData.addFlags(fs)
@@ -240,7 +241,7 @@ func unknownVariables(fs *flag.FlagSet, environ []string) []string {
 
 var flagNamePattern = regexp.MustCompile(`for (?:boolean )?(?:flag )?-([a-z0-9-]+)`)
 
-// addFlagUsage adds the valid values and the usage text of the offending flag to a flag parsing error.
+// addFlagUsage extends a flag parsing error with the flag's valid values and usage text.
 func addFlagUsage(fs *flag.FlagSet, err error) error {
 	if match := flagNamePattern.FindStringSubmatch(err.Error()); match != nil {
 		if f := fs.Lookup(match[1]); f != nil {

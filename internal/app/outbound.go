@@ -15,11 +15,11 @@ import (
 	"github.com/candor-dev/candor/internal/netguard"
 )
 
-// outbound configures connections to user-supplied URLs. The names of the corresponding flags start with the value of the prefix field.
+// outbound configures connections to user-supplied URLs. The prefix field holds the common prefix of the corresponding flag names.
 type outbound struct {
 	prefix  string
 	profile netguard.Profile
-	// allow and deny are comma-separated CIDRs, and bundle is the path to a CA bundle.
+	// allow and deny are comma-separated lists of CIDRs. bundle is the path to a CA bundle.
 	allow, deny, bundle string
 	maxRedirects        int
 	// proxy returns the proxy for a request. Defaults to the proxy configured in the environment.

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// namespaceFile is mounted by Kubernetes and contains the pod's namespace.
+// namespaceFile is the path of the file that contains the pod's namespace. Kubernetes mounts this file into the pod.
 const namespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
 // podNamespace returns the manager's namespace. Outside a cluster, it returns "" unless --pod-namespace is set.

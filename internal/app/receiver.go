@@ -21,8 +21,9 @@ const (
 	flagReceiverPort        = "signal-receiver-port"
 	flagReceiverCertificate = "signal-receiver-cert-path"
 
-	// receiverConnections caps the total number of connections to the signal receiver, and receiverClientConnections caps the number per IP
-	// address. Without the second limit, a compromised pod could block signals about itself by holding every connection open.
+	// receiverConnections caps the total number of connections to the signal receiver. receiverClientConnections caps the number of
+	// connections per IP address. Without the second limit, a compromised pod could use up all the connections and prevent signals about
+	// that pod from being delivered.
 	receiverConnections, receiverClientConnections = 512, 32
 	// receiverReadTimeout is how long a client may take to send a request.
 	receiverReadTimeout = 10 * time.Second

@@ -59,8 +59,8 @@ func TestReceiverOptionsAreValidated(t *testing.T) {
 	}
 }
 
-// startReceiver starts the signal receiver on a free port, using the certificate in directory. It returns the address and a function that
-// stops the receiver.
+// startReceiver starts the signal receiver on a free port, using the certificate in directory. It returns the receiver's address and a
+// function that stops the receiver.
 func startReceiver(t *testing.T, directory string, handler http.Handler) (address string, stop func() error) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())

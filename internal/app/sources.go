@@ -18,7 +18,7 @@ const flagSourceSelector = "external-source-secret-label-selector"
 
 // SourceOptions contains the options for the HTTP servers and databases from which ExternalAttributeSyncs fetch attributes.
 type SourceOptions struct {
-	// AllowCIDRs and DenyCIDRs are comma-separated lists of allowed and denied networks for sources.
+	// AllowCIDRs and DenyCIDRs are comma-separated lists of the networks that Candor may and may not connect to when it fetches attributes.
 	AllowCIDRs, DenyCIDRs string
 	// SecretSelector is a label selector that restricts which Secrets a source can use. An empty selector means that all Secrets are
 	// allowed.

@@ -23,8 +23,8 @@ import (
 // flushTimeout is the maximum time allowed for sending the remaining spans during shutdown.
 const flushTimeout = 5 * time.Second
 
-// tracingVariables are the environment variables that enable tracing. Candor only checks whether they are set. The OpenTelemetry SDK reads
-// their values, as well as the variables for headers, certificates and sampling.
+// tracingVariables lists the environment variables that enable tracing. Candor only checks whether they are set. The OpenTelemetry SDK
+// reads their values. The SDK also reads the variables that configure headers, certificates and sampling.
 var tracingVariables = []string{"OTEL_EXPORTER_OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"}
 
 func isTracingEnabled(lookup func(string) (string, bool)) bool {

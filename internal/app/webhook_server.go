@@ -27,8 +27,8 @@ const (
 	// webhookConcurrency is the maximum number of requests that are decoded and validated at the same time. Most requests take
 	// milliseconds, but the largest take 200 ms and use 40 MiB of memory.
 	webhookConcurrency = 1
-	// webhookSmallBody is the size in bytes below which a request body is exempt from the webhookLargeBodies limit. It is large enough to
-	// hold both the old and new versions of most objects.
+	// webhookSmallBody is a size threshold in bytes. Smaller request bodies do not count towards webhookLargeBodies. The threshold is high
+	// enough to fit both the old and new versions of most objects.
 	webhookSmallBody = 64 << 10
 	// webhookLargeBodies caps the number of large request bodies held in memory at once.
 	webhookLargeBodies = 8
@@ -40,7 +40,8 @@ const (
 	webhookMaxElements = 150_000
 	// webhookTimeout is how long the API server waits for a response. It must match timeoutSeconds in config/webhook.
 	webhookTimeout = 5 * time.Second
-	// webhookIdleTimeout exceeds the API server's 90-second idle timeout, so that the API server closes idle connections first.
+	// webhookIdleTimeout is how long an idle connection is kept open. It exceeds the API server's 90-second idle timeout, so that the API
+	// server closes idle connections first.
 	webhookIdleTimeout = 2 * time.Minute
 )
 
@@ -87,7 +88,7 @@ func limitRequests(next http.Handler) http.Handler {
 		_, err := body.ReadFrom(io.LimitReader(limited, webhookSmallBody))
 		if body.Len() == webhookSmallBody {
 			if largeBodies.Acquire(ctx, 1) != nil {
-				http.Error(w, "too many large requests: try again", http.StatusTooManyRequests)
+				http.Error(w, "too many large requests: try again later", http.StatusTooManyRequests)
 				return
 			}
 			defer largeBodies.Release(1)
@@ -98,7 +99,7 @@ func limitRequests(next http.Handler) http.Handler {
 			return
 		}
 		if running.Acquire(ctx, 1) != nil {
-			http.Error(w, "too many requests: try again", http.StatusTooManyRequests)
+			http.Error(w, "too many requests: try again later", http.StatusTooManyRequests)
 			return
 		}
 		defer running.Release(1)
@@ -108,8 +109,8 @@ func limitRequests(next http.Handler) http.Handler {
 	})
 }
 
-// countElements estimates the number of fields, objects and list items in a JSON document. It counts the opening brackets and commas
-// outside strings.
+// countElements estimates the number of fields, objects and list items in a JSON document. It counts commas and opening brackets, ignoring
+// any that appear in strings.
 func countElements(document []byte) int {
 	count, inString := 0, false
 	for i := 0; i < len(document); i++ {

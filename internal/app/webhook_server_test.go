@@ -52,7 +52,7 @@ func newPipelineWebhook(t *testing.T) http.Handler {
 	return webhooks.https.Handler
 }
 
-// newAdmissionReview returns an encoded AdmissionReview for a request to create object.
+// newAdmissionReview returns an encoded AdmissionReview for a request to create the given object.
 func newAdmissionReview(t *testing.T, object []byte) []byte {
 	t.Helper()
 	review, err := json.Marshal(admissionv1.AdmissionReview{
@@ -81,7 +81,7 @@ func pipelineJSON(t *testing.T, kind fleetmanagementv1alpha1.ConfigType, content
 	return object
 }
 
-// The manager has a memory limit of 512 MiB, most of which it needs for its caches.
+// The manager has a memory limit of 512 MiB and needs most of that memory for its caches.
 func TestUnauthenticatedRequestsCannotExhaustMemory(t *testing.T) {
 	if testing.Short() {
 		t.Skip("make test-long runs this load test")

@@ -27,8 +27,8 @@ const (
 	reasonWebhooksServed    = "WebhooksServed"
 )
 
-// certificateSource describes where the webhook certificate comes from. The certificate is either read from a directory or issued by the
-// manager and stored in a Secret. If both fields are empty, the webhooks are disabled.
+// certificateSource describes where the webhook certificate comes from. The manager either reads the certificate from a directory, or
+// issues the certificate itself and stores it in a Secret. If both fields are empty, the webhooks are disabled.
 type certificateSource struct {
 	directory string
 	secret    client.ObjectKey
@@ -104,8 +104,8 @@ func (b *builder) addCertificate(c *webhookcert.Certificate, source certificateS
 	return nil
 }
 
-// checkOptionsWithoutWebhooks returns an error if an option requires the webhooks. It logs a message if an option is only partly effective
-// without them.
+// checkOptionsWithoutWebhooks returns an error if an option requires the webhooks. If an option works only partially without the webhooks,
+// it logs a message instead.
 func (b *builder) checkOptionsWithoutWebhooks() error {
 	if b.options.Fleet.AuthorizeDiscoveries {
 		return errors.New("--enforce-cross-namespace-discovery-authz: requires the admission webhooks; set --webhook-cert-secret or --webhook-cert-path")
@@ -128,8 +128,8 @@ func (b *builder) newCertificateRunnable(c *webhookcert.Certificate, source cert
 	}, err
 }
 
-// newCertificateChangeHandler returns a Certificate.OnChange callback that logs each change, and records an event on the pod when an error
-// occurs or clears.
+// newCertificateChangeHandler returns a Certificate.OnChange callback that logs each change. The callback also records an event on the pod
+// when an error occurs or clears.
 func (b *builder) newCertificateChangeHandler() func(error) {
 	log, failed := b.mgr.GetLogger().WithName("webhooks"), false
 	return func(problem error) {

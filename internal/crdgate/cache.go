@@ -16,8 +16,9 @@ import (
 	"github.com/candor-dev/candor/internal/listwatch"
 )
 
-// NewCache returns a cache for one namespaced kind. The cache decodes only the metadata and the paths listed in fields, such as
-// "report.artifact". It passes each object through transform before storing it. onError is called whenever a list or watch request fails.
+// NewCache returns a cache for one namespaced kind. The cache decodes only the metadata and the paths listed in the fields argument, such
+// as "report.artifact". It passes each object through transform before storing it. onError is called whenever a list or watch request
+// fails.
 //
 // The cache avoids API discovery, because discovery can still list a kind after its CRD has been deleted. Reading from the cache never
 // starts a watch.

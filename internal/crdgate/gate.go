@@ -38,14 +38,14 @@ const (
 	Serving
 )
 
-// State is a gate's phase and last error.
+// State holds a gate's phase and most recent error.
 type State struct {
 	Phase Phase
 	// Err is the last error, or nil if there is none. After an error in the Serving phase, the cache may be stale.
 	Err error
 }
 
-// retryDelay is how long to wait before retrying a failed check of the CRD. Successful checks are not repeated periodically.
+// retryDelay is how long to wait before retrying a failed check of the CRD. After a successful check, the Gate does not poll the CRD.
 const retryDelay = 5 * time.Second
 
 // Gate watches a CRD. While the CRD is established, the Gate also watches the CRD's custom resources.
@@ -55,7 +55,7 @@ type Gate struct {
 	Kind schema.GroupVersionKind
 	// Metadata is used to watch the CRD. The watch selects the CRD by name, so it needs no permissions on other CRDs.
 	Metadata metadata.Interface
-	// Live reads the full CRD from the API server, because the metadata watch does not include the Established condition.
+	// Live is used to read the full CRD from the API server, because the metadata watch does not include the Established condition.
 	Live client.Reader
 	// NewCache returns a cache for Kind. The Gate calls NewCache each time the watch starts. The cache must call onError whenever a list or
 	// watch request fails.
@@ -64,7 +64,7 @@ type Gate struct {
 	Activate func(ctx context.Context, c cache.Cache) error
 	Log      logr.Logger
 
-	// changed triggers a check of the CRD.
+	// changed signals that the CRD must be checked again.
 	changed chan struct{}
 	// handlersMu guards handlers and ensures that state changes are delivered in order.
 	handlersMu sync.Mutex
@@ -236,7 +236,7 @@ func (g *Gate) activate(parent context.Context, crd types.UID) error {
 func (g *Gate) run(ctx context.Context, active *activation) {
 	defer close(active.done)
 	if err := active.cache.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {
-		g.Log.Error(err, "The watch for reports ended", "crd", g.CRD)
+		g.Log.Error(err, "Stopped watching reports", "crd", g.CRD)
 	}
 }
 
@@ -267,8 +267,8 @@ func (g *Gate) deactivate() {
 	<-active.done
 }
 
-// setState stores state and notifies the handlers of any change. It reports whether the state changed. source is the watch that produced
-// the update, or nil if no watch is running. Updates from a stopped watch are ignored.
+// setState stores state and notifies the handlers if it differs from the previous state. It reports whether the state changed. source is
+// the watch that produced the update, or nil if no watch is running. Updates from a stopped watch are ignored.
 func (g *Gate) setState(source *activation, state State) bool {
 	g.handlersMu.Lock()
 	defer g.handlersMu.Unlock()

@@ -133,7 +133,7 @@ func (cluster *fakeCluster) hasCache() bool {
 	return ok
 }
 
-// serve installs the CRD and waits until the phase is Serving.
+// serve installs the CRD and waits until the Gate reaches the Serving phase.
 func (cluster *fakeCluster) serve(t *testing.T) *fakeCache {
 	t.Helper()
 	g := NewWithT(t)

@@ -30,7 +30,7 @@ var (
 	// ErrRedirect is returned when the client refuses to follow a redirect. Redirects are restricted because they can leak credentials to
 	// other servers.
 	ErrRedirect = errors.New("the server responded with a redirect that was not followed")
-	// ErrBodyTooLarge is returned when reading a response body that exceeds Options.MaxBody.
+	// ErrBodyTooLarge is returned by a response body's Read method if the body exceeds Options.MaxBody.
 	ErrBodyTooLarge = errors.New("the response is too large")
 )
 
@@ -105,8 +105,8 @@ type transport struct {
 	proxy   func(*http.Request) (*url.URL, error)
 }
 
-// RoundTrip implements http.RoundTripper. It follows redirects itself because http.Client would return some redirects as ordinary
-// responses, leak the Location header in errors, and forward credentials to other ports and schemes.
+// RoundTrip implements http.RoundTripper. It follows redirects itself instead of relying on http.Client, which would return some redirects
+// as ordinary responses, leak the Location header in errors, and forward credentials to other ports and schemes.
 func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	for followed := 0; ; followed++ {
 		response, err := t.send(request)
@@ -171,7 +171,8 @@ func (b limitedBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// hideProxyErrors wraps proxy and replaces its errors with a generic one, because the original errors can contain the proxy password.
+// hideProxyErrors wraps a proxy function and replaces its errors with a generic error, because the original errors can contain the proxy
+// password.
 func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	if proxy == nil {
 		return nil
@@ -185,8 +186,8 @@ func hideProxyErrors(proxy func(*http.Request) (*url.URL, error)) func(*http.Req
 	}
 }
 
-// requireProxy wraps proxy so that a request fails if no proxy is selected. Without this wrapper, the client would connect directly to the
-// server, and ProxyGuard would check the connection instead of Guard.
+// requireProxy wraps a proxy function so that a request fails if no proxy is selected. Without this wrapper, the client would connect
+// directly to the server, and ProxyGuard would check the connection instead of Guard.
 func requireProxy(proxy func(*http.Request) (*url.URL, error)) func(*http.Request) (*url.URL, error) {
 	return func(request *http.Request) (*url.URL, error) {
 		address, err := proxy(request)

@@ -10,10 +10,10 @@ import (
 	"strings"
 )
 
-// forwardableHeaders are the headers that can safely be forwarded to another origin. Any other header could carry credentials.
+// forwardableHeaders lists the headers that can safely be forwarded to another origin. Any other header could carry credentials.
 var forwardableHeaders = []string{"Accept", "User-Agent", "If-None-Match", "If-Modified-Since"}
 
-// isRedirect reports whether response has a 3xx status. If request is conditional, 304 Not Modified does not count as a redirect.
+// isRedirect reports whether the response has a 3xx status. If the request is conditional, 304 Not Modified does not count as a redirect.
 func isRedirect(request *http.Request, response *http.Response) bool {
 	status := response.StatusCode
 	conditional := request.Header.Get("If-None-Match") != "" || request.Header.Get("If-Modified-Since") != ""
@@ -21,16 +21,16 @@ func isRedirect(request *http.Request, response *http.Response) bool {
 }
 
 // nextRequest builds the request for a redirect's target. It returns an error if the redirect is not allowed. The `followed` argument is
-// the number of earlier redirects.
+// the number of redirects that have already been followed.
 func (t *transport) nextRequest(request *http.Request, response *http.Response, followed int) (*http.Request, error) {
 	reject := func(reason string) error {
 		return fmt.Errorf("%w: status %d%s: %s", ErrRedirect, response.StatusCode, describeTarget(response), reason)
 	}
 	if response.StatusCode == http.StatusNotModified {
-		return nil, reject("Not Modified is valid only for conditional requests")
+		return nil, reject("this status is valid only for conditional requests")
 	}
 	if t.maxRedirects == 0 {
-		return nil, reject("set the URL to the final address")
+		return nil, reject("set the URL to the redirect target")
 	}
 	location, err := response.Location()
 	switch {

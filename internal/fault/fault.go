@@ -51,7 +51,7 @@ func Of(err error, reason string) *Fault {
 	return &Fault{Kind: Retry, Reason: reason, Err: err}
 }
 
-// IgnoreNotFound returns nil for a NotFound fault, and err otherwise.
+// IgnoreNotFound returns nil if err is a NotFound fault. Otherwise, it returns err.
 func IgnoreNotFound(err error) error {
 	var f *Fault
 	if errors.As(err, &f) && f.Kind == NotFound {

@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// OneLine sanitizes untrusted text for use in messages. The result is a single line of printable characters, truncated to limit bytes.
-// limit must be at least 3.
+// OneLine sanitizes untrusted text for use in messages. The result is a single line of printable characters, truncated to `limit` bytes.
+// The limit must be at least 3.
 func OneLine(text string, limit int) string {
 	text = strings.Join(strings.FieldsFunc(strings.ToValidUTF8(text, "?"), func(r rune) bool {
 		return unicode.IsSpace(r) || !unicode.IsPrint(r)

@@ -12,8 +12,8 @@ import (
 
 const maxRetryAfter = time.Hour
 
-// RetryAfter parses a Retry-After header and returns the delay, capped at one hour. The header can be a number of seconds or a date. If it
-// is empty or invalid, the delay is zero.
+// RetryAfter parses a Retry-After header and returns the delay, capped at one hour. The header can be a number of seconds or a date. If the
+// header is empty or invalid, the delay is zero.
 func RetryAfter(header string, now time.Time) time.Duration {
 	wait := time.Duration(0)
 	if seconds, err := strconv.ParseUint(strings.TrimSpace(header), 10, 31); err == nil {

@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 )
 
-// NewQueue returns a queue constructor for controller.Options.NewQueue. The queue uses c to time requeue delays, so tests can pass a fake
-// clock. If c is the real clock, the constructor creates controller-runtime's default queue.
+// NewQueue returns a queue constructor for controller.Options.NewQueue. The queue uses c to measure requeue delays, so tests can pass a
+// fake clock. If c is the real clock, the constructor creates controller-runtime's default queue.
 func NewQueue[T comparable](c clock.WithTicker) func(string, workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
 	return func(name string, limiter workqueue.TypedRateLimiter[T]) workqueue.TypedRateLimitingInterface[T] {
 		if _, isReal := c.(clock.RealClock); isReal {

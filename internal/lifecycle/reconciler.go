@@ -22,14 +22,15 @@ import (
 )
 
 const (
-	// conflictRetryDelay is the retry delay after a conflict.
+	// conflictRetryDelay is how long to wait before retrying a write that failed with a conflict.
 	conflictRetryDelay = 100 * time.Millisecond
-	// pendingRecheck is the requeue delay after ErrPending. It is a fallback in case nothing else triggers a reconciliation.
+	// pendingRecheck is the requeue delay after Sync or Delete returns ErrPending. The requeue is a fallback in case nothing else triggers
+	// a reconciliation.
 	pendingRecheck = time.Minute
 )
 
-// ErrPending is returned by Sync and Delete while another goroutine is still doing the work. That goroutine triggers a reconciliation when
-// it finishes. Until then, the status does not change.
+// ErrPending is returned by Sync and Delete while the operation is still running in another goroutine. That goroutine triggers a
+// reconciliation when it finishes. Until then, the status does not change.
 var ErrPending = errors.New("the operation is still in progress")
 
 // Object is a custom resource with conditions in its status.
@@ -49,8 +50,8 @@ type Syncer[T Object] interface {
 // Deleter is implemented by Syncers that manage resources outside the cluster. Sync must call EnsureFinalizer before it creates an external
 // resource.
 type Deleter[T Object] interface {
-	// Delete removes the external resources that Sync created. A NotFound fault counts as success. Delete is only called for objects with
-	// the finalizer.
+	// Delete removes the external resources that Sync created. A NotFound fault counts as success. Delete is called only for objects that
+	// have the finalizer.
 	Delete(ctx context.Context, obj T) error
 }
 
@@ -63,9 +64,9 @@ type SyncResult struct {
 	PollAfter time.Duration
 	// EventMessage, if set, replaces Message in the event.
 	EventMessage string
-	// Silent prevents an event from being recorded.
+	// Silent, if true, prevents the Reconciler from recording an event for this result.
 	Silent bool
-	// Gone means that Sync deleted the object, so the status is not updated.
+	// Gone is true if Sync deleted the object. In that case, the Reconciler skips the status update.
 	Gone bool
 	// AfterStatusUpdate, if set, is called after the status has been updated.
 	AfterStatusUpdate func()
@@ -78,10 +79,10 @@ type Reconciler[T Object] struct {
 	Syncer   Syncer[T]
 	// Condition is the type of the condition that reports the result.
 	Condition string
-	// Summary is the type of an optional second condition that copies Condition. An Unclear fault does not overwrite a summary condition
-	// that is already True for the current generation.
+	// Summary is the type of an optional second condition that reports the same result as Condition. An Unclear fault does not overwrite a
+	// summary condition that is already True for the current generation.
 	Summary string
-	// Finalizer is removed after Delete has succeeded.
+	// Finalizer is the name of the finalizer to remove after Delete succeeds.
 	Finalizer string
 	// Now returns the current time. It is used for condition timestamps.
 	Now func() time.Time
@@ -167,8 +168,8 @@ func (r *Reconciler[T]) recordResult(ctx context.Context, before, obj T, update 
 	return update.reconcileResult()
 }
 
-// retryConflict requeues after conflictRetryDelay if err is a conflict, which keeps conflicts out of the error log. Other errors are
-// returned unchanged.
+// retryConflict requeues the object after conflictRetryDelay if err is a conflict. This keeps conflicts out of the error log. Other errors
+// are returned unchanged.
 func retryConflict(err error) (ctrl.Result, error) {
 	if apierrors.IsConflict(err) {
 		return ctrl.Result{RequeueAfter: conflictRetryDelay}, nil

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// BuilderFor returns a controller builder for object's kind. An update triggers a reconciliation only if it changes the generation or
-// matches one of the predicates.
+// BuilderFor returns a controller builder for the given object's kind. An update triggers a reconciliation only if it changes the
+// generation or matches one of the predicates.
 func BuilderFor(mgr manager.Manager, options controller.Options, name string, object client.Object, predicates ...predicate.Predicate) *builder.Builder {
 	return ctrl.NewControllerManagedBy(mgr).Named(name).WithOptions(options).
 		For(object, builder.WithPredicates(predicate.Or(append(predicates, predicate.GenerationChangedPredicate{})...)))

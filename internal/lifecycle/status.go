@@ -20,7 +20,7 @@ import (
 const (
 	// terminalRecheck is the requeue delay after a Terminal fault. Validation rules can change, so a rejected spec may be accepted later.
 	terminalRecheck = 30 * time.Minute
-	// reasonFailed is the default reason for errors.
+	// reasonFailed is the condition reason for errors that do not specify one.
 	reasonFailed = "Failed"
 	// maxEventMessageBytes is the maximum size of an event message that the API server accepts.
 	maxEventMessageBytes = 1024
@@ -31,7 +31,7 @@ const (
 // statusUpdate holds the values returned by Sync or Delete. It determines the condition, the event and the return value of Reconcile.
 type statusUpdate struct {
 	SyncResult
-	// err is the original error, and fault is its classification. Both are nil on success.
+	// err is the original error, and the fault field holds its classification. Both are nil on success.
 	fault *fault.Fault
 	err   error
 }
@@ -113,7 +113,7 @@ func RemoveCondition(obj Object, condition string) {
 	meta.RemoveStatusCondition(obj.StatusConditions(), condition)
 }
 
-// RecordEvent records an event. The reason doubles as the action, and long messages are truncated.
+// RecordEvent records an event. The reason is also used as the event's action. Long messages are truncated.
 func RecordEvent(recorder events.EventRecorder, obj runtime.Object, kind, reason, message string) {
 	recorder.Eventf(obj, nil, kind, reason, reason, "%s", truncate(message, maxEventMessageBytes))
 }

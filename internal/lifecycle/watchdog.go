@@ -30,7 +30,7 @@ type Watchdog struct {
 	err       error
 }
 
-// Start implements manager.Runnable. It calls Exit after a suspension.
+// Start implements manager.Runnable. It calls Exit if the process was suspended for longer than MaxSuspension.
 func (w *Watchdog) Start(ctx context.Context) error {
 	ticker := w.Clock.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()

@@ -26,8 +26,8 @@ var metadataFields = []string{
 	"metadata.labels", "metadata.annotations", "metadata.ownerReferences",
 }
 
-// Unstructured returns a Decode function that produces unstructured objects. It decodes only the metadata and the paths listed in fields,
-// such as "report.artifact".
+// Unstructured returns a Decode function that produces unstructured objects. It decodes only the paths in metadataFields and in the
+// `fields` argument, such as "report.artifact".
 func Unstructured(kind schema.GroupVersionKind, fields []string) Decode {
 	selected := sparse.Of(slices.Concat(metadataFields, fields)...)
 	return func(d *jsontext.Decoder) (client.Object, error) {

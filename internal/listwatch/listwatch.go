@@ -40,8 +40,8 @@ type Source struct {
 	transform toolscache.TransformFunc
 }
 
-// New returns a Source that lists and watches the given resource in all namespaces. Each object passes through the decode function and then
-// the transform function.
+// New returns a Source that lists and watches the given resource in all namespaces. The Source decodes each object with the decode function
+// and then passes it to the transform function.
 func New(
 	config *rest.Config, httpClient *http.Client, resource schema.GroupVersionResource, decode Decode, transform toolscache.TransformFunc,
 ) (*Source, error) {
@@ -57,7 +57,7 @@ func New(
 	}, nil
 }
 
-// Informer returns an informer that uses s to list and watch. Use it as cache.Options.NewInformer.
+// Informer returns an informer that uses s to list and watch objects. Assign this method to cache.Options.NewInformer.
 func (s *Source) Informer(_ toolscache.ListerWatcher, object runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	return toolscache.NewSharedIndexInformer(s, object, resync, indexers)
 }

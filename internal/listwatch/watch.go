@@ -89,6 +89,6 @@ func (e *eventDecoder) decodeObject(kind watch.EventType, d *jsontext.Decoder) (
 		status := &metav1.Status{}
 		return status, decodeValue(d, status)
 	default:
-		return nil, fmt.Errorf("the watch event has unknown type %q", kind)
+		return nil, fmt.Errorf("the watch event has the unknown type %q", kind)
 	}
 }

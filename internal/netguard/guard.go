@@ -26,7 +26,7 @@ var ErrDisallowed = errors.New("destination not allowed")
 type Profile int
 
 const (
-	// Tenant is the profile for destinations in tenants' custom resources. Only public addresses are allowed.
+	// Tenant is the profile for destinations that tenants configure in custom resources. It allows only public addresses.
 	Tenant Profile = iota
 	// Administrator is the profile for destinations that a cluster administrator configures. It allows public, private, shared and loopback
 	// addresses. It blocks link-local addresses, cloud metadata services and reserved networks.
@@ -35,13 +35,13 @@ const (
 
 // Options configures exceptions to the profile. Deny takes precedence over Allow.
 type Options struct {
-	// Allow lists the CIDRs to allow. A CIDR exempts addresses in a blocked network only if the CIDR lies entirely within that network.
+	// Allow lists the CIDRs to allow. To allow addresses in a blocked network, a CIDR must lie entirely within that network.
 	// This prevents a broad CIDR from accidentally allowing a cloud metadata service.
 	Allow []string
 	// Deny lists the CIDRs to block.
 	Deny []string
-	// Setting is the name of the flag or field that sets Allow. It is used in error messages. Leave it empty if users cannot configure
-	// Allow.
+	// Setting is the name of the flag or field that configures Allow. Error messages refer to this name. Leave Setting empty if users
+	// cannot configure Allow.
 	Setting string
 }
 
@@ -65,12 +65,13 @@ func New(profile Profile, options Options) (*Guard, error) {
 	return &Guard{profile: profile, allow: allow, deny: deny, setting: options.Setting}, nil
 }
 
-// Dialer returns a dialer that only connects to allowed addresses. Callers must not change Control or set ControlContext.
+// Dialer returns a dialer that connects only to allowed addresses. Callers must not change the dialer's Control or ControlContext fields.
 func (g *Guard) Dialer() *net.Dialer {
 	return &net.Dialer{Timeout: 10 * time.Second, KeepAlive: 30 * time.Second, Control: g.Control}
 }
 
-// Control checks the address of a connection. Use it as net.Dialer.Control. It rejects all protocols except TCP.
+// Control returns an error if connections to the given address are blocked. Use it as net.Dialer.Control. It rejects all protocols except
+// TCP.
 func (g *Guard) Control(network, address string, _ syscall.RawConn) error {
 	if !strings.HasPrefix(network, "tcp") {
 		return fmt.Errorf("%w: the network %q is not TCP", ErrDisallowed, network)
@@ -82,7 +83,7 @@ func (g *Guard) Control(network, address string, _ syscall.RawConn) error {
 	return g.checkAddress(target.Addr().WithZone("").String(), target.Addr())
 }
 
-// checkAddress returns an error if connections to addr are blocked. host is used only in the error message.
+// checkAddress returns an error if connections to addr are blocked. The host argument is used only in the error message.
 func (g *Guard) checkAddress(host string, addr netip.Addr) error {
 	addr = addr.WithZone("")
 	target := embeddedIPv4(addr)

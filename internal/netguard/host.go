@@ -23,7 +23,7 @@ var knownNames = map[string]netip.Addr{
 	"metadata.tencentyun.com":    netip.MustParseAddr("169.254.0.23"),
 }
 
-// CheckURL checks a URL's scheme and host. Its errors never include other parts of the URL.
+// CheckURL checks a URL's scheme and host. The returned error never includes any other part of the URL.
 func (g *Guard) CheckURL(u *url.URL) error {
 	if scheme := strings.ToLower(u.Scheme); scheme != "http" && scheme != "https" {
 		return fmt.Errorf("%w: the URL must start with http:// or https://", ErrDisallowed)
@@ -31,8 +31,8 @@ func (g *Guard) CheckURL(u *url.URL) error {
 	return g.CheckHost(u.Hostname())
 }
 
-// CheckHost checks host without resolving it. host must be a DNS name or an IP address and must not include a port. Brackets around an IP
-// address are optional. Other forms, such as hexadecimal IPv4 addresses and non-ASCII names, are rejected.
+// CheckHost checks whether a host is allowed, without resolving it. The host must be a DNS name or an IP address and must not include a
+// port. Brackets around an IP address are optional. Other forms, such as hexadecimal IPv4 addresses and non-ASCII names, are rejected.
 func (g *Guard) CheckHost(host string) error {
 	host = strings.TrimSuffix(host, ".")
 	if addr, err := netip.ParseAddr(trimBrackets(host)); err == nil {
@@ -48,7 +48,7 @@ func (g *Guard) CheckHost(host string) error {
 	if strings.HasSuffix(name, ".localhost") {
 		return g.checkAddress(name, knownNames["localhost"])
 	}
-	// If Options.Allow is set, the name may resolve to an allowed network. Control checks the resolved address later.
+	// If Options.Allow is set, the name might resolve to an address in an allowed network, so leave the check to Control.
 	if isLocalName(name) && !allowedKinds[g.profile][private] && len(g.allow) == 0 {
 		return fmt.Errorf("%w: %s is a cluster-internal or local host name: use a public host name%s", ErrDisallowed, name, g.formatAllowHint("its network"))
 	}

@@ -28,8 +28,9 @@ type network struct {
 	kind kind
 }
 
-// blocked lists the networks that are blocked by default. The profile and Options.Allow can override these defaults. If several networks
-// contain an address, the first one applies. All public IPv6 addresses are in 2000::/3, so everything outside that range is blocked.
+// blocked lists the networks that are blocked by default. The profile and Options.Allow can override these defaults. If an address is in
+// several of these networks, the first match applies. All public IPv6 addresses are in 2000::/3, so everything outside that range is
+// blocked.
 var blocked = []network{
 	{netip.MustParsePrefix("169.254.169.254/32"), metadata},     // nearly every cloud
 	{netip.MustParsePrefix("169.254.170.2/32"), metadata},       // AWS, ECS task credentials
@@ -82,7 +83,7 @@ var blocked = []network{
 	{netip.MustParsePrefix("8000::/1"), reserved},
 }
 
-// allowedKinds maps each profile to the network kinds that it exempts from blocking.
+// allowedKinds maps each profile to the kinds of network that the profile allows.
 var allowedKinds = map[Profile]map[kind]bool{
 	Tenant:        {},
 	Administrator: {loopback: true, private: true, shared: true},

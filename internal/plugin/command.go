@@ -33,7 +33,7 @@ const pageSize = 100
 
 var openFindings = client.MatchingLabels{candorv1alpha1.LabelState: "open"}
 
-// commonFlags are the connection flags shown in the help text. The plugin also accepts kubectl's other connection flags.
+// commonFlags lists the connection flags shown in the help text. The plugin also accepts kubectl's other connection flags.
 var commonFlags = []string{"as", "context", "kubeconfig", "namespace"}
 
 // options holds the flags and dependencies that the commands share.
@@ -74,7 +74,7 @@ func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&o.allNamespaces, "all-namespaces", "A", false, "Search all namespaces")
 }
 
-// connect returns the selected namespace and a client that authenticates as the user. With --all-namespaces, the namespace is
+// connect returns the selected namespace and a client that authenticates as the user. If --all-namespaces is set, the returned namespace is
 // empty.
 func (o *options) connect() (client.Client, string, error) {
 	config, err := o.config.ClientConfig()
@@ -126,8 +126,8 @@ func getFinding(ctx context.Context, c client.Client, namespace, name string) (*
 	return &f, withHint(err)
 }
 
-// forEachItem lists resources page by page and calls visit for each one. The list argument only determines the resource type and is not
-// populated.
+// forEachItem lists resources page by page and calls visit for each resource. The list argument is used only to determine the resource type
+// and is not populated.
 func forEachItem[T client.Object](ctx context.Context, c client.Client, list client.ObjectList, visit func(T), options ...client.ListOption) error {
 	p := pager.New(func(ctx context.Context, page metav1.ListOptions) (runtime.Object, error) {
 		items := list.DeepCopyObject().(client.ObjectList)
@@ -144,7 +144,7 @@ func listKind(kind schema.GroupVersionKind) schema.GroupVersionKind {
 	return kind.GroupVersion().WithKind(kind.Kind + "List")
 }
 
-// withHint converts an error caused by missing CRDs or permissions into one that suggests a fix. Other errors are returned unchanged.
+// withHint returns an error that suggests a fix if err was caused by missing CRDs or permissions. Other errors are returned unchanged.
 func withHint(err error) error {
 	switch {
 	case meta.IsNoMatchError(err):
@@ -163,8 +163,8 @@ func describeNamespace(namespace string) string {
 	return "namespace " + namespace
 }
 
-// suggestNextStep returns advice for a search that found nothing. If the search was limited to one namespace, it suggests -A. Otherwise, it
-// returns hint.
+// suggestNextStep returns advice for a search that found nothing. If the search was limited to one namespace, the advice is to add the -A
+// flag. If the search covered all namespaces, the hint argument is returned.
 func suggestNextStep(namespace, hint string) string {
 	if namespace == "" {
 		return hint

@@ -42,7 +42,7 @@ func findLine(output, part string) string {
 	return ""
 }
 
-// The dev user can read Findings and SignalPolicies in the team-a namespace, and nothing else.
+// The user "dev" can read Findings and SignalPolicies in the team-a namespace, and nothing else.
 func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	if os.Getenv("KUBEBUILDER_ASSETS") == "" {
 		t.Skip("KUBEBUILDER_ASSETS is not set; make test sets it")

@@ -29,10 +29,10 @@ import (
 func (o *options) newCVECommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "cve ID", Short: "Show which workloads are affected by a vulnerability", Args: cobra.ExactArgs(1), ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show which workloads are affected by a vulnerability, and the installed and fixed versions of each vulnerable package.
+		Long: `Show which workloads are affected by a vulnerability. The output includes the installed and fixed versions of each vulnerable package.
 
-The command searches open Findings and Trivy Operator's VulnerabilityReports. Each Finding lists up to 25 vulnerabilities. The reports also
-include vulnerabilities that no SignalPolicy selects.`,
+The command searches open Findings and Trivy Operator's VulnerabilityReports. Each Finding lists up to 25 vulnerabilities.
+VulnerabilityReports also include vulnerabilities that no SignalPolicy selects.`,
 		Example: "  kubectl candor cve CVE-2024-3094 -A",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := o.connect()
@@ -63,7 +63,7 @@ include vulnerabilities that no SignalPolicy selects.`,
 	return cmd
 }
 
-// searchCluster searches all reports and Findings that the user can read. The warnings explain why the result may be incomplete.
+// searchCluster searches all reports and Findings that the user can read. Any returned warnings explain why the result may be incomplete.
 func searchCluster(ctx context.Context, c client.Client, namespace string, search *Search) (warnings []string, err error) {
 	in := client.InNamespace(namespace)
 	jobs := &metav1.PartialObjectMetadataList{}
@@ -199,8 +199,9 @@ func (s *Search) AddReport(report *unstructured.Unstructured) bool {
 	return true
 }
 
-// AddFinding searches an open Finding for the vulnerability. It skips a trivy Finding if AddReport has already covered the same container.
-// It returns false if the search is inconclusive, which happens when f's entries are truncated and none of the remaining entries match.
+// AddFinding searches an open Finding for the vulnerability. It skips a Finding from the "trivy" provider if AddReport has already searched
+// a report for the same container. It returns false if the search is inconclusive because f lists only some of its entries and none of the
+// listed entries match.
 func (s *Search) AddFinding(f *candorv1alpha1.Finding) bool {
 	source, evidence := f.Spec.Source, f.Spec.Evidence
 	id := container{f.Namespace, source.Kind + "/" + source.Name, source.Container}

@@ -23,7 +23,7 @@ func newReport(kind, name string, ids ...string) *unstructured.Unstructured {
 	return builder.VulnerabilityReport("team-a", kind, name, "app", entries)
 }
 
-// newFindingWithEntries returns a Finding for the web Deployment. Its evidence lists the vulnerabilities with the given IDs.
+// newFindingWithEntries returns a Finding for the "web" Deployment. The Finding's evidence lists the vulnerabilities with the given IDs.
 func newFindingWithEntries(provider string, total int32, ids ...string) candorv1alpha1.Finding {
 	return newFinding("web", "CRITICAL", func(f *candorv1alpha1.Finding) {
 		f.Spec.Source.Provider, f.Spec.Evidence.Total = provider, total

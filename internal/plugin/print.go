@@ -13,8 +13,8 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// printTable prints rows in the style of `kubectl get`. The first row is the header. Control characters are removed because users who can
-// edit a Finding could otherwise manipulate the terminal.
+// printTable prints rows in the style of `kubectl get`. The first row is the header. Control characters are removed so that users who can
+// edit a Finding cannot inject terminal escape sequences.
 func printTable(out io.Writer, rows [][]string) error {
 	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
 	for _, row := range rows {

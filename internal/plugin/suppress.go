@@ -75,7 +75,7 @@ func (o *options) newSuppressCommand() *cobra.Command {
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
-	flags.StringVar(&until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration in days, such as 90d. If unset, only the OperatingPolicy's maximum age applies.")
+	flags.StringVar(&until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration in days, such as 90d. If unset, only the maximum age set in the OperatingPolicy applies.")
 	flags.StringVar(&category, "category", "", "Triage result: "+strings.Join(categories, ", "))
 	flags.StringVar(&dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")

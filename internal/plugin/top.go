@@ -26,10 +26,10 @@ func (o *options) newTopCommand() *cobra.Command {
 	var limit int
 	cmd := &cobra.Command{
 		Use: "top", Short: "Show what to fix first", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show the open Findings that are not suppressed, most urgent first.
+		Long: `Show open, unsuppressed Findings, starting with the most urgent.
 
 Findings are sorted by known exploits, overdue status, severity, EPSS percentile, fix availability, number of workloads, deadline and age.
-Findings with the same provider and entries share one row.`,
+Findings that have the same provider and the same entries are shown in a single row.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, namespace, err := o.connect()
@@ -77,8 +77,8 @@ Findings with the same provider and entries share one row.`,
 	return cmd
 }
 
-// Problem is a group of open Findings with the same provider and entries, represented by the most urgent Finding. A single fix usually
-// resolves the whole group.
+// Problem is a group of open Findings with the same provider and entries. The most urgent Finding represents the group. A single fix
+// usually resolves the whole group.
 type Problem struct {
 	Namespace string                  `json:"namespace"`
 	Finding   string                  `json:"finding"`

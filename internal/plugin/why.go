@@ -37,7 +37,7 @@ const (
 func (o *options) newWhyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "why FINDING", Short: "Show what happened to a Finding, and why", Args: cobra.ExactArgs(1), ValidArgsFunction: o.completeFinding,
-		Long:    "Show when a Finding was detected, whether notifications were sent, and whether it was explained or suppressed, with the reason for each step.",
+		Long:    "Show when a Finding was detected, whether notifications were sent, and whether the Finding was explained or suppressed. The output includes the reason for each step.",
 		Example: "  kubectl candor why web-nginx-trivy-fa8dd5a24c3a -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, namespace, err := o.connect()
@@ -136,7 +136,7 @@ const (
 	unknown = "unknown"
 )
 
-// Steps returns the Finding's history, with a reason for each step.
+// Steps returns the Finding's history as a list of steps, each with a reason.
 func (h *History) Steps(now time.Time) []Step {
 	return slices.Concat(
 		[]Step{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(), []Step{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
@@ -307,7 +307,7 @@ func (h *History) dueStep(now time.Time) Step {
 	}
 }
 
-// eventSteps returns the Finding's latest events, oldest first.
+// eventSteps returns the Finding's most recent events in chronological order.
 func (h *History) eventSteps(now time.Time) []Step {
 	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
 	var steps []Step

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// SortEntries sorts entries in place, most severe first, and returns the slice with duplicates removed. Messages are ignored when checking
-// for duplicates.
+// SortEntries sorts entries in place, most severe first, and returns the slice with duplicates removed. Entries that differ only in their
+// message count as duplicates.
 func SortEntries(entries []Entry) []Entry {
 	slices.SortFunc(entries, func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(b.Rank, a.Rank), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Package, b.Package),

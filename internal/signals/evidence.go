@@ -24,7 +24,7 @@ const (
 
 // Evidence contains the entries that the SignalPolicies select.
 type Evidence struct {
-	// Entries are sorted, most severe first.
+	// Entries holds the selected entries, most severe first.
 	Entries []Entry
 	// MaxRank is the highest rank among the entries. Entries without a severity take the rank that the SignalPolicies assign to them.
 	MaxRank Rank
@@ -59,7 +59,7 @@ func (e Evidence) Fixable() int32 {
 	return n
 }
 
-// topEntries returns the most severe entries, up to maxTopEntries. It stops when their JSON encoding would exceed maxBytes. In each
+// topEntries returns up to maxTopEntries of the most severe entries. It returns fewer if their JSON encoding would exceed maxBytes. In each
 // message, it replaces subjectName (such as a ReplicaSet's name) with workloadName.
 func (e Evidence) topEntries(subjectName, workloadName string, maxBytes int) []candorv1alpha1.Entry {
 	top := make([]candorv1alpha1.Entry, 0, min(maxTopEntries, len(e.Entries)))

@@ -13,7 +13,7 @@ import (
 // Identity identifies a Finding across scans and rollouts. Kind and Name refer to the workload.
 type Identity struct {
 	Provider, Namespace, Kind, Name, Container string
-	// Ref identifies a received signal as POLICY/ID. It is empty for reports.
+	// Ref identifies a received signal and has the form POLICY/ID. It is empty for reports.
 	Ref string
 }
 

@@ -14,9 +14,9 @@ import (
 
 // ReportType describes how to read one type of third-party report.
 type ReportType struct {
-	// Provider is the name used in a SignalPolicy's spec.providers.
+	// Provider is the name that selects this report type in a SignalPolicy's spec.providers field.
 	Provider string
-	// Kind identifies the reports' Kubernetes resource type.
+	// Kind identifies the Kubernetes resource type of the reports.
 	Kind schema.GroupVersionKind
 	// CRD is the name of the CustomResourceDefinition for Kind. The CRD might not be installed.
 	CRD string
@@ -24,19 +24,19 @@ type ReportType struct {
 	Install string
 	// One and Many are the singular and plural nouns for an entry, such as "vulnerability" and "vulnerabilities".
 	One, Many string
-	// NoFix means that entries have no fixed versions, so ignoreUnfixed does not apply.
+	// NoFix is true if entries of this report type never have a fixed version, so ignoreUnfixed does not apply.
 	NoFix bool
 	// IsCombined controls whether Candor merges all reports about a workload and its pods. Set it if several tools can report on the same
-	// workload. If it is false, Candor uses one report per workload or container.
+	// workload. If IsCombined is false, Candor uses one report per workload or container.
 	IsCombined bool
 	// Fields lists the paths that Compact reads, such as "report.artifact". Only these fields and the metadata are decoded.
 	Fields []string
-	// Compact reduces a report to the data that Subjects and Translate need. It must accept its own output.
+	// Compact reduces a report to the data that Subjects and Translate need. It must also accept a report that has already been compacted.
 	Compact func(object any) (any, error)
 	// Subjects returns the resources that a compacted report refers to. If all or part of the report is unusable, Subjects returns a *Drop
 	// along with any subjects that it could identify.
 	Subjects func(*unstructured.Unstructured) ([]Subject, error)
-	// Translate returns the results for one subject of a compacted report. Any error is a *Drop.
+	// Translate returns the results for one subject of a compacted report. If Translate returns an error, the error is a *Drop.
 	Translate func(*unstructured.Unstructured, Subject) (Report, error)
 }
 
@@ -50,11 +50,11 @@ type Report struct {
 	Subject Subject
 	// Name is the name of the report itself.
 	Name string
-	// Superseded means that a newer revision of the workload has its own report.
+	// Superseded is true if a newer revision of the workload has its own report.
 	Superseded bool
 	// Updated is the time of the scan, or zero if unknown.
 	Updated time.Time
-	// Summary is optional. If it is empty, a summary is generated from the entries.
+	// Summary is optional. If it is empty, Candor generates a summary from the entries.
 	Summary string
 	// Artifact is the image that was scanned.
 	Artifact candorv1alpha1.Artifact
@@ -70,7 +70,7 @@ type Entry struct {
 	Package, Installed, Fixed string
 	// Source is the tool that reported the entry. It is set only for report types shared by several tools.
 	Source string
-	// Message is not part of any hash, because it can contain names that change with each rollout.
+	// Message is excluded from all hashes because it can contain names that change with each rollout.
 	Message string
 	// Exploit is set if the vulnerability is in the KEV catalog. EPSSPercentile is 0 if the percentile is unknown or below 90. Hashes do
 	// not include exploit data, which can change every day.
@@ -78,7 +78,7 @@ type Entry struct {
 	EPSSPercentile uint8
 }
 
-// Reasons why a report is partially or fully unusable.
+// Reasons why all or part of a report is unusable.
 const (
 	// DropMalformed means that a field is missing or has an invalid value.
 	DropMalformed = "malformed"
@@ -98,7 +98,7 @@ const (
 	DropRejected = "rejected"
 )
 
-// Drop is the error for a report that is partially or fully unusable.
+// Drop is the error returned when all or part of a report is unusable.
 type Drop struct {
 	// Reason is one of the Drop constants. It is also the value of the reason label on candor_reports_dropped_total.
 	Reason string

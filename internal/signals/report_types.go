@@ -18,7 +18,7 @@ func (types ReportTypes) Providers() []string {
 // AllProviders returns all valid values for spec.providers.
 func (types ReportTypes) AllProviders() []string { return append(types.Providers(), ProviderWebhook) }
 
-// ByProvider returns the report type for provider and reports whether one was found.
+// ByProvider returns the report type for the given provider. The boolean is false if there is no such type.
 func (types ReportTypes) ByProvider(provider string) (ReportType, bool) {
 	for i := range types {
 		if types[i].Provider == provider {

@@ -41,7 +41,7 @@ func NeedsEnrichment(f *candorv1alpha1.Finding) bool {
 	return f.Status.Fingerprint != f.Status.EnrichedFingerprint
 }
 
-// Of returns the signal that a Finding represents.
+// Of returns the Signal that a Finding represents.
 func Of(f *candorv1alpha1.Finding) Signal {
 	return Signal{
 		Provider:  f.Spec.Source.Provider,

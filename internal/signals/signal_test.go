@@ -15,7 +15,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// In k8sgpt-operator#769, 164 results caused 9,300 LLM requests in three days.
+// Repeated requests can be costly: k8sgpt-operator#769 describes how 164 results caused 9,300 LLM requests in three days.
 const noRepeatedRequests = "identical content must not cause another LLM request"
 
 var vulnerabilities = ReportType{

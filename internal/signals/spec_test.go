@@ -17,7 +17,7 @@ import (
 
 var failedChecks = ReportType{Provider: "trivy/config", Kind: schema.GroupVersionKind{Kind: "ConfigAuditReport"}, One: "failed check", Many: "failed checks"}
 
-// The summary is part of the fingerprint, so its wording is fixed: a change would invalidate Suppressions that select a fingerprint.
+// The summary is part of the fingerprint, so its wording must not change. A change would invalidate Suppressions that select a fingerprint.
 func TestSummary(t *testing.T) {
 	fixable := func(rank Rank, id string) Entry {
 		return Entry{Rank: rank, ID: id, Package: "p", Installed: "1", Fixed: "2"}

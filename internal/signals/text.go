@@ -49,7 +49,7 @@ func Clean(text string, limit int) string {
 	return text
 }
 
-// FormatCount formats a number followed by a noun that has a regular plural, for example "1 workload" or "2 workloads".
+// FormatCount formats a count followed by a noun, for example "1 workload" or "2 workloads". The noun must have a regular plural.
 func FormatCount[N int | int32 | int64](n N, noun string) string {
 	if n == 1 {
 		return "1 " + noun

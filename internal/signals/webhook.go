@@ -14,10 +14,10 @@ import (
 // ProviderWebhook is the provider for signals that other tools send over HTTP.
 const ProviderWebhook = "webhook"
 
-// webhookRefKind is prepended to the SignalPolicy's name to form a signal's spec.source.refKind.
+// webhookRefKind is the prefix of spec.source.refKind in a webhook Finding. The SignalPolicy's name follows the prefix.
 const webhookRefKind = "WebhookEvent/"
 
-// WebhookIdentity returns a signal's identity, which includes its SignalPolicy and ID.
+// WebhookIdentity returns a signal's identity, which includes the SignalPolicy's name and the signal's ID.
 func WebhookIdentity(namespace, policy, id, kind, name, container string) Identity {
 	return Identity{Provider: ProviderWebhook, Namespace: namespace, Kind: kind, Name: name, Container: container, Ref: policy + "/" + id}
 }
@@ -54,7 +54,7 @@ func WebhookSpec(id Identity, rank Rank, summary string) candorv1alpha1.FindingS
 	return Spec(reportType, id, report, evidence)
 }
 
-// WebhookEvidence returns the evidence for a signal: one entry without a message.
+// WebhookEvidence returns the evidence for a signal. The evidence consists of a single entry that has no message.
 func WebhookEvidence(id Identity, rank Rank) Evidence {
 	return Evidence{Entries: []Entry{{Rank: rank, ID: id.signalID()}}, MaxRank: rank}
 }

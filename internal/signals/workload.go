@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// WorkloadKinds are the built-in workload kinds. The manager has permission to get each of them.
+// WorkloadKinds lists the built-in workload kinds. The manager has the "get" permission for each of these kinds.
 var WorkloadKinds = map[string]schema.GroupVersionKind{
 	"Deployment":            appsv1.SchemeGroupVersion.WithKind("Deployment"),
 	"StatefulSet":           appsv1.SchemeGroupVersion.WithKind("StatefulSet"),
@@ -25,7 +25,7 @@ var WorkloadKinds = map[string]schema.GroupVersionKind{
 	"Pod":                   corev1.SchemeGroupVersion.WithKind("Pod"),
 }
 
-// RevisionAnnotations are the annotations that hold a ReplicaSet's revision number.
+// RevisionAnnotations lists the annotations that hold a ReplicaSet's revision number.
 var RevisionAnnotations = []string{"deployment.kubernetes.io/revision", "rollout.argoproj.io/revision"}
 
 // RevisionNumber returns the revision number of a ReplicaSet, or zero for other objects.

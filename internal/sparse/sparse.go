@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package sparse decodes selected fields of a JSON document. Large reports consist mainly of descriptions, so skipping unused fields saves
-// most of the CPU time and memory.
+// most of the CPU time and memory needed to decode a report.
 package sparse
 
 import (
@@ -61,7 +61,7 @@ func (f Fields) Decode(d *jsontext.Decoder) (any, error) {
 	}
 }
 
-// EachField reads a JSON object from d and calls read for each field. read must consume or skip the field's value.
+// EachField reads a JSON object from d and calls the read function for each field. That function must consume or skip the field's value.
 func EachField(d *jsontext.Decoder, read func(name string) error) error {
 	if err := expectToken(d, '{'); err != nil {
 		return err
@@ -79,7 +79,7 @@ func EachField(d *jsontext.Decoder, read func(name string) error) error {
 	return err
 }
 
-// EachItem reads a JSON array from d and calls read for each item. read must consume or skip the item.
+// EachItem reads a JSON array from d and calls the read function for each item. That function must consume or skip the item.
 func EachItem(d *jsontext.Decoder, read func() error) error {
 	if err := expectToken(d, '['); err != nil {
 		return err

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package webhookcert provides the serving certificate for the admission webhooks. The Directory type loads a certificate that is managed
-// by an external tool, such as cert-manager. The Own type issues and renews a certificate itself.
+// by an external tool, such as cert-manager. The Own type issues and renews a certificate without an external tool.
 package webhookcert
 
 import (

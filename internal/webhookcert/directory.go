@@ -21,7 +21,7 @@ const loadRetryDelay = 2 * time.Second
 // Directory reads the certificate from a directory and reloads it when the files change.
 type Directory struct {
 	Path string
-	// CertFile and KeyFile are the file names. They default to tls.crt and tls.key.
+	// CertFile and KeyFile are the names of the certificate and key files. They default to "tls.crt" and "tls.key".
 	CertFile, KeyFile string
 	Certificate       *Certificate
 }

@@ -28,8 +28,8 @@ func newPEM(t *testing.T, name string) (cert, key []byte) {
 	return cert, key
 }
 
-// mount writes files to a directory the way the kubelet does. Each file is a symlink into "..data", which is itself a symlink. mount swaps
-// that symlink atomically and then deletes the previous files.
+// mount writes files to a directory the way the kubelet does. Each file is a symlink into "..data", which is itself a symlink. The function
+// swaps "..data" atomically and then deletes the previous files.
 func mount(t *testing.T, directory, version string, files map[string][]byte) {
 	t.Helper()
 	g := NewWithT(t)

@@ -29,7 +29,7 @@ const (
 
 	caLifetime          = 10 * 365 * 24 * time.Hour
 	certificateLifetime = 365 * 24 * time.Hour
-	// renewBefore is the remaining lifetime at which a certificate is renewed.
+	// renewBefore is how long before expiry a certificate is renewed.
 	renewBefore = 90 * 24 * time.Hour
 	// maxClockSkew is how far the API server's clock may lag behind the manager's.
 	maxClockSkew = time.Hour
@@ -72,8 +72,8 @@ func (o *Own) Start(ctx context.Context) error {
 	return nil
 }
 
-// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It updates only objects that are out of
-// date.
+// reconcile renews the certificate if necessary, updates the CA bundle, and loads the certificate. It writes to the Secret and the
+// ValidatingWebhookConfiguration only if they are out of date.
 func (o *Own) reconcile(ctx context.Context) error {
 	var secret corev1.Secret
 	if err := o.Client.Get(ctx, o.Secret, &secret); err != nil {
@@ -142,7 +142,7 @@ func parseCA(data map[string][]byte) (*rotator.KeyPairArtifacts, error) {
 	return &rotator.KeyPairArtifacts{Cert: pair.Leaf, Key: key, CertPEM: data[caFile], KeyPEM: data[caKeyFile]}, nil
 }
 
-// updateCABundle sets ca as the CA bundle of every webhook in the ValidatingWebhookConfiguration.
+// updateCABundle sets the CA bundle of every webhook in the ValidatingWebhookConfiguration to ca.
 func (o *Own) updateCABundle(ctx context.Context, ca []byte) error {
 	var configuration admissionregistrationv1.ValidatingWebhookConfiguration
 	if err := o.Client.Get(ctx, client.ObjectKey{Name: o.Configuration}, &configuration); err != nil {

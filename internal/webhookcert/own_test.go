@@ -27,12 +27,12 @@ import (
 
 const dnsName = "candor-webhook-service.candor-system.svc"
 
-// fakeCluster is a cluster with the Secret and the ValidatingWebhookConfiguration from config/default.
+// fakeCluster simulates a cluster that contains the Secret and the ValidatingWebhookConfiguration from config/default.
 type fakeCluster struct {
 	client.WithWatch
 	clock  *clocktesting.FakePassiveClock
 	writes atomic.Int32
-	// errors maps a verb and kind, such as "update Secret", to the error to return.
+	// errors maps a verb and kind, such as "update Secret", to the error that matching requests return.
 	errors map[string]error
 }
 

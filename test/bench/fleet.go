@@ -38,8 +38,8 @@ type fleetBench struct {
 	*bench
 	server *fleetserver.Server
 	policy *fleetmanagementv1alpha1.RemoteAttributePolicy
-	// The discovered field is how long Candor took to create the discovered Collectors. The created field is how long the same writes took
-	// without Candor.
+	// The discovered field is how long Candor took to create the discovered Collectors. The created field is how long the benchmark took to
+	// make the same writes directly.
 	discovered, created time.Duration
 }
 
@@ -232,8 +232,8 @@ func (f *fleetBench) discover(ctx context.Context) error {
 	return nil
 }
 
-// waitForTeamAttribute waits until every Collector is ready and its "team" attribute equals value, both in Fleet Management and in the
-// status.
+// waitForTeamAttribute waits until every Collector is ready and its "team" attribute has the given value. It checks the attribute both in
+// Fleet Management and in the Collector's status.
 func (f *fleetBench) waitForTeamAttribute(ctx context.Context, value string) error {
 	return f.poll(ctx, func() (bool, error) {
 		for _, c := range f.server.Collectors() {
@@ -252,7 +252,7 @@ func (f *fleetBench) waitForTeamAttribute(ctx context.Context, value string) err
 }
 
 func (f *fleetBench) poll(ctx context.Context, done func() (bool, error)) error {
-	// Listing Collectors is CPU-intensive, so poll less often when there are many.
+	// Listing Collectors is CPU-intensive, so poll less often for large fleets.
 	tick := time.NewTicker(2*time.Second + time.Duration(f.size.collectors)*time.Millisecond/3)
 	defer tick.Stop()
 	for {

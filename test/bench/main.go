@@ -50,7 +50,7 @@ func main() {
 }
 
 func run(ctx context.Context, s size) error {
-	// By default, the API server rereads all reports every five minutes to check its cache. That adds about 20 seconds of CPU time to
+	// By default, the API server rereads all reports every five minutes to check its cache. This check adds about 20 seconds of CPU time to
 	// whichever step is running.
 	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme(), FeatureGates: "DetectCacheInconsistency=false"})
 	if err != nil {

@@ -71,7 +71,7 @@ func freeAddress() (string, error) {
 	return l.Addr().String(), nil
 }
 
-// waitForMetric waits until the sum of the series with the given prefix reaches the expected value.
+// waitForMetric waits until the sum of all series that start with the given prefix reaches the expected value.
 func (p *process) waitForMetric(ctx context.Context, prefix string, want float64) error {
 	for {
 		sum, err := p.metric(ctx, prefix)
@@ -93,7 +93,7 @@ func (p *process) waitForMetric(ctx context.Context, prefix string, want float64
 	}
 }
 
-// metric scrapes the manager and returns the sum of all series that start with prefix.
+// metric scrapes the manager and returns the sum of all series that start with the given prefix.
 func (p *process) metric(ctx context.Context, prefix string) (float64, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, p.metrics, nil)
 	if err != nil {

@@ -48,7 +48,7 @@ func (b *bench) countRequests(ctx context.Context) (requests, error) {
 	return counts, nil
 }
 
-// since subtracts the earlier snapshot from r, omitting unchanged counts.
+// since returns the difference between r and an earlier snapshot. Unchanged counts are omitted.
 func (r requests) since(before requests) requests {
 	later := requests{}
 	for what, n := range r {

@@ -21,7 +21,8 @@ import (
 const updatedReports = `candor_reports_ingested_total{provider="trivy",result="updated"`
 
 // publishScores returns a step that simulates daily EPSS updates for the given number of days. The step fails if Candor creates an
-// Explanation (a prerequisite for any LLM request) or if the number of writes differs from the number of changed percentiles.
+// Explanation, which could lead to an LLM request. It also fails if the number of writes to Findings differs from the number of changed
+// percentiles.
 func (b *bench) publishScores(days int) func(context.Context) error {
 	return func(ctx context.Context) error {
 		start, err := b.countRequests(ctx)
@@ -70,7 +71,7 @@ func (b *bench) publishScores(days int) func(context.Context) error {
 	}
 }
 
-// roundedPercentile returns the EPSS percentile that Candor should store in the Finding for a report.
+// roundedPercentile returns the EPSS percentile that Candor should store in the given report's Finding.
 func (b *bench) roundedPercentile(report int, percentiles []float64) float64 {
 	highest := 0.0
 	for n := range b.size.entries {
@@ -86,8 +87,8 @@ func (b *bench) roundedPercentile(report int, percentiles []float64) float64 {
 	return 0
 }
 
-// scores returns the percentile of each vulnerability on the given day, or zeros for day 0. Each percentile stays within half a percentage
-// point of its average over time.
+// scores returns the EPSS percentile of each vulnerability on the given day, or zeros for day 0. Each percentile stays within half a
+// percentage point of its long-term average.
 func scores(day int) []float64 {
 	percentiles := make([]float64, maxCVE)
 	if day == 0 {

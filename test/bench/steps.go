@@ -49,7 +49,7 @@ type bench struct {
 	peak       int
 }
 
-// round records how long it took to create and update the baseline's Findings, and how long Candor's subsequent first start took.
+// round holds the durations measured in one round: creating the baseline Findings, updating them, and starting Candor for the first time.
 type round struct{ createDuration, updateDuration, firstStartDuration time.Duration }
 
 // runInParallel calls do(i) for each i from 0 to n-1, with up to size.workers calls in parallel.

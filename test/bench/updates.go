@@ -83,7 +83,7 @@ func (w watchFindings) WatchWithContext(ctx context.Context, options metav1.List
 	return w.Watch(ctx, &candorv1alpha1.FindingList{}, &client.ListOptions{Raw: &options})
 }
 
-// updateReport adds a vulnerability to report i and records the start time in l.
+// updateReport adds a vulnerability to the report with index i and records the start time of the update in l.
 func (b *bench) updateReport(ctx context.Context, i int, l *latencies) error {
 	report := b.report(i)
 	if err := b.cluster.Client.Get(ctx, client.ObjectKeyFromObject(report), report); err != nil {

@@ -53,7 +53,7 @@ func Deployment(namespace, name string) *appsv1.Deployment {
 	}
 }
 
-// ReplicaSet returns a ReplicaSet for the given revision of owner. If owner is nil, the ReplicaSet has no owner reference.
+// ReplicaSet returns a ReplicaSet for the given revision of the owner Deployment. If owner is nil, the ReplicaSet has no owner reference.
 func ReplicaSet(owner *appsv1.Deployment, namespace, name string, revision int) *appsv1.ReplicaSet {
 	rs := &appsv1.ReplicaSet{
 		ObjectMeta: metav1.ObjectMeta{
@@ -128,7 +128,8 @@ func VulnerabilityReport(namespace, kind, name, container string, entries []any,
 	return report
 }
 
-// CheckReport returns a report for the object identified by kind and name. reportKind is "ConfigAuditReport" or "RbacAssessmentReport".
+// CheckReport returns a report for the object with the given kind and name. The reportKind argument is "ConfigAuditReport" or
+// "RbacAssessmentReport".
 func CheckReport(reportKind, namespace, kind, name string, checks []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	report := Report(reportKind, namespace, kind, name, map[string]any{
 		"summary": map[string]any{"criticalCount": int64(0), "highCount": int64(0), "mediumCount": int64(0), "lowCount": int64(0)},
@@ -163,7 +164,8 @@ func SecretReport(namespace, kind, name, container string, secrets []any, change
 	return report
 }
 
-// Report wraps body in a Trivy Operator report of kind reportKind. The kind and name arguments identify the scanned object.
+// Report returns a Trivy Operator report with the given body. The reportKind argument is the kind of the report. The kind and name
+// arguments identify the scanned object.
 func Report(reportKind, namespace, kind, name string, body map[string]any) *unstructured.Unstructured {
 	body["updateTimestamp"] = "2026-11-01T10:00:00Z"
 	body["scanner"] = map[string]any{"name": "Trivy", "vendor": "Aqua Security", "version": "0.72.0"}

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// OpenReport returns an openreports.io Report with the given results. To mimic Kyverno, set name to the scanned resource's UID.
+// OpenReport returns an openreports.io Report with the given results. To mimic Kyverno, pass the scanned resource's UID as the name.
 func OpenReport(namespace, name string, results []any, change ...func(*unstructured.Unstructured)) *unstructured.Unstructured {
 	return ruleReport("openreports.io/v1alpha1", "Report", namespace, name, results, change)
 }
@@ -41,8 +41,8 @@ func Scope(kind, name string) func(*unstructured.Unstructured) {
 	}
 }
 
-// Result returns the result of a rule. outcome is "pass", "fail", "warn", "error" or "skip". The objects are references created with
-// Object. If there are none, the result applies to the report's scope.
+// Result returns a report entry for one rule. The outcome argument is "pass", "fail", "warn", "error" or "skip". Use the Object function to
+// create the object references. If you pass no references, the result applies to the report's scope.
 func Result(source, policy, rule, outcome, severity string, objects ...any) map[string]any {
 	result := map[string]any{
 		"source": source, "policy": policy, "rule": rule, "result": outcome, "scored": true, "category": "Best Practices",
@@ -64,7 +64,8 @@ func Object(namespace, kind, name string) map[string]any {
 	return map[string]any{"apiVersion": apiVersions[kind], "kind": kind, "name": name, "namespace": namespace}
 }
 
-// Pod returns a pod with one container. If owner is not nil, it becomes the pod's controller, and kind must be the owner's kind.
+// Pod returns a pod with one container. If owner is not nil, it becomes the pod's controller. In that case, the kind argument must be the
+// owner's kind.
 func Pod(namespace, name string, owner metav1.Object, kind string) *corev1.Pod {
 	pod := &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},

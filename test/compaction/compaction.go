@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package compaction checks that implementations of signals.ReportType.Compact honor its contract.
+// Package compaction checks that implementations of signals.ReportType.Compact honor the method's contract.
 package compaction
 
 import (

@@ -76,8 +76,8 @@ func writeModule(p pins) (string, error) {
 
 func ignoreLines(string) bool { return false }
 
-// runGo runs the go command in dir and passes each line of standard error to handleLine, which reports whether it handled the line. If the
-// command fails, the error includes the last few unhandled lines.
+// runGo runs the go command in dir and passes each line of standard error to handleLine. That callback returns true if it handled the line.
+// If the command fails, the error includes the last few unhandled lines.
 func runGo(ctx context.Context, dir string, stdout io.Writer, handleLine func(line string) bool, args ...string) error {
 	cmd := exec.CommandContext(ctx, "go", args...)
 	cmd.Dir, cmd.Stdout = dir, stdout

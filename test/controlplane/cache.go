@@ -45,7 +45,8 @@ func (c cache) find(name string) (string, bool) {
 	return dir, c.isComplete(dir)
 }
 
-// ensure returns the path of the named cache entry. If the entry is missing or damaged, ensure first calls build to populate it.
+// ensure returns the path of the named cache entry. If the entry is missing or damaged, ensure first calls the build function to populate
+// the entry.
 func (c cache) ensure(ctx context.Context, name string, build func(dir string) error) (string, error) {
 	dir, found := c.find(name)
 	if found {
@@ -65,8 +66,8 @@ func (c cache) ensure(ctx context.Context, name string, build func(dir string) e
 	return dir, c.populate(dir, build)
 }
 
-// populate runs build in a temporary directory and then renames that directory to dir. The caller must hold the lock because populate also
-// deletes temporary directories left by other builds.
+// populate runs the build function in a temporary directory and then renames that directory to dir. The caller must hold the lock because
+// populate also deletes temporary directories left by other builds.
 func (c cache) populate(dir string, build func(dir string) error) error {
 	unfinished, _ := filepath.Glob(filepath.Join(c.root, tempPrefix+"*"))
 	for _, old := range unfinished {
@@ -89,7 +90,7 @@ func (c cache) populate(dir string, build func(dir string) error) error {
 	return os.Rename(work, dir)
 }
 
-// writeManifest records the size of each file so that damaged directories are detected and rebuilt.
+// writeManifest records the size of each file so that the cache can detect and rebuild damaged entries.
 func (c cache) writeManifest(dir string) error {
 	content, err := c.listFiles(dir)
 	if err != nil {

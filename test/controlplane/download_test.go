@@ -42,8 +42,8 @@ func releaseArchive(t *testing.T) []byte {
 	return content.Bytes()
 }
 
-// newSources returns sources that download from a local server. The downloaded etcd differs from the built one, so tests can check which
-// source was used.
+// newSources returns a sources value that downloads from a local server. The downloaded etcd binary differs from the built one, so tests
+// can check which source was used.
 func newSources(t *testing.T) (s sources, log *strings.Builder, requests *int) {
 	t.Helper()
 	content := releaseArchive(t)

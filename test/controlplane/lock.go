@@ -14,8 +14,8 @@ import (
 
 const lockPoll = 200 * time.Millisecond
 
-// lock acquires an exclusive lock on path. The function polls because canceling ctx would not interrupt a blocking flock. If the process
-// exits or is killed, the kernel releases the lock.
+// lock acquires an exclusive lock on the file at the given path. The function polls because canceling ctx would not interrupt a blocking
+// flock. If the process exits or is killed, the kernel releases the lock.
 func lock(ctx context.Context, path string, onWait func()) (unlock func(), err error) {
 	file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
 	if err != nil {

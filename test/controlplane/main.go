@@ -69,8 +69,8 @@ type sources struct {
 	log        io.Writer
 }
 
-// find returns the directory that contains the control plane binaries. source is "download", "build" or empty. If source is empty, find
-// tries the cache, then a download, then conda-forge, then a build.
+// find returns the directory that contains the control plane binaries. The source argument is "download", "build" or an empty string. If
+// source is empty, find tries the cache, then a download, then conda-forge, then a build.
 func (s sources) find(ctx context.Context, source string) (string, error) {
 	switch source {
 	case "download":

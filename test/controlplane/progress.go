@@ -12,7 +12,7 @@ type tracker struct {
 	done    map[string]bool
 }
 
-// newTracker parses "go list" output in listFormat. Each line holds a package followed by its imports.
+// newTracker parses "go list" output that was formatted with listFormat. Each line holds a package followed by its imports.
 func newTracker(listing string) *tracker {
 	t := &tracker{imports: map[string][]string{}, done: map[string]bool{}}
 	for line := range strings.Lines(listing) {

@@ -7,5 +7,5 @@ package databases
 
 import "syscall"
 
-// killWithParent is a no-op outside Linux. If the test process is killed, the database keeps running.
+// killWithParent is a no-op on platforms other than Linux. If the test process is killed, the database keeps running.
 func killWithParent(*syscall.SysProcAttr) {}

@@ -24,7 +24,7 @@ type server struct {
 	dir  string
 	port int
 	// credential identifies the user that the process runs as. If it is nil, the process runs as the current user. The databases refuse to
-	// run as root, so "nobody" is used when the tests run as root.
+	// run as root, so they run as the "nobody" user when the tests run as root.
 	credential *syscall.Credential
 
 	process *os.Process
@@ -90,7 +90,7 @@ func (s *server) run(ctx context.Context, program string, args ...string) error 
 	return nil
 }
 
-// start launches the program and waits until its standard error contains the text in the ready argument.
+// start launches the program and waits until the program writes the given readiness message to standard error.
 func (s *server) start(ctx context.Context, ready, program string, args ...string) error {
 	command := s.command(context.WithoutCancel(ctx), program, args...)
 	killWithParent(command.SysProcAttr)
@@ -149,7 +149,7 @@ func (s *server) stop() {
 	_ = os.RemoveAll(s.dir)
 }
 
-// findProgram looks for program in PATH and then in dirs, which may be glob patterns.
+// findProgram looks for the given program in PATH and then in dirs. Each element of dirs may be a glob pattern.
 func findProgram(program string, dirs ...string) (string, error) {
 	if path, err := exec.LookPath(program); err == nil {
 		return path, nil

@@ -33,7 +33,7 @@ func startCluster(ctx context.Context) (*kube.Cluster, error) {
 	return cluster, nil
 }
 
-// serveControlPlane prints instructions for using the API server. Unless the once argument is true, the function then blocks until ctx is
+// serveControlPlane prints instructions for using the API server. If the once argument is false, the function then blocks until ctx is
 // canceled.
 func serveControlPlane(ctx context.Context, cluster *kube.Cluster, dir string, once bool, out *terminal) error {
 	admin, manager := filepath.Join(dir, "admin.kubeconfig"), filepath.Join(dir, "manager.kubeconfig")

@@ -124,7 +124,7 @@ func (d *demo) printFindings(ctx context.Context) error {
 	return d.printTable(ctx, d.cluster.Config, "kubectl get findings -A", "/apis/candor.dev/v1alpha1/findings")
 }
 
-// waitForFindings waits until the matches function returns true for at least count Findings.
+// waitForFindings waits until at least the given number of Findings satisfy the matches function.
 func (d *demo) waitForFindings(ctx context.Context, what string, count int, matches func(candorv1alpha1.Finding) bool) error {
 	return d.waitFor(ctx, what, func(ctx context.Context) (bool, error) {
 		findings, err := d.listFindings(ctx)

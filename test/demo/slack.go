@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
-// showBudget demonstrates that Candor stops explaining new Findings once the LLM budget is exhausted.
+// showBudget demonstrates that Candor stops generating explanations for new Findings once the LLM budget is exhausted.
 func (d *demo) showBudget(ctx context.Context) error {
 	d.printStep("You limit Candor to one LLM request per day. Step 1 already used it, so a new Finding is not explained.")
 	policy := &candorv1alpha1.OperatingPolicy{ObjectMeta: metav1.ObjectMeta{Name: candorv1alpha1.OperatingPolicyName}}

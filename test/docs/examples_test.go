@@ -118,7 +118,8 @@ func pagesInOrder(t *testing.T) []string {
 	return pages
 }
 
-// findExamples returns the objects that a page applies. It looks for them in YAML blocks, shell heredocs and references to config/samples.
+// findExamples returns the objects that a page's examples create or update. It looks for them in YAML blocks, shell heredocs and references
+// to config/samples.
 func findExamples(t *testing.T, file string, blocks []string) []*unstructured.Unstructured {
 	t.Helper()
 	var objects []*unstructured.Unstructured
@@ -163,7 +164,8 @@ func readCodeBlocks(t *testing.T, file string) []string {
 	return texts
 }
 
-// ensureNamespace creates the object's namespace if necessary. It returns false if the kind is not installed, as is the case for OLM kinds.
+// ensureNamespace creates the object's namespace if necessary. It returns false if the CRD for the object's kind is not installed. For
+// example, the OLM CRDs are not installed.
 func ensureNamespace(t *testing.T, c client.Client, object *unstructured.Unstructured) bool {
 	t.Helper()
 	g := NewWithT(t)
@@ -181,8 +183,8 @@ func ensureNamespace(t *testing.T, c client.Client, object *unstructured.Unstruc
 	return true
 }
 
-// commandDeletes reports whether a command deletes the object. The command is passed as a regexp match: the full text, followed by the
-// kind, name and namespace. Kinds are ignored because commands may abbreviate them.
+// commandDeletes reports whether a command deletes the object. The command argument is a regexp match that holds the full text, kind, name
+// and namespace. The object's kind is not compared because commands may abbreviate kinds.
 func commandDeletes(command []string, object *unstructured.Unstructured) bool {
 	kind, name, namespace := command[1], command[2], command[3]
 	if kind == "namespace" {

@@ -113,7 +113,7 @@ func readScript(files ...string) string {
 // shellCommand matches a line together with its heredoc or its continuation lines.
 var shellCommand = regexp.MustCompile(`.*<<'?END'?\n(?s:.*?)\nEND\n|(.*\\\n)*.*\n`)
 
-// withoutCommands returns a copy of script that omits every command containing any of the given strings.
+// withoutCommands returns a copy of the script without the commands that contain any of the given strings.
 func withoutCommands(script string, texts []string) string {
 	return shellCommand.ReplaceAllStringFunc(script, func(command string) string {
 		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(command, text) }) {

@@ -3,8 +3,8 @@
 
 //go:build e2e
 
-// Package e2e tests Candor on a real cluster, installing it with config/default, Helm and OLM. Run the tests with `make e2e`. They use the
-// following environment variables:
+// Package e2e tests Candor on a real cluster. The tests install Candor with kustomize (config/default), Helm and OLM. Run the tests with
+// `make e2e`. They use the following environment variables:
 //
 //	KUBECONFIG     an administrator kubeconfig for a cluster without Candor. For the OLM tests, the VulnerabilityReport CRD must
 //	               also be absent.

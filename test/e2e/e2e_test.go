@@ -45,7 +45,7 @@ var _ = Describe("Candor installed from config/default", Ordered, func() {
 
 	AfterEach(dumpOnFailure)
 
-	It("runs with the restricted Pod Security Standard", func(ctx SpecContext) {
+	It("complies with the restricted Pod Security Standard", func(ctx SpecContext) {
 		pod := managerPod(ctx)
 		runtimeDefault := &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault}
 		Expect(pod.Spec.SecurityContext).To(Equal(&corev1.PodSecurityContext{RunAsNonRoot: new(true), SeccompProfile: runtimeDefault}))
@@ -184,10 +184,10 @@ func managerPod(ctx context.Context) *corev1.Pod {
 	return &list.Items[0]
 }
 
-// unknownProvider is the start of the warning that triggerWarning causes.
+// unknownProvider is the prefix of the admission warning that triggerWarning causes.
 const unknownProvider = "Warning: spec.providers[0]: "
 
-// triggerWarning uses a dry run to submit a SignalPolicy with an unknown provider, and returns kubectl's output.
+// triggerWarning submits a SignalPolicy with an unknown provider in dry-run mode and returns kubectl's output.
 func triggerWarning(ctx context.Context, namespace string) (string, error) {
 	cmd := exec.CommandContext(ctx, kubectlName(), "-n", namespace, "create", "--dry-run=server", "-f", "-")
 	cmd.Stdin = strings.NewReader(`{"apiVersion":"candor.dev/v1alpha1","kind":"SignalPolicy","metadata":{"name":"odd"},"spec":{"providers":["nobody"]}}`)

@@ -27,8 +27,8 @@ const (
 	fleetPassword = "first-token"
 )
 
-// fakeFleet is an instance of test/e2e/fakefleet that runs in a namespace. Pods connect to the fakefleet Service, and the tests connect
-// through the API server's proxy.
+// fakeFleet is an instance of test/e2e/fakefleet that runs in a namespace. Pods connect to it through the fakefleet Service, and the tests
+// connect through the API server's proxy.
 type fakeFleet struct {
 	namespace string
 	ca        []byte

@@ -95,7 +95,7 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 	}
 
 	// waitForTwoLists waits for two more ListPipelines requests and two more ListCollectors requests. The first request of each pair may
-	// have started before the latest change, so only the second is guaranteed to reflect it.
+	// have started before the latest change, so only the second request is guaranteed to reflect that change.
 	waitForTwoLists := func(ctx context.Context, calls int) {
 		GinkgoHelper()
 		for _, list := range []string{"ListPipelines", "ListCollectors"} {
@@ -153,7 +153,7 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		Expect(kubectl(ctx, "-n", system, "logs", deployment)).NotTo(ContainSubstring("forbidden"))
 	})
 
-	It("corrects changes made in Grafana and records an event", func(ctx SpecContext) {
+	It("reverts changes made in Grafana and records an event", func(ctx SpecContext) {
 		edited := fleet.pipeline(ctx, "node-logs")
 		edited.Contents, edited.Enabled = scrape, proto.Bool(false)
 		fleet.put(ctx, "pipelines", edited)
@@ -251,14 +251,14 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 		Expect(fleet.attributes(ctx, edge)).To(Equal(map[string]string{"environment": "staging", "floor": "3"}))
 	})
 
-	It("cleans up the cluster and Fleet Management", func(ctx SpecContext) {
+	It("cleans up the cluster and Fleet Management when the resources are deleted", func(ctx SpecContext) {
 		kubectl(ctx, "-n", namespace, "delete", fleetKinds, "--all", "--timeout=1m")
 		Expect(kubectl(ctx, "get", fleetKinds, "--all-namespaces", "-o", "name")).To(BeEmpty())
 		Expect(fleet.pipelines(ctx)).To(HaveExactElements(HaveField("GetName()", "By Hand")), "the mirrored pipeline is kept")
 		Expect(fleet.attributes(ctx, "Edge 7")).To(BeEmpty())
 	})
 
-	It("grants access to the resources only through Candor's roles", func(ctx SpecContext) {
+	It("grants access to the Fleet Management resources only through Candor's roles", func(ctx SpecContext) {
 		for _, account := range []string{"admin", "viewer", "editor"} {
 			kubectl(ctx, "-n", namespace, "create", "serviceaccount", account)
 		}

@@ -85,7 +85,7 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 		return all
 	}
 
-	It("report a missing Role and work as soon as the Role exists", func(ctx SpecContext) {
+	It("report a missing Role and become ready as soon as the Role exists", func(ctx SpecContext) {
 		Eventually(policyCondition).WithContext(ctx).WithArguments("Notifying", "message").Should(ContainSubstring("kubectl -n " + namespace + " create role"))
 		Eventually(policyCondition).WithContext(ctx).WithArguments("Receiving", "message").Should(ContainSubstring("kubectl -n " + namespace + " create role"))
 		kubectl(ctx, "-n", namespace, "create", "role", "candor-secrets", "--verb=get", "--resource=secrets", "--resource-name=hook", "--resource-name=signals")
@@ -158,8 +158,9 @@ var _ = Describe("Notifications and signals", Ordered, func() {
 	})
 })
 
-// newSignalSender returns a function that signs a body with a key and posts the body to the default SignalPolicy's endpoint. The function
-// verifies the manager's certificate and returns the HTTP status, followed by the response body if the signal was accepted.
+// newSignalSender returns a function that signs a request body and posts it to the default SignalPolicy's endpoint. The returned function
+// verifies the manager's certificate and returns the HTTP status code. If the signal was accepted, the response body follows the status
+// code.
 func newSignalSender(ctx context.Context, namespace string) func(body, key string) string {
 	GinkgoHelper()
 	var certSecret corev1.Secret

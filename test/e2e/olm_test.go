@@ -191,10 +191,10 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		Expect(getCSVField(ctx, current, "{.metadata.name}")).NotTo(BeEmpty(), "the current version is kept")
 	})
 
-	It("keeps the Findings after the documented uninstall steps, until the CRDs are deleted", func(ctx SpecContext) {
+	It("keeps the Findings during the documented uninstall steps until the CRDs are deleted", func(ctx SpecContext) {
 		commands := documentedScripts("uninstall", "Uninstall with OLM")
 		runShell(ctx, commands[0])
-		// The timeout must be shorter than the termination grace period (300 seconds) to detect a manager that ignores SIGTERM.
+		// To detect a manager that ignores SIGTERM, the timeout must be shorter than the termination grace period (300 seconds).
 		Eventually(func(g Gomega) {
 			var pods corev1.PodList
 			g.Expect(cluster.List(ctx, &pods)).To(Succeed())

@@ -103,7 +103,7 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 		waitForOutcome(ctx, "Role", "reader", candorv1alpha1.OutcomeResolved)
 	})
 
-	It("changes nothing when a workload is scaled to zero", func(ctx SpecContext) {
+	It("does not update the Finding when a workload is scaled to zero", func(ctx SpecContext) {
 		before := finding(ctx, "StatefulSet", "db")
 		kubectl(ctx, "-n", namespace, "scale", "statefulset/db", "--replicas=0")
 		Consistently(finding).WithContext(ctx).WithArguments("StatefulSet", "db").WithTimeout(30 * time.Second).Should(
@@ -117,7 +117,7 @@ var _ = Describe("Candor with Trivy Operator", Ordered, Label("trivy"), func() {
 		}
 	})
 
-	It("has no recurring Findings", func(ctx SpecContext) {
+	It("does not mark any Finding as having recurred", func(ctx SpecContext) {
 		var list candorv1alpha1.FindingList
 		Expect(cluster.List(ctx, &list, client.InNamespace(namespace))).To(Succeed())
 		Expect(list.Items).To(HaveEach(HaveField("Status.TimesRecurred", int32(0))))

@@ -45,7 +45,7 @@ var _ = Describe("Uninstalling as documented", func() {
 		Expect(fleet.pipelines(ctx)).To(BeEmpty())
 	})
 
-	It("can keep both the CRDs and the pipelines in Fleet Management", func(ctx SpecContext) {
+	It("can keep the CRDs in the cluster and the pipelines in Fleet Management", func(ctx SpecContext) {
 		commands := documentedScripts("uninstall", "Before you uninstall: Fleet Management")
 		runShell(ctx, strings.Replace(commands[1], "NAME -n NAMESPACE", "self -n "+namespace, 1))
 		runShell(ctx, commands[0])

@@ -60,13 +60,13 @@ func validateSchema(response string) error {
 }
 
 var (
-	// identifier matches IDs and versions in lowercase text, such as cve-2024-2961, ksv014 and 3.0.8-r1. It requires both a digit and a
-	// non-digit, which excludes ordinary words and counts.
+	// identifier matches IDs and versions in lowercase text, such as cve-2024-2961, ksv014 and 3.0.8-r1. A match must contain both a digit
+	// and a non-digit, so ordinary words and plain numbers do not match.
 	identifier = regexp.MustCompile(`[\w.:~+-]*(?:\d[a-z_.:~+-]|[a-z_.:~+-]\d)[\w.:~+-]*`)
 	number     = regexp.MustCompile(`\d+`)
 )
 
-// isGrounded reports whether the hypotheses are grounded in the evidence. They must mention at least one entry, and every ID,
+// isGrounded reports whether the hypotheses are grounded in the evidence. The hypotheses must mention at least one entry, and every ID,
 // package and version that they mention must appear in the evidence.
 func isGrounded(c testCase, hypotheses []candorv1alpha1.Hypothesis) bool {
 	text, evidence := joinHypotheses(hypotheses...), strings.ToLower(c.prompt.User)
@@ -91,8 +91,8 @@ func mentionsBestVersion(c testCase, hypotheses []candorv1alpha1.Hypothesis) boo
 	})
 }
 
-// bestVersions returns the versions that fix the most entries. It assumes that packages with the same installed version share a source
-// package and are upgraded together.
+// bestVersions returns the package versions that fix the most vulnerabilities. It assumes that packages with the same installed version
+// share a source package and are upgraded together.
 func bestVersions(entries []candorv1alpha1.Entry) []string {
 	var best []string
 	most := 1
@@ -113,7 +113,7 @@ func bestVersions(entries []candorv1alpha1.Entry) []string {
 	return best
 }
 
-// padNumbers zero-pads each number in version so that versions can be compared as strings.
+// padNumbers zero-pads each number in a version string so that versions can be compared as strings.
 func padNumbers(version string) string {
 	return number.ReplaceAllStringFunc(version, func(n string) string { return strings.Repeat("0", max(0, 20-len(n))) + n })
 }
@@ -144,7 +144,7 @@ func joinHypotheses(hypotheses ...candorv1alpha1.Hypothesis) string {
 	return b.String()
 }
 
-// containsWord reports whether text contains a whole-word match for word. The characters +, ~ and - count as part of a word.
+// containsWord reports whether text contains the given word as a whole word. The characters "+", "~" and "-" count as part of a word.
 func containsWord(text, word string) bool {
 	return regexp.MustCompile(`(^|[^\w+~-])` + regexp.QuoteMeta(word) + `($|[^\w+~-])`).MatchString(text)
 }

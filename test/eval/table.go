@@ -25,7 +25,7 @@ func header() string {
 	return formatRow(append(titles, "Tokens", "Time", "Cost", "Prompt"))
 }
 
-// row formats the results as a Markdown table row. Tokens, time and cost are averages per request.
+// row formats the results as a Markdown table row. The token counts, duration and cost are averages per request.
 func (e *evaluation) row() string {
 	cells := []string{e.model.Name}
 	for _, check := range checks {

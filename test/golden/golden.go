@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package golden compares messages with the entries in a package's testdata/messages.golden file. Use it if the wording of a message is
-// the feature under test, as with parser errors and command output.
+// Package golden compares messages with the entries in a package's testdata/messages.golden file. Use this package if the wording of a
+// message is the feature under test, as with parser errors and command output.
 package golden
 
 import (
@@ -24,7 +24,7 @@ import (
 
 const file = "testdata/messages.golden"
 
-// mu serializes access to the file, which parallel tests share.
+// mu serializes access to the golden file, which parallel tests share.
 var mu sync.Mutex
 
 // Message returns a matcher that compares a string with the golden entry for the current test. To check several messages in one test, give

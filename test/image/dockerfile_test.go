@@ -67,7 +67,8 @@ func readFile(t *testing.T, file string) string {
 	return string(content)
 }
 
-// findSubmatch searches a file for a regular expression, which must have exactly one capture group, and returns the captured text.
+// findSubmatch matches a regular expression against a file's contents and returns the captured text. The expression must have exactly one
+// capture group.
 func findSubmatch(t *testing.T, file, expression string) string {
 	t.Helper()
 	found := regexp.MustCompile(expression).FindStringSubmatch(readFile(t, file))

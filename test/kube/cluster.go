@@ -40,8 +40,8 @@ const (
 type Options struct {
 	// Scheme is the scheme that Cluster.Client uses. Defaults to a scheme with only the built-in kinds.
 	Scheme *runtime.Scheme
-	// CRDs lists the CRD files or directories to install. If nil, it defaults to config/crd/bases. To install no CRDs, pass an empty slice.
-	// The manager must work without third-party CRDs, so do not add them here.
+	// CRDs lists the CRD files or directories to install. If the slice is nil, the CRDs in config/crd/bases are installed. To install no
+	// CRDs, pass an empty slice. The manager must work without third-party CRDs, so do not add them here.
 	CRDs []string
 	// FeatureGates is the value of the API server's --feature-gates flag, if any.
 	FeatureGates string
@@ -120,7 +120,7 @@ func (c *Cluster) Kubeconfig(path string) error {
 	return os.Chmod(path, 0o600) // WriteFile does not change the mode of an existing file
 }
 
-// apply creates or updates an object with server-side apply, which makes the Install methods idempotent.
+// apply creates or updates an object with server-side apply so that the Install methods are idempotent.
 func (c *Cluster) apply(ctx context.Context, object *unstructured.Unstructured) error {
 	err := c.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), fieldOwner, client.ForceOwnership)
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	"sync"
 )
 
-// Counter counts requests to the API server. To attach it to a client, call config.Wrap(counter.Wrap). Each retry counts as a separate
-// request.
+// Counter counts requests to the API server. To attach a Counter to a client, call config.Wrap(counter.Wrap). Each retry counts as a
+// separate request.
 type Counter struct {
 	mu       sync.Mutex
 	requests []*Request

@@ -142,8 +142,8 @@ func (c *Cluster) waitForCRD(ctx context.Context, crd *unstructured.Unstructured
 	return nil
 }
 
-// waitForObjects waits for the API server to start serving crd's resources or, if served is false, to stop serving them. CRD changes take a
-// moment to propagate.
+// waitForObjects waits until the API server serves the given CRD's resources. If the served argument is false, it waits until they are no
+// longer served. The wait is necessary because CRD changes take a moment to propagate.
 func (c *Cluster) waitForObjects(ctx context.Context, crd *unstructured.Unstructured, served bool) error {
 	kind := schema.GroupVersionKind{Version: firstVersion(crd)}
 	kind.Group, _, _ = unstructured.NestedString(crd.Object, "spec", "group")
@@ -163,7 +163,7 @@ func (c *Cluster) waitForObjects(ctx context.Context, crd *unstructured.Unstruct
 	return nil
 }
 
-// firstVersion returns the name of the first version listed in crd.
+// firstVersion returns the name of the first version listed in the given CRD.
 func firstVersion(crd *unstructured.Unstructured) string {
 	versions, _, _ := unstructured.NestedSlice(crd.Object, "spec", "versions")
 	for _, item := range versions {

@@ -17,8 +17,8 @@ const (
 	assetsHint = "run make test, or set " + assetsVariable + " to the directory that `go run -C test/controlplane .` prints"
 )
 
-// checkAssetsDir checks that dir contains etcd and kube-apiserver. Without this check, a missing binary would go unnoticed until envtest
-// timed out.
+// checkAssetsDir checks that dir contains the etcd and kube-apiserver binaries. Without this check, a missing binary would go unnoticed
+// until envtest timed out.
 func checkAssetsDir(dir string) (string, error) {
 	if dir == "" {
 		return "", fmt.Errorf("%s is not set: %s", assetsVariable, assetsHint)
@@ -31,8 +31,8 @@ func checkAssetsDir(dir string) (string, error) {
 	return dir, nil
 }
 
-// moduleRoot returns the module's root directory. It searches upwards from the working directory because -trimpath removes source file
-// paths.
+// moduleRoot returns the module's root directory. It searches upwards from the working directory because source file paths are not
+// available in builds that use -trimpath.
 func moduleRoot() (string, error) {
 	start, err := os.Getwd()
 	if err != nil {

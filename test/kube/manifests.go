@@ -17,8 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 )
 
-// kustomization is the supported subset of kustomization.yaml. The json.RawMessage fields are unused and are declared only so that strict
-// decoding accepts them.
+// kustomization holds the kustomization.yaml fields that this package supports. The json.RawMessage fields are unused and are declared only
+// so that strict decoding accepts them.
 type kustomization struct {
 	Resources  []string `json:"resources"`
 	Namespace  string   `json:"namespace"`
@@ -53,7 +53,7 @@ func readKustomization(dir string, strict bool) (kustomization, error) {
 	return k, nil
 }
 
-// readObjects loads the resources listed in dir's kustomization.yaml.
+// readObjects loads the resources listed in the kustomization.yaml file in dir.
 func readObjects(dir string) ([]*unstructured.Unstructured, error) {
 	k, err := readKustomization(dir, true)
 	if err != nil {

@@ -23,7 +23,7 @@ const (
 	permissionPoll = 20 * time.Millisecond
 )
 
-// waitForPermissions waits for the manager's roles to take effect. It polls one sample permission from each bound role.
+// waitForPermissions waits for the manager's roles to take effect. It repeatedly checks one permission from each role that has a binding.
 func waitForPermissions(ctx context.Context, manager *rest.Config, r permissions) error {
 	samples, err := samplePermissions(r.objects)
 	if err != nil {
@@ -48,7 +48,7 @@ func waitForPermissions(ctx context.Context, manager *rest.Config, r permissions
 	return nil
 }
 
-// samplePermissions returns the first permission of each bound role.
+// samplePermissions returns the first permission of each role that has a binding.
 func samplePermissions(objects []*unstructured.Unstructured) ([]authorizationv1.ResourceAttributes, error) {
 	roles := map[string]rbacv1.ClusterRole{}
 	for _, object := range objects {

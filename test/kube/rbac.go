@@ -30,7 +30,7 @@ type permissions struct {
 	objects   []*unstructured.Unstructured
 }
 
-// readPermissions reads config/rbac under root, keeping only ServiceAccounts, roles and bindings.
+// readPermissions reads the ServiceAccounts, roles and bindings from config/rbac in the given root directory. Other resources are ignored.
 func readPermissions(root string) (permissions, error) {
 	overlay, err := readKustomization(filepath.Join(root, "config", "default"), false)
 	if err != nil {

@@ -53,7 +53,7 @@ func parseRequest(req *http.Request) Request {
 	return r
 }
 
-// parsePath parses the path after the API version: [namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]].
+// parsePath parses the part of a URL path that follows the API version: [namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]].
 func (r *Request) parsePath(parts []string) {
 	if parts[0] == "namespaces" && len(parts) > 2 && parts[2] != "status" && parts[2] != "finalize" {
 		r.Namespace, parts = parts[1], parts[2:]

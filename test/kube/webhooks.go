@@ -10,9 +10,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// InstallWebhooks installs the webhook configurations from manifestPath so that the API server calls a local webhook server. That server
-// must listen on the returned host and port and use tls.crt and tls.key from certDir. Until the webhook server is running, all calls to the
-// webhooks fail. The name prefix from config/default is not applied.
+// InstallWebhooks installs the webhook configurations from manifestPath so that the API server calls a local webhook server. The webhook
+// server must listen on the returned host and port. It must use the tls.crt and tls.key files in certDir. Until the webhook server is
+// running, all calls to the webhooks fail. The name prefix from config/default is not applied.
 func (c *Cluster) InstallWebhooks(ctx context.Context, manifestPath string) (certDir, host string, port int, err error) {
 	if err := ctx.Err(); err != nil {
 		return "", "", 0, err

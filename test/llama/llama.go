@@ -30,7 +30,8 @@ type Server struct {
 	exited  chan struct{}
 }
 
-// Install downloads llama.cpp and the model if necessary and returns the path of llama-server. root is the repository's root directory.
+// Install downloads llama.cpp and the model if necessary and returns the path of llama-server. The root argument is the repository's
+// top-level directory.
 func Install(root string) (string, error) {
 	output, err := exec.Command("make", "--silent", "--no-print-directory", "-C", root, "tool-llama").Output()
 	if failure := (*exec.ExitError)(nil); errors.As(err, &failure) {
@@ -92,7 +93,7 @@ func (s *Server) isReady() bool {
 // Suspend pauses the server until Resume is called. In the meantime, the kernel continues to accept connections.
 func (s *Server) Suspend() error { return s.command.Process.Signal(syscall.SIGSTOP) }
 
-// Resume resumes a suspended server.
+// Resume undoes Suspend so that the server processes requests again.
 func (s *Server) Resume() error { return s.command.Process.Signal(syscall.SIGCONT) }
 
 // Kill terminates the server immediately, even if requests are in flight.

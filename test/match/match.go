@@ -21,7 +21,8 @@ func Substrings(parts ...string) types.GomegaMatcher {
 	return gomega.And(matchers...)
 }
 
-// Prefixes succeeds if a slice has one element per prefix and each element starts with the corresponding prefix.
+// Prefixes succeeds if each element of a slice starts with the corresponding prefix. The number of elements must equal the number of
+// prefixes.
 func Prefixes(prefixes ...string) types.GomegaMatcher {
 	var matchers []any
 	for _, prefix := range prefixes {

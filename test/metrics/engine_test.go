@@ -102,7 +102,7 @@ func (s *seriesSet) At() storage.Series                { return s.series[s.next-
 func (s *seriesSet) Err() error                        { return nil }
 func (s *seriesSet) Warnings() annotations.Annotations { return nil }
 
-// formatSamples renders each sample's labels and value as a line and sorts the lines.
+// formatSamples returns one line for each sample, in sorted order. Each line contains the sample's labels and value.
 func formatSamples(vector promql.Vector) []string {
 	lines := []string{}
 	for _, sample := range vector {

@@ -20,7 +20,8 @@ const (
 	rulesFile     = "../../config/prometheus/rules.yaml"
 )
 
-// query is a PromQL expression from an alert or panel. source identifies the alert or panel. legend is set only for panels.
+// query is a PromQL expression from an alert or panel. The source field identifies the alert or panel. The legend field is set only for
+// panels.
 type query struct{ source, expr, legend string }
 
 // panel is the subset of a Grafana panel that the tests need.

@@ -58,8 +58,8 @@ func useFleet(g Gomega, o *app.FleetOptions, fleet *fleetserver.Server, dir stri
 	g.Expect(err).NotTo(HaveOccurred())
 }
 
-// populateFleetMetrics populates the Fleet Management metrics by creating Pipelines, Collectors, discoveries and an ExternalAttributeSync.
-// It also causes three problems: a drifted pipeline, a blocked deletion and an unregistered collector.
+// populateFleetMetrics populates the Fleet Management metrics by creating Pipelines, Collectors, discovery resources and an
+// ExternalAttributeSync. It also causes three problems: a drifted pipeline, a blocked deletion and an unregistered collector.
 func populateFleetMetrics(ctx context.Context, g Gomega, c client.Client, fleet *fleetserver.Server, inventory string) {
 	meta := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: namespace, Name: name} }
 	changed := &fleetmanagementv1alpha1.Pipeline{ObjectMeta: meta("changed")}

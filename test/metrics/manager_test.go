@@ -39,7 +39,7 @@ const (
 type families map[string]*dto.MetricFamily
 
 // collectMetrics runs a leader and a standby replica against a real API server and returns the metrics of each. Many metrics are exported
-// only after their first use, so collectMetrics exercises the leader before gathering them.
+// only after their first use, so collectMetrics exercises the leader before it gathers the metrics.
 func collectMetrics(t *testing.T) (leader, standby families) {
 	t.Helper()
 	g, ctx := NewWithT(t), t.Context()

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/test/needs"
 )
 
-// promtool runs promtool with the given arguments and fails the test on error.
+// promtool runs the promtool binary with the given arguments. If the command returns an error, the test fails.
 func promtool(t *testing.T, arguments ...string) {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), needs.Program(t, "promtool"), arguments...).CombinedOutput()

@@ -23,7 +23,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// targetLabels holds the labels that Prometheus Operator adds.
+// targetLabels holds the labels that Prometheus Operator adds to every scrape target.
 var targetLabels = []string{"namespace", "job", "pod", "container", "service", "endpoint", "instance"}
 
 // knownValues contains valid label values that may be missing from the collected metrics.

@@ -135,7 +135,8 @@ func fleetScenarios() map[string]scenario {
 	}
 }
 
-// replaceSeries merges the changes into the given series, replacing any entry that has the same metric name and labels.
+// replaceSeries merges the changes into the given series. Each change replaces any existing series that has the same metric name and
+// labels.
 func replaceSeries(series []string, changes ...string) []string {
 	for _, change := range withTarget("candor-0", changes...) {
 		name := change[:strings.LastIndex(change, "}")]

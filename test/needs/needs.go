@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package needs finds optional programs that some tests run.
+// Package needs locates the optional programs that some tests depend on.
 package needs
 
 import (
@@ -11,8 +11,8 @@ import (
 	"testing"
 )
 
-// Program searches PATH for each of the names in turn and returns the first match. If there is none, the test fails in CI and is skipped
-// elsewhere.
+// Program searches PATH for each of the names in turn and returns the first match. If no program is found, the test fails in CI and is
+// skipped in other environments.
 func Program(t testing.TB, names ...string) string {
 	t.Helper()
 	for _, name := range names {

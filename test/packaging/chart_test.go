@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package packaging tests the Helm chart in charts/candor and the release script. It is in a separate module so that the manager does not
-// depend on Helm.
+// Package packaging tests the release script and the Helm chart in charts/candor. The package is in a separate module so that the manager
+// does not depend on Helm.
 package packaging
 
 import (
@@ -107,8 +107,8 @@ func kustomize(t *testing.T, dirs ...string) objects {
 	return all
 }
 
-// normalize prepares o so that the chart can be compared with config/. It drops the Namespace, strips labels and annotations, and sorts
-// lists by name.
+// normalize prepares the objects so that the rendered chart can be compared with the manifests in config/. It drops the Namespace, strips
+// labels and annotations, and sorts lists by name.
 func (o objects) normalize() objects {
 	compared := objects{}
 	for key, object := range o {
@@ -124,7 +124,7 @@ func (o objects) normalize() objects {
 	return compared
 }
 
-// sortByName walks a value and sorts every list by the "name" field of its items.
+// sortByName recursively sorts every list in a value by the "name" field of the list items.
 func sortByName(value any) {
 	switch v := value.(type) {
 	case map[string]any:

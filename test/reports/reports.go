@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package reports reads reports in the same way as the report controller.
+// Package reports lets tests parse scanner reports in the same way as the report controller does.
 package reports
 
 import (

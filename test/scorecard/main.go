@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Command candor-scorecard runs Candor's custom Operator SDK scorecard tests and prints a TestStatus. It runs the tests named in its
-// arguments, or all tests if there are no arguments. It reads the bundle from BUNDLE_DIR, which defaults to /bundle. As the scorecard
-// requires, the exit code is 0 even if a test fails.
+// arguments, or all tests if there are no arguments. It reads the bundle from BUNDLE_DIR, which defaults to /bundle. The exit code is 0
+// even if a test fails, as required by the scorecard.
 package main
 
 import (

@@ -48,7 +48,8 @@ func TestOperatorSDKReportsNoErrorsOrWarnings(t *testing.T) {
 	}
 }
 
-// Operator SDK's scorecard runs its tests in pods, with the bundle in /bundle. This test runs the same programs in a chroot environment.
+// Operator SDK's scorecard runs its tests in pods, where the bundle is available at /bundle. This test runs the same programs in a chroot
+// environment.
 func TestBuiltInScorecardTestsPassWithoutSuggestions(t *testing.T) {
 	g, chroot := NewWithT(t), t.TempDir()
 	const program = "/scorecard-test"

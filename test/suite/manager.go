@@ -22,8 +22,8 @@ func NewClock() *clocktesting.FakeClock {
 	return clocktesting.NewFakeClock(time.Date(2026, 11, 30, 12, 0, 0, 0, time.UTC))
 }
 
-// NewRunningClock returns a fake clock that advances in real time until ctx is done. Specs can call Step to skip ahead. The controllers'
-// work queues use this clock, so short delays, such as the backoff after a conflict, elapse on their own.
+// NewRunningClock returns a fake clock that advances in real time until ctx is done. Specs can call Step to skip ahead. Because the
+// controllers' work queues use this clock, short delays such as the backoff after a conflict elapse without a call to Step.
 func NewRunningClock(ctx context.Context) *clocktesting.FakeClock {
 	const tick = 50 * time.Millisecond
 	c := NewClock()
@@ -69,7 +69,7 @@ type Manager struct {
 	Cache client.Reader
 	// Cancel signals the manager to stop and returns immediately.
 	Cancel context.CancelFunc
-	// Ended receives the manager's error, or nil, when the manager exits.
+	// Ended receives a value when the manager exits: the manager's error, or nil after a clean shutdown.
 	Ended <-chan error
 }
 
@@ -117,8 +117,8 @@ type RoundTrip func(*http.Request) (*http.Response, error)
 // RoundTrip implements http.RoundTripper.
 func (f RoundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
-// Sum adds up the series of the named counter or gauge. To filter the series, pass labels as alternating names and values. If the metrics
-// cannot be gathered, Sum returns -1.
+// Sum returns the total value of all series in the named counter or gauge. To filter the series, pass labels as alternating names and
+// values. If the metrics cannot be gathered, Sum returns -1.
 func Sum(metrics prometheus.Gatherer, name string, labels ...string) float64 {
 	families, err := metrics.Gather()
 	if err != nil {

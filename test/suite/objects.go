@@ -74,7 +74,7 @@ func (c *Cluster) Events(ctx context.Context, namespace string) []eventsv1.Event
 	return list.Items
 }
 
-// EventNotes returns the notes of a namespace's events, filtered by reason. The result is sorted.
+// EventNotes returns the notes of the events in a namespace that have the given reason. The result is sorted.
 func (c *Cluster) EventNotes(ctx context.Context, namespace, reason string) []string {
 	GinkgoHelper()
 	var notes []string

@@ -49,7 +49,7 @@ type Cluster struct {
 	forbidden *kube.ForbiddenLog
 }
 
-// Start starts a control plane with the CRDs and the manager's RBAC resources. The control plane is stopped when the suite ends.
+// Start starts a control plane and installs the CRDs and the manager's RBAC resources. The control plane is stopped when the suite ends.
 func Start(ctx context.Context) *Cluster {
 	GinkgoHelper()
 	logger, forbidden := kube.WatchForbidden(GinkgoLogr)

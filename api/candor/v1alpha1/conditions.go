@@ -3,12 +3,12 @@
 
 package v1alpha1
 
-// Condition types. The normal status is True for all conditions except ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
+// Condition types. In normal operation, conditions are True. The exceptions are ReceiverFull, FieldsWithoutEffect, BudgetExhausted,
 // LLMPaused, Expired, Suppressed and Overdue.
 const (
-	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the entire spec. On an Explanation,
-	// the condition is True when the LLM has returned at least one hypothesis. On a sink, the condition is True when no notifications are
-	// awaiting delivery.
+	// ConditionReady is True on a SignalPolicy, OperatingPolicy or Suppression when Candor can apply the resource's entire spec. On an
+	// Explanation, the condition is True when the LLM has returned at least one hypothesis. On a sink, the condition is True when no
+	// notifications are awaiting delivery.
 	ConditionReady = "Ready"
 	// ConditionProviderAvailable is True when Candor is watching reports from all selected providers. Used on SignalPolicy.
 	ConditionProviderAvailable = "ProviderAvailable"
@@ -17,8 +17,8 @@ const (
 	// ConditionReceiving is True when the signal receiver is accepting signals for the policy. The condition is absent if the policy does
 	// not use the receiver. Used on SignalPolicy.
 	ConditionReceiving = "Receiving"
-	// ConditionReceiverFull is True when the SignalPolicy has too many Findings to accept new signals. The condition is absent
-	// otherwise. Used on SignalPolicy.
+	// ConditionReceiverFull is True when the SignalPolicy cannot accept new signals because it has too many Findings. The condition is
+	// absent otherwise. Used on SignalPolicy.
 	ConditionReceiverFull = "ReceiverFull"
 	// ConditionFieldsWithoutEffect is True when the spec contains fields that have no effect. The condition is absent otherwise. Used on
 	// SignalPolicy and OperatingPolicy.
@@ -34,8 +34,8 @@ const (
 	ConditionExploitDataAvailable = "ExploitDataAvailable"
 	// ConditionExpired is True when the Suppression has expired. Used on Suppression.
 	ConditionExpired = "Expired"
-	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The reason is set to the outcome. Used on
-	// Finding.
+	// ConditionVerified is True unless status.verificationOutcome is Stale or OutOfPolicy. The condition's reason is the value of that
+	// field. Used on Finding.
 	ConditionVerified = "Verified"
 	// ConditionSuppressed is True when a Suppression matches the whole Finding, or when all of the Finding's entries are suppressed.
 	// Used on Finding.
@@ -48,10 +48,10 @@ const (
 )
 
 // ReasonFailed means that an error occurred and no more specific reason applies. On an Explanation or in the Explained condition, this
-// reason means that the LLM returned no valid response and Candor will not retry.
+// reason means that the LLM did not return a valid response and that Candor will not retry.
 const ReasonFailed = "Failed"
 
-// ReasonNoEffect means that the fields listed in the FieldsWithoutEffect condition's message have no effect.
+// ReasonNoEffect means that some fields in the spec have no effect. The message of the FieldsWithoutEffect condition lists these fields.
 const ReasonNoEffect = "NoEffect"
 
 // Reasons for the Ready and ProviderAvailable conditions of a SignalPolicy.
@@ -60,17 +60,17 @@ const (
 	ReasonActive = "Active"
 	// ReasonUnknownProvider means that the SignalPolicy selects an unknown provider. The other selected providers are not affected.
 	ReasonUnknownProvider = "UnknownProvider"
-	// ReasonProviderUnavailable means that a provider's reports cannot be watched, usually because the provider's CRD is not installed.
+	// ReasonProviderUnavailable means that Candor cannot watch a provider's reports, usually because the provider's CRD is not installed.
 	ReasonProviderUnavailable = "ProviderUnavailable"
 	// ReasonProviderUnreachable means that a request to the API server failed, so Candor could not check whether a provider is available.
 	ReasonProviderUnreachable = "ProviderUnreachable"
-	// ReasonProviderStarting means that Candor is still listing a provider's reports.
+	// ReasonProviderStarting means that Candor is still loading the initial list of a provider's reports.
 	ReasonProviderStarting = "ProviderStarting"
 	// ReasonAvailable means that Candor is watching reports from all selected providers.
 	ReasonAvailable = "Available"
 )
 
-// Reasons for the Ready condition of a Suppression, in addition to Active. The condition remains True in these cases.
+// Reasons for the Ready condition of a Suppression, in addition to Active. The condition is still True when one of these reasons applies.
 const (
 	// ReasonNoMatch means that the Suppression does not match any Findings.
 	ReasonNoMatch = "NoMatch"
@@ -86,7 +86,7 @@ const (
 	ReasonSummaryPending = "SummaryPending"
 	// ReasonDeliveryFailed means that a notification could not be delivered. Candor retries the delivery.
 	ReasonDeliveryFailed = "DeliveryFailed"
-	// ReasonSinkMisconfigured means that notifications cannot be sent until the SignalPolicy, a Secret or a Role is fixed.
+	// ReasonSinkMisconfigured means that Candor cannot send notifications until you fix an error in the SignalPolicy, a Secret or a Role.
 	ReasonSinkMisconfigured = "SinkMisconfigured"
 )
 
@@ -115,7 +115,7 @@ type Outcome string
 const (
 	// OutcomeStillPresent means that the latest report contains the problem.
 	OutcomeStillPresent Outcome = "StillPresent"
-	// OutcomeRecurred means that the problem reappeared after it was resolved or after its workload was deleted.
+	// OutcomeRecurred means that the problem reappeared after it had been resolved or after the affected workload had been deleted.
 	OutcomeRecurred Outcome = "Recurred"
 	// OutcomeResolved means that the latest report no longer contains the problem.
 	OutcomeResolved Outcome = "Resolved"
@@ -124,7 +124,7 @@ const (
 	// OutcomeStale means that no valid report was received within the --evidence-grace period. For the webhook provider, this outcome means
 	// that the signal was not sent again within spec.webhookReceiver.staleAfterHours.
 	OutcomeStale Outcome = "Stale"
-	// OutcomeOutOfPolicy means that the problem is no longer selected by any SignalPolicy.
+	// OutcomeOutOfPolicy means that no SignalPolicy selects the problem anymore.
 	OutcomeOutOfPolicy Outcome = "OutOfPolicy"
 )
 
@@ -141,8 +141,8 @@ const (
 	ReasonSuppressed = "Suppressed"
 	// ReasonNotSuppressed means that no Suppression has ever matched the whole Finding.
 	ReasonNotSuppressed = "NotSuppressed"
-	// ReasonSuppressionEnded means that the Suppression that matched the Finding has expired, has been deleted, or no longer matches the
-	// Finding's content.
+	// ReasonSuppressionEnded means that a Suppression previously matched the Finding but has expired, has been deleted, or no longer
+	// matches the Finding's content.
 	ReasonSuppressionEnded = "SuppressionEnded"
 )
 
@@ -196,14 +196,15 @@ const (
 
 // Reasons for the ExploitDataAvailable condition of the OperatingPolicy.
 const (
-	// ReasonCurrent means that the data from all sources is current.
+	// ReasonCurrent means that the exploit data from all sources is up to date.
 	ReasonCurrent = "Current"
 	// ReasonOutdated means that the KEV catalog is more than 30 days old, or the EPSS scores are more than 7 days old. Candor still uses
-	// the data, but recent exploits may be missing from Findings.
+	// the data, but Findings may not reflect recent exploits.
 	ReasonOutdated = "Outdated"
-	// ReasonDownloadFailed means that a source could not be read. Candor retries the download and uses the previous data in the meantime.
+	// ReasonDownloadFailed means that Candor could not read an exploit data source. Candor retries the download and uses the previous data
+	// in the meantime.
 	ReasonDownloadFailed = "DownloadFailed"
-	// ReasonInvalidData means that a source returned invalid or incomplete data. Candor continues to use the previous data.
+	// ReasonInvalidData means that an exploit data source returned invalid or incomplete data. Candor continues to use the previous data.
 	ReasonInvalidData = "InvalidData"
 )
 
@@ -211,7 +212,7 @@ const (
 const (
 	// ReasonLimitReached means that explanations are delayed until the budget resets.
 	ReasonLimitReached = "LimitReached"
-	// ReasonWithinBudget means that no budget limit is delaying explanations.
+	// ReasonWithinBudget means that no explanations are waiting for a budget to reset.
 	ReasonWithinBudget = "WithinBudget"
 )
 

@@ -66,7 +66,7 @@ type Entry struct {
 	// +kubebuilder:validation:MaxLength=16
 	Severity string `json:"severity"`
 
-	// package is the name of the vulnerable package, or the path of the file that contains the secret.
+	// package is the name of the vulnerable package, or the path of the file that contains the exposed secret.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Package string `json:"package,omitempty"`
@@ -81,7 +81,7 @@ type Entry struct {
 	// +kubebuilder:validation:MaxLength=64
 	FixedVersion string `json:"fixedVersion,omitempty"`
 
-	// message describes the failed check, the type of secret, or the received signal. This field is unset for vulnerabilities.
+	// message describes the failed check, the type of exposed secret, or the received signal. This field is unset for vulnerabilities.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Message string `json:"message,omitempty"`
@@ -112,7 +112,7 @@ type ExploitedVulnerability struct {
 
 // Evidence contains the report entries selected by the namespace's SignalPolicies.
 type Evidence struct {
-	// digest is the hex-encoded SHA-256 digest of all entries, excluding their messages.
+	// digest is the hex-encoded SHA-256 digest of all entries. The entries' messages are not included in the digest.
 	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest"`
@@ -127,7 +127,7 @@ type Evidence struct {
 	// +kubebuilder:validation:Minimum=0
 	Fixable int32 `json:"fixable,omitempty"`
 
-	// bySeverity counts the entries by severity.
+	// bySeverity contains the number of entries for each severity.
 	// +optional
 	BySeverity SeverityCounts `json:"bySeverity,omitzero"`
 
@@ -165,7 +165,7 @@ type Evidence struct {
 	// +kubebuilder:validation:Maximum=100
 	EPSSPercentile int32 `json:"epssPercentile,omitempty"`
 
-	// top lists up to 25 of the most severe entries. If the entries are large, Candor lists fewer to keep the Finding small.
+	// top lists up to 25 of the most severe entries. If the entries are large, Candor lists fewer of them to limit the size of the Finding.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=25

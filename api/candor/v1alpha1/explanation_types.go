@@ -59,8 +59,8 @@ type ExplanationAttempt struct {
 	// +required
 	StartTime metav1.Time `json:"startTime"`
 
-	// deadlineTime is the time after which the attempt no longer counts as in progress. This deadline matters if Candor stops before the
-	// response arrives.
+	// deadlineTime is the time after which the attempt no longer counts as in progress. This deadline ensures that the attempt ends even if
+	// Candor stops before the response arrives.
 	// +required
 	DeadlineTime metav1.Time `json:"deadlineTime"`
 
@@ -110,7 +110,7 @@ type ExplanationStatus struct {
 	// +kubebuilder:validation:MaxItems=3
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
 
-	// model is the model that responded, as reported by the LLM provider.
+	// model is the name of the model that generated the response, as reported by the LLM provider.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Model string `json:"model,omitempty"`
@@ -122,7 +122,7 @@ type ExplanationStatus struct {
 	Findings int32 `json:"findings,omitempty"`
 
 	// lastUsedTime is the time when the last Finding stopped using this explanation. This field is unset while the explanation is in use.
-	// Candor deletes the Explanation within 31 days of this time.
+	// Candor deletes the Explanation no later than 31 days after this time.
 	// +optional
 	LastUsedTime metav1.Time `json:"lastUsedTime,omitzero"`
 
@@ -137,23 +137,24 @@ type ExplanationStatus struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// attempts lists the requests that count against the budgets, oldest first. Requests that are known not to have been billed are
-	// omitted.
+	// attempts lists the requests that count against the budgets, oldest first. A request is omitted if Candor can determine that it was
+	// not billed.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Attempts []ExplanationAttempt `json:"attempts,omitempty"`
 
-	// lastRetry is the last value of the candor.dev/retry annotation that Candor acted on.
+	// lastRetry is the most recently processed value of the candor.dev/retry annotation.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	LastRetry string `json:"lastRetry,omitempty"`
 }
 
 // Explanation records an LLM request and its response. By default, all Findings with the same content share one Explanation, so Candor
-// sends only one request for them. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no requests.
+// sends only one request for all of those Findings. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no
+// requests.
 //
-// To see exactly what is sent, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
+// To view the exact request, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:scope=Cluster,shortName=expl

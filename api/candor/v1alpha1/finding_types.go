@@ -57,7 +57,7 @@ type FindingSpec struct {
 	// +required
 	Source Source `json:"source,omitzero"`
 
-	// severity is the highest severity of all entries.
+	// severity is the highest severity among all entries, including suppressed ones.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Severity"
 	// +required
 	Severity Severity `json:"severity,omitempty"`
@@ -69,8 +69,8 @@ type FindingSpec struct {
 	Summary string `json:"summary"`
 
 	// observed is the state of the problem when Candor last checked the reports: StillPresent, Resolved, WorkloadGone, Stale or
-	// OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields describe it as it
-	// was last reported.
+	// OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields keep their last
+	// reported values.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Observed"
 	// +optional
 	Observed Outcome `json:"observed,omitempty"`
@@ -151,7 +151,8 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// severity is the highest severity of the unsuppressed entries. If every entry is suppressed, the highest overall severity is used.
+	// severity is the highest severity of the unsuppressed entries. If every entry is suppressed, this field holds the highest severity
+	// among all entries.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Severity"
 	// +optional
 	Severity Severity `json:"severity,omitempty"`
@@ -207,8 +208,8 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxLength=64
 	Fingerprint string `json:"fingerprint,omitempty"`
 
-	// enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If this value differs from status.fingerprint, the
-	// hypotheses are outdated.
+	// enrichedFingerprint is the fingerprint of the content for which the hypotheses were generated. If this value differs from
+	// status.fingerprint, the hypotheses are outdated.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	EnrichedFingerprint string `json:"enrichedFingerprint,omitempty"`
@@ -224,13 +225,13 @@ type FindingStatus struct {
 	// +optional
 	Explanation *FindingExplanation `json:"explanation,omitempty"`
 
-	// previousState is the Finding's state before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the sink
-	// was last notified about this state.
+	// previousState is the state of the Finding before the change at lastChangeTime. If a sink has no entry in notifiedStates, Candor
+	// assumes that the sink was last notified about this state.
 	// +optional
 	PreviousState NotifiedState `json:"previousState,omitempty"`
 
-	// notifiedStates records the last state that each sink received in a notification or a summary. The keys have the form
-	// POLICY/SINK. An empty value means that no delivery has been confirmed.
+	// notifiedStates records the Finding state that was last delivered to each sink, either in a notification or in a summary. The keys
+	// have the form POLICY/SINK. An empty value means that no delivery has been confirmed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=256
 	NotifiedStates map[string]NotifiedState `json:"notifiedStates,omitempty"`

@@ -67,18 +67,18 @@ type Sink struct {
 	// +required
 	Type SinkType `json:"type,omitempty"`
 
-	// url is the URL of the sink. If the URL contains a secret, use urlSecretRef instead.
+	// url is the URL of the sink. If the URL contains credentials, use urlSecretRef instead.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	URL string `json:"url,omitempty"`
 
-	// urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the Secret's "url" key.
+	// urlSecretRef refers to the Secret that contains the URL. By default, Candor reads the entry named "url".
 	// +optional
 	URLSecretRef *SecretKeyReference `json:"urlSecretRef,omitempty"`
 
-	// signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the Secret's "secret" key. If this
-	// field is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
+	// signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the entry named "secret". If
+	// signingKeySecretRef is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
 	// +optional
 	SigningKeySecretRef *SecretKeyReference `json:"signingKeySecretRef,omitempty"`
 
@@ -117,7 +117,8 @@ type SinkStatus struct {
 	// +optional
 	LastDigestTime metav1.Time `json:"lastDigestTime,omitzero"`
 
-	// budgetExhaustedTime is the time when the LLM budget was exhausted, as reported in the latest BudgetExhausted notification.
+	// budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
+	// this sink.
 	// +optional
 	BudgetExhaustedTime metav1.Time `json:"budgetExhaustedTime,omitzero"`
 }

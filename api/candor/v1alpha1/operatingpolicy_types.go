@@ -82,7 +82,8 @@ type OperatingPolicySpec struct {
 	Budget *Budget `json:"budget,omitempty"`
 
 	// defaultNamespaceBudget is the budget for namespaces whose SignalPolicies do not set one. Omitted limits default to 50 requests and
-	// 250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a hard limit, use spec.budget.
+	// 250,000 tokens per 24 hours. SignalPolicies can set higher limits. To enforce a limit that SignalPolicies cannot override, use
+	// spec.budget.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Default namespace budget"
 	// +optional
 	DefaultNamespaceBudget *Budget `json:"defaultNamespaceBudget,omitempty"`
@@ -128,7 +129,7 @@ type DataSource struct {
 	// +kubebuilder:validation:Pattern=`^https?://[^\s/?#@]+(/[^\s#]*)?$`
 	URL string `json:"url,omitempty"`
 
-	// file is the name of a file in the directory set by the --exploit-data-dir flag.
+	// file is the name of a file in the directory specified by the --exploit-data-dir flag.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
@@ -138,7 +139,7 @@ type DataSource struct {
 
 // SuppressionLimits defines how long Suppressions can remain in effect.
 type SuppressionLimits struct {
-	// maxDays is the maximum age of a Suppression in days. Older Suppressions have no effect. If unset, there is no limit.
+	// maxDays is the maximum age of a Suppression in days. Suppressions that exceed this age have no effect. If unset, there is no limit.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Maximum age in days",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:validation:Minimum=1
@@ -274,8 +275,8 @@ type OperatingPolicyStatus struct {
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 }
 
-// OperatingPolicy contains the cluster-wide settings: the LLM, its budgets, exploit data, and limits for Suppressions. A cluster can have
-// only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
+// OperatingPolicy contains the cluster-wide settings: the LLM configuration, LLM budgets, exploit data sources and Suppression limits. A
+// cluster can have only one OperatingPolicy, which must be named "default". Without an OperatingPolicy, the default budgets apply.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:scope=Cluster,path=operatingpolicies,shortName=oppol,categories=candor

@@ -31,9 +31,9 @@ type SignalPolicySpec struct {
 	// +kubebuilder:default=HIGH
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
-	// exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include less severe vulnerabilities when
-	// they have known exploits, set this field lower than minSeverity. This field takes effect only if spec.exploitData.kev is set in the
-	// OperatingPolicy. Defaults to minSeverity.
+	// exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include these vulnerabilities even if their
+	// severity is below minSeverity, set this field to a lower value than minSeverity. This field takes effect only if spec.exploitData.kev
+	// is set in the OperatingPolicy. Defaults to minSeverity.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Minimum severity of exploited vulnerabilities",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:LOW","urn:alm:descriptor:com.tectonic.ui:select:MEDIUM","urn:alm:descriptor:com.tectonic.ui:select:HIGH","urn:alm:descriptor:com.tectonic.ui:select:CRITICAL"}
 	// +optional
 	ExploitedMinSeverity Severity `json:"exploitedMinSeverity,omitempty"`
@@ -45,7 +45,7 @@ type SignalPolicySpec struct {
 	UnknownSeverity UnknownSeverity `json:"unknownSeverity,omitempty"`
 
 	// ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
-	// failed checks or secrets.
+	// failed checks or exposed secrets.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Ignore unfixed vulnerabilities",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	IgnoreUnfixed bool `json:"ignoreUnfixed,omitempty"`
@@ -56,18 +56,20 @@ type SignalPolicySpec struct {
 	// +optional
 	Deadlines *Deadlines `json:"deadlines,omitempty"`
 
-	// explanations configures LLM explanations, which are generated only if a model is configured.
+	// explanations contains the settings for LLM explanations. Candor generates explanations only if a model is configured.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Explanations"
 	// +optional
 	Explanations *ExplanationPolicy `json:"explanations,omitempty"`
 
-	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
-	// does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
+	// budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
+	// SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
+	// defaultNamespaceBudget.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="LLM budget"
 	// +optional
 	Budget *Budget `json:"budget,omitempty"`
 
-	// webhook is an endpoint that receives each notification as a JSON document. If the URL contains a secret, use spec.sinks instead.
+	// webhook is an endpoint that receives each notification as a JSON document. If the endpoint's URL contains credentials, use spec.sinks
+	// instead.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Webhook"
 	// +optional
 	Webhook *Webhook `json:"webhook,omitempty"`
@@ -202,7 +204,7 @@ type Budget struct {
 
 	// windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
 	// defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
-	// Larger values in a SignalPolicy are capped at the maximum.
+	// If a SignalPolicy specifies a larger value, Candor uses the maximum.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Window in seconds",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:validation:Minimum=60
@@ -315,7 +317,7 @@ type BudgetStatus struct {
 	// +optional
 	Cost Amount `json:"cost,omitempty"`
 
-	// resetTime is the time when the oldest request leaves the window and no longer counts against the budget.
+	// resetTime is the time when the oldest request in the budget window stops counting against the budget.
 	// +optional
 	ResetTime *metav1.Time `json:"resetTime,omitempty"`
 }
@@ -374,7 +376,7 @@ type SignalPolicyStatus struct {
 }
 
 // SignalPolicy defines which problems in its namespace become Findings. It also configures explanations and notifications for those
-// Findings. If several SignalPolicies select the same provider, the most inclusive filters apply.
+// Findings. If several SignalPolicies select the same provider, Candor applies the least restrictive of their filters.
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:shortName=sigpol,categories=candor

@@ -66,7 +66,7 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Packages []string `json:"packages,omitempty"`
 
-	// imageRepositories selects entries by image repository, such as library/nginx. The registry is optional. A pattern such as
+	// imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry. A pattern such as
 	// quay.io/prometheus/* selects all repositories under that path.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Image repositories"
 	// +optional
@@ -94,7 +94,8 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:MaxLength=1024
 	Reason string `json:"reason,omitempty"`
 
-	// expiresAt is the time when the Suppression expires. If unset, the Suppression expires only if the OperatingPolicy sets a maximum age.
+	// expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
+	// maximum age.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Expires at",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
@@ -113,8 +114,8 @@ type SuppressionStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	Findings int32 `json:"findings"`
 
-	// expirationTime is the time when the Suppression expires. The Suppression expires at spec.expiresAt or when it reaches the maximum age
-	// set in the OperatingPolicy, whichever comes first.
+	// expirationTime is the time when the Suppression expires. This is either spec.expiresAt or the time when the Suppression reaches the
+	// maximum age set in the OperatingPolicy, whichever comes first.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Expires"
 	// +optional
 	ExpirationTime *metav1.Time `json:"expirationTime,omitempty"`

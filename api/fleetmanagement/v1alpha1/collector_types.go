@@ -71,15 +71,15 @@ type CollectorSpec struct {
 	RemoteAttributes map[string]string `json:"remoteAttributes,omitempty"`
 
 	// conflictPolicy defines what happens if another client has set a remote attribute to a different value. With Overwrite, Candor
-	// replaces the other client's value. With Skip, it keeps that value. With Fail, it leaves all of the collector's attributes unchanged.
-	// Defaults to Overwrite.
+	// replaces the other client's value. With Skip, Candor keeps the other client's value. With Fail, Candor leaves all of the collector's
+	// attributes unchanged. Defaults to Overwrite.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Conflict policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Overwrite","urn:alm:descriptor:com.tectonic.ui:select:Skip","urn:alm:descriptor:com.tectonic.ui:select:Fail"}
 	// +optional
 	// +kubebuilder:default=Overwrite
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
 	// releasePolicy defines what happens to a remote attribute that is no longer set by any resource. With Restore, Candor reverts the
-	// attribute to its original value. With Remove, it deletes the attribute. Defaults to Restore.
+	// attribute to its original value. With Remove, Candor deletes the attribute. Defaults to Restore.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Release policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Restore","urn:alm:descriptor:com.tectonic.ui:select:Remove"}
 	// +optional
 	// +kubebuilder:default=Restore
@@ -103,7 +103,7 @@ type AttributeOwner struct {
 	// +kubebuilder:validation:MaxLength=512
 	OwnerName string `json:"ownerName"`
 
-	// value is the value that the owner sets for the remote attribute.
+	// value is the value of the remote attribute, as specified by the owning resource.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	Value string `json:"value,omitempty"`

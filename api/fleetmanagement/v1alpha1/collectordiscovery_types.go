@@ -44,7 +44,7 @@ type CollectorDiscoveryPolicy struct {
 	// +kubebuilder:default=Keep
 	OnCollectorRemoved RemovalPolicy `json:"onCollectorRemoved,omitempty"`
 
-	// onConflict defines what happens if a Collector with the same name already exists. With Skip, Candor leaves the existing Collector
+	// onConflict defines what happens if the name of a new Collector is already in use. With Skip, Candor leaves the existing Collector
 	// unchanged and reports the conflict in the status.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On conflict",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Skip"}
 	// +optional
@@ -87,8 +87,8 @@ type CollectorDiscoverySpec struct {
 	Policy CollectorDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of imported Collectors that Candor can delete or mark as stale in a single sync without
-	// approval. Removing five or fewer Collectors requires approval only if this field is 0 or Fleet Management returns no collectors. If
-	// this field is 100, approval is never required. Defaults to 20.
+	// approval. Candor can remove up to five Collectors without approval, unless this field is 0 or Fleet Management returns no collectors.
+	// If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -122,11 +122,13 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// lastSyncTime is the time of the last check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
+	// lastSyncTime is the time when Candor last polled Fleet Management. To avoid unnecessary writes, this field can lag by up to 30
+	// minutes.
 	// +optional
 	LastSyncTime *metav1.Time `json:"lastSyncTime,omitempty"`
 
-	// lastSuccessTime is the time of the last successful check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
+	// lastSuccessTime is the time when Candor last polled Fleet Management successfully. To avoid unnecessary writes, this field can lag by
+	// up to 30 minutes.
 	// +optional
 	LastSuccessTime *metav1.Time `json:"lastSuccessTime,omitempty"`
 
@@ -142,7 +144,8 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	CollectorsManaged int32 `json:"collectorsManaged"`
 
-	// staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale, in alphabetical order.
+	// staleCollectors lists the IDs of up to 100 removed collectors whose Collector resource is marked as stale. The list is sorted
+	// alphabetically.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -159,7 +162,7 @@ type CollectorDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists up to 100 collectors that Candor cannot import, in alphabetical order.
+	// conflicts lists up to 100 collectors that Candor cannot import. The list is sorted alphabetically.
 	// +optional
 	// +listType=map
 	// +listMapKey=collectorID

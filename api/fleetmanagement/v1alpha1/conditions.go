@@ -3,33 +3,33 @@
 
 package v1alpha1
 
-// Condition types. The normal status is True for all conditions except Paused, Drifted, AttributesInvalid, Truncated, TruncatedConflicts,
-// RemovalSuspended and Stalled.
+// Condition types. In normal operation, conditions are True. The exceptions are Paused, Drifted, AttributesInvalid, Truncated,
+// TruncatedConflicts, RemovalSuspended and Stalled.
 const (
 	// ConditionReady is True when the resource has been applied without errors. The condition remains True while Fleet Management is
 	// temporarily unavailable. Used on all resources.
 	ConditionReady = "Ready"
 	// ConditionSynced is True when the last synchronization with Fleet Management succeeded. Used on all resources except TenantPolicy.
 	ConditionSynced = "Synced"
-	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and none have rejected it. The
-	// condition is absent while the pipeline is disabled. Used on Pipeline.
+	// ConditionApplied is True when at least 99% of the collectors that receive the pipeline are running it and no collector has rejected
+	// it. The condition is absent while the pipeline is disabled. Used on Pipeline.
 	ConditionApplied = "Applied"
 	// ConditionPaused is True while spec.paused is blocking changes. The condition is absent otherwise. Used on Pipeline.
 	ConditionPaused = "Paused"
 	// ConditionDrifted is True when another client has changed the pipeline in Fleet Management and Candor has left the change in place.
 	// The condition is absent otherwise. Used on Pipeline.
 	ConditionDrifted = "Drifted"
-	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run. The condition is present only if a dry run
-	// is requested. Used on Pipeline.
+	// ConditionValidated is True when Fleet Management has accepted the pipeline in a dry run. The condition is absent unless a dry run is
+	// requested. Used on Pipeline.
 	ConditionValidated = "Validated"
 	// ConditionAttributesInvalid is True while Candor cannot set one or more attributes. The condition is absent otherwise. Used on
 	// Collector.
 	ConditionAttributesInvalid = "AttributesInvalid"
-	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is truncated because it exceeds its size limit. Used
-	// on RemoteAttributePolicy and ExternalAttributeSync.
+	// ConditionTruncated is True when status.matchedCollectorIDs or status.ownedKeys is incomplete because the full list exceeds the size
+	// limit. Used on RemoteAttributePolicy and ExternalAttributeSync.
 	ConditionTruncated = "Truncated"
-	// ConditionTruncatedConflicts is True when status.conflicts is truncated because it exceeds its size limit. Used on PipelineDiscovery
-	// and CollectorDiscovery.
+	// ConditionTruncatedConflicts is True when status.conflicts is incomplete because the full list exceeds the size limit. Used on
+	// PipelineDiscovery and CollectorDiscovery.
 	ConditionTruncatedConflicts = "TruncatedConflicts"
 	// ConditionRemovalSuspended is True while a mass removal of resources is awaiting approval. The condition is absent otherwise. Used on
 	// PipelineDiscovery and CollectorDiscovery.
@@ -46,7 +46,7 @@ const (
 	// ReasonSynced means that the state in Fleet Management matches the spec.
 	ReasonSynced = "Synced"
 	// ReasonReadOnly means that the Pipeline is a mirror (a read-only copy of a pipeline in Fleet Management). If the condition is False,
-	// Candor cannot find or copy the original.
+	// Candor cannot find or copy the original pipeline.
 	ReasonReadOnly = "ReadOnly"
 	// ReasonSyncFailed means that a request to Fleet Management failed. Candor retries the request.
 	ReasonSyncFailed = "SyncFailed"
@@ -74,7 +74,7 @@ const (
 	ReasonNameInUse = "NameInUse"
 	// ReasonManagedElsewhere means that the pipeline matches the spec but is managed by a Pipeline in another cluster.
 	ReasonManagedElsewhere = "ManagedElsewhere"
-	// ReasonMirrorEdited means that a user edited a mirror. Candor does not apply the change to Fleet Management.
+	// ReasonMirrorEdited means that a user edited a read-only Pipeline (a mirror). Candor does not apply the change to Fleet Management.
 	ReasonMirrorEdited = "MirrorEdited"
 	// ReasonNotRegistered means that the collector is not registered in Fleet Management.
 	ReasonNotRegistered = "NotRegistered"
@@ -104,7 +104,7 @@ const (
 	// ReasonApplying means that some collectors have not loaded the pipeline yet. By default, collectors poll for a new configuration every
 	// minute.
 	ReasonApplying = "Applying"
-	// ReasonCollectorsFailed means that collectors are rejecting the pipeline. See status.collectors.errors for details.
+	// ReasonCollectorsFailed means that one or more collectors are rejecting the pipeline. See status.collectors.errors for details.
 	ReasonCollectorsFailed = "CollectorsFailed"
 	// ReasonErrorsUnattributed means that collectors are rejecting their configuration, but the errors do not mention this pipeline.
 	// Another pipeline may be the cause.
@@ -122,8 +122,8 @@ const (
 	ReasonAttributesRefused = "AttributesRefused"
 	// ReasonMatched means that the selector matches at least one collector.
 	ReasonMatched = "Matched"
-	// ReasonNoMatch means that the resource does not select any collectors. On an ExternalAttributeSync, this reason can also mean that no
-	// record applies to a selected collector.
+	// ReasonNoMatch means that the resource does not select any collectors. On an ExternalAttributeSync, this reason can also mean that
+	// none of the records match a selected collector.
 	ReasonNoMatch = "NoMatch"
 	// ReasonListFailed means that Candor could not read the Collectors or TenantPolicies. Candor retries the request.
 	ReasonListFailed = "ListFailed"
@@ -133,8 +133,8 @@ const (
 	ReasonNotTruncated = "NotTruncated"
 )
 
-// Reasons for the Ready and Synced conditions of a PipelineDiscovery or CollectorDiscovery, in addition to the request failure reasons
-// shared with Pipeline.
+// Reasons for the Ready and Synced conditions of a PipelineDiscovery or CollectorDiscovery, in addition to the reasons that a Pipeline uses
+// for failed requests.
 const (
 	// ReasonInvalidConfig means that the spec is invalid.
 	ReasonInvalidConfig = "InvalidConfig"
@@ -145,8 +145,8 @@ const (
 	// ReasonUpsertFailed means that Candor could not create some resources, for example because the target namespace does not exist. Candor
 	// retries the request.
 	ReasonUpsertFailed = "UpsertFailed"
-	// ReasonStaleProcessingFailed means that Candor could not update or delete the resources for removed pipelines or collectors. Candor
-	// retries the request.
+	// ReasonStaleProcessingFailed means that Candor could not update or delete the resources whose pipelines or collectors were removed
+	// from Fleet Management. Candor retries the request.
 	ReasonStaleProcessingFailed = "StaleProcessingFailed"
 	// ReasonRemovalSuspended means that a mass removal of resources is awaiting approval.
 	ReasonRemovalSuspended = "RemovalSuspended"
@@ -160,8 +160,8 @@ const (
 
 // Reasons for the conditions of an ExternalAttributeSync, in addition to Paused and DryRun.
 const (
-	// ReasonSourceFailed means that the source did not respond, or its response was invalid. Candor retries the request and keeps the
-	// existing attributes.
+	// ReasonSourceFailed means that the external source did not respond, or its response was invalid. Candor retries the request and keeps
+	// the existing attributes.
 	ReasonSourceFailed = "SourceFailed"
 	// ReasonSecretUnreadable means that Candor cannot read the Secret that holds the credentials.
 	ReasonSecretUnreadable = "SecretUnreadable"
@@ -192,20 +192,20 @@ const (
 	EventCreated = "Created"
 	// EventUpdated reports that Candor updated the pipeline to match the spec.
 	EventUpdated = "Updated"
-	// EventAdopted reports that Candor now manages an existing pipeline.
+	// EventAdopted reports that Candor started managing an existing pipeline.
 	EventAdopted = "Adopted"
 	// EventRecreated reports that Candor recreated a pipeline that another client had deleted.
 	EventRecreated = "Recreated"
 	// EventRenamed reports that the pipeline was renamed.
 	EventRenamed = "Renamed"
-	// EventMirrorUpdated reports that Candor updated a mirror's spec.
+	// EventMirrorUpdated reports that Candor updated a mirror's spec to match the pipeline in Fleet Management.
 	EventMirrorUpdated = "MirrorUpdated"
 	// EventDriftCorrected reports that Candor restored fields that another client had changed.
 	EventDriftCorrected = "DriftCorrected"
 	// EventDeleted reports that Candor deleted the pipeline or released the collector's attributes.
 	EventDeleted = "Deleted"
-	// EventRemoteNotOwned reports that Candor kept the pipeline in Fleet Management because the deleted Pipeline resource did not manage
-	// it.
+	// EventRemoteNotOwned reports that the Pipeline resource was deleted, but Candor kept the pipeline in Fleet Management because the
+	// resource did not manage that pipeline.
 	EventRemoteNotOwned = "RemoteNotOwned"
 	// EventResumed reports that the Pipeline is no longer paused.
 	EventResumed = "Resumed"

@@ -105,7 +105,7 @@ type SecretReference struct {
 // +kubebuilder:validation:XValidation:rule="self.kind != 'SQL' || has(self.secretRef)",message="secretRef must be set if kind is SQL"
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !has(self.http) || self.http.url.matches('^[hH][tT][tT][pP][sS]:')",message="url must start with https:// if secretRef is set"
 type ExternalSource struct {
-	// kind is the source type: HTTP or SQL. The corresponding field, http or sql, must be set.
+	// kind is the source type: HTTP or SQL. You must also set the corresponding field ("http" or "sql").
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Source kind",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:HTTP","urn:alm:descriptor:com.tectonic.ui:select:SQL"}
 	// +required
 	Kind SourceKind `json:"kind,omitempty"`
@@ -119,8 +119,8 @@ type ExternalSource struct {
 	SQL *SQLSource `json:"sql,omitempty"`
 
 	// secretRef refers to the Secret that holds the credentials. For HTTP, the Secret must contain either a "bearer-token" key or both
-	// "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must allow Candor to get the
-	// Secret.
+	// "username" and "password" keys. For SQL, the Secret must contain a "dsn" key. A Role in the namespace must grant Candor the "get"
+	// permission on the Secret.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Credentials Secret"
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.name) && size(self.name) > 0",message="secretRef.name must be set"
@@ -147,7 +147,7 @@ type AttributeMapping struct {
 	// +kubebuilder:validation:XValidation:rule="self.all(k, size(self[k]) > 0 && size(self[k]) <= 1024)",message="a field name must be 1 to 1024 characters long"
 	AttributeFields map[string]string `json:"attributeFields,omitempty"`
 
-	// requiredKeys are fields that a record must contain. Candor skips records that lack a required field.
+	// requiredKeys lists the fields that each record must contain. Candor skips records that lack a required field.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -164,7 +164,7 @@ type ExternalAttributeSyncSpec struct {
 	// +required
 	Source ExternalSource `json:"source,omitzero"`
 
-	// schedule defines when Candor fetches the records. The value is either an interval, such as 10m, or a five-field cron expression.
+	// schedule defines when Candor fetches the records. The value is either an interval, such as "10m", or a five-field cron expression.
 	// Intervals shorter than 30s are rounded up to 30s.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Schedule",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +required
@@ -174,7 +174,7 @@ type ExternalAttributeSyncSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^\\\\+?(([0-9]+\\\\.?[0-9]*|\\\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h))+$') || duration(self) > duration('0s')",message="an interval must be greater than 0"
 	Schedule string `json:"schedule,omitempty"`
 
-	// timeZone is the time zone of the cron expression, for example Europe/Berlin. Defaults to UTC.
+	// timeZone is the time zone of the cron expression, for example "Europe/Berlin". Defaults to UTC.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Time zone",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:text"}
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -197,21 +197,21 @@ type ExternalAttributeSyncSpec struct {
 	Mapping AttributeMapping `json:"mapping,omitzero"`
 
 	// onDuplicate defines what happens if multiple records have the same collector ID. With Last, Candor uses the last record. With First,
-	// it uses the first record. With Fail, it rejects all records. Defaults to Last.
+	// it uses the first record. With Fail, it rejects all of the fetched records. Defaults to Last.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="On duplicate",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Last","urn:alm:descriptor:com.tectonic.ui:select:First","urn:alm:descriptor:com.tectonic.ui:select:Fail"}
 	// +optional
 	// +kubebuilder:default=Last
 	OnDuplicate DuplicatePolicy `json:"onDuplicate,omitempty"`
 
-	// allowEmptyResults controls what happens when the source returns no records. If this field is true and the result is empty, Candor
+	// allowEmptyResults controls what happens when the source returns no records. If this field is true and no records are returned, Candor
 	// removes all attributes set by this resource without waiting for approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Allow empty results",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
 	// +optional
 	AllowEmptyResults bool `json:"allowEmptyResults,omitempty"`
 
-	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. This limit also
-	// applies to the percentage of collectors that would lose all their attributes. Removals that affect fewer than five collectors require
-	// approval only if this field is 0 or all attributes would be removed. If this field is 100, approval is never required. Defaults to
+	// maxShrinkPercent is the maximum percentage of attributes that Candor can remove in a single sync without approval. The same limit
+	// applies to the percentage of collectors that can lose all their attributes. Removals that affect fewer than five collectors require
+	// approval only if this field is 0 or if all attributes would be removed. If this field is 100, approval is never required. Defaults to
 	// 25.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
@@ -300,7 +300,8 @@ type ExternalAttributeSyncStatus struct {
 	// +kubebuilder:validation:MaxLength=1024
 	HandledFetchNow string `json:"handledFetchNow,omitempty"`
 
-	// conditions contains the Ready, Synced and Truncated conditions, plus Stalled while a removal is awaiting approval.
+	// conditions contains the Ready, Synced and Truncated conditions. The Stalled condition is also present while a removal is awaiting
+	// approval.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Conditions",xDescriptors={"urn:alm:descriptor:io.kubernetes.conditions"}
 	// +optional
 	// +listType=map
@@ -333,8 +334,8 @@ type ExternalAttributeSync struct {
 	// +required
 	Spec ExternalAttributeSyncSpec `json:"spec,omitzero"`
 
-	// status is the result of the last fetch. After a restart, Candor restores the attributes from the status, so any user who can update
-	// the status can set attributes on collectors.
+	// status describes the result of the last fetch. After a restart, Candor restores the attributes from the status. As a result, any user
+	// who can update the status can set attributes on collectors.
 	// +optional
 	Status ExternalAttributeSyncStatus `json:"status,omitempty"`
 }

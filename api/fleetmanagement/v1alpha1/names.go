@@ -9,13 +9,13 @@ const (
 	CollectorFinalizer = "collector.fleetmanagement.grafana.com/finalizer"
 )
 
-// AnnotationRetry triggers a reconciliation each time it is set to a new value. The annotation works on any resource in this API group.
+// AnnotationRetry triggers a reconciliation whenever its value changes. The annotation works on any resource in this API group.
 const AnnotationRetry = "fleetmanagement.grafana.com/retry"
 
 // Annotations set on a Pipeline by users or by a PipelineDiscovery.
 const (
-	// AnnotationImportMode controls whether an imported Pipeline mirrors its pipeline (ImportModeReadOnly) or manages it (ImportModeAdopt).
-	// If the annotation has any other value, Candor does not apply the Pipeline.
+	// AnnotationImportMode controls whether an imported Pipeline mirrors (ImportModeReadOnly) or manages (ImportModeAdopt) the pipeline in
+	// Fleet Management. If the annotation has any other value, Candor does not apply the Pipeline.
 	AnnotationImportMode = "fleetmanagement.grafana.com/import-mode"
 	ImportModeReadOnly   = "read-only"
 	ImportModeAdopt      = "adopt"
@@ -32,7 +32,7 @@ const (
 )
 
 // Labels and annotations that a PipelineDiscovery or CollectorDiscovery sets on the resources it creates. Owner references are not used
-// because the resources must outlive the discovery.
+// because the resources must outlive the PipelineDiscovery or CollectorDiscovery.
 const (
 	LabelPipelineDiscoveryName      = "fleetmanagement.grafana.com/pipeline-discovery-name"
 	LabelPipelineDiscoveryNamespace = "fleetmanagement.grafana.com/pipeline-discovery-namespace"
@@ -56,7 +56,7 @@ const (
 	// AnnotationApproveRemoval approves a mass removal. The value is the approval token from the condition message. Each token is valid for
 	// only one removal.
 	AnnotationApproveRemoval = "fleetmanagement.grafana.com/approve-removal"
-	// AnnotationFetchNow triggers a fetch each time it is set to a new value.
+	// AnnotationFetchNow triggers a fetch whenever its value changes.
 	AnnotationFetchNow = "fleetmanagement.grafana.com/fetch-now"
 	// DryRunRedacted is an AnnotationDryRun value for ExternalAttributeSyncs. The value has the same effect as "true", but also hides the
 	// attribute values in status.sample.

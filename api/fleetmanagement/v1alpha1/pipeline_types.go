@@ -63,13 +63,13 @@ const (
 
 // PipelineSource describes where a pipeline comes from.
 type PipelineSource struct {
-	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror, which Candor never writes to
-	// Fleet Management. The value "Kubernetes" is accepted but ignored.
+	// type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror (a read-only copy), and
+	// Candor never applies it to Fleet Management. The value "Kubernetes" is accepted but ignored.
 	// +optional
 	Type SourceType `json:"type,omitempty"`
 
 	// namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool syncs the source to Fleet
-	// Management, any pipelines in this namespace that are missing from the source are deleted.
+	// Management, the sync deletes any pipelines in this group that are missing from the source.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Namespace string `json:"namespace,omitempty"`
@@ -93,7 +93,7 @@ type PipelineSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('\\\\S')",message="contents must not be blank"
 	Contents string `json:"contents,omitempty"`
 
-	// matchers use collector attributes to select the collectors that receive the configuration. Each matcher consists of a key, an
+	// matchers select the collectors that receive the configuration, based on their attributes. Each matcher consists of a key, an
 	// operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
 	// all collectors whose type matches configType.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Matchers"
@@ -129,7 +129,8 @@ type PipelineSpec struct {
 
 	// adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor does not adopt the pipeline.
 	// With IfIdentical, Candor adopts an unmanaged pipeline only if it matches the spec. With IfUnmanaged, Candor adopts any unmanaged
-	// pipeline and updates it to match the spec. A pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
+	// pipeline and updates it to match the spec. Candor never adopts a pipeline that another Pipeline resource manages. Defaults to
+	// IfIdentical.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Adoption policy",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Never","urn:alm:descriptor:com.tectonic.ui:select:IfIdentical","urn:alm:descriptor:com.tectonic.ui:select:IfUnmanaged"}
 	// +optional
 	// +kubebuilder:default=IfIdentical
@@ -155,7 +156,7 @@ type PipelineDrift struct {
 	// +optional
 	DetectedTime metav1.Time `json:"detectedTime,omitzero"`
 
-	// fields lists the names of the changed fields. If the pipeline was deleted, the list contains "pipeline" instead.
+	// fields lists the pipeline fields that the other client changed. If the pipeline was deleted, the list contains "pipeline" instead.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -248,7 +249,7 @@ type PipelineStatus struct {
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
 	// stack identifies the Fleet Management stack that the status describes. If the credentials are changed to point to another stack,
-	// Candor applies the Pipeline there as if it were new.
+	// Candor treats the Pipeline as new and applies it to that stack.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Stack string `json:"stack,omitempty"`
@@ -289,8 +290,8 @@ type PipelineStatus struct {
 	// +optional
 	Drift *PipelineDrift `json:"drift,omitempty"`
 
-	// collectors summarizes the state of the collectors that receive the pipeline. Candor does not update the status for small changes, so
-	// each count can differ from the actual value by up to 1% of the total.
+	// collectors summarizes the state of the collectors that receive the pipeline. Small changes do not trigger a status update, so each
+	// count can differ from the actual value by up to 1% of the total.
 	// +optional
 	Collectors *PipelineCollectors `json:"collectors,omitempty"`
 

@@ -47,7 +47,8 @@ type PipelineDiscoverySelector struct {
 	// +optional
 	ConfigType *ConfigType `json:"configType,omitempty"`
 
-	// enabled selects only enabled pipelines if true, and only disabled pipelines if false. If unset, all pipelines are selected.
+	// enabled filters pipelines by state. If true, only enabled pipelines are selected. If false, only disabled pipelines are selected. If
+	// unset, both are selected.
 	// +optional
 	Enabled *bool `json:"enabled,omitempty"`
 }
@@ -87,22 +88,22 @@ type PipelineDiscoverySpec struct {
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$`
 	TargetNamespace string `json:"targetNamespace,omitempty"`
 
-	// importMode defines whether the new Pipelines only mirror the pipelines in Fleet Management (ReadOnly) or also manage them (Adopt).
-	// Defaults to ReadOnly.
+	// importMode defines how pipelines are imported. With ReadOnly, each new Pipeline is a read-only copy of a pipeline in Fleet
+	// Management. With Adopt, each new Pipeline manages its pipeline. Defaults to ReadOnly.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Import mode",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:ReadOnly","urn:alm:descriptor:com.tectonic.ui:select:Adopt"}
 	// +optional
 	// +kubebuilder:default=ReadOnly
 	ImportMode ImportMode `json:"importMode,omitempty"`
 
-	// policy defines how Candor handles removed pipelines.
+	// policy defines how Candor handles pipelines that have been deleted from Fleet Management.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Policy"
 	// +optional
 	// +kubebuilder:default={}
 	Policy PipelineDiscoveryPolicy `json:"policy,omitzero"`
 
 	// maxShrinkPercent is the maximum percentage of imported Pipelines that Candor can delete or mark as stale in a single sync without
-	// approval. Removing five or fewer Pipelines requires approval only if this field is 0 or Fleet Management returns no pipelines. If
-	// this field is 100, approval is never required. Defaults to 20.
+	// approval. Candor can remove up to five Pipelines without approval, unless this field is 0 or Fleet Management returns no pipelines.
+	// If this field is 100, approval is never required. Defaults to 20.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Max shrink percent",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=20
@@ -136,11 +137,13 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// lastSyncTime is the time of the last check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
+	// lastSyncTime is the time when Candor last polled Fleet Management. To avoid unnecessary writes, this field can lag by up to 30
+	// minutes.
 	// +optional
 	LastSyncTime *metav1.Time `json:"lastSyncTime,omitempty"`
 
-	// lastSuccessTime is the time of the last successful check. To avoid unnecessary writes, this field can lag by up to 30 minutes.
+	// lastSuccessTime is the time when Candor last polled Fleet Management successfully. To avoid unnecessary writes, this field can lag by
+	// up to 30 minutes.
 	// +optional
 	LastSuccessTime *metav1.Time `json:"lastSuccessTime,omitempty"`
 
@@ -156,7 +159,8 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	PipelinesManaged int32 `json:"pipelinesManaged"`
 
-	// stalePipelines lists the IDs of up to 100 removed pipelines whose Pipeline resource is marked as stale, in alphabetical order.
+	// stalePipelines lists the IDs of removed pipelines whose Pipeline resources are marked as stale. The list is sorted alphabetically and
+	// limited to 100 entries.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -173,7 +177,7 @@ type PipelineDiscoveryStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	OutOfScope int32 `json:"outOfScope,omitempty"`
 
-	// conflicts lists up to 100 pipelines that Candor cannot import, in alphabetical order.
+	// conflicts lists the pipelines that Candor cannot import. The list is sorted alphabetically and limited to 100 entries.
 	// +optional
 	// +listType=map
 	// +listMapKey=pipelineID
@@ -221,7 +225,7 @@ type PipelineDiscovery struct {
 	// +kubebuilder:validation:XValidation:rule="(has(self.targetNamespace) ? self.targetNamespace : '') == (has(oldSelf.targetNamespace) ? oldSelf.targetNamespace : '')",message="targetNamespace cannot be changed: create a new discovery"
 	Spec PipelineDiscoverySpec `json:"spec"`
 
-	// status is the result of the last check for new and removed pipelines.
+	// status describes the result of the last check for new and removed pipelines.
 	// +optional
 	Status PipelineDiscoveryStatus `json:"status,omitempty"`
 }

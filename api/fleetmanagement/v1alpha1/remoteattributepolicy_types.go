@@ -26,7 +26,7 @@ type RemoteAttributePolicySpec struct {
 	Attributes map[string]string `json:"attributes,omitempty"`
 
 	// priority determines which policy applies if several policies set the same attribute. The highest priority wins. If priorities are
-	// equal, the policy whose name comes first alphabetically wins. Defaults to 0.
+	// equal, the policy whose name comes first in alphabetical order wins. Defaults to 0.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Priority",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:number"}
 	// +optional
 	// +kubebuilder:default=0
@@ -40,7 +40,7 @@ type RemoteAttributePolicyStatus struct {
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// matchedCollectorIDs are the IDs of the first 1,000 selected collectors, in alphabetical order.
+	// matchedCollectorIDs lists the IDs of the first 1,000 selected collectors, in alphabetical order.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000

@@ -49,7 +49,7 @@ type TenantPolicySpec struct {
 	RequiredMatchers []string `json:"requiredMatchers,omitempty"`
 
 	// namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-	// selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in all namespaces.
+	// selected namespaces, regardless of who created them. If unset, the policy applies to requests made by its subjects in any namespace.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Namespace selector"
 	// +optional
 	NamespaceSelector *metav1.LabelSelector `json:"namespaceSelector,omitempty"`

@@ -32,8 +32,8 @@ spec:
         description: Candor has been unable to read reports from {{ $labels.provider }} for 30 minutes. New problems are not being detected.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorProviderDown.md
 
-    # It is normal to drop reports about the scanner's own Jobs and reports from Candor itself. The second half of the expression detects
-    # the first dropped report, which creates the counter and is therefore invisible to increase().
+    # Candor routinely drops its own reports and reports about the scanner's Jobs. The second half of the expression detects
+    # the first dropped report. increase() misses that report because the counter does not exist until then.
     - alert: CandorReportsDropped
       expr: |
         sum by (namespace, provider, reason) (increase(candor_reports_dropped_total{job="candor", reason!~"scan_job|own_report"}[1h])) > 0
@@ -139,7 +139,7 @@ spec:
         description: "{{ $value | humanizePercentage }} of the {{ $labels.controller }} controller's reconciliations are failing. The error rate has been high for 30 minutes."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorReconcileErrors.md
 
-    # LLM requests take up to 4 minutes, and other reconciliations at most 2 minutes. Standby replicas enqueue nothing.
+    # LLM requests take up to 4 minutes, and other reconciliations take up to 2 minutes. Standby replicas do not enqueue any work.
     - alert: CandorQueueStuck
       expr: |
         sum by (namespace, controller) (workqueue_depth{job="candor"}) > 0
@@ -164,7 +164,8 @@ spec:
         description: Requests to Fleet Management have been paused for 15 minutes because the URL or credentials are wrong. Changes are not being applied.
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetPaused.md
 
-    # Candor lists pipelines and collectors every few minutes, even if no resources exist. CandorFleetPaused covers wrong credentials.
+    # Candor lists pipelines and collectors every few minutes, even if no resources exist. Invalid credentials trigger CandorFleetPaused
+    # instead.
     - alert: CandorFleetUnreachable
       expr: |
         sum by (namespace) (increase(fleet_api_errors_total{job="candor"}[15m])) > 0
@@ -195,7 +196,7 @@ spec:
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetRateLimited.md
 
     # The expression excludes intentional states (NoCredentials, Paused, DryRun), states that clear on their own (NotRegistered, NoMatch,
-    # RateLimited), and reasons with their own alert.
+    # RateLimited), and reasons that have their own alerts.
     - alert: CandorFleetNotReady
       expr: |
         max by (namespace, kind, reason) (
@@ -209,7 +210,7 @@ spec:
         description: "{{ $value }} {{ $labels.kind }} resources have not been ready for an hour."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorFleetNotReady.md
 
-    # If a temporary error made records disappear, the next successful fetch cancels the removal.
+    # If records are missing because of a temporary error, the next successful fetch cancels the removal.
     - alert: CandorFleetRemovalSuspended
       expr: max by (namespace, kind, reason) (fleet_resources{job="candor", ready="False", reason=~"RemovalSuspended|Stalled"}) > 0
       for: 30m

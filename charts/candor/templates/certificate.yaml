@@ -126,8 +126,8 @@ subjects:
   name: {{ include "candor.serviceAccountName" . }}
   namespace: {{ .Release.Namespace }}
 ---
-# The manager needs permission to update the webhook configuration, and RBAC cannot restrict that permission to caBundle. Without this
-# policy, an attacker with the manager's token could register a webhook that receives all Secrets in the cluster.
+# The manager needs permission to update the webhook configuration, and RBAC cannot restrict that permission to the caBundle field. Without
+# this policy, an attacker with the manager's token could register a webhook that receives all Secrets in the cluster.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

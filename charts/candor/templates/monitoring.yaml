@@ -11,7 +11,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  # The alerts and the dashboard select job="candor".
+  # The alerts and the dashboard query metrics with the label job="candor".
   jobLabel: app.kubernetes.io/name
   endpoints:
   - path: /metrics

@@ -52,9 +52,10 @@ spec:
       openAPIV3Schema:
         description: |-
           Explanation records an LLM request and its response. By default, all Findings with the same content share one Explanation, so Candor
-          sends only one request for them. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no requests.
+          sends only one request for all of those Findings. If the OperatingPolicy is in Audit mode, Candor creates Explanations but sends no
+          requests.
 
-          To see exactly what is sent, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
+          To view the exact request, run: kubectl get explanation NAME -o jsonpath='{.spec.request}'
         properties:
           apiVersion:
             description: |-
@@ -133,8 +134,8 @@ spec:
             properties:
               attempts:
                 description: |-
-                  attempts lists the requests that count against the budgets, oldest first. Requests that are known not to have been billed are
-                  omitted.
+                  attempts lists the requests that count against the budgets, oldest first. A request is omitted if Candor can determine that it was
+                  not billed.
                 items:
                   description: ExplanationAttempt is a request that was sent, or is
                     about to be sent, to the LLM provider.
@@ -148,8 +149,8 @@ spec:
                       type: string
                     deadlineTime:
                       description: |-
-                        deadlineTime is the time after which the attempt no longer counts as in progress. This deadline matters if Candor stops before the
-                        response arrives.
+                        deadlineTime is the time after which the attempt no longer counts as in progress. This deadline ensures that the attempt ends even if
+                        Candor stops before the response arrives.
                       format: date-time
                       type: string
                     message:
@@ -302,19 +303,19 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               lastRetry:
-                description: lastRetry is the last value of the candor.dev/retry annotation
-                  that Candor acted on.
+                description: lastRetry is the most recently processed value of the
+                  candor.dev/retry annotation.
                 maxLength: 64
                 type: string
               lastUsedTime:
                 description: |-
                   lastUsedTime is the time when the last Finding stopped using this explanation. This field is unset while the explanation is in use.
-                  Candor deletes the Explanation within 31 days of this time.
+                  Candor deletes the Explanation no later than 31 days after this time.
                 format: date-time
                 type: string
               model:
-                description: model is the model that responded, as reported by the
-                  LLM provider.
+                description: model is the name of the model that generated the response,
+                  as reported by the LLM provider.
                 maxLength: 128
                 type: string
               tokens:

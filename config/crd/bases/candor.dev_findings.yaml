@@ -126,7 +126,8 @@ spec:
                         type: string
                     type: object
                   bySeverity:
-                    description: bySeverity counts the entries by severity.
+                    description: bySeverity contains the number of entries for each
+                      severity.
                     properties:
                       critical:
                         description: critical is the number of entries with severity
@@ -157,8 +158,8 @@ spec:
                         type: integer
                     type: object
                   digest:
-                    description: digest is the hex-encoded SHA-256 digest of all entries,
-                      excluding their messages.
+                    description: digest is the hex-encoded SHA-256 digest of all entries.
+                      The entries' messages are not included in the digest.
                     maxLength: 64
                     type: string
                   epssPercentile:
@@ -230,8 +231,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   top:
                     description: top lists up to 25 of the most severe entries. If
-                      the entries are large, Candor lists fewer to keep the Finding
-                      small.
+                      the entries are large, Candor lists fewer of them to limit the
+                      size of the Finding.
                     items:
                       description: Entry is a vulnerability in a package, a secret
                         in a file, a failed check, or a signal from another tool.
@@ -254,13 +255,13 @@ spec:
                           type: string
                         message:
                           description: message describes the failed check, the type
-                            of secret, or the received signal. This field is unset
-                            for vulnerabilities.
+                            of exposed secret, or the received signal. This field
+                            is unset for vulnerabilities.
                           maxLength: 256
                           type: string
                         package:
                           description: package is the name of the vulnerable package,
-                            or the path of the file that contains the secret.
+                            or the path of the file that contains the exposed secret.
                           maxLength: 128
                           type: string
                         severity:
@@ -297,12 +298,13 @@ spec:
               observed:
                 description: |-
                   observed is the state of the problem when Candor last checked the reports: StillPresent, Resolved, WorkloadGone, Stale or
-                  OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields describe it as it
-                  was last reported.
+                  OutOfPolicy. An empty value is equivalent to StillPresent. If the problem is no longer present, the other fields keep their last
+                  reported values.
                 maxLength: 64
                 type: string
               severity:
-                description: severity is the highest severity of all entries.
+                description: severity is the highest severity among all entries, including
+                  suppressed ones.
                 enum:
                 - LOW
                 - MEDIUM
@@ -448,8 +450,8 @@ spec:
                 type: string
               enrichedFingerprint:
                 description: |-
-                  enrichedFingerprint is the fingerprint of the content that the hypotheses explain. If this value differs from status.fingerprint, the
-                  hypotheses are outdated.
+                  enrichedFingerprint is the fingerprint of the content for which the hypotheses were generated. If this value differs from
+                  status.fingerprint, the hypotheses are outdated.
                 maxLength: 64
                 type: string
               explanation:
@@ -541,8 +543,8 @@ spec:
                   maxLength: 96
                   type: string
                 description: |-
-                  notifiedStates records the last state that each sink received in a notification or a summary. The keys have the form
-                  POLICY/SINK. An empty value means that no delivery has been confirmed.
+                  notifiedStates records the Finding state that was last delivered to each sink, either in a notification or in a summary. The keys
+                  have the form POLICY/SINK. An empty value means that no delivery has been confirmed.
                 maxProperties: 256
                 type: object
               previousOutcome:
@@ -553,14 +555,14 @@ spec:
                 type: string
               previousState:
                 description: |-
-                  previousState is the Finding's state before lastChangeTime. If a sink has no entry in notifiedStates, Candor assumes that the sink
-                  was last notified about this state.
+                  previousState is the state of the Finding before the change at lastChangeTime. If a sink has no entry in notifiedStates, Candor
+                  assumes that the sink was last notified about this state.
                 maxLength: 96
                 type: string
               severity:
-                description: severity is the highest severity of the unsuppressed
-                  entries. If every entry is suppressed, the highest overall severity
-                  is used.
+                description: |-
+                  severity is the highest severity of the unsuppressed entries. If every entry is suppressed, this field holds the highest severity
+                  among all entries.
                 enum:
                 - LOW
                 - MEDIUM

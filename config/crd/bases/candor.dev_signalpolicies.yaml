@@ -63,7 +63,7 @@ spec:
       openAPIV3Schema:
         description: |-
           SignalPolicy defines which problems in its namespace become Findings. It also configures explanations and notifications for those
-          Findings. If several SignalPolicies select the same provider, the most inclusive filters apply.
+          Findings. If several SignalPolicies select the same provider, Candor applies the least restrictive of their filters.
         properties:
           apiVersion:
             description: |-
@@ -87,8 +87,9 @@ spec:
             properties:
               budget:
                 description: |-
-                  budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If none
-                  does, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from defaultNamespaceBudget.
+                  budget limits the namespace's LLM usage. If several SignalPolicies in the namespace set a budget, all of the budgets apply. If no
+                  SignalPolicy sets a budget, the OperatingPolicy's defaultNamespaceBudget applies. Omitted fields also take their values from
+                  defaultNamespaceBudget.
                 properties:
                   maxCalls:
                     description: maxCalls is the maximum number of requests to the
@@ -113,7 +114,7 @@ spec:
                     description: |-
                       windowSeconds is the length of the budget window in seconds. In a SignalPolicy, this field defaults to the OperatingPolicy's
                       defaultNamespaceBudget.windowSeconds. If no window is configured, Candor uses 86400 (24 hours). The maximum is 2678400 (31 days).
-                      Larger values in a SignalPolicy are capped at the maximum.
+                      If a SignalPolicy specifies a larger value, Candor uses the maximum.
                     format: int32
                     minimum: 60
                     type: integer
@@ -162,8 +163,8 @@ spec:
                     type: integer
                 type: object
               explanations:
-                description: explanations configures LLM explanations, which are generated
-                  only if a model is configured.
+                description: explanations contains the settings for LLM explanations.
+                  Candor generates explanations only if a model is configured.
                 properties:
                   mode:
                     default: Active
@@ -189,9 +190,9 @@ spec:
                 type: object
               exploitedMinSeverity:
                 description: |-
-                  exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include less severe vulnerabilities when
-                  they have known exploits, set this field lower than minSeverity. This field takes effect only if spec.exploitData.kev is set in the
-                  OperatingPolicy. Defaults to minSeverity.
+                  exploitedMinSeverity is the minimum severity for vulnerabilities with known exploits. To include these vulnerabilities even if their
+                  severity is below minSeverity, set this field to a lower value than minSeverity. This field takes effect only if spec.exploitData.kev
+                  is set in the OperatingPolicy. Defaults to minSeverity.
                 enum:
                 - LOW
                 - MEDIUM
@@ -243,7 +244,7 @@ spec:
               ignoreUnfixed:
                 description: |-
                   ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on
-                  failed checks or secrets.
+                  failed checks or exposed secrets.
                 type: boolean
               minSeverity:
                 default: HIGH
@@ -334,8 +335,8 @@ spec:
                         rule: self != 'webhook'
                     signingKeySecretRef:
                       description: |-
-                        signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the Secret's "secret" key. If this
-                        field is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
+                        signingKeySecretRef refers to the Secret that contains the signing key. By default, Candor reads the entry named "secret". If
+                        signingKeySecretRef is set, Candor signs each request's timestamp and body with HMAC-SHA256 and sends the signature in a header.
                       properties:
                         key:
                           description: key is the name of the entry to read from the
@@ -362,13 +363,13 @@ spec:
                       type: string
                     url:
                       description: url is the URL of the sink. If the URL contains
-                        a secret, use urlSecretRef instead.
+                        credentials, use urlSecretRef instead.
                       maxLength: 2048
                       minLength: 1
                       type: string
                     urlSecretRef:
                       description: urlSecretRef refers to the Secret that contains
-                        the URL. By default, Candor reads the Secret's "url" key.
+                        the URL. By default, Candor reads the entry named "url".
                       properties:
                         key:
                           description: key is the name of the entry to read from the
@@ -410,8 +411,8 @@ spec:
                 - CRITICAL
                 type: string
               webhook:
-                description: webhook is an endpoint that receives each notification
-                  as a JSON document. If the URL contains a secret, use spec.sinks
+                description: |-
+                  webhook is an endpoint that receives each notification as a JSON document. If the endpoint's URL contains credentials, use spec.sinks
                   instead.
                 properties:
                   url:
@@ -487,8 +488,8 @@ spec:
                     pattern: ^[0-9]{1,9}(\.[0-9]{1,6})?$
                     type: string
                   resetTime:
-                    description: resetTime is the time when the oldest request leaves
-                      the window and no longer counts against the budget.
+                    description: resetTime is the time when the oldest request in
+                      the budget window stops counting against the budget.
                     format: date-time
                     type: string
                   tokens:
@@ -603,8 +604,9 @@ spec:
                   description: SinkStatus is the current state of a notification sink.
                   properties:
                     budgetExhaustedTime:
-                      description: budgetExhaustedTime is the time when the LLM budget
-                        was exhausted, as reported in the latest BudgetExhausted notification.
+                      description: |-
+                        budgetExhaustedTime is the time when the LLM budget was exhausted. The value comes from the latest BudgetExhausted notification for
+                        this sink.
                       format: date-time
                       type: string
                     conditions:

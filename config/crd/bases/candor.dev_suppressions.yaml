@@ -79,9 +79,9 @@ spec:
                 - NotAffected
                 type: string
               expiresAt:
-                description: expiresAt is the time when the Suppression expires. If
-                  unset, the Suppression expires only if the OperatingPolicy sets
-                  a maximum age.
+                description: |-
+                  expiresAt is the time when the Suppression expires. If unset, the Suppression does not expire unless the OperatingPolicy sets a
+                  maximum age.
                 format: date-time
                 type: string
               fingerprint:
@@ -93,7 +93,7 @@ spec:
                 type: string
               imageRepositories:
                 description: |-
-                  imageRepositories selects entries by image repository, such as library/nginx. The registry is optional. A pattern such as
+                  imageRepositories selects entries by image repository, such as library/nginx. You can omit the registry. A pattern such as
                   quay.io/prometheus/* selects all repositories under that path.
                 items:
                   maxLength: 512
@@ -228,8 +228,8 @@ spec:
                 type: string
               expirationTime:
                 description: |-
-                  expirationTime is the time when the Suppression expires. The Suppression expires at spec.expiresAt or when it reaches the maximum age
-                  set in the OperatingPolicy, whichever comes first.
+                  expirationTime is the time when the Suppression expires. This is either spec.expiresAt or the time when the Suppression reaches the
+                  maximum age set in the OperatingPolicy, whichever comes first.
                 format: date-time
                 type: string
               findings:

@@ -1,4 +1,4 @@
-# Examples for the ClusterServiceVersion. Unlike the files in config/samples, they include a status.
+# Examples for the ClusterServiceVersion. Unlike the files in config/samples, these examples include a status.
 resources:
 - signalpolicy.yaml
 - finding.yaml

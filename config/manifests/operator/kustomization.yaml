@@ -13,7 +13,7 @@ resources:
 - ../../manager
 - ../../webhook
 
-# OLM does not support the matchConditions that make the update webhooks skip resources that are being deleted. With
+# The update webhooks normally use matchConditions to skip resources that are being deleted, but OLM does not support matchConditions. With
 # "failurePolicy: Ignore", finalizers can still be removed while no replica is available. To catch invalid updates, the controllers also
 # validate resources.
 patches:
@@ -32,8 +32,8 @@ patches:
     - {name: vremoteattributepolicy-update.fleetmanagement.grafana.com, failurePolicy: Ignore}
     - {name: vtenantpolicy-update.fleetmanagement.grafana.com, failurePolicy: Ignore}
 
-# OLM gives users with the edit role permission to create Fleet Management resources, which can affect the whole stack. The Fleet Management
-# controllers are therefore disabled. An administrator can enable them in the Subscription.
+# OLM gives users with the edit role permission to create Fleet Management resources. These resources can affect the whole Grafana Cloud
+# stack. The Fleet Management controllers are therefore disabled. An administrator can enable them in the Subscription.
 - target: {kind: Deployment}
   patch: |-
     apiVersion: apps/v1

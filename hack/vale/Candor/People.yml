@@ -1,4 +1,4 @@
-# Readers need to know which role acts.
+# Name the role so that readers know who performs an action.
 extends: existence
 message: "Name the role, such as user, administrator or client, instead of '%s'."
 level: error

@@ -1,4 +1,4 @@
-# Software sets, reports, sends and selects.
+# Describe software with verbs such as "sets", "reports", "sends" and "selects".
 extends: existence
 message: "Software does not speak or think. Replace '%s', for example with 'reports'."
 level: error

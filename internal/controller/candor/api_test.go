@@ -153,7 +153,7 @@ var _ = Describe("The API", func() {
 		}
 	})
 
-	It("lists all kinds except Explanation in the candor category", func() {
+	It("includes every kind except Explanation in the candor category", func() {
 		clients, err := discovery.NewDiscoveryClientForConfig(cluster.Config)
 		Expect(err).NotTo(HaveOccurred())
 		list, err := clients.ServerResourcesForGroupVersion(candorv1alpha1.GroupVersion.String())
@@ -174,7 +174,7 @@ var _ = Describe("The API", func() {
 	})
 })
 
-// printTable returns the header and rows that kubectl get would print for resource. Every age is replaced with 365d.
+// printTable returns the header and rows that kubectl get would print for the given resource. Every age is replaced with "365d".
 func printTable(ctx SpecContext, resource, namespace string) (header, rows [][]string) {
 	GinkgoHelper()
 	clients, err := discovery.NewDiscoveryClientForConfig(cluster.Config)

@@ -35,7 +35,7 @@ const (
 	// indexAttempted has a single key, "true", which selects the Explanations with at least one attempt. Other Explanations do not count
 	// towards a budget.
 	indexAttempted = "attempted"
-	// indexController indexes ReplicaSets and Jobs by their controller. Query this index with listByInformerIndex.
+	// indexController indexes ReplicaSets and Jobs by their controlling owner. Query this index with listByInformerIndex.
 	indexController = "controller"
 )
 
@@ -148,8 +148,8 @@ func boolIndexKeys(condition bool) []string {
 // placeholderPrefix is the ID prefix that marks an entry as a placeholder. See TransformFinding.
 const placeholderPrefix = "cached/"
 
-// TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder containing
-// their hash, which is enough to detect changes.
+// TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder that contains a
+// hash of the entries. The hash is enough to detect changes.
 func TransformFinding(object any) (any, error) {
 	f, ok := object.(*candorv1alpha1.Finding)
 	if !ok {

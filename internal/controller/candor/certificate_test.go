@@ -44,7 +44,7 @@ const (
 )
 
 var _ = Describe("The webhook certificate", func() {
-	It("is created by the manager, which reports missing permissions and resources", func(ctx SpecContext) {
+	It("is created by the manager, which reports any missing permissions or resources", func(ctx SpecContext) {
 		t, port := newTeam(ctx), freePort()
 		installWebhookService(ctx, port)
 		probe := useManager(ctx, func(o *app.Options) {
@@ -106,7 +106,7 @@ var _ = Describe("The webhook certificate", func() {
 		Expect(update(func(w *admissionregistrationv1.ValidatingWebhook) { w.ClientConfig.CABundle = renewed })()).To(Succeed())
 	})
 
-	It("is read from a directory, and replaced without a restart", func(ctx SpecContext) {
+	It("is read from a directory and can be replaced without a restart", func(ctx SpecContext) {
 		port, directory := freePort(), GinkgoT().TempDir()
 		probe := useManager(ctx, func(o *app.Options) { o.WebhookPort, o.WebhookCertPath = port, directory })
 		Eventually(probe).Should(And(HavePrefix("500 "), ContainSubstring("no such file")))

@@ -34,12 +34,12 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations/status;operatingpolicies/status,verbs=update
 
 const (
-	// maxCallSlots is the maximum value of spec.model.maxConcurrent in the OperatingPolicy.
+	// maxCallSlots is the highest allowed value of spec.model.maxConcurrent in the OperatingPolicy.
 	maxCallSlots = 32
-	// batchDelay is how long the controller lets requests accumulate after an event, so that it can send the most urgent one first.
+	// batchDelay is how long the controller lets requests accumulate after an event, so that it can send the most urgent request first.
 	batchDelay = 2 * time.Second
-	// maxAttemptAge is the maximum time between recording an attempt and sending its request. A request sent any later could outlast the
-	// attempt's deadline and be sent twice.
+	// maxAttemptAge is the maximum time between recording an attempt and sending its request. If the request were sent later, it could
+	// still be in progress at the attempt's deadline, and would then be sent again.
 	maxAttemptAge = 10 * time.Second
 	// storeTimeout is how long the controller keeps trying to store a response. A leader that cannot renew its lease exits before this
 	// timeout expires.
@@ -54,7 +54,7 @@ const (
 type CallSlot int32
 
 // ExplanationReconciler sends LLM requests for pending Explanations. It prioritizes the most severe Findings and enforces the budgets. It
-// writes Explanation.status and the OperatingPolicy's LLMPaused condition.
+// manages the status of Explanations and the OperatingPolicy's LLMPaused condition.
 type ExplanationReconciler struct {
 	// Client must read its own writes. Otherwise, two slots could both spend the remaining budget.
 	Client client.Client
@@ -198,8 +198,8 @@ func (r *ExplanationReconciler) confirmRequest(ctx context.Context, request *exp
 	return model, r.Watchdog.Check()
 }
 
-// updateStatus calls the change function on the latest version of e and stores the status. Losing an LLM response would mean paying for
-// another request, so every error except NotFound is retried until storeTimeout.
+// updateStatus applies the change function to the latest version of e and writes the resulting status. Losing an LLM response would mean
+// paying for another request, so every error except NotFound is retried until storeTimeout expires.
 func (r *ExplanationReconciler) updateStatus(ctx context.Context, e *candorv1alpha1.Explanation, change func(*candorv1alpha1.Explanation)) error {
 	var lastErr error
 	err := wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, storeTimeout, true, func(ctx context.Context) (bool, error) {

@@ -38,7 +38,7 @@ import (
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
-// explanationTest is an ExplanationReconciler with a fake API server and a fake LLM.
+// explanationTest is a test fixture that runs an ExplanationReconciler against a fake API server and a fake LLM.
 type explanationTest struct {
 	*testing.T
 	WithT
@@ -112,8 +112,8 @@ func (e *explanationTest) setOperatingPolicy(change func(*candorv1alpha1.Operati
 	e.Expect(e.Client.Create(e.Context(), p)).To(Succeed())
 }
 
-// addFinding creates an open Finding for vulnerability and requests an explanation. If namespace has no SignalPolicy, addFinding creates
-// one.
+// addFinding creates an open Finding for the given vulnerability and requests an explanation. If the namespace has no SignalPolicy,
+// addFinding creates one.
 func (e *explanationTest) addFinding(namespace, name string, severity candorv1alpha1.Severity, vulnerability string) *candorv1alpha1.Finding {
 	e.Helper()
 	policy := &candorv1alpha1.SignalPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "default"}, Spec: candorv1alpha1.SignalPolicySpec{Providers: []string{"trivy"}}}
@@ -150,7 +150,7 @@ func (e *explanationTest) refreshExplainedReason(f *candorv1alpha1.Finding) stri
 	return ""
 }
 
-// reconcile calls Reconcile for slot the given number of times and returns the last requeue delay.
+// reconcile reconciles a slot the given number of times and returns the last requeue delay.
 func (e *explanationTest) reconcile(slot CallSlot, times int) time.Duration {
 	e.Helper()
 	var delay time.Duration

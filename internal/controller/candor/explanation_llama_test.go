@@ -21,8 +21,8 @@ import (
 	"github.com/candor-dev/candor/test/llama"
 )
 
-// The model is too small to follow Candor's instructions reliably, so these chat templates replace the prompt. They make the model repeat
-// an example, repeat a greeting in plain text, or write a story until it reaches the token limit.
+// The model is too small to follow Candor's instructions reliably, so these chat templates replace the prompt. Each template makes the
+// model do one of three things: repeat an example, repeat a greeting in plain text, or write a story until it reaches the token limit.
 const (
 	hypothesesTemplate = `Example: {"hypotheses":[{"cause":"An old package","confidence":80,"rationale":"It is old","recommendedAction":"Notify"}]}` + "\nExample: "
 	greetingTemplate   = "{% for i in range(4) %}<|im_start|>assistant\nHello<|im_end|>\n{% endfor %}<|im_start|>assistant\n"

@@ -26,7 +26,8 @@ import (
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=delete
 
 // ExplanationRetentionReconciler counts the Findings that use each Explanation and deletes unused Explanations once they expire. It also
-// handles the candor.dev/retry annotation, and marks an Explanation as failed if its LLM requests are interrupted too many times.
+// handles the candor.dev/retry annotation, and marks an Explanation as failed if too many of the Explanation's LLM requests are
+// interrupted.
 type ExplanationRetentionReconciler struct {
 	Client client.Client
 	Clock  clock.PassiveClock

@@ -97,7 +97,7 @@ var _ = Describe("Explanation controller", func() {
 		Expect(server.Stats().Calls).To(Equal(2))
 	})
 
-	It("releases Explanations after a rollback and after the Finding is deleted", func(ctx SpecContext) {
+	It("marks Explanations as unused after a rollback and after the Finding is deleted", func(ctx SpecContext) {
 		startLLM(ctx, func(s *candorv1alpha1.OperatingPolicySpec) {
 			s.Budget = &candorv1alpha1.Budget{MaxCalls: new(int32(1))}
 		})
@@ -143,7 +143,7 @@ var _ = Describe("Explanation controller", func() {
 		Expect(string(server.Journal()[0].Body)).To(Equal(audited.Spec.Request))
 	})
 
-	It("completes a request during shutdown", func(ctx SpecContext) {
+	It("completes an in-flight request during shutdown", func(ctx SpecContext) {
 		server, gate := startLLM(ctx), llmserver.NewGate()
 		server.Queue(gate.Then(llmserver.Good()))
 		t := newTeam(ctx)

@@ -28,8 +28,8 @@ import (
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=get;list;watch;create
 
-// updateExplanation sets f's Explained condition, hypotheses and Explanation reference. It creates an Explanation for f's current content
-// if none exists, provided that explanations are enabled and f is open and unsuppressed.
+// updateExplanation sets f's Explained condition, hypotheses and Explanation reference. If explanations are enabled and f is open and not
+// suppressed, it also ensures that an Explanation exists for f's current content.
 func (r *FindingReconciler) updateExplanation(ctx context.Context, f *candorv1alpha1.Finding) error {
 	operatingPolicy, err := getOperatingPolicy(ctx, r.Client)
 	if err != nil {
@@ -124,7 +124,7 @@ func getExplanation(ctx context.Context, cache client.Reader, name string) (*can
 	return &e, nil
 }
 
-// buildExplanation returns the Explanation for a Finding's current content without creating it in the cluster.
+// buildExplanation returns the Explanation for a Finding's current content. It does not create the Explanation in the cluster.
 func (r *FindingReconciler) buildExplanation(ctx context.Context, cached *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model *candorv1alpha1.Model) (*candorv1alpha1.Explanation, error) {
 	var f candorv1alpha1.Finding
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(cached), &f); err != nil {
@@ -161,8 +161,8 @@ func (r *FindingReconciler) watchExplanations(b *builder.Builder) *builder.Build
 			return explanation.IsPending(before) != explanation.IsPending(after) || !equality.Semantic.DeepEqual(before.Status.Hypotheses, after.Status.Hypotheses)
 		},
 	}
-	// If the response arrives before the Finding refers to the Explanation, the Explanation's update does not enqueue the Finding.
-	// Reconcile the Finding again once the reference is stored.
+	// An update to an Explanation enqueues only the Findings that refer to it, but the LLM response can arrive before the reference is
+	// stored. To cover that case, reconcile the Finding again when its reference changes.
 	return b.
 		Watches(&candorv1alpha1.Finding{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(explanationReferenceChanged)).
 		Watches(&candorv1alpha1.Explanation{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
-// Values of the result label of candor_reports_ingested_total.
+// Values of the "result" label of candor_reports_ingested_total.
 const (
 	resultCreated   = "created"
 	resultUpdated   = "updated"
@@ -49,11 +49,11 @@ func NewMetrics(c cache.Cache) *Metrics {
 	}
 	return &Metrics{
 		reportsIngested: counter("candor_reports_ingested_total",
-			"Number of processed reports, by result: created, updated, unchanged or filtered (no Finding needed).", "provider", "result"),
+			"Number of processed reports, by result (created, updated, unchanged or filtered). Filtered reports do not need a Finding.", "provider", "result"),
 		reportsDropped: counter("candor_reports_dropped_total", "Number of reports that were fully or partially ignored, by reason.", "provider", "reason"),
-		transitions:    counter("candor_verification_transitions_total", "Number of Finding outcome changes, by new outcome and severity.", "outcome", "severity"),
+		transitions:    counter("candor_verification_transitions_total", "Number of times a Finding's outcome changed, by new outcome and severity.", "outcome", "severity"),
 		resolutionTime: prometheus.NewHistogramVec(prometheus.HistogramOpts{
-			Name: "candor_finding_resolution_seconds", Help: "Time taken to resolve a Finding, excluding time spent suppressed, by severity. Measured from status.deadlineStartTime if it is set, and from status.firstSeenTime otherwise.",
+			Name: "candor_finding_resolution_seconds", Help: "Time taken to resolve a Finding, by severity. Measured from status.deadlineStartTime, or from status.firstSeenTime if status.deadlineStartTime is not set. Excludes any time during which the Finding was suppressed.",
 			Buckets: resolutionBuckets,
 		}, []string{"severity"}),
 		providerUp: prometheus.NewGaugeVec(prometheus.GaugeOpts{
@@ -69,7 +69,7 @@ func NewMetrics(c cache.Cache) *Metrics {
 		notifications: counter("candor_notifications_total", "Number of events sent to notification sinks, by outcome: delivered or failed. Failed deliveries are retried.",
 			"sink_type", "event", "outcome"),
 		sinks: &sinksCollector{cache: c, count: prometheus.NewDesc(
-			"candor_notification_sinks", "Number of notification sinks, by Ready condition reason.", []string{"sink_type", "reason"}, nil)},
+			"candor_notification_sinks", "Number of notification sinks, by the reason in the sink's Ready condition.", []string{"sink_type", "reason"}, nil)},
 		explanations: &explanationsCollector{
 			cache:           c,
 			byStatus:        prometheus.NewDesc("candor_explanations", "Number of Explanations, by status: Pending, InProgress, Explained or Failed.", []string{"status"}, nil),

@@ -21,7 +21,7 @@ import (
 
 // Models determines which LLM to use and creates clients for it. A model in the OperatingPolicy takes precedence over the flags.
 type Models struct {
-	// Default is the model configured by flags. Its provider is empty if --llm-provider is not set.
+	// Default is the model configured by command-line flags. Its Provider field is empty if --llm-provider is not set.
 	Default candorv1alpha1.Model
 	// NewBackend returns a client for a provider's API.
 	NewBackend func(provider candorv1alpha1.ModelProvider, baseURL string) llm.Backend
@@ -49,7 +49,8 @@ func (m *Models) Get(operatingPolicy *candorv1alpha1.OperatingPolicy) *candorv1a
 	return &spec
 }
 
-// CheckModel returns a reason and message for the Ready condition if the model is misconfigured, and empty strings otherwise.
+// CheckModel returns a reason and message for the Ready condition if the model is misconfigured. If the configuration is valid, both
+// strings are empty.
 func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string) {
 	if err := m.CheckURL(model.BaseURL); err != nil {
 		return candorv1alpha1.ReasonModelInvalid, fmt.Sprintf("spec.model.baseURL: %v.", err)
@@ -60,7 +61,8 @@ func (m *Models) CheckModel(model *candorv1alpha1.Model) (reason, message string
 	return "", ""
 }
 
-// modelID is a hash of a model, its URL and its API key. An error such as a rejected key affects all requests with the same modelID.
+// modelID is a hash of a model's provider, name, base URL and API key. Some errors, such as a rejected key, affect all requests with the
+// same modelID.
 type modelID [sha256.Size]byte
 
 func (m *Models) computeID(model *candorv1alpha1.Model) modelID {

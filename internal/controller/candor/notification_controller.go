@@ -79,7 +79,8 @@ type NotificationReconciler struct {
 	retries sync.Map
 }
 
-// scheduledRetry holds the time of the next delivery attempt. That time is ignored once the SignalPolicy's generation changes.
+// scheduledRetry holds the time of the next delivery attempt. If the SignalPolicy's generation changes, the scheduled time no longer
+// applies.
 type scheduledRetry struct {
 	at         time.Time
 	generation int64
@@ -108,8 +109,8 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 		Cluster: r.Cluster, Policy: &policy, Sink: sinks[index], GroupingDelay: r.GroupingDelay, DigestInterval: r.DigestInterval,
 	}
 
-	// Before sending, store the states that were last delivered. Their only copy might be in status.previousState, which is overwritten
-	// when the Finding next changes.
+	// Before sending, store each Finding's last delivered state. The only copy of that state might be in status.previousState, which is
+	// overwritten when the Finding next changes.
 	var errs []error
 	for _, state := range target.StatesBeforeDelivery(findings.Items) {
 		if err := r.storeNotifiedStates(ctx, key, state); err != nil {
@@ -125,8 +126,8 @@ func (r *NotificationReconciler) Reconcile(ctx context.Context, key SinkKey) (ct
 	return ctrl.Result{RequeueAfter: wait}, nil
 }
 
-// notifySink sends any messages that are due and updates the sink's status, unless the sink is in backoff. It returns the time until the
-// next check.
+// notifySink sends any messages that are due and updates the sink's status. Both steps are skipped while the sink is in backoff. notifySink
+// returns the time until the next check.
 func (r *NotificationReconciler) notifySink(ctx context.Context, key SinkKey, target notify.Target, findings []candorv1alpha1.Finding) (time.Duration, error) {
 	policy, now := target.Policy, r.Clock.Now()
 	status := notify.StatusOf(policy, key.Sink)
@@ -189,7 +190,7 @@ func (r *NotificationReconciler) deliver(ctx context.Context, key SinkKey, to De
 		if len(message.Events) <= 1 {
 			rejection = err
 		}
-		// Without shuffling, every retry would fail on the same events and never reach the rest.
+		// Shuffle the messages. In a fixed order, every retry would fail on the same events, and the remaining events would never be sent.
 		messages = slices.Concat(messages, message.Split())
 		rand.Shuffle(len(messages), func(i, j int) { messages[i], messages[j] = messages[j], messages[i] })
 	}
@@ -320,7 +321,8 @@ func (r *NotificationReconciler) SetupWithManager(mgr manager.Manager, options c
 	return nil
 }
 
-// sinkKeys returns the keys of p's sinks. It includes sinks that remain only in the status, so that Reconcile can clean them up.
+// sinkKeys returns the keys of p's sinks. It includes sinks that have been removed from the spec but are still listed in the status, so
+// that Reconcile can clean them up.
 func sinkKeys(_ context.Context, p *candorv1alpha1.SignalPolicy) []SinkKey {
 	var keys []SinkKey
 	for _, sink := range notify.SinksOf(p) {

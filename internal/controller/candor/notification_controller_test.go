@@ -33,7 +33,7 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// notificationTest is a NotificationReconciler with a fake API server and a sink.
+// notificationTest is a test fixture that runs a NotificationReconciler against a fake API server and a sink.
 type notificationTest struct {
 	*testing.T
 	WithT

@@ -33,7 +33,7 @@ const (
 	sinkSigningKey = "signing-key-of-the-sink"
 )
 
-// sinks is the sink server shared by all specs. Each sink's URL path includes the spec's namespace.
+// sinks is the server that receives the notifications for all specs. Each sink's URL path includes the spec's namespace.
 var sinks *sinkserver.Server
 
 // startSinks starts the server and allows the manager to send notifications to it.

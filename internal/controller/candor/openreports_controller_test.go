@@ -36,7 +36,7 @@ func (t *team) publishedResults(ctx context.Context) func() []string {
 	}
 }
 
-// reportWritesDuring calls the change function and returns the manager's resulting writes to Reports.
+// reportWritesDuring calls the change function and returns the Report writes that the manager makes in response.
 func (t *team) reportWritesDuring(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	before := len(t.writes())

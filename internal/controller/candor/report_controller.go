@@ -56,7 +56,7 @@ type ReportReconciler struct {
 	Workloads *WorkloadResolver
 	Clock     clock.PassiveClock
 	Exploits  *exploits.Store
-	// Grace is how long a report can be missing before its Finding becomes stale.
+	// Grace is how long a report can be missing before the corresponding Finding becomes stale.
 	Grace   time.Duration
 	Metrics *Metrics
 
@@ -167,8 +167,8 @@ func (r *ReportReconciler) Reconcile(ctx context.Context, id signals.Identity) (
 	return ctrl.Result{RequeueAfter: requeueAfter}, nil
 }
 
-// enqueueWorkloadOfPod enqueues the workload that a pod belongs to. The event handlers do not look up a pod's workload, because reading a
-// pod requires a request to the API server.
+// enqueueWorkloadOfPod enqueues the workload that a pod belongs to. The lookup is done here rather than in the event handlers, because
+// reading a pod requires a request to the API server.
 func (r *ReportReconciler) enqueueWorkloadOfPod(ctx context.Context, id signals.Identity) error {
 	pod := objectRef{id.Kind, id.Name}
 	workload, exists, err := r.Workloads.resolve(ctx, id.Namespace, pod)
@@ -180,7 +180,7 @@ func (r *ReportReconciler) enqueueWorkloadOfPod(ctx context.Context, id signals.
 	return nil
 }
 
-// writeFinding patches current to match desired, or creates desired if current is nil. It returns the result label for
+// writeFinding patches current to match desired, or creates desired if current is nil. It returns the value of the "result" label for
 // candor_reports_ingested_total.
 func (r *ReportReconciler) writeFinding(ctx context.Context, current, desired *candorv1alpha1.Finding) (string, error) {
 	var err error
@@ -198,7 +198,7 @@ func (r *ReportReconciler) writeFinding(ctx context.Context, current, desired *c
 			return resultUnchanged, nil
 		}
 		result = resultUpdated
-		// Without a resourceVersion, the patch cannot conflict with status updates.
+		// Omit the resourceVersion so that the patch cannot conflict with status updates.
 		err = client.IgnoreNotFound(r.Client.Patch(ctx, desired, client.MergeFrom(current)))
 	}
 	if apierrors.IsInvalid(err) {
@@ -214,8 +214,8 @@ func (r *ReportReconciler) writeFinding(ctx context.Context, current, desired *c
 	return result, nil
 }
 
-// selectReport returns the report for id, or nil if there is none. If several revisions of the workload have a report, as happens during a
-// rollout, the newest revision is used. If several tools report on the workload, their entries are combined.
+// selectReport returns the report for id, or nil if there is none. During a rollout, several revisions of the workload can have a report.
+// In that case, the newest revision's report is used. If several tools report on the workload, their entries are combined.
 func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.Cache, reportType signals.ReportType, id signals.Identity) (*signals.Report, error) {
 	type candidate struct {
 		signals.Report
@@ -264,7 +264,7 @@ func (r *ReportReconciler) selectReport(ctx context.Context, reportCache cache.C
 	return &combined, nil
 }
 
-// listRevisions returns the possible report subjects for id: the workload itself and its ReplicaSets, Jobs and pods.
+// listRevisions returns the resources that a report for id can refer to: the workload itself and its ReplicaSets, Jobs and pods.
 func (r *ReportReconciler) listRevisions(ctx context.Context, reportCache cache.Cache, reportType signals.ReportType, id signals.Identity) ([]revision, error) {
 	workload := objectRef{id.Kind, id.Name}
 	top, exists, err := r.Workloads.resolve(ctx, id.Namespace, workload)
@@ -377,7 +377,8 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 	return result.NextExpiration, nil
 }
 
-// listSuppressions returns the Suppressions in namespace and the maximum age that the OperatingPolicy allows for them.
+// listSuppressions returns the Suppressions in the given namespace, along with the maximum age that the OperatingPolicy allows for a
+// Suppression.
 func listSuppressions(ctx context.Context, reader client.Reader, namespace string) ([]candorv1alpha1.Suppression, time.Duration, error) {
 	operatingPolicy, err := getOperatingPolicy(ctx, reader)
 	if err != nil {

@@ -156,7 +156,7 @@ var _ = Describe("Report controller", func() {
 		Eventually(outcome(t.finding(ctx, "web"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 
-	It("closes a Finding when its workload is deleted, and reopens it when the workload returns", func(ctx SpecContext) {
+	It("closes a Finding when its workload is deleted, and reopens the Finding when the workload is recreated", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)

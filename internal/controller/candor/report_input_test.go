@@ -20,7 +20,7 @@ import (
 )
 
 var _ = Describe("Report controller with unusual reports", func() {
-	It("counts reports that it cannot read, and continues with the rest", func(ctx SpecContext) {
+	It("counts unreadable reports and still processes the other reports", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		dropped := metric("candor_reports_dropped_total", "reason", signals.DropMalformed)
 		before := dropped()

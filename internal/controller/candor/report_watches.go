@@ -41,7 +41,7 @@ type identityQueue = workqueue.TypedRateLimitingInterface[signals.Identity]
 // Providers holds the report types that Candor can read, and the gates that watch their CRDs.
 type Providers struct {
 	ReportTypes signals.ReportTypes
-	// Gates holds the gate for each provider. It is empty if the report controller is disabled.
+	// Gates maps each provider's name to the gate that watches its CRD. It is empty if the report controller is disabled.
 	Gates map[string]*crdgate.Gate
 }
 
@@ -67,7 +67,7 @@ func (p *Providers) State(provider string) (crdgate.State, bool) {
 // CRD is installed.
 func (r *ReportReconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[signals.Identity]) error {
 	r.missingSince = map[signals.Identity]time.Time{}
-	// Watches on reports start and stop with their CRDs, independently of the controller, so the queue must exist up front.
+	// Create the queue up front. Report watches start and stop independently of the controller, as CRDs are installed and removed.
 	r.queue = options.NewQueue("report", workqueue.NewTypedItemExponentialFailureRateLimiter[signals.Identity](5*time.Millisecond, 15*time.Minute))
 	options.NewQueue = func(string, workqueue.TypedRateLimiter[signals.Identity]) identityQueue { return r.queue }
 	log := mgr.GetLogger().WithValues("controller", "report")
@@ -107,7 +107,7 @@ var revisionOrOwnerChanged = predicate.TypedFuncs[*metav1.PartialObjectMetadata]
 	},
 }
 
-// watchKind returns a source that watches objects of type T and enqueues their identities. Updates are filtered by isRelevant.
+// watchKind returns a source that watches objects of type T and enqueues the affected identities. Updates are filtered by isRelevant.
 func watchKind[T client.Object](mgr manager.Manager, object T, identities func(context.Context, T) []signals.Identity, isRelevant func(before, after T) bool) source.TypedSource[signals.Identity] {
 	return source.TypedKind(mgr.GetCache(), object, handler.TypedEnqueueRequestsFromMapFunc(identities), predicate.TypedFuncs[T]{
 		UpdateFunc: func(e event.TypedUpdateEvent[T]) bool { return isRelevant(e.ObjectOld, e.ObjectNew) },
@@ -167,8 +167,8 @@ func (r *ReportReconciler) recordDroppedReport(ctx context.Context, reportType s
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)
 }
 
-// watchProviders enqueues a provider's identities when its reports have been listed or its CRD has been removed. While the provider is in
-// any other state, Candor cannot determine which reports are missing.
+// watchProviders enqueues a provider's identities when the provider's reports have been listed or its CRD has been removed. In any other
+// state, Candor cannot determine which reports are missing.
 func (r *ReportReconciler) watchProviders(ctx context.Context, _ identityQueue) error {
 	for provider, gate := range r.Providers.Gates {
 		gate.AddEventHandler(func(state crdgate.State) {
@@ -203,8 +203,8 @@ func (r *ReportReconciler) enqueueProvider(ctx context.Context, provider string)
 			}
 		}
 	}
-	// Shuffle to interleave the namespaces. If a namespace had to wait for all the others, its first scan would appear to finish too early,
-	// and its sinks would receive a notification for each Finding instead of a summary.
+	// Shuffle to interleave the namespaces. If a namespace had to wait for all the others, its first scan would appear to finish too early.
+	// The namespace's sinks would then receive a notification for each Finding instead of a summary.
 	shuffled := ids.UnsortedList()
 	rand.Shuffle(len(shuffled), func(i, j int) { shuffled[i], shuffled[j] = shuffled[j], shuffled[i] })
 	for _, id := range shuffled {
@@ -316,7 +316,7 @@ func (r *ReportReconciler) resolveSubjects(ctx context.Context, reportType signa
 // indexSubject indexes reports by their subjects. Query this index with listByInformerIndex.
 const indexSubject = "subject"
 
-// anyPod is a placeholder subject under which every report about a pod is also indexed.
+// anyPod is a placeholder subject. Every report about a pod is indexed under anyPod as well as under that pod.
 var anyPod = objectRef{kind: podKind}
 
 func subjectKeys(reportType signals.ReportType, report *unstructured.Unstructured) []string {
@@ -353,7 +353,7 @@ func listReports(ctx context.Context, reportCache cache.Cache, reportType signal
 	return reports, nil
 }
 
-// listReportedPods returns the pod names referenced by the reports in namespace.
+// listReportedPods returns the pod names referenced by the reports in the given namespace.
 func listReportedPods(ctx context.Context, reportCache cache.Cache, reportType signals.ReportType, namespace string) ([]string, error) {
 	objects, err := listByInformerIndex(ctx, reportCache, emptyReportObject(reportType), indexSubject, anyPod.indexKey(namespace))
 	if err != nil {

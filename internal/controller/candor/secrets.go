@@ -39,7 +39,7 @@ type Secrets struct {
 	cache  *lru.LRUExpireCache
 }
 
-// NewSecrets returns a Secrets backed by reader. reader must read directly from the API server.
+// NewSecrets returns a Secret cache backed by the given reader, which must read directly from the API server.
 func NewSecrets(reader client.Reader, c clock.PassiveClock) *Secrets {
 	return &Secrets{reader: reader, cache: lru.NewLRUExpireCacheWithClock(maxSecrets, c)}
 }
@@ -50,7 +50,7 @@ type SecretError struct{ Message string }
 // Error implements error.
 func (e *SecretError) Error() string { return e.Message }
 
-// Get returns the value of key in the named Secret. Problems that a user must fix are returned as a SecretError.
+// Get returns the value of the given key in the named Secret. Problems that a user must fix are returned as a SecretError.
 func (s *Secrets) Get(ctx context.Context, name types.NamespacedName, key string) ([]byte, error) {
 	data, err := s.Read(ctx, name, key)
 	if err != nil {
@@ -62,8 +62,8 @@ func (s *Secrets) Get(ctx context.Context, name types.NamespacedName, key string
 	return data[key], nil
 }
 
-// Read returns the values of keys in the named Secret. Callers must not modify the result. Only the requested values are cached, because
-// the rest of the Secret can be large. Problems that a user must fix are returned as a SecretError.
+// Read returns the values of the given keys in the named Secret. Callers must not modify the result. Only the requested values are cached,
+// because the rest of the Secret can be large. Problems that a user must fix are returned as a SecretError.
 func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...string) (map[string][]byte, error) {
 	if len(validation.IsDNS1123Subdomain(name.Name)) > 0 { // describeForbidden includes the name in a shell command
 		return nil, &SecretError{fmt.Sprintf("%.63q is not a valid Secret name.", name.Name)}

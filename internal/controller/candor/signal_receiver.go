@@ -31,7 +31,8 @@ const (
 	signingKeyName, tokenKeyName = "secret", "token"
 	// minCredentialBytes is the minimum length of a signing key or token.
 	minCredentialBytes = 16
-	// signalTimeUpdates is how many times in each staleAfterHours period repeated signals can update AnnotationSignalTime.
+	// signalTimeUpdates limits how often repeated signals update AnnotationSignalTime. It is the maximum number of updates per
+	// staleAfterHours period.
 	signalTimeUpdates = 8
 )
 

@@ -215,7 +215,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		Expect(sendNow(signal{"id": "three"})).To(Equal("202 created"))
 	})
 
-	It("marks a Finding stale when its signal is not repeated, and excludes it when the policy changes", func(ctx SpecContext) {
+	It("marks a Finding stale when its signal is not repeated, and excludes the Finding when the policy changes", func(ctx SpecContext) {
 		Expect(sendNow(nil)).To(Equal("202 created"))
 		Eventually(outcome(finding(ctx, "disk"))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		settle(ctx)

@@ -26,8 +26,8 @@ const (
 	// secretRecheck is how often signal receiver credentials and misconfigured sinks are rechecked. Polling is necessary because Candor
 	// does not watch Secrets.
 	secretRecheck = time.Minute
-	// maxTotalFactor caps a SignalPolicy's total number of Findings, both open and closed, at this multiple of maxFindings. Without the
-	// cap, signals with new IDs could fill etcd within the retention period.
+	// maxTotalFactor is multiplied by maxFindings to give the limit on a SignalPolicy's total number of Findings, both open and closed.
+	// Without this limit, signals with new IDs could fill etcd within the retention period.
 	maxTotalFactor = 10
 )
 

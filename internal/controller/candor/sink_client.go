@@ -40,9 +40,9 @@ const (
 // SinkClient sends messages to the sinks of SignalPolicies.
 type SinkClient struct {
 	HTTP *http.Client
-	// Guard checks URLs before they are used. The HTTP client is responsible for checking the IP address of each connection.
+	// Guard checks a sink's URL before a request is sent. The HTTP client is responsible for checking the IP address of each connection.
 	Guard *netguard.Guard
-	// AllowSetting is the name of the environment variable that lists additional allowed networks. It is used in error messages.
+	// AllowSetting is the name of the environment variable that lists additional allowed networks. Error messages include this name.
 	AllowSetting string
 	Secrets      *Secrets
 	Clock        clock.PassiveClock
@@ -90,7 +90,7 @@ func newDeliveryError(format string, values ...any) *SinkError {
 	return &SinkError{Reason: candorv1alpha1.ReasonDeliveryFailed, Message: fmt.Sprintf(format, values...)}
 }
 
-// Resolve reads a sink's URL and signing key. Problems that a user must fix are returned as a SinkError.
+// Resolve reads a sink's URL and signing key. It returns a SinkError if the sink is misconfigured.
 func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv1alpha1.Sink) (Destination, error) {
 	text, field := sink.URL, "url"
 	if sink.URLSecretRef != nil {

@@ -31,7 +31,7 @@ import (
 )
 
 // All specs share an API server and a manager, but each spec has its own namespace. The manager has only the permissions of its
-// ServiceAccount. The clock runs at normal speed, and specs can advance it.
+// ServiceAccount. The clock runs at normal speed, but specs can also move it forward.
 var (
 	cluster *suite.Cluster
 	clock   *clocktesting.FakeClock
@@ -83,7 +83,8 @@ type team struct {
 
 var teams int
 
-// newTeam creates a namespace with a SignalPolicy that selects the given providers. By default, the SignalPolicy selects trivy.
+// newTeam creates a namespace with a SignalPolicy that selects the given providers. If no providers are given, the SignalPolicy selects
+// "trivy".
 func newTeam(ctx context.Context, providers ...string) *team {
 	GinkgoHelper()
 	teams++
@@ -176,7 +177,7 @@ func outcome(finding func() *candorv1alpha1.Finding) func() candorv1alpha1.Outco
 	}
 }
 
-// condition returns a function that reads one of object's conditions and formats it as STATUS/REASON.
+// condition returns a function that reads a condition from the given object and formats it as STATUS/REASON.
 func condition(ctx context.Context, object client.Object, conditionType string) func() string {
 	return func() string {
 		if err := cluster.Client.Get(ctx, client.ObjectKeyFromObject(object), object); err != nil {
@@ -209,7 +210,7 @@ func (t *team) writes() []string {
 	return all
 }
 
-// writesDuring calls the change function and returns the manager's resulting writes to Findings.
+// writesDuring calls the change function and returns the resulting write requests that the manager sends for Findings.
 func (t *team) writesDuring(ctx context.Context, change func()) []string {
 	GinkgoHelper()
 	settle(ctx)
@@ -247,7 +248,7 @@ func settle(ctx context.Context) {
 // abandonedWork is the amount of work that previous managers left unfinished. The metrics still include this work.
 var abandonedWork float64
 
-// countWork returns the number of queued requests plus busy workers.
+// countWork returns the total number of queued requests and busy workers.
 func countWork() float64 {
 	return suite.Sum(metrics.Registry, "workqueue_depth") + suite.Sum(metrics.Registry, "controller_runtime_active_workers")
 }

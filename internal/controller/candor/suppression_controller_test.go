@@ -74,7 +74,7 @@ var _ = Describe("Suppressions", func() {
 		Expect(formatCondition(s, candorv1alpha1.ConditionReady)).To(Equal("True/Expired"))
 	})
 
-	It("expire at the maximum age in the OperatingPolicy", func(ctx SpecContext) {
+	It("expire when they reach the maximum age set in the OperatingPolicy", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)

@@ -32,8 +32,8 @@ import (
 
 const podKind = "Pod"
 
-// intermediateKinds lists the kinds that sit between a workload and its pods in the ownership chain. Reports often refer to one of these
-// instead of the workload.
+// intermediateKinds lists the kinds that sit between a workload and its pods in the ownership chain. Reports often refer to an object of
+// one of these kinds instead of the workload.
 var intermediateKinds = map[string]schema.GroupVersionKind{
 	"ReplicaSet": appsv1.SchemeGroupVersion.WithKind("ReplicaSet"),
 	"Job":        batchv1.SchemeGroupVersion.WithKind("Job"),
@@ -55,9 +55,9 @@ func (r objectRef) indexKey(namespace string) string { return namespace + "/" + 
 
 // WorkloadResolver finds the workloads that ReplicaSets, Jobs and pods belong to.
 type WorkloadResolver struct {
-	// cached holds the metadata of ReplicaSets and Jobs.
+	// cached reads the metadata of ReplicaSets and Jobs from the cache.
 	cached cache.Cache
-	// live reads pods and workloads from the API server. Watching all pods would use too much memory.
+	// live reads pods and workloads directly from the API server, because watching all pods would use too much memory.
 	live client.Reader
 	// podOwners caches each pod's controller, since a pod's owner rarely changes. Deleted pods map to an empty objectRef.
 	podOwners *lru.LRUExpireCache
@@ -68,8 +68,8 @@ func NewWorkloadResolver(cached cache.Cache, live client.Reader, clk clock.Passi
 	return &WorkloadResolver{cached: cached, live: live, podOwners: lru.NewLRUExpireCacheWithClock(maxPodOwners, clk)}
 }
 
-// resolve returns the workload that object belongs to. An object without a controller is its own workload. The second result is false if
-// object is a pod, ReplicaSet or Job that does not exist. Objects of other kinds are assumed to exist.
+// resolve returns the workload that the given object belongs to. An object without a controller is treated as a workload. The second result
+// is false if the object is a pod, ReplicaSet or Job that does not exist. Objects of other kinds are assumed to exist.
 func (r *WorkloadResolver) resolve(ctx context.Context, namespace string, object objectRef) (objectRef, bool, error) {
 	if object.kind == podKind {
 		owner, found, err := r.getPodOwner(ctx, namespace, object.name)
@@ -176,8 +176,8 @@ const (
 	workloadUnknown
 )
 
-// readState reads workload from the API server and returns its state. reportKind is the kind of the provider's reports. This argument is
-// needed only for Pipelines, which act as both workload and report and are not in signals.WorkloadKinds.
+// readState reads the given workload from the API server and returns its state. reportKind is the kind of the provider's reports. It is
+// needed only for Pipelines, because a Pipeline is both a workload and a report, and is not listed in signals.WorkloadKinds.
 func (r *WorkloadResolver) readState(ctx context.Context, namespace string, workload objectRef, reportKind schema.GroupVersionKind) (workloadState, error) {
 	gvk, isKnown := signals.WorkloadKinds[workload.kind]
 	if workload.kind == reportKind.Kind {

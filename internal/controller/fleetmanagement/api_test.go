@@ -28,7 +28,8 @@ type rejectedBy string
 const (
 	neither rejectedBy = "neither"
 	both    rejectedBy = "both"
-	// webhookOnly is for rules that a CRD cannot express, for example because they need a parser.
+	// webhookOnly means that only the webhook rejects the resource. It applies to rules that a CRD cannot express, such as those that need
+	// a parser.
 	webhookOnly rejectedBy = "only the webhook"
 )
 
@@ -128,8 +129,8 @@ var _ = Describe("The CRDs and the webhook", func() {
 
 func describeEntry(want rejectedBy, spec string) string { return fmt.Sprintf("%s: %.120s", want, spec) }
 
-// expectRejection returns a table body that builds a resource from a YAML spec. It checks that the CRD and the webhook each accept or
-// reject the resource as expected.
+// expectRejection returns the test function for a DescribeTable. The function builds a resource from a YAML spec and checks that the CRD
+// and the webhook each accept or reject the resource as expected.
 func expectRejection(kind string) func(SpecContext, rejectedBy, string) {
 	return func(ctx SpecContext, want rejectedBy, spec string) {
 		var object unstructured.Unstructured
@@ -155,7 +156,7 @@ func expectRejection(kind string) func(SpecContext, rejectedBy, string) {
 	}
 }
 
-// validate runs the webhook's validation on object, using the default options.
+// validate runs the webhook's validation on the given object, using the default options.
 func validate(kind string, object map[string]any) field.ErrorList {
 	GinkgoHelper()
 	o := validation.Options{MaxPipelineBytes: 512 << 10, AttributeValueMax: 150}

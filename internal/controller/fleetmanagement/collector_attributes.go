@@ -18,7 +18,7 @@ import (
 
 // planAttributes plans the changes to the live collector's remote attributes. The desired attributes come from c and from the
 // RemoteAttributePolicies and ExternalAttributeSyncs in its namespace. If TenantPolicies forbid setting attributes on the collector, the
-// third result is the reason.
+// third result explains why.
 func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, rules tenant.Rules,
 ) (plan attributes.Plan, desired attributes.Merged, forbidden string, err error) {
 	owned, f := c.Status.AttributeOwners, factsFromFleet(live, c.Status.AttributeOwners)
@@ -42,7 +42,7 @@ func (s *CollectorSyncer) planAttributes(ctx context.Context, c *fleetmanagement
 }
 
 // buildLayers returns one layer for each resource that defines attributes for c. The second result lists the ExternalAttributeSyncs whose
-// attributes must not change yet. Their layers are built from c's status.
+// attributes must not change yet. The layers for those syncs are built from c's status.
 func (s *CollectorSyncer) buildLayers(ctx context.Context, c *fleetmanagementv1alpha1.Collector, f facts, rules tenant.Rules,
 ) (layers []attributes.Layer, unknown []string, err error) {
 	layers = []attributes.Layer{{
@@ -99,7 +99,7 @@ func (s *CollectorSyncer) buildLayers(ctx context.Context, c *fleetmanagementv1a
 	return layers, unknown, nil
 }
 
-// ownedAttributes returns the attributes owned by layer, according to c's status.
+// ownedAttributes returns the attributes that c's status records as owned by the given layer.
 func ownedAttributes(layer attributes.Layer, c *fleetmanagementv1alpha1.Collector) map[string]string {
 	owned := map[string]string{}
 	for _, owner := range c.Status.AttributeOwners {

@@ -20,8 +20,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// The manager can stop between a fetch and the update of a Collector's status. After a restart, the manager must rely on the collector's
-// remote attributes and the stored statuses.
+// The manager can stop after fetching records but before updating a Collector's status. After a restart, the manager must rely on the
+// collector's remote attributes and the stored statuses.
 func TestRestartDuringAttributeUpdateChangesNothing(t *testing.T) {
 	owned := func(value string, previous *string) []fleetmanagementv1alpha1.AttributeOwner {
 		return []fleetmanagementv1alpha1.AttributeOwner{{
@@ -30,7 +30,7 @@ func TestRestartDuringAttributeUpdateChangesNothing(t *testing.T) {
 	}
 	x, y, previous := map[string]string{"team": "x"}, map[string]string{"team": "y"}, ptr.To("z")
 	for name, test := range map[string]struct {
-		// ownedKeys are the attributes in the ExternalAttributeSync's status, or nil if the status is truncated.
+		// ownedKeys holds the attributes in the ExternalAttributeSync's status. It is nil if the status is truncated.
 		ownedKeys      map[string]string
 		attributeOwner []fleetmanagementv1alpha1.AttributeOwner
 		live           map[string]string

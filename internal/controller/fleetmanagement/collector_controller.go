@@ -64,12 +64,12 @@ type CollectorAPI interface {
 type CollectorConfig struct {
 	Client client.Client
 	API    CollectorAPI
-	// Cache holds all collectors. NewCollectorSyncer sets Cache.Changed.
+	// Cache holds all collectors in Fleet Management. NewCollectorSyncer sets the Cache.Changed callback.
 	Cache     *collectors.Cache
 	Selectors *Selectors
 	// ExternalAttributes holds the attributes from ExternalAttributeSyncs.
 	ExternalAttributes *extsync.Store
-	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
+	// Tenancy enforces TenantPolicies. If it is nil, TenantPolicies are ignored.
 	Tenancy  *Tenancy
 	Limits   attributes.Limits
 	Recorder events.EventRecorder
@@ -80,8 +80,8 @@ type CollectorConfig struct {
 }
 
 // CollectorSyncer sets the remote attributes defined by Collectors, RemoteAttributePolicies and ExternalAttributeSyncs. It submits changes
-// to a Writer, which batches the collectors that need the same change. After each request, the Writer enqueues the corresponding Collector
-// resources.
+// to a Writer, which batches requests for collectors that need the same change. After each request, the Writer enqueues the
+// corresponding Collector resources.
 type CollectorSyncer struct {
 	CollectorConfig
 	Writer *collectors.Writer
@@ -168,8 +168,8 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 	invalid := invalidAttributes(desired, rejected)
 	newlyInvalid := s.setAttributesInvalid(c, invalid)
 	result := lifecycle.SyncResult{Reason: fleetmanagementv1alpha1.ReasonSynced, PollAfter: lastPingAccuracy}
-	// Skip the Synced event for new Collectors, because a discovery can create thousands of them. Also skip it when attributes have
-	// changed, because the AttributesUpdated event already reports the change.
+	// Skip the Synced event for new Collectors, because a discovery can create thousands of Collectors. Also skip the event when attributes
+	// have changed, because the AttributesUpdated event already reports the change.
 	result.Silent = isNew || changed > 0
 	result.AfterStatusUpdate = func() {
 		s.Writer.ClearWritten(c.Spec.ID)
@@ -205,7 +205,7 @@ func (s *CollectorSyncer) Sync(ctx context.Context, c *fleetmanagementv1alpha1.C
 }
 
 // submit passes the operations in plan to the Writer. It first updates c's status with the new attributes and the values they replace, so
-// that Candor can still restore those values after a restart.
+// that Candor can still restore the previous values after a restart.
 func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1.Collector, plan attributes.Plan, desired attributes.Merged) error {
 	if err := s.API.Available(); err != nil {
 		return err
@@ -227,7 +227,7 @@ func (s *CollectorSyncer) submit(ctx context.Context, c *fleetmanagementv1alpha1
 	}
 	if len(ties) > 0 {
 		lifecycle.RecordEvent(s.Recorder, c, warning, fleetmanagementv1alpha1.EventPriorityTie, fmt.Sprintf(
-			"Resources with equal priority set different values for the same attribute: %s. To control which value is used, set spec.priority on the RemoteAttributePolicies. If ExternalAttributeSyncs conflict, the one whose name comes first alphabetically takes precedence.", joinItems(ties)))
+			"Resources with equal priority set different values for the same attribute: %s. To control which value is used, set spec.priority on the RemoteAttributePolicies. If ExternalAttributeSyncs conflict, the sync whose name comes first alphabetically takes precedence.", joinItems(ties)))
 	}
 	return lifecycle.ErrPending
 }
@@ -294,8 +294,9 @@ func (s *CollectorSyncer) release(ctx context.Context, c *fleetmanagementv1alpha
 	return nil
 }
 
-// checkDuplicate returns a fault if another Collector has the same ID and takes precedence over c. A Collector that owns attributes wins
-// over one that does not, and ties go to the older one. A Collector that is forbidden by TenantPolicies never wins.
+// checkDuplicate returns a fault if another Collector has the same ID and takes precedence over c. A Collector that owns attributes takes
+// precedence over one that does not. If both or neither own attributes, the older Collector takes precedence. A Collector that is forbidden
+// by TenantPolicies never takes precedence.
 func (s *CollectorSyncer) checkDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) error {
 	same, err := s.listByID(ctx, c.Spec.ID)
 	if err != nil {
@@ -346,7 +347,7 @@ const (
 	maxNameLength, maxTypeLength = 1024, 64
 )
 
-// updateStatus copies the state of the live collector into the status.
+// updateStatus copies the state of the live collector into c's status.
 func (s *CollectorSyncer) updateStatus(c *fleetmanagementv1alpha1.Collector, live fleetclient.Collector, plan attributes.Plan, desired attributes.Merged,
 	rejected map[string]collectors.Rejection,
 ) {
@@ -416,7 +417,7 @@ func invalidAttributes(desired attributes.Merged, rejected map[string]collectors
 	return invalid
 }
 
-// setAttributesInvalid sets or removes the AttributesInvalid condition, and reports whether the condition is new.
+// setAttributesInvalid sets or removes the AttributesInvalid condition, and reports whether the condition was added.
 func (s *CollectorSyncer) setAttributesInvalid(c *fleetmanagementv1alpha1.Collector, invalid []string) bool {
 	if len(invalid) == 0 {
 		lifecycle.RemoveCondition(c, fleetmanagementv1alpha1.ConditionAttributesInvalid)
@@ -518,8 +519,8 @@ func (s *CollectorSyncer) enqueueMatching(ctx context.Context, namespace string,
 	}
 }
 
-// requestsForSelected returns a request for each Collector that o selects. o must be a RemoteAttributePolicy or an ExternalAttributeSync.
-// An invalid selector is treated as selecting every registered Collector in o's namespace.
+// requestsForSelected returns a request for each Collector that o selects. The object must be a RemoteAttributePolicy or an
+// ExternalAttributeSync. An invalid selector is treated as selecting every registered Collector in o's namespace.
 func (s *CollectorSyncer) requestsForSelected(ctx context.Context, o client.Object) []reconcile.Request {
 	selector, err := compileSelector(o)
 	var list fleetmanagementv1alpha1.CollectorList

@@ -101,7 +101,7 @@ func (s *CollectorDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv
 	})
 }
 
-// plan compares the collectors in Fleet Management with the Collectors in the target namespace.
+// plan compares the collectors in Fleet Management with the Collector resources in the target namespace.
 func (s *CollectorDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv1alpha1.CollectorDiscovery, run *discoveryRun) (discovery.Plan, error) {
 	matchers, ids := d.Spec.Selector.Matchers, d.Spec.Selector.CollectorIDs
 	selector, err := matcher.Compile(matchers, ids)
@@ -134,8 +134,8 @@ func (s *CollectorDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv
 	return run.decide(remotes, resources, d.Spec.Policy.OnCollectorRemoved, d.Spec.MaxShrinkPercent), nil
 }
 
-// exists reports whether Fleet Management has a collector with the given ID. If so, it caches the collector and enqueues the Collectors
-// that refer to it.
+// exists reports whether Fleet Management has a collector with the given ID. If the collector is found, it is cached and the Collector
+// resources with that ID are enqueued.
 func (s *CollectorDiscoverySyncer) exists(ctx context.Context, id string) (bool, error) {
 	live, err := s.collectors.API.GetCollector(ctx, id)
 	if err != nil {
@@ -146,7 +146,7 @@ func (s *CollectorDiscoverySyncer) exists(ctx context.Context, id string) (bool,
 	return true, nil
 }
 
-// isEdited reports whether a user has edited spec. It ignores the ID and any defaults set by the API server.
+// isEdited reports whether a user has edited the given spec. It ignores the ID and any defaults set by the API server.
 func isEdited(spec fleetmanagementv1alpha1.CollectorSpec) bool {
 	created := fleetmanagementv1alpha1.CollectorSpec{ID: spec.ID}
 	if spec.ConflictPolicy == fleetmanagementv1alpha1.ConflictOverwrite {

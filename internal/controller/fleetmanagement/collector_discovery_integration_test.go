@@ -34,7 +34,7 @@ func collectorNames(n int) []string {
 }
 
 var _ = Describe("A CollectorDiscovery", func() {
-	It("creates Collectors, and then causes no further writes", func(ctx SpecContext) {
+	It("creates Collectors and makes no further writes", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors("edge-1", "Edge.2")
 		env.createDiscovery(ctx)
@@ -267,7 +267,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(env.fleetRequests()).To(HaveLen(1), "one list")
 	})
 
-	It("reports a missing target namespace, and continues once it exists", func(ctx SpecContext) {
+	It("reports a missing target namespace and resumes once the namespace is created", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors("edge-1")
 		target := env.namespace + "-target"
@@ -285,7 +285,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: target, Name: "edge-1"}, &fleetmanagementv1alpha1.Collector{})).To(Succeed())
 	})
 
-	It("creates the other Collectors if the API server rejects one", func(ctx SpecContext) {
+	It("creates the remaining Collectors if the API server rejects one", func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		env.addRemoteCollectors(strings.Repeat("x", 600), "edge-1", "edge-2")
 		env.createDiscovery(ctx)
@@ -304,7 +304,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 		eventually(env, func() kube.Counts { return env.writes().Since(writes) }).Should(Equal(kube.Counts{"create collectors": 1}))
 	})
 
-	It("creates 2,000 Collectors in batches, and then causes no further writes", Label("long"), func(ctx SpecContext) {
+	It("creates 2,000 Collectors in batches and makes no further writes", Label("long"), func(ctx SpecContext) {
 		env := newCollectorDiscoveryEnvironment(ctx)
 		const many = 2000
 		env.fleet.PutCollectors(many, func(i int) *collectorv1.Collector { return &collectorv1.Collector{Id: fmt.Sprintf("edge-%04d", i)} })

@@ -205,7 +205,7 @@ var _ = Describe("A Collector", func() {
 	var env *environment
 	BeforeEach(func(ctx SpecContext) { env = newCollectorEnvironment(ctx) })
 
-	It("sets the attributes from its spec and its policies, and then causes no further writes", func(ctx SpecContext) {
+	It("sets the attributes from its spec and from matching policies, and makes no further writes", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, map[string]string{"rack": "7"})
 		env.create(ctx,
 			env.newPolicy("team", []string{`env="prod"`}, map[string]string{"team": "a", "tier": "gold"}),
@@ -243,7 +243,7 @@ var _ = Describe("A Collector", func() {
 		})
 	})
 
-	It("has a finalizer only while it sets remote attributes", func(ctx SpecContext) {
+	It("has a finalizer only while it manages remote attributes", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.addRemoteCollector("edge-2", nil, nil)
 		env.create(ctx,
@@ -261,7 +261,7 @@ var _ = Describe("A Collector", func() {
 		Expect(env.remoteAttributes("edge-2")()).To(BeEmpty())
 	})
 
-	It("updates its attributes when its policies change", func(ctx SpecContext) {
+	It("updates its attributes when the matching policies change", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, nil)
 		team := env.newPolicy("team", []string{`env="prod"`}, map[string]string{"team": "a", "tier": "gold"})
 		env.create(ctx, team, env.newCollector("edge", "edge-1"))
@@ -301,7 +301,7 @@ var _ = Describe("A Collector", func() {
 		Expect(env.collectorCondition(ctx, "edge", fleetmanagementv1alpha1.ConditionAttributesInvalid)()).To(BeEmpty())
 	})
 
-	It("does not retry an attribute that Fleet Management rejects, and sets the others", func(ctx SpecContext) {
+	It("sets the remaining attributes if Fleet Management rejects one, and does not retry the rejected attribute", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.fleet.Fail(fleetserver.Rule{
 			Procedure: bulkUpdate, Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, "invalid value"),
@@ -389,7 +389,7 @@ var _ = Describe("A Collector", func() {
 		Expect(env.getCollector(ctx, "edge").Status.Health).To(Equal("error"))
 	})
 
-	It("shares requests with 499 other Collectors", Label("long"), func(ctx SpecContext) {
+	It("shares Fleet Management requests with 499 other Collectors", Label("long"), func(ctx SpecContext) {
 		const many = 500
 		env.fleet.PutCollectors(many, func(i int) *collectorv1.Collector {
 			return &collectorv1.Collector{Id: fmt.Sprintf("edge-%d", i), LocalAttributes: map[string]string{"env": "prod"}}
@@ -494,7 +494,7 @@ var _ = Describe("A Collector during failures", func() {
 		}),
 	)
 
-	It("restores attributes if it is deleted after a crash", func(ctx SpecContext) {
+	It("restores the previous attribute values if it is deleted after the manager crashes", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"rack": "7"})
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))
 		env.create(ctx, edge)

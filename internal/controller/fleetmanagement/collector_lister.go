@@ -15,7 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 )
 
-// listRetryDelay is the default delay before a failed list request is retried. A fault can specify a different delay.
+// listRetryDelay is the delay before a failed list request is retried, unless the fault specifies a different delay.
 const listRetryDelay = time.Minute
 
 // collectorLister refreshes the collector cache every PollInterval. When a collector changes, its Collector resource is enqueued.
@@ -59,7 +59,7 @@ func (l *collectorLister) Start(ctx context.Context) error {
 	}
 }
 
-// Recovered triggers a list request. It does not block. Call it when the credentials change or start working again.
+// Recovered triggers a list request. It does not block. Call it when the credentials change or when Fleet Management accepts them again.
 func (s *CollectorSyncer) Recovered() { signal(s.recovered) }
 
 // CheckListed returns an error if the collectors have not been listed yet.

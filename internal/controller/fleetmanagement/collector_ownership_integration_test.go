@@ -79,7 +79,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"team": "team-a"}))
 	})
 
-	It("have their owners recorded in the status, and cause one event if policies have equal priority", func(ctx SpecContext) {
+	It("have their owners recorded in the status, and trigger a single event if conflicting policies have equal priority", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", map[string]string{"env": "prod"}, nil)
 		env.create(ctx, env.newPolicy("a", []string{"env=prod"}, map[string]string{"one": "a", "both": "a"}),
 			env.newPolicy("b", []string{"env=prod"}, map[string]string{"two": "b", "both": "b"}), env.newCollector("edge", "edge-1"))
@@ -112,7 +112,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(Equal(map[string]string{"collector.os": "linux"}))
 	})
 
-	It("come from the older of two Collectors with the same ID, until that one is deleted", func(ctx SpecContext) {
+	It("come from the older of two Collectors with the same ID, until the older Collector is deleted", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.startManager(ctx)
 		first := env.newCollector("first", "edge-1", withRemoteAttributes(map[string]string{"team": "a", "tier": "gold"}))
@@ -140,7 +140,7 @@ var _ = Describe("The attributes of a Collector", func() {
 		Expect(env.collectorMessage(ctx, "edge", fleetmanagementv1alpha1.ConditionReady)).To(HaveSuffix(": team."))
 	})
 
-	It("are not set if conflictPolicy is Fail and another client has set one", func(ctx SpecContext) {
+	It("are not set if conflictPolicy is Fail and another client has set one of them", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, map[string]string{"team": "team-b"})
 		env.create(ctx, env.newCollector("edge", "edge-1", withConflictPolicy(fleetmanagementv1alpha1.ConflictFail), withRemoteAttributes(map[string]string{"team": "team-a", "tier": "gold"}),
 			func(c *fleetmanagementv1alpha1.Collector) { c.Spec.Name = "The edge" }))
@@ -220,7 +220,7 @@ var _ = Describe("Deleting a Collector", func() {
 		Expect(env.fleet.Collector("edge-1")).NotTo(BeNil(), "the collector itself is not deleted")
 	})
 
-	It("reports an error from Fleet Management, and continues when the error is resolved", func(ctx SpecContext) {
+	It("reports an error from Fleet Management, and resumes once the error is resolved", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}))
 		env.create(ctx, edge)
@@ -336,7 +336,7 @@ var _ = Describe("A Collector after an interrupted update", func() {
 		Expect(env.remoteAttributes("edge-1")()).To(BeEmpty())
 	})
 
-	It("records its attributes even if the name cannot be set", func(ctx SpecContext) {
+	It("records its attributes even if the collector's name cannot be set", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		edge := env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"}), func(c *fleetmanagementv1alpha1.Collector) { c.Spec.Name = "The edge" })
 		env.create(ctx, edge)

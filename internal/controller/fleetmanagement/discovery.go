@@ -37,8 +37,9 @@ import (
 
 const (
 	defaultDiscoveryInterval = 5 * time.Minute
-	// maxConfirmations is the maximum number of existence checks against Fleet Management per reconciliation. maxChanges is the
-	// corresponding limit for writes to the API server. Any remaining work is left for the next reconciliation.
+	// maxConfirmations is the maximum number of lookups per reconciliation to confirm that a pipeline or collector no longer exists.
+	// maxChanges is the maximum number of writes to the API server per reconciliation. Any remaining work is left for the next
+	// reconciliation.
 	maxConfirmations, maxChanges = 50, 500
 	// concurrentChanges is the maximum number of concurrent requests to the API server.
 	concurrentChanges = 8
@@ -54,8 +55,8 @@ const (
 	lastSyncAccuracy = 30 * time.Minute
 )
 
-// A discovery caches these results between reconciliations, each with its own TTL. The cache is lost on restart, so a partially completed
-// removal may need to be approved again.
+// A discovery caches the following results between reconciliations. Each result has its own TTL. The cache is lost on restart, so a
+// partially completed removal may need to be approved again.
 const (
 	// resultGone means that a direct lookup confirmed that the pipeline or collector no longer exists.
 	resultGone, goneTTL = "gone", time.Minute
@@ -71,17 +72,18 @@ type DiscoveryConfig struct {
 	Recorder events.EventRecorder
 	Clock    clock.Clock
 	Metrics  *Metrics
-	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
+	// Tenancy enforces TenantPolicies. If it is nil, TenantPolicies are ignored.
 	Tenancy *Tenancy
 }
 
 // discoveredKind holds the names and constructors that differ between the two discovery controllers.
 type discoveredKind struct {
-	// discovery is the discovery's kind, and resource is the kind that it creates. remote is "pipeline" or "collector".
+	// discovery is the name of the discovery kind, such as "PipelineDiscovery". resource is the kind that the discovery creates. remote is
+	// "pipeline" or "collector".
 	discovery, resource, remote string
 	newList                     func() client.ObjectList // returns an empty list of discoveries
 	newResource                 func() client.Object
-	// Labels and annotations on the created resources.
+	// The following fields are the keys of the labels and annotations that are set on created resources.
 	nameLabel, namespaceLabel, discoveredByAnnotation, idAnnotation, staleAnnotation string
 	createdEvent, deletedEvent, conflictEvent, truncatedReason                       string
 }
@@ -110,7 +112,7 @@ func (s *discoverer) watch(b *builder.Builder) *builder.Builder {
 	})
 }
 
-// Recovered enqueues all discoveries. It does not block. Call it when the credentials change or start working again.
+// Recovered enqueues all discoveries. It does not block. Call it when the credentials change or when Fleet Management accepts them again.
 func (s *discoverer) Recovered() { go s.queue.addAll(s.Client, s.kind.newList()) }
 
 // discoveryRun is a single reconciliation of a discovery.
@@ -125,8 +127,8 @@ type discoveryRun struct {
 	// must not be modified.
 	namespace string
 	resources map[string]client.Object
-	// rules holds the rules for the target namespace and for the discovery's namespace. Checking both prevents tenants from importing
-	// forbidden pipelines or collectors into another namespace.
+	// rules holds the TenantPolicy rules for the target namespace and for the discovery's namespace. Checking both prevents tenants from
+	// importing forbidden pipelines or collectors into another namespace.
 	rules []tenant.Rules
 }
 
@@ -189,8 +191,8 @@ func (r *discoveryRun) missingNamespaceError() error {
 	}
 }
 
-// wrapRequestError wraps err in a fault whose message starts with the given action. The fault uses the given reason unless err has a reason
-// that is more specific than SyncFailed.
+// wrapRequestError wraps err in a fault whose message starts with the given action. If err already has a reason other than SyncFailed, the
+// fault keeps that reason. Otherwise, it uses the given reason.
 func wrapRequestError(err error, reason, action string) error {
 	f := *fault.Of(err, reason)
 	if f.Reason == fleetmanagementv1alpha1.ReasonSyncFailed {
@@ -223,8 +225,9 @@ func (r *discoveryRun) addResource(o client.Object) discovery.Resource {
 	}
 }
 
-// createdBy returns the namespace and name of the discovery that created o. The name label may be truncated and the namespace label may be
-// missing, so the annotation is preferred as long as it matches the labels.
+// createdBy returns the namespace and name of the discovery that created o. It uses k.discoveredByAnnotation if that annotation is
+// consistent with the labels. The labels are only a fallback, because the name label may be truncated and the namespace label may be
+// missing.
 func (k discoveredKind) createdBy(o client.Object) types.NamespacedName {
 	label := types.NamespacedName{Namespace: o.GetLabels()[k.namespaceLabel], Name: o.GetLabels()[k.nameLabel]}
 	if label.Name == "" {
@@ -408,7 +411,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 }
 
 func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
-	message := fmt.Sprintf("A mass removal needs approval: Fleet Management no longer contains %d of this discovery's %d %ss (%s). ",
+	message := fmt.Sprintf("A mass removal needs approval: Fleet Management no longer contains %d of the %d imported %ss (%s). ",
 		len(s.IDs), s.Total, r.kind.remote, joinFirst(s.IDs, 3))
 	if r.token != "" {
 		message += "The current approval token was issued for a different removal. "
@@ -417,15 +420,15 @@ func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
 		fleetmanagementv1alpha1.AnnotationApproveRemoval, s.Token, r.kind.remote)
 }
 
-// recordConflicts records an event for each new conflict, up to maxConflictEvents. Each event has the existing resource as its related
-// object, so that the recorder does not merge the events.
+// recordConflicts records an event for each new conflict, up to maxConflictEvents. To prevent the recorder from merging the events, each
+// one names the conflicting resource as its related object.
 func (r *discoveryRun) recordConflicts(conflicts []discovery.Conflict, isKnown func(id string) bool) {
 	conflicts = slices.DeleteFunc(slices.Clone(truncateForStatus(conflicts)), func(c discovery.Conflict) bool { return isKnown(c.ID) })
 	for _, c := range conflicts[:min(len(conflicts), maxConflictEvents)] {
 		message := fmt.Sprintf("%s %s/%s already refers to %s %s or has a conflicting name. Candor will not change the existing resource.", r.kind.resource, r.namespace, c.Name, r.kind.remote, c.ID)
 		switch c.Reason {
 		case fleetmanagementv1alpha1.ConflictOwnedByOther:
-			message += " Another discovery created that resource."
+			message += " That resource was created by another discovery resource."
 		case fleetmanagementv1alpha1.ConflictName:
 			message = fmt.Sprintf("Candor cannot create a %s for %s %s because no valid name is available.", r.kind.resource, r.kind.remote, c.ID)
 		}
@@ -433,5 +436,5 @@ func (r *discoveryRun) recordConflicts(conflicts []discovery.Conflict, isKnown f
 	}
 }
 
-// truncateForStatus returns items, or its first maxStatusItems elements if the slice is longer.
+// truncateForStatus truncates the slice to at most maxStatusItems elements.
 func truncateForStatus[T any](items []T) []T { return items[:min(len(items), maxStatusItems)] }

@@ -25,7 +25,7 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// untilNextDiscovery is longer than the default spec.pollInterval.
+// untilNextDiscovery is long enough for the next poll to become due with the default spec.pollInterval.
 const untilNextDiscovery = 6 * time.Minute
 
 // discoveryEnvironment is an environment with a PipelineDiscovery or a CollectorDiscovery.
@@ -35,7 +35,7 @@ type discoveryEnvironment struct {
 	discovery client.Object
 	// status returns a discovery's status.
 	status func(client.Object) discoveryStatus
-	// listProcedure is the procedure that lists the pipelines or collectors in Fleet Management.
+	// listProcedure is the name of the API procedure that lists the pipelines or collectors in Fleet Management.
 	listProcedure string
 	// resources is an empty list of the kind that the discovery creates. staleAnnotation marks resources whose pipeline or collector no
 	// longer exists.
@@ -99,7 +99,7 @@ func (env *discoveryEnvironment) approveRemoval(ctx context.Context) {
 	env.patchDiscovery(ctx, fmt.Sprintf(`{"metadata": {"annotations": {%q: %q}}}`, fleetmanagementv1alpha1.AnnotationApproveRemoval, token))
 }
 
-// approvalToken returns the token in a condition's message.
+// approvalToken extracts the approval token from a condition's message.
 func approvalToken(message string) string {
 	GinkgoHelper()
 	found := regexp.MustCompile(`to "([0-9a-f]{8})"`).FindStringSubmatch(message)

@@ -47,14 +47,14 @@ import (
 const (
 	// ownedKeysInterval is the minimum time between updates to status.ownedKeys. Fetches and approved removals bypass this limit.
 	ownedKeysInterval = time.Minute
-	// listRecheckDelay is the requeue delay used while waiting for the first list of collectors.
+	// listRecheckDelay is the requeue delay used until the collectors have been listed for the first time.
 	listRecheckDelay = 5 * time.Second
 )
 
 // Sources opens an ExternalAttributeSync's source, which is an HTTP server or a database.
 type Sources interface {
 	// Open opens the source described by spec. secret holds the referenced Secret's data. The returned target identifies the server or
-	// database and contains no credentials. Every error is a *fault.Fault. The caller must close the source.
+	// database and contains no credentials. Any returned error is a *fault.Fault. The caller must close the source.
 	Open(spec fleetmanagementv1alpha1.ExternalSource, secret map[string][]byte) (s source.Source, target string, err error)
 }
 
@@ -64,7 +64,7 @@ type ExternalSyncConfig struct {
 	// Secrets reads directly from the API server, bypassing the cache.
 	Secrets client.Reader
 	Sources Sources
-	// Collectors caches the collectors in Fleet Management. The collector controller keeps it up to date.
+	// Collectors caches the collectors in Fleet Management. The collector controller keeps the cache up to date.
 	Collectors *collectors.Cache
 	Selectors  *Selectors
 	// Tenancy enforces TenantPolicies. If it is nil, none are enforced.
@@ -210,7 +210,7 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 	}
 	if ref := o.Spec.Source.SecretRef; ref != nil && ref.Namespace != "" && ref.Namespace != o.Namespace {
 		return invalid(fleetmanagementv1alpha1.ReasonSecretUnreadable, fmt.Errorf("spec.source.secretRef.namespace is %s, "+
-			"but Candor only reads Secrets in the ExternalAttributeSync's namespace: remove the field and create the Secret in %s", ref.Namespace, o.Namespace))
+			"but Candor reads Secrets only from the ExternalAttributeSync's namespace: remove the field and create the Secret in %s", ref.Namespace, o.Namespace))
 	}
 	rules, err := s.Tenancy.Rules(ctx, o.Namespace)
 	if err != nil {
@@ -220,7 +220,7 @@ func (s *ExternalSyncSyncer) checkSpec(ctx context.Context, o *fleetmanagementv1
 }
 
 // listCollectors returns the Collectors in o's namespace, keyed by collector ID. The Collectors belong to the cache and must not be
-// modified. The second result indicates whether o's selector matches each registered collector.
+// modified. The second result maps the ID of each registered collector to true if o's selector matches that collector.
 func (s *ExternalSyncSyncer) listCollectors(ctx context.Context, o *fleetmanagementv1alpha1.ExternalAttributeSync,
 ) (existing map[string]*fleetmanagementv1alpha1.Collector, selected map[string]bool, err error) {
 	selector, err := s.Selectors.get(o)
@@ -279,7 +279,7 @@ func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alph
 	}
 	defer func() {
 		if err := opened.Close(); err != nil {
-			logf.FromContext(ctx).V(1).Info("Failed to close a source", "error", err.Error())
+			logf.FromContext(ctx).V(1).Info("Failed to close an external source", "error", err.Error())
 		}
 	}()
 	if delay = s.rateLimiter.Delay(state, target, start); delay > 0 {
@@ -300,7 +300,7 @@ func (s *ExternalSyncSyncer) fetch(ctx context.Context, o *fleetmanagementv1alph
 			describeDuplicates(records) + ": make the IDs unique, or set spec.onDuplicate to First or Last")}
 	}
 	if !s.Attributes.Reserve(o.UID, records.Size) {
-		return nil, 0, source.Failed("the attributes of all ExternalAttributeSyncs need more than %d MiB of memory: "+
+		return nil, 0, source.Failed("the combined attributes of all ExternalAttributeSyncs need more than %d MiB of memory: "+
 			"map fewer fields, or increase the manager's memory limit and GOMEMLIMIT", s.Attributes.MaxBytes>>20)
 	}
 	return records, 0, nil
@@ -323,7 +323,7 @@ func (s *ExternalSyncSyncer) readSecret(ctx context.Context, o *fleetmanagementv
 		return nil, unreadable("Secret %s (spec.source.secretRef) does not exist in namespace %s: create it", ref.Name, o.Namespace)
 	case apierrors.IsForbidden(err):
 		return nil, unreadable("Candor is not allowed to read Secret %s (spec.source.secretRef). In namespace %s, create a Role that allows "+
-			"the get verb on secrets with the resourceName %s, and bind it to the service account shown in this error: %w",
+			"the get verb on secrets with the resourceName %s, and bind the Role to the service account shown in this error: %w",
 			ref.Name, o.Namespace, ref.Name, err)
 	case err != nil:
 		return nil, unreadable("reading Secret %s: %w", ref.Name, err)
@@ -439,7 +439,7 @@ func updateFetchStatus(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *
 // shortScheduleNote is appended to the Synced condition's message when schedule.IsTooShort is true.
 const shortScheduleNote = " The interval in spec.schedule is shorter than 30s, so Candor will fetch the records every 30s."
 
-// describeResult returns the SyncResult of reconciling o. Call it only if o is paused or its last fetch succeeded.
+// describeResult builds the SyncResult for o. Call it only if o is paused or its last fetch succeeded.
 func describeResult(o *fleetmanagementv1alpha1.ExternalAttributeSync, state *extsync.State, plan extsync.Plan, selected map[string]bool, isUpdated bool,
 ) lifecycle.SyncResult {
 	status, records, isDryRun := &o.Status, state.Records, extsync.DryRunMode(o) != ""

@@ -105,7 +105,7 @@ func newSync(changes ...func(*fleetmanagementv1alpha1.ExternalAttributeSync)) *f
 	return o
 }
 
-// newExternalSyncTest returns a fixture with n registered collectors and a Collector resource for each. The IDs are edge-0000, edge-0001
+// newExternalSyncTest returns a fixture with n registered collectors, each with a Collector resource. The IDs are edge-0000, edge-0001
 // and so on.
 func newExternalSyncTest(t *testing.T, n int, objects ...client.Object) *externalSyncTest {
 	t.Helper()
@@ -325,7 +325,8 @@ func TestUnchangedRecordsAreNotFetchedAgain(t *testing.T) {
 	e.Expect(o.Status.LastSuccessTime.Time).To(BeTemporally("==", e.clock.Now()))
 	e.Expect([]int32{o.Status.RecordsSeen, o.Status.RecordsApplied}).To(Equal([]int32{10, 10}))
 
-	// After a mapping change, all records must be fetched again, so the known version is omitted until a fetch succeeds.
+	// After a mapping change, all records must be fetched again, so the syncer does not pass the last known version to the source until a
+	// fetch succeeds.
 	e.err = errors.New("unavailable")
 	o = e.updateSpec(mapSite)
 	e.Expect(e.known).To(BeEmpty())

@@ -156,7 +156,7 @@ func (env *syncEnvironment) createCollectors(ctx context.Context, n int) {
 	}
 }
 
-// countFetches returns the number of requests for records.
+// countFetches returns the number of requests that the inventory server has received.
 func (env *syncEnvironment) countFetches() int {
 	env.waitUntilIdle()
 	return env.inventory.requestCount()
@@ -364,7 +364,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		Expect(env.syncStatus(ctx, "cmdb")()).To(Equal("True/Synced 1"))
 	})
 
-	It("fetches again for a Collector that was created after the last fetch", func(ctx SpecContext) {
+	It("fetches the records again if a Collector was created after the last fetch", func(ctx SpecContext) {
 		env.inventory.respondWith(200, hostRecords(3, "x"))
 		env.createCollectors(ctx, 1)
 		env.addRemoteCollector(collectorID(1), nil, nil)
@@ -442,7 +442,7 @@ var _ = Describe("An ExternalAttributeSync", func() {
 		eventually(env, env.remoteAttributes(collectorID(0))).Should(Equal(map[string]string{"team": "y"}))
 	})
 
-	It("does not apply invalid attributes from its status", func(ctx SpecContext) {
+	It("does not apply invalid attributes that are stored in its status", func(ctx SpecContext) {
 		long := strings.Repeat("k", 101)
 		env.createCollectors(ctx, 1)
 		env.addRemoteCollector(collectorID(1), map[string]string{"env": "prod"}, nil)
@@ -546,7 +546,7 @@ var _ = Describe("An ExternalAttributeSync's source", func() {
 		Expect(env.requests.Reads()).NotTo(Or(HaveKey("list secrets"), HaveKey("watch secrets")))
 	})
 
-	It("must be allowed by the manager's options", func(ctx SpecContext) {
+	It("is not read unless the manager's options allow its address and Secret", func(ctx SpecContext) {
 		env.options.Fleet.Sources.AllowCIDRs, env.options.Fleet.Sources.SecretSelector = "", fleetmanagementv1alpha1.LabelExternalSource+"=true"
 		env.createSecret(ctx, "token", "glsa_first")
 		env.allowSecret(ctx, "token")
@@ -590,7 +590,7 @@ var _ = Describe("An ExternalAttributeSync's source", func() {
 	})
 })
 
-// If the API server rejected the status, the attributes would never be set.
+// The API server must accept even the largest status, because the attributes are not set until the status has been stored.
 var _ = DescribeTable("The API server accepts the largest status.ownedKeys with", func(ctx SpecContext, id, key, value string, keys int) {
 	env := newSyncEnvironment(ctx)
 	o := env.newSync("cmdb")

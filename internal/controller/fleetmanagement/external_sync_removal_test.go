@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/test/match"
 )
 
-// approvalToken returns the approval token in a sync's condition message.
+// approvalToken extracts the approval token from a sync's condition message.
 func (e *externalSyncTest) approvalToken(o *fleetmanagementv1alpha1.ExternalAttributeSync) string {
 	e.Helper()
 	groups := regexp.MustCompile(`.*approve-removal[^"]*"([0-9a-f]{8})"`).FindStringSubmatch(syncedMessage(o))

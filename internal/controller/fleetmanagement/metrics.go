@@ -29,7 +29,7 @@ import (
 const (
 	// scrapeTimeout is the timeout for reading the cache during a scrape.
 	scrapeTimeout = 5 * time.Second
-	// reasonPending is the value of the reason label for objects without the Ready condition.
+	// reasonPending is the value of the "reason" label for objects that have no Ready condition.
 	reasonPending = "Pending"
 )
 
@@ -88,7 +88,7 @@ func NewMetrics() *Metrics {
 		}),
 		limits: prometheus.NewGaugeVec(prometheus.GaugeOpts{
 			Name: "fleet_stack_limit",
-			Help: "Fleet Management stack limits (collectors, pipelines or requests_per_second). Absent if the API does not return the limit.",
+			Help: "Limits of the Fleet Management stack (collectors, pipelines or requests_per_second). A limit is omitted if the API does not return it.",
 		}, []string{"limit"}),
 		fetches: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "fleet_external_sync_fetches_total",
@@ -105,7 +105,7 @@ func NewMetrics() *Metrics {
 		}, []string{"kind", "change"}),
 		discoveredCollectors: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "fleet_discovery_list_collectors_result_size",
-			Help: "Number of collectors found in Fleet Management by the latest CollectorDiscovery check, including those that do not match the selector.",
+			Help: "Number of collectors found in Fleet Management by the latest CollectorDiscovery check, including collectors that do not match the selector.",
 		}),
 		scrape: newScrapeCollector(),
 	}
@@ -227,8 +227,8 @@ func (m *Metrics) countDiscoveries(mgr manager.Manager, kind string, list client
 	m.scrape.add(k)
 }
 
-// setDeletionFailure records why an object could not be deleted. The metric cannot use the condition's reason, which is always
-// DeleteFailed.
+// setDeletionFailure records why an object could not be deleted. The condition's reason is always DeleteFailed, so it is not specific
+// enough for the metric.
 func (m *Metrics) setDeletionFailure(uid types.UID, err error) {
 	if errors.Is(err, lifecycle.ErrPending) {
 		return
@@ -244,7 +244,7 @@ func (m *Metrics) clearDeletionFailure(uid types.UID) {
 	delete(m.scrape.deletionFailures, uid)
 }
 
-// countInventory returns a function that counts the items in i and reports whether i has been populated.
+// countInventory returns a function that counts the items in the inventory and reports whether the inventory has been populated.
 func countInventory[T any](i *inventory.Inventory[T]) func() (int, bool) {
 	return func() (n int, listed bool) {
 		i.All(func(T) bool {
@@ -255,7 +255,7 @@ func countInventory[T any](i *inventory.Inventory[T]) func() (int, bool) {
 	}
 }
 
-// kindMetrics defines the metrics for a kind.
+// kindMetrics defines the metrics for one resource kind.
 type kindMetrics struct {
 	kind string
 	// list is an empty list of this kind.
@@ -356,7 +356,7 @@ func (c *scrapeCollector) Collect(ch chan<- prometheus.Metric) {
 	c.removeDeletionFailures(deleting)
 }
 
-// collectKind sends the metrics for k to ch, and adds the UID of each object that is being deleted to the deleting set.
+// collectKind sends the metrics for k to ch. If an object is being deleted, its UID is added to the set named deleting.
 func (c *scrapeCollector) collectKind(ctx context.Context, ch chan<- prometheus.Metric, k kindMetrics, deleting map[types.UID]bool) error {
 	list := k.list.DeepCopyObject().(client.ObjectList)
 	if err := k.reader.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil {

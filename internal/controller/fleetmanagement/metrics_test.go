@@ -81,7 +81,7 @@ func markDeleting(o client.Object) client.Object {
 	return o
 }
 
-// gatherSeries returns the series that c exports. All of them must be gauges.
+// gatherSeries returns the series that c exports. Every series must be a gauge.
 func gatherSeries(t *testing.T, c prometheus.Collector) []string {
 	t.Helper()
 	g, registry := NewWithT(t), prometheus.NewPedanticRegistry()

@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// previousMessage is the message on conditions set by fleet-management-operator.
+// previousMessage is the message that these tests use for conditions set by fleet-management-operator.
 const previousMessage = "Set by fleet-management-operator"
 
 // createMigratedPipeline creates a Pipeline with the finalizer and status that fleet-management-operator would have set.

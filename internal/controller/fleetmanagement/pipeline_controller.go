@@ -72,7 +72,7 @@ type PipelineConfig struct {
 	// exist.
 	Cluster         string
 	RetiredClusters []string
-	// NameScope and DriftPolicy are the defaults for Pipelines that do not set them.
+	// NameScope and DriftPolicy are the defaults for Pipelines that do not specify their own values.
 	NameScope   string
 	DriftPolicy fleetmanagementv1alpha1.DriftPolicy
 	// MaxPipelineBytes is the maximum size of spec.contents in bytes, or zero for no limit.
@@ -91,7 +91,7 @@ type PipelineConfig struct {
 type PipelineSyncer struct {
 	PipelineConfig
 	queue queueRef
-	// recovered signals the poller to enqueue all Pipelines.
+	// recovered is used to notify the poller that it must enqueue all Pipelines.
 	recovered chan struct{}
 }
 
@@ -194,8 +194,8 @@ func (s *PipelineSyncer) syncPipeline(ctx context.Context, p *fleetmanagementv1a
 	if err != nil && fault.Of(err, "").Reason == fleetmanagementv1alpha1.ReasonValidationError {
 		return lifecycle.SyncResult{
 			Reason: fleetmanagementv1alpha1.ReasonValidationError, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: rejectedRetryDelay,
-			// Keep the response out of the event. The response may contain secrets from spec.contents, and events are more widely readable
-			// than Pipelines.
+			// Keep the response out of the event. The response may contain secrets from spec.contents, and users who cannot read Pipelines
+			// can often read events.
 			EventMessage: "Fleet Management rejected the pipeline. See the Synced condition.",
 		}, nil
 	}
@@ -269,7 +269,8 @@ func (s *PipelineSyncer) apply(ctx context.Context, p *fleetmanagementv1alpha1.P
 			return decision, err
 		}
 		managesNone := !hadFinalizer && p.Status.ID == "" && (decision.Live == nil || !input.Owns(*decision.Live))
-		// A rejected pipeline will probably be rejected again, so add the finalizer up front only if there may be something to clean up.
+		// A pipeline that was rejected before will probably be rejected again. In that case, add the finalizer before sending the request
+		// only if there may be a pipeline to clean up.
 		if !managesNone || !isRejected(p) {
 			if err := lifecycle.EnsureFinalizer(ctx, s.Client, p, fleetmanagementv1alpha1.PipelineFinalizer); err != nil {
 				return decision, err
@@ -347,8 +348,8 @@ func (s *PipelineSyncer) recordWrite(p *fleetmanagementv1alpha1.Pipeline, decisi
 	}
 }
 
-// updateApplied updates status.collectors and the Applied condition from the last list of collectors. Small changes in the counts are
-// ignored because some collectors are always restarting.
+// updateApplied updates status.collectors and the Applied condition from the most recent list of collectors. Small changes in the counts
+// are ignored because some collectors are always restarting.
 func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline) {
 	if s.Collectors.Listed().IsZero() {
 		return
@@ -369,8 +370,8 @@ func (s *PipelineSyncer) updateApplied(p *fleetmanagementv1alpha1.Pipeline) {
 	}
 	p.Status.Collectors = counts
 	if lifecycle.SetCondition(p, s.Clock.Now(), applied) && applied.Reason == fleetmanagementv1alpha1.ReasonCollectorsFailed {
-		// Keep the errors out of the event. They may contain secrets from spec.contents, and events are more widely readable than
-		// Pipelines.
+		// Keep the errors out of the event. They may contain secrets from spec.contents, and users who cannot read Pipelines can often read
+		// events.
 		lifecycle.RecordEvent(s.Recorder, p, corev1.EventTypeWarning, applied.Reason, "One or more collectors rejected the pipeline. See status.collectors.errors.")
 	}
 }
@@ -540,8 +541,8 @@ func (s *PipelineSyncer) deletePipeline(ctx context.Context, id string) error {
 	return nil
 }
 
-// rereadPipeline refreshes the inventory entry for p's pipeline. If p's status has no ID, the response to a create request may have been
-// lost, so the pipeline is looked up by name.
+// rereadPipeline refreshes the inventory entry for p's pipeline. If p's status has no ID, it looks up the pipeline by name, because the
+// response to a create request may have been lost.
 func (s *PipelineSyncer) rereadPipeline(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error {
 	if p.Status.ID != "" {
 		return s.readPipeline(ctx, p.Status.ID)
@@ -579,8 +580,8 @@ func (s *PipelineSyncer) buildInput(ctx context.Context, p *fleetmanagementv1alp
 	}
 }
 
-// findManager returns the namespace and name of the Pipeline that manages the live pipeline, or an empty string if this cluster has none.
-// p's own status.id is ignored.
+// findManager returns the namespace and name of the Pipeline that manages the live pipeline, or an empty string if no Pipeline in this
+// cluster manages it. The function ignores p's own status.id.
 func (s *PipelineSyncer) findManager(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline, live fleetclient.Pipeline) string {
 	if owner, owned := pipelines.OwnerOf(live); owned && owner.Cluster == s.Cluster {
 		key := client.ObjectKey{Namespace: owner.Namespace, Name: owner.Name}
@@ -601,7 +602,7 @@ func (s *PipelineSyncer) findManager(ctx context.Context, p *fleetmanagementv1al
 	return ""
 }
 
-// recordPipeline copies the live pipeline's ID, name, timestamps and source into the status.
+// recordPipeline copies the live pipeline's ID, name, timestamps and source into the Pipeline's status.
 func recordPipeline(status *fleetmanagementv1alpha1.PipelineStatus, live fleetclient.Pipeline) {
 	status.ID, status.SyncedName = live.ID, live.Name
 	status.CreatedAt, status.UpdatedAt = toStatusTime(live.CreatedAt), toStatusTime(live.UpdatedAt)
@@ -635,7 +636,8 @@ func (s *PipelineSyncer) FindDuplicate(ctx context.Context, p *fleetmanagementv1
 		return "", nil
 	}
 	var list fleetmanagementv1alpha1.PipelineList
-	// The webhook must not wait for the controller's writes, because those writes wait for the webhook.
+	// Do not wait for the controller's writes to reach the cache. Those writes can be blocked on this webhook, which would cause a
+	// deadlock.
 	err := s.Client.List(ctx, &list, client.MatchingFields{indexPipelineName: s.effectiveName(p)}, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 	if err != nil {
 		return "", fmt.Errorf("listing the Pipelines with the same name: %w", err)

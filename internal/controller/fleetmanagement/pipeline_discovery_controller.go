@@ -109,8 +109,8 @@ func (s *PipelineDiscoverySyncer) Sync(ctx context.Context, d *fleetmanagementv1
 	})
 }
 
-// plan compares the pipelines in Fleet Management with the Pipelines in the target namespace. If the inventory is older than maxAge, plan
-// refreshes it first.
+// plan compares the pipelines in Fleet Management with the Pipeline resources in the target namespace. If the inventory is older than
+// maxAge, plan refreshes it first.
 func (s *PipelineDiscoverySyncer) plan(ctx context.Context, d *fleetmanagementv1alpha1.PipelineDiscovery, run *discoveryRun, maxAge time.Duration) (discovery.Plan, error) {
 	if err := s.pipelines.ensureListed(ctx, maxAge); err != nil {
 		return discovery.Plan{}, wrapRequestError(err, fleetmanagementv1alpha1.ReasonListPipelinesFailed, "listing the pipelines in Fleet Management")

@@ -75,7 +75,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.getStatus(ctx).lastSync.Sub(first.Time)).To(Equal(5 * untilNextDiscovery))
 	})
 
-	It("adopts pipelines without changing them, and keeps them when all resources are deleted", func(ctx SpecContext) {
+	It("adopts pipelines without changing them, and keeps them when the discovery and its Pipelines are deleted", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		id := env.addRemotePipeline("one")
 		env.createDiscovery(ctx, withImportModeAdopt)
@@ -112,7 +112,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 	})
 
-	It("deletes an adopted Pipeline instead of letting it recreate its deleted pipeline", func(ctx SpecContext) {
+	It("deletes an adopted Pipeline resource instead of recreating a pipeline that was deleted from Fleet Management", func(ctx SpecContext) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		env.addRemotePipeline("other")
 		id := env.addRemotePipeline("one")
@@ -238,7 +238,7 @@ var _ = Describe("A PipelineDiscovery", func() {
 })
 
 var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", func() {
-	// adoptPipelines returns an environment with n adopted pipelines, along with their names.
+	// adoptPipelines returns an environment with n adopted pipelines, along with the names of those pipelines.
 	adoptPipelines := func(ctx SpecContext, n int) (*pipelineDiscoveryEnvironment, []string) {
 		env := newPipelineDiscoveryEnvironment(ctx)
 		names := env.addRemotePipelines(n)

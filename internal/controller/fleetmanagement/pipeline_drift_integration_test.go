@@ -271,7 +271,7 @@ var _ = Describe("A read-only Pipeline", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one", "one") })
 	})
 
-	It("keeps the latest change to a pipeline that it previously managed", func(ctx SpecContext) {
+	It("does not revert the latest change to a pipeline that it previously managed", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))

@@ -26,7 +26,7 @@ import (
 	"github.com/candor-dev/candor/test/suite"
 )
 
-// errorCase is an error response from Fleet Management or from a proxy.
+// errorCase describes an error response from Fleet Management or from a proxy.
 type errorCase struct {
 	response fleetserver.Response
 	// status and reason are the expected values in the Synced condition.
@@ -73,7 +73,7 @@ func (env *environment) expectReportedOnce(name string, c errorCase) {
 	}
 }
 
-// clearErrors clears the injected faults, advances the clock by pause and triggers a reconciliation of the named Pipeline.
+// clearErrors clears the injected faults, advances the clock by the given duration and triggers a reconciliation of the named Pipeline.
 func (env *environment) clearErrors(name string, pause time.Duration) {
 	GinkgoHelper()
 	env.fleet.ClearFaults()
@@ -244,7 +244,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("during a list request is shared by all Pipelines", func(ctx SpecContext) {
+	It("during a list request is reported on all Pipelines without a separate request for each", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{Procedure: "ListPipelines", Respond: fleetserver.ConnectError(connect.CodeUnavailable, "unavailable")})
 		env.startManager(ctx)
@@ -257,7 +257,7 @@ var _ = Describe("An error from Fleet Management", func() {
 		Expect(env.fleet.Count("ListPipelines")).To(BeNumerically("<=", 2))
 	})
 
-	It("about the contents appears in the condition but not in the event, because the error can quote secrets", func(ctx SpecContext) {
+	It("about the contents appears in the condition but not in the event, because the error can contain secrets", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.fleet.Fail(fleetserver.Rule{Procedure: "CreatePipeline", Respond: fleetserver.ConnectError(connect.CodeInvalidArgument, `3:12: token = "secret"`)})
 		env.startManager(ctx)

@@ -27,7 +27,7 @@ import (
 // contents is an Alloy configuration in the format that Fleet Management returns.
 const contents = "logging {\n\tlevel = \"info\"\n}"
 
-// pipelineCalls lists the procedures called by the pipeline controller. pipelineWrites is the subset that modifies pipelines.
+// pipelineCalls lists the API procedures that the pipeline controller calls. pipelineWrites lists only those that modify pipelines.
 var pipelineCalls = append([]string{"ListPipelines", "GetPipeline", "GetPipelineID"}, pipelineWrites...)
 
 var pipelineWrites = []string{"CreatePipeline", "UpdatePipeline", "UpsertPipeline", "DeletePipeline", "SyncPipelines"}
@@ -110,7 +110,7 @@ func (env *environment) pipelineDrifted(ctx context.Context, name string) func()
 	return env.pipelineCondition(ctx, name, fleetmanagementv1alpha1.ConditionDrifted)
 }
 
-// isPipelineDeleted returns a function that reports whether a Pipeline is gone.
+// isPipelineDeleted returns a function that reports whether a Pipeline has been deleted.
 func (env *environment) isPipelineDeleted(ctx context.Context, name string) func() bool {
 	return func() bool { return env.getPipeline(ctx, name) == nil }
 }
@@ -189,13 +189,13 @@ func setContents(text string) func(*pipelinev1.Pipeline) {
 
 func pipelineMetadata(p *pipelinev1.Pipeline) map[string]any { return p.GetMetadata().AsMap() }
 
-// pipelineMessage returns the Ready condition's message.
+// pipelineMessage returns the message of a Pipeline's Ready condition.
 func (env *environment) pipelineMessage(ctx context.Context, name string) string {
 	return conditionMessage(env.pipelineStatus(ctx, name).Conditions, fleetmanagementv1alpha1.ConditionReady)
 }
 
 var _ = Describe("A Pipeline", func() {
-	It("is created once with ownership metadata", func(ctx SpecContext) {
+	It("is created in Fleet Management exactly once, with ownership metadata", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -302,7 +302,7 @@ service:
 `),
 	)
 
-	It("deletes its pipeline on deletion", func(ctx SpecContext) {
+	It("is removed from Fleet Management when the resource is deleted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -312,7 +312,7 @@ service:
 		eventually(env, env.events(ctx)).Should(ConsistOf("Normal Created", "Normal Deleted"))
 	})
 
-	It("can have 1 MB of contents if --max-pipeline-bytes allows it", func(ctx SpecContext) {
+	It("can contain 1 MB of configuration if --max-pipeline-bytes allows it", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.options.Fleet.MaxPipelineBytes = 1 << 20
 		env.startManager(ctx)
@@ -322,7 +322,7 @@ service:
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("has no finalizer if credentials are missing, and can be deleted", func(ctx SpecContext) {
+	It("has no finalizer and can be deleted if credentials are missing", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.removeCredentials()
 		env.startManager(ctx)
@@ -376,7 +376,7 @@ service:
 		Expect(env.fleet.Pipelines()).To(BeEmpty())
 	})
 
-	It("is not ready while paused if its pipeline has been deleted", func(ctx SpecContext) {
+	It("is not ready if it is paused and its remote pipeline has been deleted", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withDriftPolicy(fleetmanagementv1alpha1.DriftWarn)))
@@ -456,7 +456,7 @@ service:
 
 // A Pipeline without a finalizer can be deleted while the manager is not running.
 var _ = Describe("The finalizer of a Pipeline", func() {
-	It("is set only if the Pipeline created or changed a pipeline", func(ctx SpecContext) {
+	It("is set only if the Pipeline created or changed a remote pipeline", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("existing", setContents("logging {}"))
 		env.startManager(ctx)
@@ -606,7 +606,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		}
 	}
 
-	It("are counted by their state", func(ctx SpecContext) {
+	It("are counted by state", func(ctx SpecContext) {
 		env := start(ctx)
 		env.fleet.SetCollectorState("edge-1", fleetserver.CollectorState{LastSeen: env.clock.Now().Add(-time.Hour)})
 		pollCollectors(env)
@@ -654,7 +654,7 @@ var _ = Describe("Collectors that run a Pipeline", func() {
 		Expect(env.writes().Since(writes)).To(BeEmpty())
 	})
 
-	It("are counted without their state if only version 1 of the API is available", func(ctx SpecContext) {
+	It("are counted, but not by state, if only version 1 of the API is available", func(ctx SpecContext) {
 		env := start(ctx, func(o *fleetserver.Options) { o.WithoutV2 = true })
 		pollCollectors(env)
 		eventually(env, applied(ctx, env)).Should(Equal("Unknown/StateNotReported"))

@@ -76,8 +76,8 @@ func (s *PipelineSyncer) syncMirror(ctx context.Context, p *fleetmanagementv1alp
 	return lifecycle.SyncResult{}, s.copySpec(ctx, p, live)
 }
 
-// checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to "adopt". A mirror's spec matches
-// its pipeline, so without this check, simply removing the import-mode annotation would trigger an adoption.
+// checkFormerMirror returns a fault if p used to be a mirror, unless its import mode is explicitly set to "adopt". Without this check,
+// removing the import-mode annotation would be enough to adopt the pipeline, because a mirror's spec already matches the pipeline.
 func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 	ready := meta.FindStatusCondition(p.Status.Conditions, fleetmanagementv1alpha1.ConditionReady)
 	if ready == nil || ready.Reason != fleetmanagementv1alpha1.ReasonReadOnly && ready.Reason != fleetmanagementv1alpha1.ReasonMirrorEdited ||
@@ -89,8 +89,8 @@ func checkFormerMirror(p *fleetmanagementv1alpha1.Pipeline) error {
 		fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeAdopt, fleetmanagementv1alpha1.ImportModeReadOnly)}
 }
 
-// findMirrored returns the pipeline that p mirrors. It prefers the ID in p's annotation to the ID in p's status. If neither is set, it
-// looks up the pipeline by name.
+// findMirrored returns the pipeline that p mirrors. The ID in p's annotation takes precedence over the ID in p's status. If neither is set,
+// findMirrored looks up the pipeline by name.
 func (s *PipelineSyncer) findMirrored(p *fleetmanagementv1alpha1.Pipeline) (fleetclient.Pipeline, bool) {
 	if id := cmp.Or(p.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID], p.Status.ID); id != "" {
 		return s.Inventory.Get(id)

@@ -59,7 +59,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		eventually(env, env.pipelineReady(ctx, "copy")).Should(Equal("True/ReadOnly"))
 	})
 
-	It("stays with the Pipeline that imported the pipeline, even if another one has the same ID", func(ctx SpecContext) {
+	It("stays with the Pipeline that imported the pipeline, even if another Pipeline refers to the same ID", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		id := env.addRemotePipeline("shared")
 		withID := withAnnotation(fleetmanagementv1alpha1.AnnotationPipelineID, id)
@@ -110,7 +110,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		Expect(env.remotePipelineNames()).To(Equal([]string{"one"}))
 	})
 
-	It("is not needed if another cluster applies the same spec", func(ctx SpecContext) {
+	It("is not required for a Pipeline to be ready if another cluster applies the same spec", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.addRemotePipeline("one", setOwner("other-cluster", "team-z", "web"))
 		env.startManager(ctx)
@@ -126,7 +126,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		eventually(env, env.pipelineReady(ctx, "one")).Should(Equal("True/Synced"))
 	})
 
-	It("is taken from a cluster in --retired-cluster-ids", func(ctx SpecContext) {
+	It("is transferred from a cluster listed in --retired-cluster-ids", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.addRemotePipeline("one", setOwner("other-cluster", "team-z", "web"))
 		env.options.Fleet.RetiredClusterIDs = "retired, other-cluster"
@@ -135,7 +135,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		Expect(pipelineMetadata(env.fleet.Pipeline("one"))).To(HaveKeyWithValue("k8s.name", "one"))
 	})
 
-	It("is taken from a deleted Pipeline if adoptionPolicy is IfUnmanaged", func(ctx SpecContext) {
+	It("is transferred from a deleted Pipeline if adoptionPolicy is IfUnmanaged", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one", withName("shared")))
@@ -221,7 +221,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		eventually(env, env.events(ctx)).Should(ContainElement("Normal RemoteNotOwned"))
 	})
 
-	It("ends without a request if the skip-remote-delete annotation is set", func(ctx SpecContext) {
+	It("is released without writing to Fleet Management if the skip-remote-delete annotation is set", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))
@@ -250,7 +250,7 @@ var _ = Describe("The ownership of a pipeline", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("is not affected by another Pipeline that needs the name", func(ctx SpecContext) {
+	It("is not affected by renaming another Pipeline to the same name", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("older", withName("x")), env.newPipeline("younger", withName("y")))
@@ -282,7 +282,7 @@ var _ = Describe("A pipeline whose Pipeline no longer exists", func() {
 		return env
 	}
 
-	It("is counted, but not deleted by default", func(ctx SpecContext) {
+	It("is counted as an orphan but, by default, is not deleted", func(ctx SpecContext) {
 		env := start(ctx, false)
 		eventually(env, env.metric("fleet_pipelines_orphaned")).Should(Equal(1.0))
 		env.expectNoPipelineWrites(func() { env.pollPipelines(); env.pollPipelines(); env.pollPipelines() })
@@ -299,7 +299,7 @@ var _ = Describe("A pipeline whose Pipeline no longer exists", func() {
 		eventually(env, env.metric("fleet_pipelines_orphaned")).Should(BeZero())
 	})
 
-	It("is not counted while the cluster has no Pipelines", func(ctx SpecContext) {
+	It("is not counted as an orphan while the cluster has no Pipelines", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.options.Fleet.GCOrphans = true
 		env.startManager(ctx)
@@ -386,7 +386,7 @@ var _ = Describe("A Pipeline with an outdated list of pipelines", func() {
 		env.expectNoRequests(func() { env.reconcilePipelines("one") })
 	})
 
-	It("deletes its pipeline, even if the list response omits the pipeline", func(ctx SpecContext) {
+	It("deletes its pipeline even if it is missing from the list response", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.startManager(ctx)
 		env.createSyncedPipelines(ctx, env.newPipeline("one"))

@@ -50,8 +50,8 @@ func NewPipelineInventory(list func(context.Context) ([]fleetclient.Pipeline, er
 	}
 }
 
-// delayAfterFailure wraps list so that, after a failure, calls return the cached error until failedListDelay has elapsed. This stops every
-// Pipeline from retrying the request separately. The returned function is not safe for concurrent use.
+// delayAfterFailure wraps list so that, after a failure, calls return the cached error until failedListDelay has elapsed. This prevents
+// each Pipeline from retrying the request on its own. The returned function is not safe for concurrent use.
 func delayAfterFailure(list func(context.Context) ([]fleetclient.Pipeline, error), c clock.PassiveClock) func(context.Context) ([]fleetclient.Pipeline, error) {
 	var failed error
 	var since time.Time
@@ -121,14 +121,14 @@ func (p *pipelinePoller) poll(ctx context.Context, list func(context.Context) er
 	p.deleteOrphans(ctx, p.enqueueAll(ctx))
 }
 
-// Recovered invalidates the inventory and enqueues all Pipelines. It does not block. Call it when the credentials change or start working
-// again.
+// Recovered invalidates the inventory and enqueues all Pipelines. It does not block. Call it when the credentials change or are accepted
+// again after a rejection.
 func (s *PipelineSyncer) Recovered() {
 	s.Inventory.Forget()
 	signal(s.recovered)
 }
 
-// ensureListed refreshes an inventory that is older than the given age. After a refresh, ensureListed enqueues all Pipelines.
+// ensureListed refreshes the inventory if it is older than the given age. A refresh also enqueues all Pipelines.
 func (s *PipelineSyncer) ensureListed(ctx context.Context, age time.Duration) error {
 	listed, err := s.Inventory.EnsureWithin(ctx, age)
 	if listed {

@@ -29,7 +29,7 @@ import (
 // maxMatchedIDs is the maximum number of IDs in status.matchedCollectorIDs.
 const maxMatchedIDs = 1000
 
-// PolicySyncer records the selected collectors in each RemoteAttributePolicy's status. The attributes are set by the collector controller.
+// PolicySyncer records the selected collectors in each RemoteAttributePolicy's status. The collector controller sets the attributes.
 type PolicySyncer struct {
 	// Client reads from a cache.
 	Client    client.Reader

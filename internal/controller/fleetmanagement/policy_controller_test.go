@@ -72,7 +72,7 @@ func newPolicyFixture(t *testing.T, p *fleetmanagementv1alpha1.RemoteAttributePo
 	return f
 }
 
-// reconcile reconciles a policy and returns its new state.
+// reconcile reconciles a policy and returns the updated policy.
 func (f *policyFixture) reconcile(p *fleetmanagementv1alpha1.RemoteAttributePolicy) (*fleetmanagementv1alpha1.RemoteAttributePolicy, error) {
 	now := &fleetmanagementv1alpha1.RemoteAttributePolicy{}
 	if err := f.client.Get(context.Background(), client.ObjectKeyFromObject(p), now); err != nil {

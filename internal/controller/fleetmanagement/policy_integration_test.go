@@ -28,7 +28,7 @@ var _ = Describe("A RemoteAttributePolicy", func() {
 		return p.Status.MatchedCollectorIDs
 	}
 
-	It("matches collectors without the attribute", func(ctx SpecContext) {
+	It("treats a missing attribute as empty when matching collectors", func(ctx SpecContext) {
 		env.create(ctx,
 			env.newPolicy("any", []string{`zone=~".*"`}, map[string]string{"any": "yes"}),
 			env.newPolicy("absent", []string{`zone=""`}, map[string]string{"absent": "yes"}),
@@ -73,7 +73,7 @@ var _ = Describe("A RemoteAttributePolicy", func() {
 		eventually(env, env.eventNotes(ctx, "Matched")).Should(HaveLen(1))
 	})
 
-	It("updates its status once", func(ctx SpecContext) {
+	It("updates its status only once if no collector matches", func(ctx SpecContext) {
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.create(ctx, env.newCollector("edge", "edge-1"))
 		env.startManager(ctx)

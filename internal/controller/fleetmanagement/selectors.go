@@ -128,8 +128,8 @@ func factsFromFleet(live fleetclient.Collector, owned []fleetmanagementv1alpha1.
 	return facts{id: live.ID, registered: true, local: live.LocalAttributes, others: withPreviousValues(others, owned)}
 }
 
-// withPreviousValues returns the attributes in others, plus the original value of each attribute that Candor has overwritten. The others
-// map is not modified.
+// withPreviousValues returns the attributes in the others map, plus the original value of each attribute that Candor has overwritten. The
+// others map is not modified.
 func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha1.AttributeOwner) map[string]string {
 	var all map[string]string
 	for _, owner := range owned {
@@ -148,7 +148,7 @@ func withPreviousValues(others map[string]string, owned []fleetmanagementv1alpha
 	return all
 }
 
-// matchDelay is how long to wait after a Collector or namespace changes before reconciling the resources that select it. The delay
+// matchDelay is the delay between a change to a Collector or namespace and the reconciliation of the resources that select it. The delay
 // coalesces a burst of changes into one reconciliation.
 const matchDelay = time.Second
 

@@ -35,8 +35,8 @@ const (
 	maxBackoff = 5 * time.Minute
 )
 
-// builderFor returns a controller builder for the given object's kind. The controller reconciles a resource when its spec or any annotation
-// kept in the cache changes.
+// builderFor returns a controller builder for the given object's kind. The controller reconciles a resource when its spec or one of its
+// cached annotations changes.
 func builderFor(mgr manager.Manager, options controller.Options, name string, object client.Object) *builder.Builder {
 	if options.RateLimiter == nil {
 		options.RateLimiter = workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minBackoff, maxBackoff)

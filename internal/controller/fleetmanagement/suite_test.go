@@ -50,7 +50,7 @@ const (
 	password = "glc_secret"
 	// pollInterval is long enough that specs do not trigger a poll by accident when they advance the clock.
 	pollInterval = 24 * time.Hour
-	// timeout is generous to avoid flakes on busy machines.
+	// timeout is long enough to avoid flakes on busy machines.
 	timeout = 5 * time.Minute
 )
 
@@ -59,7 +59,7 @@ type environment struct {
 	namespace string
 	clock     *clocktesting.FakeClock
 	fleet     *fleetserver.Server
-	// username is the username in the manager's credentials.
+	// username identifies the manager to Fleet Management.
 	username string
 	options  app.Options
 	// requests counts the manager's requests to the API server.
@@ -219,8 +219,8 @@ func (env *environment) waitUntilIdle() {
 	}).WithTimeout(timeout).Should(BeTrue(), func() string { return "the manager is still busy: " + env.lastActivity + env.lastVersions })
 }
 
-// observeActivity reports whether the manager is working or waiting for a response. The activity string changes whenever the manager does
-// anything.
+// observeActivity reports whether the manager is working or waiting for a response. The returned activity string changes whenever the
+// manager does any work.
 func (env *environment) observeActivity() (activity string, isActive bool) {
 	GinkgoHelper()
 	families, err := metrics.Registry.Gather()
@@ -283,8 +283,8 @@ func (env *environment) advanceClock(d time.Duration) {
 	env.waitUntilIdle()
 }
 
-// eventually polls get until the assertion passes, advancing the clock by one second between polls. The environment's getters wait for the
-// manager to become idle before they read any state.
+// eventually polls the `get` function until the assertion passes, advancing the clock by one second between polls. The environment's
+// getters wait for the manager to become idle before they read any state.
 func eventually[T any](env interface{ advanceClock(time.Duration) }, get func() T) AsyncAssertion {
 	isFirst := true
 	return Eventually(func() T {
@@ -355,7 +355,8 @@ func (env *environment) fleetRequests() []fleetserver.Call {
 	return slices.DeleteFunc(env.fleet.Calls(), func(c fleetserver.Call) bool { return c.Procedure == "GetLimits" })
 }
 
-// expectNoRequests calls do and asserts that the manager neither writes to the API server nor sends requests to Fleet Management.
+// expectNoRequests calls the given function and asserts that the manager neither writes to the API server nor sends requests to Fleet
+// Management.
 func (env *environment) expectNoRequests(do func()) {
 	GinkgoHelper()
 	writes, requests := env.writes(), len(env.fleetRequests())
@@ -365,7 +366,7 @@ func (env *environment) expectNoRequests(do func()) {
 }
 
 // events returns a function that reads the type and reason of each event in the namespace. Events are sent asynchronously, so poll the
-// function with the eventually helper.
+// returned function with `eventually`.
 func (env *environment) events(ctx context.Context) func() []string {
 	return func() []string {
 		env.waitUntilIdle()
@@ -377,7 +378,7 @@ func (env *environment) events(ctx context.Context) func() []string {
 	}
 }
 
-// eventNotes is like events, but reads the note of each event that has the given reason.
+// eventNotes is like env.events, but reads the note of each event that has the given reason.
 func (env *environment) eventNotes(ctx context.Context, reason string) func() []string {
 	return func() []string {
 		env.waitUntilIdle()

@@ -45,8 +45,8 @@ func (t *Tenancy) Rules(ctx context.Context, namespace string) (tenant.Rules, er
 	return t.buildRules(ctx, namespace, func(tenant.Policy) bool { return true }, tenant.ForNamespace)
 }
 
-// RulesFor returns the rules that apply to a request made by user in namespace. If it returns an error, callers must reject the request. A
-// missing namespace is an error only if a policy lists user as a subject.
+// RulesFor returns the rules that apply to a request made by the given user in the given namespace. If it returns an error, callers must
+// reject the request. A missing namespace is an error only if a policy lists the user as a subject.
 func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace string) (tenant.Rules, error) {
 	hasUser := func(p tenant.Policy) bool { return p.HasSubject(user) }
 	return t.buildRules(ctx, namespace, hasUser, func(policies []tenant.Policy, labels map[string]string) tenant.Rules {
@@ -54,7 +54,7 @@ func (t *Tenancy) RulesFor(ctx context.Context, user tenant.User, namespace stri
 	})
 }
 
-// buildRules builds the rules for namespace by passing all policies and the namespace's labels to newRules. If no policy satisfies
+// buildRules builds the rules for a namespace by passing all policies and the namespace's labels to newRules. If no policy satisfies
 // isRelevant, the returned rules allow everything.
 func (t *Tenancy) buildRules(ctx context.Context, namespace string, isRelevant func(tenant.Policy) bool,
 	newRules func([]tenant.Policy, map[string]string) tenant.Rules,
@@ -97,7 +97,7 @@ func (t *Tenancy) listPolicies(ctx context.Context) ([]tenant.Policy, error) {
 	return all, nil
 }
 
-// getNamespaceLabels returns a namespace's labels. They belong to the cache and must not be modified.
+// getNamespaceLabels returns a namespace's labels. The returned map belongs to the cache and must not be modified.
 func (t *Tenancy) getNamespaceLabels(ctx context.Context, name string) (map[string]string, error) {
 	namespace := namespaceMetadata()
 	err := t.Client.Get(ctx, client.ObjectKey{Name: name}, namespace, &client.GetOptions{
@@ -109,7 +109,7 @@ func (t *Tenancy) getNamespaceLabels(ctx context.Context, name string) (map[stri
 	return namespace.Labels, nil
 }
 
-// checkMatchers returns a fault if the rules for namespace forbid the given matchers.
+// checkMatchers returns a fault if the namespace's rules forbid the given matchers.
 func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers []string) error {
 	rules, err := t.Rules(ctx, namespace)
 	if err != nil {
@@ -118,7 +118,7 @@ func (t *Tenancy) checkMatchers(ctx context.Context, namespace string, matchers 
 	return wrapForbidden(rules.CheckMatchers(matchers))
 }
 
-// checkAdoption returns a fault if Pipelines in namespace are not allowed to adopt the given remote pipeline.
+// checkAdoption returns a fault if Pipelines in the namespace are not allowed to adopt the given remote pipeline.
 func (t *Tenancy) checkAdoption(ctx context.Context, namespace string, live fleetclient.Pipeline) error {
 	rules, err := t.Rules(ctx, namespace)
 	if err != nil {

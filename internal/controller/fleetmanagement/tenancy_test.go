@@ -68,7 +68,7 @@ func newNamespace(name, team string) *corev1.Namespace {
 	return n
 }
 
-// newTenantPolicy returns a policy for the user jane. The policy requires the matcher team=<team> and selects namespaces labeled
+// newTenantPolicy returns a policy for the user "jane". The policy requires the matcher team=<team> and selects namespaces labeled
 // team=<team>. If team is empty, the policy has no namespaceSelector.
 func newTenantPolicy(name, team string) *fleetmanagementv1alpha1.TenantPolicy {
 	p := &fleetmanagementv1alpha1.TenantPolicy{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), Generation: 1}}
@@ -172,7 +172,7 @@ func TestPolicyAndLabelChangesEnqueueAffectedNamespaces(t *testing.T) {
 	invalid := newTenantPolicy("p", "a")
 	invalid.Spec.RequiredMatchers = []string{"team=="}
 	for name, test := range map[string]struct {
-		// before is nil for a new policy, and after is nil for a deleted policy.
+		// `before` is nil for a new policy, and `after` is nil for a deleted policy.
 		before, after *fleetmanagementv1alpha1.TenantPolicy
 		want          []string
 	}{

@@ -22,7 +22,7 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/tenant"
 )
 
-// listRequests returns a reconcile request for each object of a controller's kind in namespace.
+// listRequests returns a reconcile request for each object of a controller's kind in the given namespace.
 type listRequests func(ctx context.Context, namespace string) []reconcile.Request
 
 // watch adds TenantPolicy and Namespace watches to b. The objects in a namespace are reconciled when the policies that apply to it change.

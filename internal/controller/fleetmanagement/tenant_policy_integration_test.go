@@ -132,7 +132,7 @@ func (env *environment) tenantPolicyStatus(ctx context.Context, name string) fun
 	}
 }
 
-// tenantPolicyMessage returns the Ready condition's message.
+// tenantPolicyMessage returns the message of a TenantPolicy's Ready condition.
 func (env *environment) tenantPolicyMessage(ctx context.Context, name string) string {
 	GinkgoHelper()
 	env.waitUntilIdle()
@@ -217,7 +217,7 @@ var _ = Describe("A TenantPolicy", func() {
 		Expect(env.writes()).To(Equal(kube.Counts{"update tenantpolicies/status": 2}))
 	})
 
-	It("needs only namespace metadata", func(ctx SpecContext) {
+	It("is reconciled using only the metadata of namespaces", func(ctx SpecContext) {
 		accepted := make(chan string, 100)
 		env.wrapTransport = func(next http.RoundTripper) http.RoundTripper {
 			return suite.RoundTrip(func(r *http.Request) (*http.Response, error) {
@@ -241,7 +241,7 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 	var env *environment
 	BeforeEach(func(ctx SpecContext) { env = newTenantEnvironment(ctx) })
 
-	It("is applied only if it is allowed", func(ctx SpecContext) {
+	It("is applied only if the TenantPolicy allows it", func(ctx SpecContext) {
 		env.create(ctx, env.newTenantPolicy("p"), env.newPipeline("allowed", withMatchers(`env="prod"`, "team = a")), env.newPipeline("denied", withMatchers(`team="b"`)))
 		env.startManager(ctx)
 		eventually(env, env.pipelineReady(ctx, "allowed")).Should(Equal("True/Synced"))
@@ -280,7 +280,7 @@ var _ = Describe("A Pipeline in a namespace with a TenantPolicy", func() {
 		Expect(env.remoteContents("a")()).To(Equal("logging { }"))
 	})
 
-	It("is checked using the remote pipeline's matchers in read-only mode", func(ctx SpecContext) {
+	It("is checked using the remote pipeline's matchers if the Pipeline is read-only", func(ctx SpecContext) {
 		readOnly := func(id string) pipelineOption {
 			return func(p *fleetmanagementv1alpha1.Pipeline) {
 				withAnnotation(fleetmanagementv1alpha1.AnnotationImportMode, fleetmanagementv1alpha1.ImportModeReadOnly)(p)
@@ -388,7 +388,7 @@ var _ = Describe("A Collector in a namespace with a TenantPolicy", func() {
 		eventually(env, env.isCollectorDeleted(ctx, "other")).Should(BeTrue())
 	})
 
-	It("is checked without the attributes that Candor sets", func(ctx SpecContext) {
+	It("cannot satisfy the TenantPolicy with attributes that Candor sets", func(ctx SpecContext) {
 		env.create(ctx, env.newCollector("edge", "edge-1", withRemoteAttributes(map[string]string{"team": "a"})), env.newTenantPolicy("p", withCollectorMatchers("team=a")))
 		env.startManager(ctx)
 		eventually(env, env.collectorReady(ctx, "edge")).Should(Equal(tenantForbidden))
@@ -595,7 +595,7 @@ var _ = Describe("Changes to TenantPolicies and namespace labels", func() {
 	var env *environment
 	BeforeEach(func(ctx SpecContext) { env = newTenantEnvironment(ctx) })
 
-	It("reconcile only the affected resources", func(ctx SpecContext) {
+	It("trigger reconciliation of only the affected resources", func(ctx SpecContext) {
 		other := env.createOtherNamespace(ctx)
 		env.addRemoteCollector("edge-1", nil, nil)
 		env.addRemoteCollector("edge-2", nil, nil)
@@ -647,7 +647,7 @@ var _ = Describe("Changes to TenantPolicies and namespace labels", func() {
 		Expect(env.pipelineReady(ctx, "selected")()).To(Equal("True/Synced"))
 	})
 
-	It("have no effect without enforcement", func(ctx SpecContext) {
+	It("have no effect if enforcement is disabled", func(ctx SpecContext) {
 		env.options.Fleet.EnforceTenantPolicies = false
 		env.enableControllers("pipeline", "collector", "policy")
 		env.addRemoteCollector("edge-1", map[string]string{"os": "linux"}, nil)

@@ -249,7 +249,7 @@ var _ = Describe("The webhooks for discoveries, ExternalAttributeSyncs and Tenan
 		}
 	})
 
-	It("warn if the controller, or one that it depends on, is disabled", func(ctx SpecContext) {
+	It("warn if the resource's controller or a controller that it depends on is disabled", func(ctx SpecContext) {
 		env := newEnvironment(ctx)
 		env.enableControllers("pipeline-discovery", "collector-discovery", "external-sync")
 		user := env.startManagerWithWebhooks(ctx, env.options.Fleet.WebhookRemoteValidate)
@@ -264,7 +264,7 @@ var _ = Describe("The webhooks for discoveries, ExternalAttributeSyncs and Tenan
 })
 
 var _ = Describe("A discovery that targets another namespace", func() {
-	// start starts a manager with webhooks and creates another namespace.
+	// start runs a manager with webhooks and creates another namespace.
 	start := func(ctx context.Context, change ...func(*environment)) (env *environment, target string) {
 		GinkgoHelper()
 		env = newEnvironment(ctx)
@@ -279,7 +279,7 @@ var _ = Describe("A discovery that targets another namespace", func() {
 		return env, target
 	}
 
-	It("requires permission to create the resources in that namespace", func(ctx SpecContext) {
+	It("requires permission to create the discovered resources in that namespace", func(ctx SpecContext) {
 		env, target := start(ctx)
 		user := newEditor(ctx, "carl", env.namespace)
 		Eventually(dryRunCreate(ctx, user, exampleCollectorDiscovery(env.namespace, "", nil, nil))).Should(Succeed(), "the discovery's own namespace")
@@ -321,7 +321,7 @@ var _ = Describe("A discovery that targets another namespace", func() {
 
 var _ = Describe("The webhooks with TenantPolicies", func() {
 	ann := rbacv1.Subject{Kind: rbacv1.UserKind, Name: "ann"}
-	// start starts a manager whose webhooks enforce TenantPolicies.
+	// start runs a manager whose webhooks enforce TenantPolicies.
 	start := func(ctx context.Context) *environment {
 		GinkgoHelper()
 		env := newEnvironment(ctx)

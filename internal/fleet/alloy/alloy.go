@@ -68,7 +68,7 @@ const maxKeyLength = 120
 var yamlKey = regexp.MustCompile(`\A(?:\x{FEFF}|\s|#[^\n]*(?:\n|\z)|---[^\n]*(?:\n|\z))*("?[A-Za-z_][\w./-]*"?)\s*:(?:\s|\z)`)
 
 // describeSyntaxErrors adds an excerpt of the offending line to each problem. If contents looks like YAML, describeSyntaxErrors instead
-// returns a single problem that refers to spec.configType.
+// returns a single problem that points the user to spec.configType.
 func describeSyntaxErrors(contents string, problems []lint.Problem) []lint.Problem {
 	if at := yamlKey.FindStringSubmatchIndex(contents); at != nil {
 		key, line := contents[at[2]:at[3]], strings.Count(contents[:at[2]], "\n")+1

@@ -14,8 +14,8 @@ import (
 // maxFormatRounds caps the number of formatting passes. The output for some multi-line values never stabilizes.
 const maxFormatRounds = 5
 
-// Format formats contents as `alloy fmt` does, then reformats the result until it is stable or maxFormatRounds is reached. It returns false
-// if contents is invalid or too complex.
+// Format formats contents as `alloy fmt` does, then reformats the result until it is stable or maxFormatRounds is reached. Format returns
+// false if contents is invalid or too complex.
 func Format(contents string) (string, bool) {
 	text := []byte(strings.ReplaceAll(contents, "\r\n", "\n"))
 	if scan(text).tooComplex != nil {

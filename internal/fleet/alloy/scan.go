@@ -35,7 +35,7 @@ func scan(src []byte) scanResult {
 	file := token.NewFile("")
 	result := scanResult{empty: true}
 	s := scanner.New(file, src, func(pos token.Pos, message string) {
-		// Further errors on the same line are usually caused by the first one.
+		// Later errors on the same line are usually caused by the first error.
 		at := file.PositionFor(pos)
 		if n := len(result.illegal); n == 0 || n < lint.MaxProblems && result.illegal[n-1].Line != at.Line {
 			result.illegal = append(result.illegal, newProblem(at, message))

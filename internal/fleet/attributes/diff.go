@@ -20,21 +20,21 @@ import (
 type Policies struct {
 	Conflict fleetmanagementv1alpha1.ConflictPolicy
 	Release  fleetmanagementv1alpha1.ReleasePolicy
-	// Unknown reports whether the named resource's attributes have yet to be determined. If so, Diff keeps their recorded owners and does
-	// not correct drift in them. Optional.
+	// Unknown reports whether the named resource's attributes have yet to be determined. If it returns true, Diff keeps the recorded owners
+	// of those attributes and does not correct drift. Optional.
 	Unknown func(kind fleetmanagementv1alpha1.OwnerKind, name string) bool
 }
 
 // Plan describes the changes to a collector's remote attributes.
 type Plan struct {
-	// Ops are the operations to send, sorted with removals first, then by key. An operation fails if its attribute has changed since the
-	// plan was made.
+	// Ops lists the operations to send. Removals come first, and each group is sorted by key. An operation fails if its attribute has
+	// changed since the plan was made.
 	Ops []client.Op
 	// Owners lists the owner that each attribute will have after Ops is applied, sorted by key. Each entry includes the attribute's
 	// previous value so that Candor can restore it later.
 	Owners []fleetmanagementv1alpha1.AttributeOwner
-	// Conflicts are the sorted keys of attributes that another client has set to a different value. The conflict policy determines whether
-	// the plan overwrites these attributes, skips them, or makes no changes at all.
+	// Conflicts lists the sorted keys of attributes that another client has set to a different value. The conflict policy determines
+	// whether the plan overwrites these attributes, skips them, or makes no changes at all.
 	Conflicts []string
 
 	owned []fleetmanagementv1alpha1.AttributeOwner
@@ -77,7 +77,7 @@ type liveValue struct {
 	present bool
 }
 
-// set plans the operation, if any, needed to set a desired attribute, and records the attribute's owner.
+// set records the owner of a desired attribute and, if necessary, plans an operation to set the attribute.
 func (p *Plan) set(key string, claim Claim, live liveValue, record fleetmanagementv1alpha1.AttributeOwner, recorded bool,
 	policies Policies,
 ) {

@@ -18,7 +18,7 @@ func mergeDesired(values attrs) Merged {
 	return Merge([]Layer{{Kind: collector, Name: "n/c", Attributes: values}}, DefaultLimits())
 }
 
-// newOwner returns an ownership record for key with the Collector as the owner. The previous value is optional.
+// newOwner returns a record that marks the Collector as the owner of the given key. The previous value is optional.
 func newOwner(key, value string, previous ...string) owner {
 	o := owner{Key: key, OwnerKind: collector, OwnerName: "n/c", Value: value}
 	if len(previous) > 0 {

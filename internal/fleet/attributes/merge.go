@@ -23,7 +23,7 @@ type Layer struct {
 	Kind fleetmanagementv1alpha1.OwnerKind
 	// Name is the resource's name in the form namespace/name.
 	Name string
-	// Priority ranks resources of the same kind. The highest priority wins, and ties go to the Name that sorts first.
+	// Priority ranks resources of the same kind. The highest priority wins, and ties are won by the resource whose Name sorts first.
 	Priority   int32
 	Attributes map[string]string
 }
@@ -35,7 +35,7 @@ var precedence = []fleetmanagementv1alpha1.OwnerKind{
 	fleetmanagementv1alpha1.OwnerRemoteAttributePolicy,
 }
 
-// Limits restricts the number and length of the attributes that a collector can have.
+// Limits restricts the number of attributes on a collector and the length of their keys and values.
 type Limits struct {
 	// Key and Value are the maximum lengths of keys and values, in characters.
 	Key, Value int
@@ -50,7 +50,7 @@ type Limits struct {
 // DefaultLimits returns the limits documented by Grafana.
 func DefaultLimits() Limits { return Limits{Key: 100, Value: 150, Total: 100} }
 
-// WithValue returns a copy of l with Value set to the given number of characters. If the number is zero, Value is unchanged.
+// WithValue returns a copy of l with Value set to the given number of characters. If that number is zero, Value is unchanged.
 func (l Limits) WithValue(characters int) Limits {
 	l.Value = cmp.Or(characters, l.Value)
 	return l
@@ -106,7 +106,7 @@ type Merged struct {
 	Ties []Tie
 }
 
-// Claim is the value that a resource defines for an attribute.
+// Claim holds an attribute's value and the resource that defines it.
 type Claim struct {
 	Kind  fleetmanagementv1alpha1.OwnerKind
 	Name  string
@@ -121,11 +121,11 @@ type InvalidAttribute struct {
 	Reason string
 }
 
-// Tie is a key for which resources of the same kind and priority define different values.
+// Tie describes a key for which resources of the same kind and priority define different values.
 type Tie struct {
 	Key  string
 	Kind fleetmanagementv1alpha1.OwnerKind
-	// Winner is the name of the resource whose value is used. Others are the names of the resources with different values.
+	// Winner is the name of the resource whose value is used. Others lists the resources that define a different value.
 	Winner string
 	Others []string
 }

@@ -65,9 +65,9 @@ func (c *Client) BulkUpdateCollectors(ctx context.Context, ids []string, ops []O
 	return &fault.Fault{Kind: fault.Terminal, Reason: fleetmanagementv1alpha1.ReasonValidationError, Err: notStored}
 }
 
-// tryPath sends ops in the given path format and returns the operations that had no effect. The before argument is a snapshot of the first
-// collector, taken before the update. If the collector cannot be read back, tryPath assumes success and leaves verification to the next
-// request.
+// tryPath sends ops in the given path format and returns the operations that had no effect. The `before` argument is a snapshot of the
+// first collector, taken before the update. If the collector cannot be read back, tryPath assumes success and leaves verification to the
+// next request.
 func (c *Client) tryPath(ctx context.Context, ids []string, ops []Op, format pathFormat, before Collector) (missing []Op, err error) {
 	if err := c.applyOps(ctx, ids, ops, format); err != nil {
 		return ops, err
@@ -110,7 +110,7 @@ type pathFormat int
 const (
 	// documentedPath is remoteAttributes.KEY.
 	documentedPath pathFormat = iota
-	// pointerPath is /remote_attributes/KEY, a JSON pointer (RFC 6901).
+	// pointerPath addresses an attribute with a JSON pointer (RFC 6901) of the form /remote_attributes/KEY.
 	pointerPath
 )
 

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package client calls the Grafana Fleet Management API. Each Client has its own rate limiter, so a process must create only one. Errors
-// are returned as *fault.Fault values, which controllers use to decide whether and when to retry.
+// Package client calls the Grafana Fleet Management API. Each Client has its own rate limiter, so a process must create only one Client.
+// Errors are returned as *fault.Fault values, which controllers use to decide whether and when to retry.
 package client
 
 import (
@@ -48,7 +48,7 @@ const (
 type Options struct {
 	// Credentials returns the current credentials, or an error that wraps ErrNoCredentials. It is called for each request. Required.
 	Credentials func() (Credentials, error)
-	// HTTP sends the requests. It must not follow redirects and must limit responses to MaxResponse bytes. Required.
+	// HTTP sends the requests. It must not follow redirects, and it must limit responses to MaxResponse bytes. Required.
 	HTTP *http.Client
 	// Clock is the time source for rate limiting and pauses. Required.
 	Clock clock.Clock
@@ -65,7 +65,7 @@ type Options struct {
 	Recovered func()
 }
 
-// Client calls Fleet Management. It leaves retries to the controllers. A Client is safe for concurrent use.
+// Client calls Fleet Management. Callers are responsible for retrying failed requests. A Client is safe for concurrent use.
 //
 // All errors are *fault.Fault values. Errors from failed requests wrap an *Error.
 type Client struct {
@@ -78,9 +78,9 @@ type Client struct {
 	// holds the condition reason to report.
 	fingerprint, stack string
 	unusable           string
-	// pauses holds the current pauses, keyed by procedure. A pause under the empty key applies to all procedures.
+	// pauses holds the current pauses, keyed by procedure. A pause whose key is the empty string applies to all procedures.
 	pauses map[string]pause
-	// failures counts consecutive requests without a valid response.
+	// failures counts consecutive requests that did not receive a valid response.
 	failures int
 	// lacksV2 is true if the stack does not support version 2 of the collector API.
 	lacksV2 bool
@@ -129,8 +129,8 @@ func (c *Client) Available() error {
 	return err
 }
 
-// Bind returns a context that is bound to the current stack, along with the stack's identifier. Pipeline and collector IDs are only valid
-// within a stack, so requests made with the returned context fail with ErrOtherStack once the credentials point to another stack.
+// Bind binds ctx to the current stack and returns the new context and the stack's identifier. Pipeline and collector IDs are specific to a
+// stack. If the credentials later point to another stack, requests that use the returned context fail with ErrOtherStack.
 //
 // If the credentials are unavailable, Bind uses the last known stack. If no stack is known, Bind returns ctx and an empty string.
 func (c *Client) Bind(ctx context.Context) (bound context.Context, stack string) {
@@ -194,7 +194,7 @@ func (c *Client) admit(ctx context.Context, procedure string) (Credentials, erro
 	return credentials, nil
 }
 
-// readCredentials returns the current credentials. If they have changed, it ends all pauses.
+// readCredentials returns the current credentials. If the credentials have changed, readCredentials also clears all pauses.
 func (c *Client) readCredentials() (Credentials, error) {
 	credentials, err := c.options.Credentials()
 	reason := fleetmanagementv1alpha1.ReasonNoCredentials
@@ -263,7 +263,7 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 	case failure == nil:
 		c.endPause(procedure)
 	case (procedure == getLimits || procedure == listCollectorsV2) && failure.class != rateLimited && failure.class != unauthenticated:
-		// Not every stack supports GetLimits or version 2 of ListCollectors, and Candor works without them.
+		// Do not pause requests. Some stacks do not support GetLimits or version 2 of ListCollectors, and both are optional.
 	case failure.class == rateLimited:
 		c.beginPause("", failure, now.Add(failure.RetryAfter))
 	case failure.class == unauthenticated:
@@ -287,8 +287,8 @@ func (c *Client) beginPause(key string, cause *Error, until time.Time) {
 }
 
 // endPause clears the pause for key if it has expired. An active pause is kept, because a response received during a pause belongs to a
-// request sent before the pause began. Recovered is not called after rate limiting or an outage, since the controllers have already
-// scheduled a retry.
+// request sent before the pause began. After clearing a pause, endPause calls Options.Recovered unless the cause was rate limiting or an
+// outage. In those cases, the controllers have already scheduled a retry.
 func (c *Client) endPause(key string) {
 	if last, exists := c.pauses[key]; exists && !c.options.Clock.Now().Before(last.until) {
 		delete(c.pauses, key)

@@ -94,7 +94,7 @@ func (c *Client) listPages(ctx context.Context, visit func(Collector)) error {
 			return nil
 		}
 		if seenTokens[page.NextPageToken] {
-			return invalidResponseError(listCollectorsV2, errors.New("the server repeated a page token"))
+			return invalidResponseError(listCollectorsV2, errors.New("the server returned the same page token twice"))
 		}
 		seenTokens[page.NextPageToken] = true
 		request.PageToken = page.NextPageToken
@@ -128,7 +128,7 @@ func (v *collectorV2) convert(states stringPool) Collector {
 	case collectorv1.CollectorType_COLLECTOR_TYPE_OTEL.String():
 		collector.Type = CollectorOTel
 	}
-	// The enum values are prefixed, as in RemoteConfigStatuses_APPLIED.
+	// The enum values have a prefix, for example "RemoteConfigStatuses_APPLIED".
 	if _, config, _ := strings.Cut(v.State.RemoteConfigStatus.Status, "_"); config != "UNSET" {
 		collector.State.Config = states.intern(config)
 	}
@@ -192,7 +192,8 @@ func (c *Client) GetCollector(ctx context.Context, id string) (Collector, error)
 	return collectorFromProto(collector), nil
 }
 
-// UpdateCollector replaces a collector's name and all of its remote attributes. It also updates Enabled unless that field is nil.
+// UpdateCollector replaces a collector's name and all of its remote attributes. If Enabled is not nil, UpdateCollector also updates the
+// collector's enabled state.
 func (c *Client) UpdateCollector(ctx context.Context, collector Collector) error {
 	_, err := call[collectorv1.Collector](ctx, c, collectorService+"UpdateCollector", &collectorv1.UpdateCollectorRequest{Collector: collector.toProto()})
 	return err

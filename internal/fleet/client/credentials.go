@@ -30,7 +30,7 @@ const (
 
 // Credentials holds the URL, username and password for Fleet Management. Printing or marshaling the value reveals only the host.
 type Credentials struct {
-	// BaseURL must start with https://. Like the URLs shown in Grafana, it may end with a service name.
+	// BaseURL must start with "https://". It may end with a service name, as the URLs shown in Grafana do.
 	BaseURL string
 	// Username is the stack ID, and Password is an access policy token.
 	Username, Password string
@@ -96,7 +96,8 @@ func readFiles(dir string) (Credentials, error) {
 	return read, nil
 }
 
-// checkComplete checks that all fields of c are set. The arguments are the names that the error message uses for the source and its fields.
+// checkComplete checks that all fields of c are set. The arguments specify how the error message refers to the source of the credentials
+// and to each field.
 func (c Credentials) checkComplete(where, baseURL, username, password string) error {
 	var missing []string
 	for _, field := range []struct{ name, value string }{{baseURL, c.BaseURL}, {username, c.Username}, {password, c.Password}} {
@@ -124,7 +125,7 @@ func hash(parts ...string) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// services are the service names that can appear at the end of a URL copied from Grafana.
+// services lists the service names that can appear at the end of a URL copied from Grafana.
 var services = []string{"/pipeline.v1.PipelineService", "/collector.v1.CollectorService", "/tenant.v1.TenantService"}
 
 // normalize trims whitespace from all fields and strips any service name from BaseURL. It returns an error if BaseURL is invalid.

@@ -18,7 +18,7 @@ import (
 var (
 	// ErrExists means that a pipeline with the same name already exists.
 	ErrExists = errors.New("already exists")
-	// ErrOtherStack means that the credentials switched to another stack after the request's context was bound. See Client.Bind.
+	// ErrOtherStack means that the request's context is bound to one stack, but the credentials now refer to another. See Client.Bind.
 	ErrOtherStack = errors.New("the credentials belong to another stack")
 	// ErrMismatch means that an attribute's current value does not match the operation's expected value.
 	ErrMismatch = errors.New("the attribute does not have the expected value")
@@ -30,7 +30,7 @@ type Error struct {
 	Procedure string
 	// Status is the HTTP status, or zero if there was no response.
 	Status int
-	// Code is the API error code, for example not_found. It is empty if the error did not come from the API itself.
+	// Code is the API error code, for example "not_found". It is empty if the error did not come from the API itself.
 	Code string
 	// Message is the server's error message, collapsed to one line and truncated to 200 bytes.
 	Message string
@@ -76,7 +76,8 @@ func (e *Error) Is(target error) bool {
 	return false
 }
 
-// isAPIResponse reports whether the API itself processed the request. If so, other requests may still succeed.
+// isAPIResponse reports whether the API itself processed the request. If it did, the error is specific to this request, and other requests
+// may still succeed.
 func (e *Error) isAPIResponse() bool {
 	switch e.class {
 	case unauthenticated, rateLimited:
@@ -92,7 +93,7 @@ func notSentError(procedure, message string, cause error) *Error {
 	return &Error{Procedure: path.Base(procedure), Message: message, class: failed, cause: cause}
 }
 
-// class groups errors that are handled the same way.
+// class is a category of errors that are handled in the same way.
 type class int
 
 const (
@@ -144,7 +145,7 @@ func (e *Error) toFault() *fault.Fault {
 	return f
 }
 
-// tooLargePattern is the text that identifies the error for an oversized request. The resource_exhausted code alone is ambiguous because
+// tooLargePattern is the error text that indicates that a request was too large. The "resource_exhausted" code alone is ambiguous because
 // Fleet Management also uses it for rate limiting.
 const tooLargePattern = "larger than configured max"
 

@@ -34,7 +34,8 @@ const (
 	// bytes.
 	maxErrorBody = 64 << 10
 	maxMessage   = 200
-	// defaultRetryAfter is the time to wait after a rate-limited response that has no Retry-After header. Jitter adds up to 20%.
+	// defaultRetryAfter is the time to wait after a rate-limited response that has no Retry-After header. Jitter increases the delay by at
+	// most 20%.
 	defaultRetryAfter = 10 * time.Second
 )
 
@@ -167,8 +168,8 @@ func (c Credentials) noResponseError(ctx context.Context, procedure string, stat
 	return e
 }
 
-// minRedactedLength is the minimum length that a password must have to be redacted. A shorter password could match ordinary words in a
-// message.
+// minRedactedLength is the length of the shortest password that is redacted. Shorter passwords are not redacted because they could match
+// ordinary words in a message.
 const minRedactedLength = 8
 
 // sanitize redacts the password from text, collapses the text to one line, and truncates it to maxMessage bytes.

@@ -93,7 +93,7 @@ func newClient(t *testing.T, baseURL string, httpClient *http.Client, options ..
 	return f
 }
 
-// newFixture starts a fake Fleet Management server and returns a Client for it.
+// newFixture starts a fake Fleet Management server and returns a fixture with a Client for that server.
 func newFixture(t *testing.T, options fleetserver.Options) *fixture {
 	t.Helper()
 	options.Username, options.Password = username, password

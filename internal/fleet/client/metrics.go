@@ -16,7 +16,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// Metrics holds a Client's Prometheus metrics. The operation label is the fully qualified procedure name.
+// Metrics holds a Client's Prometheus metrics. The "operation" label contains the fully qualified procedure name.
 type Metrics struct {
 	requests, errors *prometheus.CounterVec
 	duration         *prometheus.HistogramVec

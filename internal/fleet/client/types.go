@@ -14,11 +14,11 @@ type Pipeline struct {
 	ID, Name, Contents string
 	Matchers           []string
 	Enabled            bool
-	// ConfigType is never empty.
+	// ConfigType is the type of the pipeline's configuration. It is never empty.
 	ConfigType fleetmanagementv1alpha1.ConfigType
 	// Source is nil if the pipeline has no source.
 	Source *Source
-	// Metadata is free-form. An update replaces all metadata.
+	// Metadata holds arbitrary key-value pairs. Updating the pipeline replaces all of its metadata.
 	Metadata             map[string]any
 	CreatedAt, UpdatedAt time.Time
 }
@@ -48,9 +48,10 @@ type CollectorState struct {
 	Health string
 	// LastSeen is the time of the last heartbeat.
 	LastSeen time.Time
-	// Config is the state of the remote configuration as a whole: APPLIED, APPLYING or FAILED. It is empty if the state is unknown.
+	// Config is the overall state of the collector's remote configuration: "APPLIED", "APPLYING" or "FAILED". It is empty if the state is
+	// unknown.
 	Config string
-	// ConfigError is the collector's error message, truncated to 512 bytes. It is set if Config is FAILED.
+	// ConfigError is the collector's error message, truncated to 512 bytes. It is set if Config is "FAILED".
 	ConfigError string
 }
 
@@ -75,7 +76,8 @@ const (
 type Op struct {
 	Kind OpKind
 	Key  string
-	// Value is the new value. For OpRemove, it is the expected current value instead, and an empty string matches any value.
+	// Value is the attribute's new value. For OpRemove, Value is the value that the attribute is expected to have. In that case, an empty
+	// string matches any value.
 	Value string
 	// Old is the current value that OpReplace expects. If Old is nil, the value is replaced unconditionally.
 	Old *string

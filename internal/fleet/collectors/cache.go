@@ -27,8 +27,8 @@ type Cache struct {
 	// List calls visit for each collector.
 	List  func(ctx context.Context, visit func(client.Collector)) error
 	Clock clock.PassiveClock
-	// Changed is called after each successful list request with the IDs of the added, removed and changed collectors. Changes to CreatedAt,
-	// UpdatedAt, State.LastSeen and State.Config are ignored. Changed must not block. Optional.
+	// Changed is an optional callback that runs after each successful list request. It receives the IDs of the collectors that were added,
+	// removed or changed. Changes to CreatedAt, UpdatedAt, State.LastSeen and State.Config are ignored. The callback must not block.
 	Changed func(ids map[string]bool)
 
 	listing sync.Mutex // held during a list request, so that concurrent callers share one request
@@ -62,7 +62,7 @@ func (c *Cache) Get(id string) (client.Collector, bool) {
 	return client.Collector{}, false
 }
 
-// All passes each collector to the visit function, in no particular order, until that function returns false. The function must not call
+// All calls visit for each collector, in no particular order, and stops if visit returns false. The visit function must not call
 // any Cache methods.
 func (c *Cache) All(visit func(client.Collector) bool) {
 	c.mu.RLock()
@@ -130,8 +130,8 @@ func (c *Cache) Refresh(ctx context.Context, maxAge time.Duration) error {
 	return nil
 }
 
-// compact returns a memory-efficient equivalent of the attributes map. If that map equals the known map, compact reuses the known map.
-// Otherwise, it returns a copy with interned keys.
+// compact returns a map that has the same entries as `attributes` but uses less memory. If `known` has the same entries, compact returns
+// `known`. Otherwise, it returns a copy of `attributes` with interned keys.
 func compact(attributes, known map[string]string, keys map[string]string) map[string]string {
 	if len(attributes) == 0 {
 		return nil

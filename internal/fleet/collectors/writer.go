@@ -25,7 +25,7 @@ import (
 const (
 	// maxGroup is the maximum number of collectors in one request.
 	maxGroup = 500
-	// A group is sent as soon as it is full, has not grown for one flushInterval, or has waited for maxTicks intervals.
+	// A group is sent when it is full, when no collectors have been added for one flushInterval, or after maxTicks intervals.
 	flushInterval = time.Second
 	maxTicks      = 5
 )
@@ -40,7 +40,7 @@ type API interface {
 	BulkUpdateCollectors(ctx context.Context, ids []string, ops []client.Op) error
 }
 
-// Settings are a collector's name and enabled state. Empty fields leave the current value unchanged.
+// Settings holds a collector's name and enabled state. If a field is empty, the collector keeps its current value.
 type Settings struct {
 	Name    string
 	Enabled *bool
@@ -51,7 +51,7 @@ func (s Settings) MatchedBy(c client.Collector) bool {
 	return (s.Name == "" || s.Name == c.Name) && (s.Enabled == nil || c.Enabled != nil && *s.Enabled == *c.Enabled)
 }
 
-// Rejection is an operation that Fleet Management rejected for a collector.
+// Rejection records an operation that Fleet Management rejected for a collector.
 type Rejection struct {
 	Op     client.Op
 	Reason string
@@ -81,7 +81,7 @@ type Writer struct {
 	API   API
 	Cache *Cache
 	Clock clock.WithTicker
-	// Done is called with a collector's ID once its change has been processed, whether successfully or not. Done must not block.
+	// Done is called with a collector's ID after a change to that collector has succeeded or failed. Done must not block.
 	Done func(id string)
 
 	mu sync.Mutex
@@ -105,7 +105,7 @@ type group struct {
 	ops []client.Op
 	ids map[string]bool
 	// ticks is the group's age in flush intervals. It is set to maxTicks if the group does not grow for a whole interval. The `grew` field
-	// is true if the group has grown in the current interval.
+	// is true if a collector was added during the current interval.
 	ticks int
 	grew  bool
 }
@@ -152,8 +152,8 @@ func groupKey(ops []client.Op) string {
 	return key.String()
 }
 
-// SubmitSettings queues a change to a collector's settings. Updating settings takes two requests per collector, so the Writer prioritizes
-// attribute changes.
+// SubmitSettings queues a change to a collector's settings. Updating settings takes two requests per collector, so the Writer sends
+// attribute changes first.
 func (w *Writer) SubmitSettings(id string, settings Settings) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -275,7 +275,8 @@ func (w *Writer) writeGroup(ctx context.Context) bool {
 	if len(ids) == 0 {
 		return false
 	}
-	// Skip collectors that have changed since Submit. Done is still called for them, so they are reconciled again.
+	// Skip collectors that have changed since the operations were submitted. Done is still called for these collectors, so they are
+	// reconciled again.
 	w.write(ctx, slices.DeleteFunc(slices.Clone(ids), func(id string) bool {
 		live, exists := w.Cache.Get(id)
 		return !exists || !attributes.Fits(live.RemoteAttributes, ops)
@@ -320,7 +321,7 @@ func (w *Writer) finish(ids ...string) {
 }
 
 // write applies ops to the collectors in ids. Requests are atomic, so a single bad operation or collector fails the whole request. In that
-// case, write keeps splitting the request until it has isolated the cause.
+// case, write splits the request repeatedly to find the operation or collector that caused the failure.
 func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 	if len(ids) == 0 {
 		return
@@ -347,8 +348,8 @@ func (w *Writer) write(ctx context.Context, ids []string, ops []client.Op) {
 		w.reject(ids, ops[0], err)
 		return
 	case kind == fault.Terminal && len(ids) > 2:
-		// Most rejections are caused by the operation rather than by a collector. Try two collectors individually, and if both attempts are
-		// rejected, assume that the operation would also be rejected for the remaining collectors.
+		// Most rejections are caused by the operation rather than by a collector. Try the operation on two collectors, one at a time. If
+		// both attempts are rejected, assume that the operation would also be rejected for the remaining collectors.
 		w.write(ctx, ids[:1], ops)
 		w.write(ctx, ids[1:2], ops)
 		rejected := w.isRejected(ids[0], ops[0]) && w.isRejected(ids[1], ops[0])
@@ -401,8 +402,8 @@ func (w *Writer) send(ctx context.Context, ids []string, ops []client.Op) error 
 	return nil
 }
 
-// reread refreshes a cached collector after a not-found or mismatch error. If the Cache was already up to date, reread records that error
-// as the collector's failure.
+// reread refreshes a cached collector after a not-found or mismatch error. If the Cache was already up to date, reread records the original
+// error for TakeFailure to return.
 func (w *Writer) reread(ctx context.Context, id string, cause error) {
 	cached, _ := w.Cache.Get(id)
 	switch live, err := w.API.GetCollector(ctx, id); {
@@ -439,7 +440,7 @@ func (w *Writer) reject(ids []string, op client.Op, reason error) {
 }
 
 // writeSettings sends the queued settings for one collector. It returns false if the queue is empty. UpdateCollector replaces all remote
-// attributes, so writeSettings reads the collector first to preserve them.
+// attributes, so writeSettings first reads the current attributes and includes them in the update.
 func (w *Writer) writeSettings(ctx context.Context) bool {
 	id, settings := w.takeSettings()
 	if id == "" {

@@ -37,7 +37,7 @@ type Remote struct {
 // Resource is a Pipeline or Collector in the target namespace.
 type Resource struct {
 	Name string
-	// Discovery is the discovery that created the resource, if any.
+	// Discovery identifies the discovery that created the resource, if any.
 	Discovery types.NamespacedName
 	// ID is the remote's ID, or empty if unknown.
 	ID string
@@ -54,27 +54,28 @@ type Resource struct {
 // Input holds the state and settings that Decide needs to compute a Plan.
 type Input struct {
 	Discovery types.NamespacedName
-	// Remotes are all pipelines or collectors in Fleet Management, selected or not.
+	// Remotes lists all pipelines or collectors in Fleet Management, including those that the discovery does not select.
 	Remotes []Remote
-	// Resources are all Pipelines or Collectors in the target namespace.
+	// Resources lists all Pipelines or Collectors in the target namespace.
 	Resources []Resource
-	// DeleteRemoved is true if a resource whose remote is gone should be deleted rather than marked as stale.
+	// DeleteRemoved controls what happens to a resource whose remote no longer exists. If true, the resource is deleted instead of being
+	// marked as stale.
 	DeleteRemoved bool
 	// MaxShrinkPercent is the approval threshold, as a percentage of the discovery's resources. Removing a larger share at once requires
 	// approval. Marking a resource as stale counts as a removal.
 	MaxShrinkPercent int
-	// Prefix is the fallback prefix for a resource name, used when the remote's name has no valid characters.
+	// Prefix is used at the start of a resource's name if the remote's name contains no valid characters.
 	Prefix string
 	// IsGone reports whether a direct lookup has confirmed that the remote no longer exists.
 	IsGone func(id string) bool
-	// IsRejected reports whether the API server recently rejected the remote's resource.
+	// IsRejected reports whether the API server recently rejected the resource for the given remote.
 	IsRejected func(id string) bool
 	// ApprovalToken is the token supplied by the user. IsApproved reports whether an ID is in an earlier Plan's Approved list.
 	ApprovalToken string
 	IsApproved    func(id string) bool
 }
 
-// Action is the type of a change. It is used as the value of the "change" label on fleet_discovery_changes_total.
+// Action is the kind of change to make to a resource. It is used as the value of the "change" label on fleet_discovery_changes_total.
 type Action string
 
 // Values of Change.Action.
@@ -93,7 +94,7 @@ type Change struct {
 	Name, ID string
 }
 
-// Conflict is a selected remote for which no resource can be created.
+// Conflict describes a selected remote for which no resource can be created.
 type Conflict struct {
 	ID string
 	// Name is the name of the existing resource, or empty if the remote has no name.
@@ -101,7 +102,7 @@ type Conflict struct {
 	Reason fleetmanagementv1alpha1.ConflictReason
 }
 
-// Suspension is a removal that needs approval.
+// Suspension describes a removal that is suspended until a user approves it.
 type Suspension struct {
 	// IDs lists the remotes whose removal has not been approved yet. Total is the number of resources that the discovery owns.
 	IDs   []string
@@ -113,8 +114,8 @@ type Suspension struct {
 // Plan holds the changes to make and a summary of the current state. All lists have a stable order.
 type Plan struct {
 	Changes []Change
-	// Unconfirmed lists IDs that are missing from Input.Remotes but are not yet known to be gone. Their resources are left unchanged until
-	// the caller has confirmed each deletion with a direct lookup.
+	// Unconfirmed lists IDs that are missing from Input.Remotes but are not yet known to be gone. The corresponding resources are left
+	// unchanged until the caller confirms with a direct lookup that each remote was deleted.
 	Unconfirmed []string
 	// Rejected contains the IDs of selected remotes that are skipped because the API server recently rejected their resources.
 	Rejected  []string
@@ -206,8 +207,8 @@ func Decide(in Input) Plan {
 	return plan
 }
 
-// precedence ranks resources that have the same ID. A resource that is being deleted still counts, so that its replacement is created only
-// after the deletion completes.
+// precedence ranks resources that have the same ID. A resource that is being deleted is still taken into account, so that its replacement
+// is created only after the deletion completes.
 func (in Input) precedence(r *Resource) int {
 	switch {
 	case r.Deleting:
@@ -219,7 +220,7 @@ func (in Input) precedence(r *Resource) int {
 	}
 }
 
-// planRebinds plans Rebind changes for each resource in `removed` whose pipeline was recreated under the same name. It returns
+// planRebinds plans a Rebind change for each resource in `removed` whose pipeline was recreated under the same name. It returns
 // the remaining resources.
 func (in Input) planRebinds(plan *Plan, removed []*Resource, remotes []Remote, byID map[string]*Resource) []*Resource {
 	unused := map[string][]string{} // IDs by name
@@ -279,8 +280,8 @@ func (in Input) planRemovals(plan *Plan, removed []*Resource, total int, nothing
 
 func (in Input) shouldDelete(r *Resource) bool { return in.DeleteRemoved && !r.Edited }
 
-// needsApproval reports whether removing n of the total resources requires approval. An empty list from Fleet Management is treated as
-// suspect because it is more likely to indicate an error than a deliberate removal.
+// needsApproval reports whether removing n of the total resources requires approval. The rules are stricter if Fleet Management returns an
+// empty list, because an empty list is more likely to indicate an error than a deliberate removal.
 func (in Input) needsApproval(n, total int, nothingListed bool) bool {
 	switch {
 	case n == 0, in.MaxShrinkPercent >= 100:

@@ -19,7 +19,7 @@ var (
 	other = types.NamespacedName{Namespace: "team-a", Name: "others"}
 )
 
-// newRemotes returns a selected remote for each ID. The ID doubles as the remote's name.
+// newRemotes returns a selected remote for each ID. The ID is also used as the remote's name.
 func newRemotes(ids ...string) []Remote {
 	var all []Remote
 	for _, id := range ids {

@@ -27,9 +27,9 @@ var (
 	lowercaseBase32   = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 )
 
-// Names yields candidate resource names for a remote's name, in order of preference. If that name needs no sanitizing, it is the first
-// candidate. The remaining candidates consist of the sanitized name and an increasingly long hash suffix. If the sanitized name is empty,
-// prefix is used in its place.
+// Names yields candidate resource names for a remote's name, in order of preference. If sanitizing does not change the remote's name, that
+// name is the first candidate. Each remaining candidate consists of the sanitized name and a hash suffix that is longer than the previous
+// one. If the sanitized name is empty, prefix is used in its place.
 func Names(remote, prefix string) iter.Seq[string] {
 	return func(yield func(string) bool) {
 		base := sanitize(remote)

@@ -20,8 +20,8 @@ import (
 const (
 	// defaultMaxShrinkPercent is the default for spec.maxShrinkPercent.
 	defaultMaxShrinkPercent = 25
-	// minApprovalCollectors is the minimum number of collectors that a removal must affect to require approval. This threshold is ignored
-	// if all attributes would be removed or if spec.maxShrinkPercent is 0.
+	// minApprovalCollectors is the threshold for approval. A removal that affects fewer collectors does not require approval. The threshold
+	// does not apply if all attributes would be removed or if spec.maxShrinkPercent is 0.
 	minApprovalCollectors = 5
 	// tokenLength is the length of an approval token, in characters.
 	tokenLength = 8
@@ -42,8 +42,8 @@ type Plan struct {
 	NeedsApproval bool
 }
 
-// NewPlan compares the collectors' current attributes with the latest records. The selected map must have an entry for every registered
-// collector ID, set to true if the selector matches that collector.
+// NewPlan compares the collectors' current attributes with the latest records. The `selected` map must have an entry for every registered
+// collector ID. An entry is true if the selector matches that collector.
 func NewPlan(sync *fleetmanagementv1alpha1.ExternalAttributeSync, state *State, current Attributes, selected map[string]bool, now time.Time,
 ) Plan {
 	if sync.Spec.Paused {
@@ -98,15 +98,15 @@ type Removal struct {
 	//   - the share of collectors that would lose all of their attributes
 	//   - the share of attributes that would be removed
 	//
-	// Small removals are exempt; see minApprovalCollectors.
+	// Removals that affect only a few collectors are exempt. See minApprovalCollectors.
 	IsLarge    bool
 	MaxPercent int
 	// Token is the approval token for this exact removal. It is empty if nothing would be removed.
 	Token string
 }
 
-// newRemoval compares the old and new attributes and describes the attributes that would be lost. The blocked argument is the time when the
-// sync started waiting for approval. That time is hashed into the token so that an old token cannot approve a later removal.
+// newRemoval compares the old and new attributes and describes the attributes that would be lost. The `blocked` argument is the time when
+// the sync started waiting for approval. That time is hashed into the token so that an old token cannot approve a later removal.
 func newRemoval(before, after Attributes, maxPercent int, blocked time.Time) Removal {
 	type attribute struct{ id, key string }
 	var lost []attribute

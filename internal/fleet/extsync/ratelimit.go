@@ -21,8 +21,8 @@ type RateLimiter struct {
 	targets map[string]*rate.Limiter
 }
 
-// Delay reserves a fetch from target and returns how long to wait before fetching. Later calls with the same state reuse the reservation
-// until Delay returns zero.
+// Delay reserves a fetch from target and returns how long to wait before fetching. The reservation is stored in `state`, and later calls
+// reuse it until the delay has elapsed.
 func (l *RateLimiter) Delay(state *State, target string, now time.Time) time.Duration {
 	if l.Rate <= 0 {
 		return 0

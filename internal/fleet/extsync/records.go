@@ -43,7 +43,7 @@ type Records struct {
 	mapping     fleetmanagementv1alpha1.AttributeMapping
 	onDuplicate fleetmanagementv1alpha1.DuplicatePolicy
 	exists      func(id string) bool
-	// hashes holds the hashed collector ID of each record that has attributes.
+	// hashes holds a hash of the collector ID for each record that has attributes.
 	hashes map[uint64]struct{}
 
 	// Attributes holds the fetched attributes for existing Collectors.
@@ -71,7 +71,7 @@ type Records struct {
 	Sample []fleetmanagementv1alpha1.OwnedKeys
 }
 
-// NewRecords returns an empty set of records. The exists function reports whether a Collector with the given ID exists.
+// NewRecords returns an empty set of records. The `exists` function reports whether a Collector with the given ID exists.
 func NewRecords(mapping fleetmanagementv1alpha1.AttributeMapping, onDuplicate fleetmanagementv1alpha1.DuplicatePolicy, exists func(id string) bool,
 ) *Records {
 	return &Records{mapping: mapping, onDuplicate: onDuplicate, exists: exists, hashes: map[uint64]struct{}{}, Attributes: Attributes{}}
@@ -165,8 +165,8 @@ func estimateSize(id string, attributes map[string]string) int64 {
 	return size
 }
 
-// MissesAny reports whether the fetch discarded attributes for any of the given IDs. This happens when a Collector is created after the
-// fetch.
+// MissesAny reports whether the fetch discarded attributes for any of the given IDs. Attributes are discarded if their Collector does not
+// exist at the time of the fetch.
 func (r *Records) MissesAny(ids iter.Seq[string]) bool {
 	if r == nil {
 		return false
@@ -191,7 +191,7 @@ func (r *Records) DescribeSkipped() string {
 		count int
 	}{
 		{"records without a valid collector ID", r.MissingID},
-		{"records that lack a field in spec.mapping.requiredKeys", r.MissingRequired},
+		{"records that are missing a field listed in spec.mapping.requiredKeys", r.MissingRequired},
 		{"records without any mapped field", r.MissingAttributes},
 		{"records with a duplicate collector ID", r.Duplicates},
 		{"list items that are not objects", r.Skipped},
@@ -205,8 +205,8 @@ func (r *Records) DescribeSkipped() string {
 	return strings.Join(all, " ")
 }
 
-// ExplainNoMatch explains why the sync does not assign attributes to any registered collector, and points to the spec field that is most
-// likely at fault. The message may include field names from the records, but never their values. r may be nil.
+// ExplainNoMatch explains why the sync does not assign attributes to any registered collector, and names the spec field that is the most
+// likely cause. The message may include field names from the records, but never their values. r may be nil.
 func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 	if r == nil {
 		return "Check spec.selector, spec.mapping.collectorIDField and spec.mapping.attributeFields."
@@ -226,7 +226,7 @@ func (r *Records) ExplainNoMatch(registered iter.Seq[string]) string {
 	}
 	for id := range registered {
 		if len(r.Attributes[id]) > 0 {
-			return "spec.selector does not match any of the Collectors in the records."
+			return "spec.selector does not match any of the Collectors that the records refer to."
 		}
 	}
 	return fmt.Sprintf("The %q field (spec.mapping.collectorIDField) does not contain the ID of any registered Collector in this namespace.",

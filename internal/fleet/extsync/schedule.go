@@ -36,13 +36,13 @@ type Schedule struct {
 	interval time.Duration
 	cron     cron.Schedule
 	zone     *time.Location
-	// IsTooShort is true if the requested interval had to be raised to MinInterval.
+	// IsTooShort is true if the requested interval was shorter than MinInterval, which is used instead.
 	IsTooShort bool
 }
 
 // ParseSchedule parses schedule as either a five-field cron expression or an interval of up to ten years. If timeZone is empty, a cron
-// expression may start with its own time zone, for example CRON_TZ=Europe/Berlin. Errors start with the name of the invalid field:
-// "schedule" or "timeZone".
+// expression may start with its own time zone, for example CRON_TZ=Europe/Berlin. Each error message starts with the name of the invalid
+// field: "schedule" or "timeZone".
 func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 	text := strings.TrimSpace(schedule)
 	if first, rest, named := strings.Cut(text, " "); named {
@@ -82,7 +82,7 @@ func ParseSchedule(schedule, timeZone string) (Schedule, error) {
 }
 
 // Next returns the time of the next fetch, given the time of the last fetch. To spread the load, Next varies intervals by up to 10% and
-// delays cron schedules by up to 30 seconds. This jitter is derived from the time of the last fetch and the UID, so it is stable across
+// delays cron schedules by up to 30 seconds. This jitter is derived from the UID and the time of the last fetch, so it is stable across
 // restarts.
 func (s Schedule) Next(last time.Time, uid string) time.Time {
 	if s.cron == nil {
@@ -93,7 +93,7 @@ func (s Schedule) Next(last time.Time, uid string) time.Time {
 	return start.Add(pseudoRandom(min(maxCronJitter, interval/jitterDivisor), start, uid)).Truncate(time.Second).UTC()
 }
 
-// Interval returns the time between two fetches. For a cron expression, that is the time between the next two fetches.
+// Interval returns the time between consecutive fetches. For a cron expression, Interval uses the next two scheduled fetches.
 func (s Schedule) Interval(now time.Time) time.Duration {
 	if s.cron == nil {
 		return s.interval

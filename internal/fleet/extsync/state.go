@@ -28,7 +28,7 @@ const (
 	maxRetryAfter = time.Hour
 	// maxHandledLength is the maximum length of status.handledFetchNow, in characters.
 	maxHandledLength = 1024
-	// maxTokenLength is the maximum length of an invalid approval token in a message, in bytes.
+	// maxTokenLength is the maximum number of bytes of an invalid approval token to include in a message.
 	maxTokenLength = 32
 )
 
@@ -47,7 +47,7 @@ type State struct {
 	handledRetry string
 	// sourceHash is the result of hashSource for the last fetch.
 	sourceHash string
-	// Records holds the result of the last successful fetch, or nil if no fetch has succeeded since startup. Applied is true once the
+	// Records holds the result of the last successful fetch, or nil if no fetch has succeeded since startup. Applied is true after the
 	// attributes in Records have been assigned to collectors.
 	Records *Records
 	Applied bool
@@ -78,7 +78,8 @@ func NewState(sync *fleetmanagementv1alpha1.ExternalAttributeSync) *State {
 		}
 		s.Failure = &fault.Fault{Reason: reason, Err: errors.New(message)}
 	}
-	// Candor sets these condition reasons without fetching, so the observed generation may be newer than the spec that was last fetched.
+	// Candor sets these condition reasons without fetching any records, so the last fetch may have used a spec that is older than the
+	// observed generation.
 	notFetched := []string{fleetmanagementv1alpha1.ReasonPaused, fleetmanagementv1alpha1.ReasonRateLimited}
 	if synced != nil && synced.ObservedGeneration == sync.Generation && !slices.Contains(notFetched, synced.Reason) {
 		s.sourceHash = hashSource(sync.Spec)
@@ -115,7 +116,7 @@ func (s *State) IsDue(sync *fleetmanagementv1alpha1.ExternalAttributeSync, now, 
 	}
 }
 
-// HasFetched reports whether the last fetch used the spec's current source, mapping and onDuplicate.
+// HasFetched reports whether the last fetch used the current values of spec.source, spec.mapping and spec.onDuplicate.
 func (s *State) HasFetched(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	return !s.LastFetch.IsZero() && s.sourceHash == hashSource(sync.Spec)
 }
@@ -138,7 +139,7 @@ func isUnblocked(sync *fleetmanagementv1alpha1.ExternalAttributeSync) bool {
 	return stalled != nil && (stalled.ObservedGeneration != sync.Generation || wrongToken != "" && !strings.Contains(stalled.Message, wrongToken))
 }
 
-// NextFetch returns the time of the next fetch. The collectors iterator yields the IDs of the Collectors in the namespace.
+// NextFetch returns the time of the next fetch. The `collectors` iterator yields the IDs of the Collectors in the namespace.
 func (s *State) NextFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, schedule Schedule, collectors iter.Seq[string]) time.Time {
 	switch {
 	case s.LastFetch.IsZero():
@@ -160,7 +161,7 @@ func (s *State) KnownVersion(sync *fleetmanagementv1alpha1.ExternalAttributeSync
 	return s.Records.Version
 }
 
-// RecordFetch stores the result of a fetch. If the source reported no changes, pass s.Records as the records argument.
+// RecordFetch stores the result of a fetch. If the source reported no changes, pass s.Records as the `records` argument.
 func (s *State) RecordFetch(sync *fleetmanagementv1alpha1.ExternalAttributeSync, schedule Schedule, now time.Time, records *Records, err error,
 ) {
 	if !s.HasFetched(sync) && s.Records != nil {

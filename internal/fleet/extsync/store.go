@@ -74,8 +74,8 @@ func (s *Store) Assigned(uid types.UID) Attributes {
 }
 
 // Get returns the attributes that sync defines for the collector with the given ID. The caller must check that the selector matches the
-// collector. Until this process has fetched the records, Get falls back to the status. If the `known` result is false, the collector must
-// keep its current attributes.
+// collector. If this process has not fetched the records yet, Get reads the attributes from status.ownedKeys. If the `known` result is
+// false, the collector must keep its current attributes.
 func (s *Store) Get(sync *fleetmanagementv1alpha1.ExternalAttributeSync, id string) (attributes map[string]string, known bool) {
 	s.mu.RLock()
 	fetched := s.fetched[sync.UID]

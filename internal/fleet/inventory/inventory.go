@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package inventory caches items listed from Fleet Management, such as pipelines, and keeps them up to date with this process's own writes.
+// Package inventory caches pipelines and other items from Fleet Management. The cache also reflects the changes that this process makes.
 // All controllers share the cache, so Candor sends only one list request per interval.
 package inventory
 
@@ -19,8 +19,8 @@ type Inventory[T any] struct {
 	List func(context.Context) ([]T, error)
 	// ID returns the ID of an item.
 	ID func(T) string
-	// Name and Owner are optional functions that return an item's index keys for Named and OwnedBy. Keys need not be unique. Empty keys are
-	// not indexed.
+	// Name and Owner are optional functions that return the keys that Named and OwnedBy use to look up an item. Keys need not be unique.
+	// Empty keys are not indexed.
 	Name, Owner func(T) string
 	Clock       clock.PassiveClock
 	// MaxAge is the age at which Ensure refreshes the cache.
@@ -150,7 +150,7 @@ func (i *Inventory[T]) get(ids []string) []T {
 	return items
 }
 
-// All passes each item to the visit function, in no particular order, until that function returns false. The function must not call any
+// All calls visit for each item, in no particular order, and stops if visit returns false. The visit function must not call any
 // Inventory methods.
 func (i *Inventory[T]) All(visit func(T) bool) {
 	i.mu.RLock()

@@ -271,8 +271,8 @@ func TestAllStopsIfVisitReturnsFalse(t *testing.T) {
 	g.Expect(visits).To(Equal(1))
 }
 
-// TestConcurrentListsKeepWrites writes and lists concurrently. Each goroutine writes its own item and must always read back its latest
-// write.
+// TestConcurrentListsKeepWrites checks that concurrent list requests do not discard writes. Each goroutine writes its own item and must
+// always read back its latest write.
 func TestConcurrentListsKeepWrites(t *testing.T) {
 	g, ctx := NewWithT(t), t.Context()
 	i, r, _ := newInventory()

@@ -13,7 +13,8 @@ import (
 
 // Problem describes a configuration error and its position.
 type Problem struct {
-	// Line and Column start at 1. Column is in bytes. Both are 0 if the position is unknown or the problem affects the whole text.
+	// Line and Column start at 1. Column is measured in bytes. Both fields are 0 if the position is unknown or the problem affects the
+	// whole text.
 	Line, Column int
 	Message      string
 	// Excerpt is the offending line, with potential secrets redacted. It is empty if the line would not help to locate the problem.

@@ -16,7 +16,7 @@ import (
 // MaxLength is the maximum number of characters in a matcher, excluding leading and trailing whitespace.
 const MaxLength = 200
 
-// CollectorID is the attribute that holds a collector's ID. In matchers, collector.id is an alias for it.
+// CollectorID is the attribute that holds a collector's ID. Matchers can also refer to this attribute as "collector.id".
 const CollectorID = "collector.ID"
 
 const collectorIDLowerCase = "collector.id"
@@ -41,7 +41,7 @@ type Matcher struct {
 	text   string
 }
 
-// Name returns the attribute name. The alias collector.id is normalized to CollectorID.
+// Name returns the attribute name. The alias "collector.id" is normalized to CollectorID.
 func (m Matcher) Name() string { return m.name }
 
 // Operator returns the operator.
@@ -64,14 +64,16 @@ func (m Matcher) Matches(value string) bool {
 	}
 }
 
-// Canonical returns a normalized form of m that is the same for all equivalent spellings. Use it in comparisons and messages. The canonical
-// form can exceed MaxLength, so use Text in requests to Fleet Management.
+// Canonical returns a normalized form of m that is the same for all equivalent ways of writing the matcher. Use this form in comparisons
+// and messages. The canonical form can exceed MaxLength, so use Text in requests to Fleet Management.
 func (m Matcher) Canonical() string { return quoteName(m.name) + string(m.op) + strconv.Quote(m.value) }
 
-// Text returns the matcher as it was written, except that surrounding whitespace is trimmed and collector.id is replaced with CollectorID.
+// Text returns the matcher as it was written, except that surrounding whitespace is trimmed and "collector.id" is replaced with
+// CollectorID.
 func (m Matcher) Text() string { return m.text }
 
-// CanonicalSet converts texts to their canonical forms, then sorts and deduplicates them. Invalid matchers are included verbatim.
+// CanonicalSet converts the given matchers to their canonical forms, then sorts and deduplicates them. Invalid matchers are included
+// verbatim.
 func CanonicalSet(texts []string) []string {
 	set := make([]string, 0, len(texts))
 	for _, text := range texts {

@@ -83,8 +83,8 @@ func mayDiffer(text string) bool {
 		strings.HasPrefix(trimmed, "{") || strings.HasSuffix(trimmed, ",") || unsupportedEscape.MatchString(text)
 }
 
-// dependsOnAnchors reports whether value is a regular expression that is invalid on its own. For example, a)|(b compiles only after
-// Alertmanager has wrapped it in an anchored group.
+// dependsOnAnchors reports whether value is a regular expression that is invalid unless it is enclosed in a group. For example, a)|(b
+// compiles only after Alertmanager has wrapped it in an anchored group.
 func dependsOnAnchors(value, operator string) bool {
 	if !strings.Contains(operator, "~") {
 		return false
@@ -156,7 +156,11 @@ func FuzzParse(f *testing.F) {
 		if m.Name() == "" {
 			return
 		}
-		for _, again := range []string{m.Text(), m.Canonical()} {
+		forms := []string{m.Text()}
+		if !strings.ContainsFunc(text, isUnprintable) { // Canonical uses Go escape sequences for these characters, which Parse rejects
+			forms = append(forms, m.Canonical())
+		}
+		for _, again := range forms {
 			same, err := Parse(again)
 			if utf8.RuneCountInString(again) > MaxLength {
 				continue

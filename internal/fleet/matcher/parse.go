@@ -15,7 +15,7 @@ import (
 )
 
 // maxInstructions caps the size of a compiled regular expression so that a match takes at most a few milliseconds. Without the cap,
-// expressions such as (a?){1000} could take a hundred times longer per collector.
+// expressions such as (a?){1000} could take a hundred times longer to evaluate for each collector.
 const maxInstructions = 3000
 
 var errTooLarge = errors.New("the regular expression is too large: avoid high repetition counts such as {1000}")
@@ -201,7 +201,7 @@ func quoteFirstRune(text string) string {
 	return strconv.QuoteRune(first)
 }
 
-// unquote removes the quotes from a value, for use in a suggested correction.
+// unquote removes the quotes from text so that the value can be used in a suggested correction.
 func unquote(text string) string {
 	text = strings.TrimSpace(text)
 	if value, err := strconv.Unquote(text); err == nil {

@@ -52,7 +52,7 @@ func (s Selector) Matches(id string, attributes func(key string) string) bool {
 }
 
 // Keys returns the sorted names of the attributes required by the matchers. The `wildcard` result is true if a collector can be selected
-// without having any particular attribute. This is the case if s lists IDs or if its matchers require no attributes.
+// even if it has none of these attributes. This is the case if s lists IDs or if its matchers require no attributes.
 func (s Selector) Keys() (keys []string, wildcard bool) {
 	for _, m := range s.matchers {
 		if m.name != CollectorID && !m.Matches("") {

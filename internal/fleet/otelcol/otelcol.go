@@ -20,8 +20,8 @@ import (
 const (
 	// maxNesting is the maximum depth of a document. Real configurations are far below this limit.
 	maxNesting = 100
-	// maxSeparators limits the parser's memory usage by capping the number of YAML separators. Each parsed value takes up to 350 bytes, and
-	// a realistic 1 MiB configuration has up to 90,000 separators.
+	// maxSeparators is the maximum number of YAML separators in a document. It limits the parser's memory usage. Each parsed value takes up
+	// to 350 bytes, and a realistic 1 MiB configuration has up to 90,000 separators.
 	maxSeparators = 100_000
 	// maxKeys caps the number of keys in a mapping because the parser's check for duplicates takes quadratic time.
 	maxKeys = 2000
@@ -110,7 +110,7 @@ func syntaxError(contents string, err error) *lint.Problem {
 		return problemf(0, 0, "YAML syntax error: %s: define the anchor, or replace the alias with its value", lint.Shorten(text, 200))
 	}
 	if strings.HasPrefix(text, "did not find expected") { // the line number refers to the start of the block
-		return problemf(line, 0, "YAML syntax error: %s in the block that starts here: check its indentation", lint.Shorten(text, 200))
+		return problemf(line, 0, "YAML syntax error: %s in the block that starts on this line: check its indentation", lint.Shorten(text, 200))
 	}
 	problem := problemf(line, 0, "YAML syntax error: %s", lint.Shorten(text, 200))
 	problem.Excerpt = lint.Excerpt(contents, line)
@@ -127,7 +127,7 @@ func checkKeys(n *yaml.Node) *lint.Problem {
 		for i := 0; i < len(n.Content); i += 2 {
 			key := n.Content[i]
 			if line, exists := lines[key.Value]; exists && key.Kind == yaml.ScalarNode {
-				return problemf(key.Line, key.Column, "duplicate key %q, first defined on line %d: remove one of them", lint.Shorten(key.Value, 100), line)
+				return problemf(key.Line, key.Column, "duplicate key %q, first defined on line %d: remove one of the definitions", lint.Shorten(key.Value, 100), line)
 			}
 			lines[key.Value] = key.Line
 		}

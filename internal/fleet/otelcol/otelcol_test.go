@@ -77,7 +77,7 @@ func TestInvalidYAMLIsReportedWithItsPosition(t *testing.T) {
 	}
 }
 
-// newAliasBomb returns a document that expands to more than ten billion values. It has nine levels of ten aliases each.
+// newAliasBomb returns a document that expands to more than ten billion values. The document has nine levels, each with ten aliases.
 func newAliasBomb() string {
 	text := "a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n"
 	for i := 1; i < 10; i++ {

@@ -21,7 +21,7 @@ var (
 	Switches    = []string{"true", "false"}
 )
 
-// maxValueLength is the maximum length of an annotation value in a message, in characters.
+// maxValueLength is the maximum number of characters of an annotation value to include in a message.
 const maxValueLength = 100
 
 // CheckAnnotation checks that the annotation named key is either absent from o or set to one of the given values.

@@ -26,12 +26,12 @@ const (
 	None Action = iota
 	Create
 	Update
-	// Wait means that the spec cannot be applied now.
+	// Wait means that the spec cannot currently be applied.
 	Wait
 )
 
 const (
-	// maxUndoneCorrections is how many times a correction can be undone before Candor pauses drift correction.
+	// maxUndoneCorrections is the number of times that another client can undo a correction before Candor pauses drift correction.
 	maxUndoneCorrections = 3
 	// A correction counts as undone if the pipeline drifts again within the undo window, which is the longer of minUndoWindow and
 	// undoWindowChecks*CheckInterval. Each pause lasts a quarter of that window.
@@ -47,7 +47,7 @@ type Live interface {
 	OwnedBy(owner string) []fleetclient.Pipeline
 }
 
-// Input holds everything that a Decision depends on.
+// Input holds the data that Decide uses to choose the next step.
 type Input struct {
 	Pipeline *fleetmanagementv1alpha1.Pipeline
 	// Name is the Pipeline's EffectiveName.
@@ -76,11 +76,12 @@ type Decision struct {
 	Reason, Message string
 	// Write is the pipeline to create or update.
 	Write fleetclient.Pipeline
-	// Live is the live pipeline being managed or adopted, if any. Adopted is true if Live predates the Pipeline.
+	// Live is the pipeline in Fleet Management that the Pipeline manages or is adopting, if any. Adopted is true if Live predates the
+	// Pipeline.
 	Live    *fleetclient.Pipeline
 	Adopted bool
-	// Duplicates are the IDs of surplus pipelines that Candor created for this Pipeline, such as those left over from an interrupted
-	// rename. The caller must delete them.
+	// Duplicates lists the IDs of extra pipelines that Candor created for this Pipeline, such as those left over from an interrupted
+	// rename. The caller must delete these pipelines.
 	Duplicates []string
 	// Drifted lists the fields that another client changed. Drift is the new value of status.drift.
 	Drifted []string
@@ -90,7 +91,7 @@ type Decision struct {
 }
 
 // Decide compares a Pipeline with its live state in Fleet Management and returns the next step. If two Pipelines claim the same name, the
-// one that already manages the live pipeline wins.
+// one that already manages the live pipeline keeps the name.
 func Decide(in Input) Decision {
 	want, managed := Desired(in.Pipeline, in.Name), Managed(in)
 	d := Decision{Drift: in.Pipeline.Status.Drift}
@@ -126,12 +127,12 @@ func Decide(in Input) Decision {
 	}
 }
 
-// Managed returns the live pipelines that in.Pipeline manages. If there are several, the first is the one to keep. Managed normally
+// Managed returns the live pipelines that in.Pipeline manages. If there are several, the caller should keep the first one. Managed normally
 // identifies pipelines by their ownership metadata. Pipelines created by rknightion/fleet-management-operator (see ADR 0025) lack this
 // metadata, so they are identified by status.id instead.
 //
-// AnnotationPipelineID can select a live pipeline to adopt. If in.Pipeline already manages a different pipeline, the selected pipeline's
-// name must match in.Name.
+// AnnotationPipelineID can select a live pipeline to adopt. If in.Pipeline already manages a different pipeline, the annotation takes
+// effect only if the selected pipeline is named in.Name.
 func Managed(in Input) []fleetclient.Pipeline {
 	managed := in.Live.OwnedBy(in.owner().String())
 	id, imported := in.Pipeline.Status.ID, in.Pipeline.Annotations[fleetmanagementv1alpha1.AnnotationPipelineID]
@@ -281,7 +282,7 @@ func (in Input) owner() Owner {
 	return Owner{Cluster: in.Cluster, Namespace: in.Pipeline.Namespace, Name: in.Pipeline.Name}
 }
 
-// isOwned reports whether the live pipeline has an owner. Owners in retired clusters do not count.
+// isOwned reports whether the live pipeline has an owner. Owners in retired clusters are ignored.
 func (in Input) isOwned(live fleetclient.Pipeline) bool {
 	owner, owned := OwnerOf(live)
 	return owned && !slices.Contains(in.RetiredClusters, owner.Cluster)

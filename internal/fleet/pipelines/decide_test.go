@@ -208,7 +208,7 @@ func TestDuplicatesFromAnInterruptedRenameAreDeleted(t *testing.T) {
 	g.Expect(d.Duplicates).To(Equal([]string{"1"}))
 }
 
-// In this test, the Pipeline manages pipeline "1", but its annotation selects a different one.
+// In this test, the Pipeline manages pipeline "1", but the Pipeline's annotation selects a different pipeline.
 func TestOnlyCreatedPipelinesAreDuplicates(t *testing.T) {
 	adopted := func(p *fleetclient.Pipeline) { *p = withOwner(*p, self, true) }
 	for name, test := range map[string]struct {

@@ -29,7 +29,7 @@ const (
 	fieldPipeline = "pipeline"
 )
 
-// Desired builds the Fleet Management pipeline that p defines. The result has no ID or metadata. The name argument must be p's
+// Desired builds a Fleet Management pipeline from p's spec. The result has no ID or metadata. The name argument must be p's
 // EffectiveName.
 func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipeline {
 	want := fleetclient.Pipeline{
@@ -52,7 +52,7 @@ func Desired(p *fleetmanagementv1alpha1.Pipeline, name string) fleetclient.Pipel
 
 // Hash returns the hexadecimal SHA-256 hash of a pipeline. Pipelines that differ only in formatting or metadata have the same hash.
 func Hash(p fleetclient.Pipeline) string {
-	// Strings and booleans can always be marshaled.
+	// The error is ignored because marshaling strings and booleans cannot fail.
 	text, _ := json.Marshal(struct {
 		Name, Contents string
 		Matchers       []string
@@ -82,8 +82,8 @@ func Diff(want, live fleetclient.Pipeline) []string {
 	return fields
 }
 
-// normalizeContents normalizes p.Contents so that reformatting by Fleet Management does not count as a change. Contents that cannot be
-// parsed are only trimmed of surrounding whitespace.
+// normalizeContents normalizes p.Contents so that reformatting by Fleet Management does not count as a change. If the contents cannot be
+// parsed, normalizeContents only trims the surrounding whitespace.
 func normalizeContents(p fleetclient.Pipeline) string {
 	format := alloy.Format
 	if p.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {

@@ -28,7 +28,7 @@ type Owner struct {
 	Cluster, Namespace, Name string
 }
 
-// String returns the Owner as cluster/namespace/name.
+// String formats the Owner as "cluster/namespace/name".
 func (o Owner) String() string { return o.Cluster + "/" + o.Namespace + "/" + o.Name }
 
 // OwnerOf returns the owner recorded in the live pipeline's metadata and reports whether there is one.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package rollout counts the collectors that run a pipeline and gathers errors from those that reject it.
+// Package rollout counts the collectors that run a pipeline and gathers errors from collectors that reject the pipeline.
 package rollout
 
 import (
@@ -24,8 +24,8 @@ const (
 	// failureDelay is how long to ignore failures after a pipeline changes. Early failures may still refer to the previous configuration
 	// because a collector reports a result only when it next polls. By default, Alloy polls once a minute.
 	failureDelay = 2 * time.Minute
-	// toleranceDivisor sets the tolerance for Condition and Differ to 1 in 100 collectors. In a large fleet, a few collectors are
-	// restarting at any given time.
+	// toleranceDivisor sets the tolerance for Condition and Differ to 1% of the collectors. The tolerance is needed because a few
+	// collectors in a large fleet are restarting at any given time.
 	toleranceDivisor = 100
 	maxErrors        = 3
 )
@@ -109,7 +109,7 @@ func getAttribute(c *fleetclient.Collector, key string) string {
 
 var nonIdentifierChars = regexp.MustCompile(`\W`)
 
-// compileErrorPattern returns a regular expression that matches errors about the named pipeline. The bare name could match unrelated text,
+// compileErrorPattern returns a regular expression that matches errors about the named pipeline. The name alone could match unrelated text,
 // so the expression requires context such as "declare NAME" or "NAME.default". NAME is the pipeline's Alloy module name, which is the
 // pipeline name converted to an identifier.
 func compileErrorPattern(name string) *regexp.Regexp {

@@ -37,8 +37,8 @@ func SecretUnreadable(format string, args ...any) *fault.Fault {
 	return &fault.Fault{Kind: fault.Retry, Reason: fleetmanagementv1alpha1.ReasonSecretUnreadable, Err: fmt.Errorf(format, args...)}
 }
 
-// DescribeConnectionError converts err to an error that is safe to show to users. It discards most library messages because they can reveal
-// addresses or usernames and often vary between attempts.
+// DescribeConnectionError converts err to an error that is safe to show to users. It discards most error messages from libraries because
+// they can reveal addresses or usernames and often vary between attempts.
 func DescribeConnectionError(err error) error {
 	for _, known := range []error{netguard.ErrDisallowed, egress.ErrRedirect, egress.ErrBodyTooLarge} {
 		if found := findError(err, known); found != nil {
@@ -73,7 +73,7 @@ func DescribeConnectionError(err error) error {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return errors.New("the server closed the connection")
 	default:
-		return errors.New("the connection failed: check the host, the port, and whether the server uses TLS")
+		return errors.New("the connection failed: check the host and port, and check whether the server uses TLS")
 	}
 }
 

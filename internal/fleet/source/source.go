@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package source defines the interface to external sources: HTTP servers and databases.
+// Package source defines the interface for reading records from HTTP servers and databases.
 package source
 
 import (
@@ -23,15 +23,15 @@ type Record map[string]any
 type Result struct {
 	// Skipped counts the list elements that were ignored because they are not records, for example a number in a list of objects.
 	Skipped int
-	// Version identifies the records so that the next fetch can skip them if they are unchanged. It is empty if the source does not support
-	// versions.
+	// Version identifies this set of records so that the next fetch can skip them if they are unchanged. Version is empty if the source
+	// does not support versions.
 	Version string
 	// Unchanged is true if the version passed to Fetch is still current. In that case, Fetch does not call visit.
 	Unchanged bool
 }
 
-// Source fetches records from an external system. All errors are *fault.Fault values and contain no credentials, query parameters or record
-// values.
+// Source fetches records from an external system. All errors are *fault.Fault values. They never contain credentials, query parameters or
+// record values.
 type Source interface {
 	// Fetch calls visit for each record. The visit function may retain the record. The `known` argument is the Version of a previous
 	// Result, or an empty string to fetch unconditionally. If Fetch returns an error, the caller must discard all records already passed to

@@ -19,7 +19,7 @@ import (
 // serviceAccountPrefix is the prefix of all service account usernames.
 const serviceAccountPrefix = "system:serviceaccount:"
 
-// User is the user that sent an admission request.
+// User identifies the sender of an admission request.
 type User struct {
 	Name   string
 	Groups []string
@@ -31,13 +31,13 @@ type Policy struct {
 	users, groups map[string]bool
 	// selector is nil if the spec has no namespaceSelector. An empty or invalid namespaceSelector selects all namespaces.
 	selector labels.Selector
-	// required contains the canonical forms of the required matchers.
+	// The `required` field contains the canonical form of each required matcher.
 	required map[string]bool
 	// attributes maps each allowed key to its value patterns. If the map is nil, all attributes are allowed.
 	attributes map[string][]pattern
 	// collectors holds the matchers that a collector must satisfy. If there are none, all collectors are allowed.
 	collectors []matcher.Matcher
-	// invalid explains why the policy is invalid. It is empty for a valid policy.
+	// The `invalid` field describes the policy's validation errors. It is empty for a valid policy.
 	invalid string
 }
 

@@ -47,7 +47,7 @@ func randomPolicies(random *rand.Rand) []*fleetmanagementv1alpha1.TenantPolicy {
 	return all
 }
 
-// results holds the denial reason from each check. An empty reason means that the value is allowed.
+// results holds the denial reason that each check returned. An empty reason means that the value is allowed.
 type results struct{ matchers, attributes, collectors []string }
 
 // runChecks evaluates r against random matchers, attributes and collectors. The same seed always generates the same inputs.

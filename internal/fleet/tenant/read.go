@@ -73,7 +73,7 @@ func (r *reader) parseSubjects(subjects []rbacv1.Subject) (users, groups map[str
 			users[userName(s)] = true
 		case rbacv1.UserKind, rbacv1.GroupKind:
 			if s.Namespace != "" {
-				r.reject(path.Child("namespace"), s.Namespace, "must be empty for a User or Group: remove it, or set kind to ServiceAccount")
+				r.reject(path.Child("namespace"), s.Namespace, "must be empty for a User or Group: remove the field, or set kind to ServiceAccount")
 			}
 			if s.Kind == rbacv1.GroupKind {
 				groups[s.Name] = true
@@ -88,7 +88,8 @@ func (r *reader) parseSubjects(subjects []rbacv1.Subject) (users, groups map[str
 	return users, groups
 }
 
-// parseSelector parses the namespaceSelector. An invalid selector is recorded as an error and matches all namespaces.
+// parseSelector parses the namespaceSelector. If the selector is invalid, parseSelector records an error and returns a selector that
+// matches all namespaces.
 func (r *reader) parseSelector(selector *metav1.LabelSelector) labels.Selector {
 	if selector == nil {
 		return nil

@@ -21,10 +21,10 @@ const (
 	maxLength = 100
 )
 
-// Rules are the TenantPolicies that apply to a user or a namespace. If any policies restrict a field, at least one of those policies must
-// allow the field's value. The zero value allows everything. Rules are safe for concurrent use.
+// Rules holds the TenantPolicies that apply to a user or a namespace. If any policies restrict a field, at least one of those policies must
+// allow the field's value. The zero value allows everything. A Rules value is safe for concurrent use.
 type Rules struct {
-	// policies are sorted by name.
+	// The policies are sorted by name.
 	policies []Policy
 }
 
@@ -68,8 +68,8 @@ func (r Rules) InvalidPolicies() error {
 	return errors.New(joinFirst(invalid, "; ", ", and "))
 }
 
-// CheckMatchers checks that at least one required matcher is among the given matchers. Formatting differences are ignored, but a matcher
-// that merely implies a required one does not count. If no policies apply, the check always passes.
+// CheckMatchers checks that the given matchers include at least one required matcher. Formatting differences are ignored. A matcher that
+// only implies a required matcher does not satisfy the check. If no policies apply, the check always passes.
 func (r Rules) CheckMatchers(texts []string) error {
 	if !r.HasPolicies() {
 		return nil
@@ -232,8 +232,8 @@ func joinShortened(texts []string, separator, conjunction string) string {
 	return joinFirst(shortened, separator, conjunction)
 }
 
-// joinFirst sorts and deduplicates texts, then joins the first maxListed entries. If entries are omitted, it appends conjunction and
-// their number.
+// joinFirst sorts and deduplicates texts, then joins the first maxListed entries. If there are more entries, it appends the given
+// conjunction and the number of omitted entries.
 func joinFirst(texts []string, separator, conjunction string) string {
 	texts = slices.Compact(slices.Sorted(slices.Values(texts)))
 	more := ""

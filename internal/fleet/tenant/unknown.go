@@ -10,8 +10,8 @@ import (
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
 
-// CheckUnknownPipeline checks whether a Pipeline may mirror or adopt an existing pipeline. That pipeline's matchers are unknown at
-// admission time, so the check passes only if it can be deferred to reconciliation or if no policies apply.
+// CheckUnknownPipeline checks whether a Pipeline may mirror or adopt an existing pipeline. The existing pipeline's matchers are unknown at
+// admission time. The check therefore passes only if no policies apply or if the check can be deferred until reconciliation.
 func (r Rules) CheckUnknownPipeline() error {
 	if !r.HasPolicies() {
 		return nil
@@ -23,7 +23,7 @@ func (r Rules) CheckUnknownPipeline() error {
 }
 
 // CheckUnknownCollectors checks whether a resource may set attributes through a selector. The selected collectors are unknown at admission
-// time, so the check passes only if all collectors are allowed or if it can be deferred to reconciliation.
+// time. The check therefore passes only if all collectors are allowed or if the check can be deferred until reconciliation.
 func (r Rules) CheckUnknownCollectors() error {
 	if err := r.InvalidPolicies(); err != nil {
 		return err
@@ -34,8 +34,8 @@ func (r Rules) CheckUnknownCollectors() error {
 	return r.checkDeferrable("the attributes of the selected collectors", restrictsCollectors)
 }
 
-// CheckUnknownCollector is like CheckCollector, but for use at admission time, when only the ID is known. If the outcome depends on the
-// collector's attributes, the check passes only if it can be deferred to reconciliation.
+// CheckUnknownCollector is like CheckCollector, but is used at admission time, when only the collector's ID is known. If the outcome
+// depends on the collector's attributes, the check passes only if it can be deferred until reconciliation.
 func (r Rules) CheckUnknownCollector(id string) string {
 	if reason := r.CheckCollectorID(id); reason != "" {
 		return reason
@@ -48,7 +48,7 @@ func (r Rules) CheckUnknownCollector(id string) string {
 }
 
 // CheckUnknownValue is like CheckAttribute, but for a value that is unknown at admission time. If the outcome depends on the value, the
-// check passes only if it can be deferred to reconciliation.
+// check passes only if it can be deferred until reconciliation.
 func (r Rules) CheckUnknownValue(key string) string {
 	if reason := r.CheckKey(key); reason != "" {
 		return reason
@@ -60,8 +60,8 @@ func (r Rules) CheckUnknownValue(key string) string {
 	return errorText(r.checkDeferrable("the values from the source", restrictsAttributes))
 }
 
-// checkDeferrable returns an error unless the check can be deferred to reconciliation. Deferring requires a policy that both matches filter
-// and applies to existing resources. A nil filter matches all policies.
+// checkDeferrable returns an error unless the check can be deferred until reconciliation. A check can be deferred only if at least one
+// policy matches the filter and applies to existing resources. A nil filter matches all policies.
 func (r Rules) checkDeferrable(what string, filter func(Policy) bool) error {
 	if slices.ContainsFunc(r.policies, func(p Policy) bool { return p.selector != nil && (filter == nil || filter(p)) }) {
 		return nil

@@ -14,7 +14,7 @@ func TestUnknownValuesAreRejectedUnlessTheyAreCheckedLater(t *testing.T) {
 	byID, bySite := withCollectors("collector.ID=~edge-.*"), withCollectors("site=berlin")
 	for name, test := range map[string]struct {
 		policies []change
-		// other, if set, configures an additional policy that has a namespaceSelector.
+		// If set, the `other` function configures an additional policy that has a namespaceSelector.
 		other change
 		// Each of these fields is true if the corresponding check, such as CheckUnknownPipeline, should succeed.
 		pipeline, collectors, collector, value bool

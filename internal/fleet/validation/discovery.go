@@ -90,7 +90,7 @@ func collectorDiscoveryRules() []rule[collectorDiscovery] {
 	}
 }
 
-// MinPollInterval is the lowest spec.pollInterval allowed for a PipelineDiscovery or CollectorDiscovery.
+// MinPollInterval is the shortest spec.pollInterval allowed for a PipelineDiscovery or CollectorDiscovery.
 const MinPollInterval = time.Minute
 
 func pollRule[T metav1.Object](interval func(T) string) rule[T] {
@@ -129,7 +129,7 @@ func targetRule[T interface {
 			case namespace == "":
 			case len(validation.IsDNS1123Label(namespace)) > 0:
 				f.errs = append(f.errs, field.Invalid(path, shorten(namespace),
-					"is not a valid namespace name: use up to 63 lowercase letters, digits and hyphens, or leave it empty to use this resource's namespace"))
+					"is not a valid namespace name: use up to 63 lowercase letters, digits and hyphens, or leave the field empty to use this resource's namespace"))
 			}
 		},
 	}

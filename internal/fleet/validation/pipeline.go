@@ -136,14 +136,14 @@ func checkSource(p pipeline, f *feedback) {
 	switch {
 	case source.Type == fleetmanagementv1alpha1.SourceGrafana && p.Annotations[mode] == fleetmanagementv1alpha1.ImportModeAdopt:
 		f.reject(annotationPath(mode), fleetmanagementv1alpha1.ImportModeAdopt,
-			"Candor does not change pipelines whose source is Grafana, so it cannot adopt them: remove the annotation or spec.source")
+			"Candor cannot adopt pipelines whose source is Grafana because it never changes them: remove either the annotation or spec.source")
 	case hasNamespace && (source.Type == fleetmanagementv1alpha1.SourceGit || source.Type == fleetmanagementv1alpha1.SourceTerraform):
-		f.warn(path, fmt.Sprintf("this pipeline will be deleted the next time its source namespace is synced from %[1]s, unless it is also defined in %[1]s",
+		f.warn(path, fmt.Sprintf("unless this pipeline is also defined in %[1]s, it will be deleted the next time %[1]s syncs the source namespace",
 			source.Type))
 	}
 }
 
-// scopedName matches names that appear to have a namespace prefix, such as team-a.logs.
+// scopedName matches names that appear to have a namespace prefix, such as "team-a.logs".
 var scopedName = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]*[a-z0-9])?\.`)
 
 // checkNameScope rejects names that could conflict with the scoped name of a Pipeline in another namespace.

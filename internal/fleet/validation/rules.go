@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package validation implements the admission webhooks' checks on custom resources. Where possible, the CRDs duplicate these checks so that
-// the API server enforces them even without the webhooks. Checks that depend on flags cannot be duplicated.
+// Package validation implements the checks that the admission webhooks run on custom resources. Where possible, the CRDs duplicate these
+// checks so that the API server enforces them even without the webhooks. Checks that depend on flags cannot be duplicated.
 package validation
 
 import (
@@ -22,7 +22,8 @@ type Options struct {
 	MaxPipelineBytes int
 	// AttributeValueMax is the maximum number of characters in an attribute value. Defaults to Grafana's documented limit of 150.
 	AttributeValueMax int
-	// NameScope is the default scope for Pipelines without the name-scope annotation. If empty, names are not scoped by default.
+	// NameScope is the default scope for Pipelines without the name-scope annotation. If NameScope is empty, names are not scoped by
+	// default.
 	NameScope string
 	// CheckURL returns an error if a source URL is forbidden. If CheckURL is nil, all URLs are allowed.
 	CheckURL func(*url.URL) error
@@ -50,7 +51,7 @@ func (f *feedback) require(path *field.Path, remedy string) {
 	f.errs = append(f.errs, field.Required(path, remedy))
 }
 
-// omitted is the placeholder for long or secret values in errors.
+// omitted is passed in place of a long or secret value to keep that value out of an error message.
 var omitted = field.OmitValueType{}
 
 // rule checks one or more fields of a resource of type T.

@@ -223,7 +223,7 @@ func checkSchedule(s externalSync, f *feedback) {
 	}
 }
 
-// placeholderSchedule is a valid schedule for checking the time zone in isolation.
+// placeholderSchedule is a valid schedule that is used to validate the time zone independently of the user's schedule.
 const placeholderSchedule = "1h"
 
 // formatFieldDetail strips the field name from err's message, because the field path already includes it. If the message starts with
@@ -284,7 +284,7 @@ const maxRequiredKeys = 100
 func checkAttributeFields(path *field.Path, before, cur map[string]string, o Options, f *feedback) {
 	limits := o.attributeLimits()
 	if len(cur) == 0 {
-		f.require(path, "map at least one attribute to a field")
+		f.require(path, "map at least one attribute to a record field")
 	}
 	if len(cur) > limits.Total {
 		f.errs = append(f.errs, field.TooMany(path, len(cur), limits.Total))

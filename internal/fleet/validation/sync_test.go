@@ -234,7 +234,7 @@ func TestUnchangedInvalidFieldsOfASyncAreAccepted(t *testing.T) {
 	}
 }
 
-// numberedFields maps n attributes to the same record field.
+// numberedFields returns a map that assigns n attributes to the same record field.
 func numberedFields(n int) map[string]string {
 	fields := numberedAttributes(n)
 	for key := range fields {

@@ -71,8 +71,8 @@ func specOrZero(old tenantPolicy) fleetmanagementv1alpha1.TenantPolicySpec {
 	return old.Spec
 }
 
-// checkPolicyField rejects a list with more than limit items. Otherwise, it reports the errors that tenant.Validate finds under path.
-// It ignores errors in items that were in the list before the update.
+// checkPolicyField rejects a list whose length exceeds the given limit. If the list is within the limit, checkPolicyField reports the
+// errors that tenant.Validate finds under path. It ignores errors in items that were in the list before the update.
 func checkPolicyField[T comparable](path *field.Path, before, items []T, limit int, p tenantPolicy, f *feedback) {
 	if len(items) > limit {
 		f.errs = append(f.errs, field.TooMany(path, len(items), limit))
@@ -93,7 +93,7 @@ func checkPolicyField[T comparable](path *field.Path, before, items []T, limit i
 	}
 }
 
-// broadGroups are built-in groups whose members include administrators or controllers, not just tenants.
+// broadGroups lists the built-in groups whose members include administrators or controllers, not just tenants.
 var broadGroups = []string{"system:authenticated", "system:masters", "system:serviceaccounts"}
 
 func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *feedback) {
@@ -107,7 +107,7 @@ func checkSubjects(before []rbacv1.Subject, p tenantPolicy, f *feedback) {
 			f.errs = append(f.errs, field.NotSupported(path.Index(i).Child("apiGroup"), shorten(subject.APIGroup), []string{"", rbacv1.GroupName}))
 		}
 		if subject.Kind == rbacv1.GroupKind && slices.Contains(broadGroups, subject.Name) {
-			f.warn(path.Index(i).Child("name"), fmt.Sprintf("%s also includes administrators and controllers, and the policy restricts every member except Candor: use a group that contains only tenants", subject.Name))
+			f.warn(path.Index(i).Child("name"), fmt.Sprintf("%s also includes administrators and controllers, and the policy restricts every member of the group except Candor: use a group that contains only tenants", subject.Name))
 		}
 	}
 }

@@ -22,8 +22,8 @@ type Period struct{ Start, Due time.Time }
 // DueSoon returns the time at which 80% of the period has elapsed.
 func (p Period) DueSoon() time.Time { return p.Due.Add(-p.Due.Sub(p.Start) / 5) }
 
-// StartTime returns the time from which a Finding's severity-based deadline is calculated. Known exploits have their own start times (see
-// PeriodFor).
+// StartTime returns the time from which a Finding's severity-based deadline is calculated. Deadlines for known exploited vulnerabilities
+// have their own start times (see PeriodFor).
 func StartTime(s *candorv1alpha1.FindingStatus) time.Time {
 	if !s.DeadlineStartTime.IsZero() {
 		return s.DeadlineStartTime.Time
@@ -39,7 +39,7 @@ func OpenFor(s *candorv1alpha1.FindingStatus, now time.Time) time.Duration {
 	return max(now.Sub(StartTime(s)), 0)
 }
 
-// NextStartTime returns a Finding's StartTime after its status changes from previous to current. If the problem has recurred, the period
+// NextStartTime returns the new StartTime for a Finding, given its previous and current status. If the problem has recurred, the period
 // restarts. If a suppression has ended, the start time moves forward by the time spent suppressed.
 func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Time) time.Time {
 	start, wasSuppressed := StartTime(previous), isSuppressed(previous)
@@ -59,8 +59,8 @@ func NextStartTime(previous, current *candorv1alpha1.FindingStatus, now time.Tim
 	}
 }
 
-// PeriodFor returns the period for resolving f. If several deadlines apply, the earliest one wins. If f is suppressed or is no longer open,
-// PeriodFor returns the zero Period.
+// PeriodFor returns the period for resolving f. If several deadlines apply, the earliest one is used. If f is suppressed or is no longer
+// open, PeriodFor returns the zero Period.
 func PeriodFor(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding, start time.Time) Period {
 	var earliest Period
 	if isSuppressed(&f.Status) || !verify.IsOpen(f.Status.VerificationOutcome) {

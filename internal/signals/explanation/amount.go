@@ -25,7 +25,7 @@ func parseAmount(a candorv1alpha1.Amount) int64 {
 	return millionths
 }
 
-// formatAmount converts millionths to an Amount. Zero becomes the empty Amount.
+// formatAmount converts millionths to an Amount. It returns an empty Amount for zero.
 func formatAmount(millionths int64) candorv1alpha1.Amount {
 	if millionths <= 0 {
 		return ""

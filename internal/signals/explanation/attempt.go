@@ -29,8 +29,8 @@ const (
 	unusedRetention = 10 * time.Minute
 )
 
-// outageDelays are the delays between attempts while the LLM provider is unavailable. The number of retries is limited because the request
-// itself may be causing the errors.
+// outageDelays lists the delays between attempts while the LLM provider is unavailable. The number of retries is limited because the
+// request itself may be causing the errors.
 var outageDelays = []time.Duration{5 * time.Minute, time.Hour, 4 * time.Hour, 12 * time.Hour}
 
 // Result is the outcome of an LLM request.
@@ -38,13 +38,13 @@ type Result struct {
 	Hypotheses []candorv1alpha1.Hypothesis
 	// Model is the name of the model that responded.
 	Model string
-	// Usage is zero if the LLM provider did not report token usage.
+	// Usage is the request's token usage. It is zero if the LLM provider did not report usage.
 	Usage llm.Usage
-	// Err is nil if the response contains hypotheses.
+	// Err describes why the request failed. It is nil if the response contains hypotheses.
 	Err *llm.Error
 }
 
-// Send sends request to backend and parses the response. The call times out after model.TimeoutSeconds.
+// Send sends the request to the given backend and parses the response. The call times out after model.TimeoutSeconds.
 func Send(ctx context.Context, backend llm.Backend, model *candorv1alpha1.Model, request []byte) Result {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(model.TimeoutSeconds)*time.Second)
 	defer cancel()
@@ -83,8 +83,8 @@ func StartAttempt(e *candorv1alpha1.Explanation, namespace string, maxCost Cost,
 	updateTotals(e)
 }
 
-// FinishAttempt records the result of the attempt that started at startTime. If the request failed and cannot have been billed, the attempt
-// is removed.
+// FinishAttempt records the result of the attempt that started at startTime. If the request failed and is known not to have been billed,
+// the attempt is removed.
 func FinishAttempt(e *candorv1alpha1.Explanation, startTime metav1.Time, result Result, prices *candorv1alpha1.Prices, now time.Time) {
 	i := findAttempt(e, startTime)
 	if i < 0 {
@@ -147,8 +147,8 @@ func removeOldAttempts(e *candorv1alpha1.Explanation, now time.Time) {
 	})
 }
 
-// UpdateReadyCondition updates the Ready condition. It returns the deadline of the attempt in progress, or the zero time if there is none.
-// The condition becomes outdated when a user changes the retry annotation, or when Candor is stopped during the final attempt.
+// UpdateReadyCondition updates the Ready condition. An update is needed if a user has changed the retry annotation or if Candor was stopped
+// during the final attempt. The function returns the deadline of the attempt in progress, or the zero time if no attempt is in progress.
 func UpdateReadyCondition(e *candorv1alpha1.Explanation, now time.Time) time.Time {
 	removeOldAttempts(e, now)
 	deadline := attemptDeadline(e)
@@ -228,7 +228,8 @@ func updateTotals(e *candorv1alpha1.Explanation) {
 }
 
 // ExpirationTime returns the time when e can be deleted, or the zero time if a Finding still uses e. Once a request has been
-// sent, e is kept for MaxWindow after its last use, so that its attempts count towards the budgets and a rollback can reuse its response.
+// sent, e is kept for MaxWindow after its last use. This ensures that its attempts count towards the budgets and that its response can be
+// reused after a rollback.
 func ExpirationTime(e *candorv1alpha1.Explanation) time.Time {
 	lastUsed := e.Status.LastUsedTime.Time
 	switch {

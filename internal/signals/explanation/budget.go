@@ -24,14 +24,15 @@ const unlimited = math.MaxInt64
 // MaxWindow is the longest possible budget window. Attempts are retained for this long.
 const MaxWindow = 31 * 24 * time.Hour
 
-// Cost measures LLM usage in calls, tokens and money. It is also used for budget limits.
+// Cost measures LLM usage in calls, tokens and money. Budget limits are also expressed as a Cost.
 type Cost struct {
 	Calls, Tokens int64
 	// Money is measured in millionths of a currency unit. If the model has no prices, every request costs zero.
 	Money int64
 }
 
-// MaxCost returns an upper bound on the cost of a request. The token count is not known in advance, so each byte counts as one token.
+// MaxCost returns an upper bound on the cost of a request. The token count is not known in advance, so each byte of the request counts as
+// one token.
 func MaxCost(requestBytes int, maxOutputTokens int32, prices *candorv1alpha1.Prices) Cost {
 	return calculateCost(llm.Usage{InputTokens: int64(requestBytes), OutputTokens: int64(maxOutputTokens)}, prices)
 }
@@ -54,7 +55,7 @@ type Budget struct {
 	Owner       string
 	Limit, Used Cost
 	Window      time.Duration
-	// ResetTime is the time when the oldest attempt leaves the window, or zero if the window contains no attempts.
+	// ResetTime is the time when the oldest attempt stops counting towards the budget. It is zero if the window contains no attempts.
 	ResetTime time.Time
 }
 
@@ -89,14 +90,14 @@ type Budgets struct {
 	attempts []candorv1alpha1.ExplanationAttempt
 	now      time.Time
 	cluster  Budget
-	// namespaceDefault holds the default limits for a namespace, without any usage.
+	// namespaceDefault holds the default limits for a namespace. It does not track usage.
 	namespaceDefault Budget
 	// policies holds SignalPolicies, keyed by namespace.
 	policies   map[string][]candorv1alpha1.SignalPolicy
 	namespaces map[string][]Budget
 }
 
-// NewBudgets returns the budgets as of the given time. operatingPolicy may be nil.
+// NewBudgets returns the budgets as of the given time. The operatingPolicy argument may be nil.
 func NewBudgets(operatingPolicy *candorv1alpha1.OperatingPolicy, policies []candorv1alpha1.SignalPolicy, explanations []candorv1alpha1.Explanation, now time.Time) *Budgets {
 	b := &Budgets{
 		now:              now,
@@ -157,7 +158,7 @@ func (b *Budgets) FindExhausted(namespace string, cost Cost) *Budget {
 	return nil
 }
 
-// override returns a copy of b with limits applied. Fields that are unset in limits keep their current values.
+// override returns a copy of b with the given limits applied. Limits that are not set keep their values from b.
 func (b Budget) override(limits *candorv1alpha1.Budget) Budget {
 	if limits == nil {
 		return b
@@ -177,8 +178,8 @@ func (b Budget) override(limits *candorv1alpha1.Budget) Budget {
 	return b
 }
 
-// addUsage returns a copy of budget that includes the cost of the namespace's attempts in the current window. If namespace is empty, all
-// namespaces are included. Attempts dated in the future also count, so setting the clock back does not free up budget.
+// addUsage returns a copy of the given budget that includes the cost of the namespace's attempts in the current window. If namespace is
+// empty, all namespaces are included. Attempts dated in the future also count, so setting the clock back does not free up budget.
 func (b *Budgets) addUsage(budget Budget, namespace string) Budget {
 	start := b.now.Add(-budget.Window)
 	for _, attempt := range b.attempts {

@@ -15,8 +15,8 @@ import (
 // PendingRequest is an LLM request that is ready to be sent.
 type PendingRequest struct {
 	Explanation *candorv1alpha1.Explanation
-	// Finding determines which namespace is charged for the request. It is the most severe Finding that is waiting for this Explanation and
-	// whose namespace has enough budget.
+	// Finding determines which namespace is charged for the request. Of the Findings that are waiting for this Explanation, it is the most
+	// severe one whose namespace has enough budget.
 	Finding *candorv1alpha1.Finding
 	MaxCost Cost
 }

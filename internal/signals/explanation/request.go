@@ -47,8 +47,8 @@ func InputsHash(f *candorv1alpha1.Finding, sharing candorv1alpha1.Sharing, model
 		string(model.StructuredOutput), string(model.TokenLimitParameter), retryAnnotation(f))[:16]
 }
 
-// retryAnnotation returns the value of the retry annotation, truncated to 64 bytes. The cache truncates long values, so a cached Finding
-// would otherwise hash differently from the same Finding read from the API server.
+// retryAnnotation returns the value of the retry annotation, truncated to 64 bytes. The cache also truncates long values. Truncating here
+// ensures that a Finding has the same hash whether it is read from the cache or from the API server.
 func retryAnnotation(o metav1.Object) string {
 	return signals.Truncate(o.GetAnnotations()[candorv1alpha1.AnnotationRetry], 64)
 }
@@ -58,21 +58,21 @@ func hash(fields ...string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// IsOpenAndUnsuppressed reports whether f is open and not suppressed. Candor does not explain any other Findings.
+// IsOpenAndUnsuppressed reports whether f is open and not suppressed. Candor requests explanations only for these Findings.
 func IsOpenAndUnsuppressed(f *candorv1alpha1.Finding) bool {
 	isObserved := f.Spec.Observed == "" || f.Spec.Observed == candorv1alpha1.OutcomeStillPresent
 	return isObserved && verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
 }
 
-// IsRequested reports whether f still needs the Explanation named in its status and the policies allow the request. It returns false if f's
-// content or the model has changed, because f then needs a new Explanation.
+// IsRequested reports whether f still needs the Explanation named in its status and whether the policies allow the request. It returns
+// false if f's content or the model has changed, because f then needs a new Explanation.
 func IsRequested(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, model *candorv1alpha1.Model) bool {
 	mode, sharing := policy.ExplanationSettings(policies, f.Spec.Source.Provider)
 	return mode == candorv1alpha1.ExplanationModeActive && IsOpenAndUnsuppressed(f) &&
 		f.Status.Explanation != nil && f.Status.Explanation.InputsHash == InputsHash(f, sharing, model)
 }
 
-// omittedPrefix marks the placeholder that OmitRequest stores instead of the request.
+// omittedPrefix is the prefix of the placeholder that OmitRequest stores in place of the request.
 const omittedPrefix = "omitted/"
 
 // OmitRequest saves memory by replacing an Explanation's request with the request's size.

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package fleet reads collector errors from the status of Pipelines. It treats Pipelines like third-party reports, which keeps the Findings
-// packages independent of the Fleet Management packages.
+// Package fleet reads collector errors from the status of Pipelines. It treats Pipelines like third-party reports, so the packages that
+// handle Findings do not depend on the Fleet Management packages.
 package fleet
 
 import (
@@ -34,8 +34,8 @@ func Pipelines() signals.ReportType {
 
 // compactErrors encodes the collector errors in a Pipeline's status as a header followed by one entry per error.
 //
-// If the status is unusable, the header holds the reason. The number of affected collectors is omitted so that the Finding is not updated
-// whenever that number changes.
+// If the status cannot be parsed or if it lists no errors but collectors could still reject the Pipeline, the header holds the reason. The
+// number of affected collectors is omitted to avoid updating the Finding every time that number changes.
 func compactErrors(pipeline *unstructured.Unstructured) string {
 	errors, _, err := unstructured.NestedSlice(pipeline.Object, "status", "collectors", "errors")
 	if err != nil {

@@ -32,7 +32,7 @@ var (
 	model      = &candorv1alpha1.Model{Name: "some-model-5", MaxOutputTokens: 1024}
 )
 
-// backends holds a constructor for each Backend. The Backends connect to the fake LLM server.
+// backends holds a constructor for each Backend implementation. Each Backend connects to the fake LLM server.
 var backends = map[string]func(*llmserver.Server, llm.Options) llm.Backend{
 	"anthropic": func(s *llmserver.Server, o llm.Options) llm.Backend {
 		o.BaseURL = s.AnthropicURL()
@@ -94,7 +94,7 @@ type testCase struct {
 	reason     llm.ErrorReason
 	retryAfter time.Duration
 	billed     bool
-	// usage is true if the server reported token usage.
+	// usage is true if the result is expected to include token usage.
 	usage bool
 	// wantMessage is a field name, value or server response that the error message must contain.
 	wantMessage string

@@ -36,20 +36,21 @@ const searchEffort = 8
 // actions lists the actions that a model can recommend.
 var actions = []candorv1alpha1.Action{candorv1alpha1.ActionNone, candorv1alpha1.ActionNotify, candorv1alpha1.ActionProposePullRequest}
 
-// Decode searches text for the first JSON object that contains hypotheses. It returns up to three hypotheses, highest confidence first.
-// Decode removes links from the hypotheses and truncates them to the API's limits. Any error is an *Error whose Reason is InvalidOutput.
+// Decode searches the given text for the first JSON object that contains hypotheses. It returns up to three hypotheses, highest confidence
+// first. Decode removes links from the hypotheses and truncates them to the API's limits. All returned errors are of type *Error and have
+// the reason InvalidOutput.
 func Decode(text string) ([]candorv1alpha1.Hypothesis, error) {
-	problem := `no JSON object with a list named "hypotheses"`
+	problem := `contains no JSON object with a list named "hypotheses"`
 	for object := range findObjects(text) {
 		hypotheses, ok := parseHypotheses(object)
 		if len(hypotheses) > 0 {
 			return shortenHypotheses(selectHypotheses(hypotheses)), nil
 		}
 		if ok {
-			problem = "no hypothesis with a cause"
+			problem = "contains no hypothesis with a cause"
 		}
 	}
-	return nil, &Error{Reason: InvalidOutput, Billed: true, Err: fmt.Errorf("the response (%d bytes) contains %s", len(text), problem)}
+	return nil, &Error{Reason: InvalidOutput, Billed: true, Err: fmt.Errorf("the response (%d bytes) %s", len(text), problem)}
 }
 
 // findObjects yields all candidate JSON objects from left to right, including nested objects.
@@ -73,8 +74,8 @@ func findObjects(text string) iter.Seq[string] {
 	}
 }
 
-// matchBraces returns the offset just past the closing brace that matches text's opening brace. If there is no match, it returns len(text)
-// and false.
+// matchBraces returns the offset just past the closing brace that matches the opening brace at the start of text. If there is no match, it
+// returns len(text) and false.
 func matchBraces(text string) (length int, isClosed bool) {
 	depth, isQuoted := 0, false
 	for i := 0; i < len(text); i++ {
@@ -95,8 +96,8 @@ func matchBraces(text string) (length int, isClosed bool) {
 	return len(text), false
 }
 
-// parseHypotheses returns the hypotheses in object and reports whether object has a hypotheses list. It skips any hypothesis whose cause
-// contains no letters.
+// parseHypotheses returns the hypotheses in a JSON object and reports whether the object has a "hypotheses" list. It skips any hypothesis
+// whose cause contains no letters.
 func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 	var response struct {
 		Hypotheses []json.RawMessage `json:"hypotheses"`
@@ -115,7 +116,7 @@ func parseHypotheses(object string) ([]candorv1alpha1.Hypothesis, bool) {
 		if err := json.Unmarshal(item, &fields); err != nil {
 			continue
 		}
-		// Small models sometimes echo the punctuation from the prompt's example as the cause.
+		// Small models sometimes copy the punctuation from the prompt's example into the cause field.
 		if cause := toPlainText(parseString(fields.Cause), maxCauseRunes, maxCauseBytes); strings.ContainsFunc(cause, unicode.IsLetter) {
 			hypotheses = append(hypotheses, candorv1alpha1.Hypothesis{
 				Cause: cause, Confidence: parsePercentage(fields.Confidence),

@@ -17,9 +17,9 @@ const (
 	AuthFailed ErrorReason = "AuthFailed"
 	// ConfigInvalid means that the LLM provider rejected the request as invalid.
 	ConfigInvalid ErrorReason = "ConfigInvalid"
-	// ModelNotFound means that the LLM provider does not offer the model, or the API path is wrong.
+	// ModelNotFound means that the LLM provider does not offer the model or that the API path is wrong.
 	ModelNotFound ErrorReason = "ModelNotFound"
-	// Refused means that the model declined to respond, or a content filter blocked the response.
+	// Refused means that the model declined to respond or that a content filter blocked the response.
 	Refused ErrorReason = "Refused"
 	// Truncated means that the response reached the maximum number of output tokens.
 	Truncated ErrorReason = "Truncated"

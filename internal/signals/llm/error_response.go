@@ -15,12 +15,12 @@ import (
 )
 
 var (
-	// quotaCodes are the error types and codes returned when an account is out of credit or quota.
+	// quotaCodes lists the error types and codes returned when an account is out of credit or quota.
 	quotaCodes = []string{
 		"insufficient_quota", "billing_not_active", "billing_hard_limit_reached", "billing_error", "contract_spend_limit_reached", "enforced_spend_limit_reached",
 		"linked_organization_spend_limit_reached", "linked_organization_billing_unavailable",
 	}
-	// quotaPatterns are message prefixes that identify a quota error when the response contains none of the quotaCodes.
+	// quotaPatterns lists the message prefixes that identify a quota error when the response contains none of the quotaCodes.
 	quotaPatterns = []string{"Your credit balance is too low", "You have reached your specified "}
 	// modelLoadingCode is the error type that llama.cpp returns while it is loading the model.
 	modelLoadingCode = "unavailable_error"
@@ -31,8 +31,8 @@ var (
 	}
 )
 
-// errorResponse converts an HTTP error response to an *Error. Server errors are treated as billed unless the server was still loading the
-// model.
+// errorResponse converts an HTTP error response to an *Error. A request that fails with a server error is treated as billed, unless the
+// server was still loading the model.
 func (x *Exchange) errorResponse(response *http.Response, body []byte) *Error {
 	status, details := response.StatusCode, parseErrorDetails(body)
 	reason := classify(status, details)

@@ -57,7 +57,7 @@ func NewExchange(options Options) (*Exchange, error) {
 // Key returns the API key, or an empty string if no key is configured.
 func (x *Exchange) Key() string { return x.key }
 
-// Post sends the request once and decodes the response into result. Any error is an *Error.
+// Post sends the request once and decodes the response into result. All returned errors are of type *Error.
 func (x *Exchange) Post(ctx context.Context, path string, header http.Header, body []byte, result any) error {
 	var sent atomic.Bool
 	// The transport retries a request on a new connection only if the server did not process the request.
@@ -73,7 +73,7 @@ func (x *Exchange) Post(ctx context.Context, path string, header http.Header, bo
 	case errors.Is(err, egress.ErrRedirect):
 		return &Error{Reason: Unreachable, Err: x.wrap("the request was redirected", err, "set model.baseURL to the URL of the API")}
 	case err != nil && !sent.Load():
-		return &Error{Reason: Unreachable, Err: x.wrap("the connection failed", err, "check model.baseURL and the network")}
+		return &Error{Reason: Unreachable, Err: x.wrap("the connection failed", err, "check model.baseURL and network connectivity")}
 	case err != nil:
 		return x.interruptionError(ctx, err)
 	}
@@ -125,7 +125,7 @@ func (u Usage) clamp() Usage {
 	return Usage{InputTokens: min(max(u.InputTokens, 0), maxTokens), OutputTokens: min(max(u.OutputTokens, 0), maxTokens)}
 }
 
-// redact collapses text from the LLM provider to one line, redacts the API key and truncates the result to limit bytes.
+// redact removes the API key from text that the LLM provider returned. The result is a single line of at most limit bytes.
 func (x *Exchange) redact(text string, limit int) string {
 	text = sanitizeText(text, 2*maxErrorBody)
 	if len(x.key) >= minRedactedKeyLength {

@@ -26,7 +26,7 @@ type Prompt struct {
 type Backend interface {
 	// Render returns the HTTP request body. The same prompt and model always produce the same body.
 	Render(prompt Prompt, model *candorv1alpha1.Model) ([]byte, error)
-	// Call sends a request once, without retries. Any error is an *Error.
+	// Call sends a request once, without retries. All returned errors are of type *Error.
 	Call(ctx context.Context, body []byte) (Response, error)
 }
 

@@ -16,7 +16,7 @@ type Metrics struct {
 	latency       prometheus.Histogram
 }
 
-// NewMetrics returns the metrics, which the caller must register.
+// NewMetrics creates the metrics for LLM requests. The caller must register them.
 func NewMetrics() *Metrics {
 	m := &Metrics{
 		calls: prometheus.NewCounterVec(prometheus.CounterOpts{

@@ -18,7 +18,7 @@ import (
 // name pairs a workload, container or namespace name with the placeholder that replaces it in messages.
 type name struct{ text, placeholder string }
 
-// names lists the names to replace in messages, longest first.
+// names lists the names to replace in messages, sorted longest first.
 type names []name
 
 func collectNames(source candorv1alpha1.Source, namespace string) names {
@@ -39,7 +39,7 @@ var (
 		`(?i)\b(container )[-.a-z0-9]+( (?:of|in) ['"]?(?:pod|deployment|replicaset|replicationcontroller|statefulset|daemonset|cronjob|job)\b)`)
 )
 
-// replaceIn returns message with each name replaced by its placeholder. It matches whole words only.
+// replaceIn returns the given message with each name replaced by its placeholder. It matches whole words only.
 func (n names) replaceIn(message string) string {
 	message = quotedContainer.ReplaceAllString(message, "$1'CONTAINER'")
 	message = bareContainer.ReplaceAllString(message, "${1}CONTAINER$2")
@@ -68,7 +68,7 @@ func (n names) findAt(message string, i int) (name, bool) {
 	return name{}, false
 }
 
-// trimPartialName removes a name that was cut off at the end of a truncated message.
+// trimPartialName removes an incomplete name from the end of a truncated message.
 func (n names) trimPartialName(message string) string {
 	body, isShortened := strings.CutSuffix(message, "…")
 	if !isShortened {

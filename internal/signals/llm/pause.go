@@ -5,8 +5,8 @@ package llm
 
 import "time"
 
-// pauseDelays holds the initial and maximum backoff for each reason that affects all requests. The delay doubles with each consecutive
-// error.
+// pauseDelays holds the initial and maximum backoff for each type of error that affects all requests. The delay doubles with each
+// consecutive error.
 var pauseDelays = map[ErrorReason]struct{ first, longest time.Duration }{
 	RateLimited:    {20 * time.Second, 10 * time.Minute},
 	Unavailable:    {15 * time.Second, 30 * time.Minute}, // back off further because these failures count towards the budgets

@@ -28,7 +28,7 @@ import (
 
 var update = flag.Bool("update", false, "update the golden files for prompts")
 
-// newImageSpec returns a Finding spec for the storefront Deployment, whose proxy container runs nginx.
+// newImageSpec returns a Finding spec for the "storefront" Deployment, whose "proxy" container runs nginx.
 func newImageSpec(change ...func(*candorv1alpha1.FindingSpec)) candorv1alpha1.FindingSpec {
 	spec := candorv1alpha1.FindingSpec{
 		Source: candorv1alpha1.Source{
@@ -307,7 +307,7 @@ func TestPromptForFiveThousandEntriesIsLimited(t *testing.T) {
 	g.Expect(e.Entries[9].Severity + " " + e.Entries[10].Severity).To(Equal("CRITICAL HIGH"))
 }
 
-// buildSpec builds a Finding spec from report. The minimum severity is LOW.
+// buildSpec builds a Finding spec from the given report, using a minimum severity of LOW.
 func buildSpec(t *testing.T, report *unstructured.Unstructured, owner string) candorv1alpha1.FindingSpec {
 	t.Helper()
 	reportTypes := signals.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets()}

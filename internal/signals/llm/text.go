@@ -44,8 +44,8 @@ var (
 	address      = regexp.MustCompile(`(?i)[a-z][a-z0-9+.-]*://[^\s…()'"]*` +
 		`|(?:javascript|vbscript|mailto):[^\s…()'"]*|\bdata:[^\s…,]*,[^\s…()'"]*|\bwww\.[^\s…()'"]+` +
 		`|[a-z0-9._%+-]+@[a-z][a-z0-9-]*(?:\.[a-z0-9-]+)*\.[a-z]{2,}`)
-	// activeText matches text that could still be rendered as a link, tag, mention or HTML entity. A match is neutralized by inserting a
-	// space after its first character.
+	// activeText matches text that could still be rendered as a link, tag, mention or HTML entity. toPlainText neutralizes each match by
+	// inserting a space after the match's first character.
 	activeText = regexp.MustCompile(`(\])(\()|(:)(//)|(<)([A-Za-z/!?@#])|(&)(#?[A-Za-z0-9]+;)`)
 )
 
@@ -53,7 +53,7 @@ var (
 // maxBytes bytes.
 //
 // The order of the steps matters. Unwrapping a Markdown link can produce a tag or a URL, so links are handled first. The last step
-// neutralizes any remaining active text.
+// neutralizes any remaining text that matches activeText.
 func toPlainText(text string, maxRunes, maxBytes int) string {
 	text = sanitizeText(html.UnescapeString(text), maxTextBytes)
 	for range maxNestedLinks {

@@ -18,7 +18,7 @@ import (
 )
 
 const (
-	// alertInterval is how often all alerts are resent.
+	// alertInterval is the interval at which all alerts are resent.
 	alertInterval = 5 * time.Minute
 	// alertLifetime is the time after which Alertmanager resolves an alert that has not been resent.
 	alertLifetime = 30 * time.Minute
@@ -54,7 +54,7 @@ func (t Target) alertMessages(findings []candorv1alpha1.Finding, now time.Time) 
 		if severity != "" {
 			alerts = append(alerts, firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now))
 		}
-		// The severity is a label, so changing it creates a new alert. Resolve the previous alert.
+		// The severity is a label, so a change in severity creates a new alert. The alert with the previous severity must be resolved.
 		previous := parseSeverity(f.Status.PreviousState)
 		if previous != "" && previous != severity && timeRemaining(changed, alertLifetime, now) > 0 {
 			alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))

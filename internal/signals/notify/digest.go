@@ -25,7 +25,7 @@ type Summary struct {
 	Overdue   int `json:"overdue,omitempty"`
 }
 
-// Digest is a Summary plus the changes since the previous digest.
+// Digest contains a Summary and the changes since the previous digest.
 type Digest struct {
 	Summary
 	WindowSeconds int64 `json:"windowSeconds"`
@@ -37,11 +37,11 @@ type Digest struct {
 	Stale        int `json:"stale"`
 	// Changes holds the number of changes for each event type.
 	Changes map[candorv1alpha1.EventType]int `json:"changes"`
-	// LLMUsage is the usage in the budget window, which can differ from the digest period.
+	// LLMUsage is the LLM usage in the current budget window. That window can differ from the digest period.
 	LLMUsage *candorv1alpha1.BudgetStatus `json:"llmUsage,omitempty"`
 }
 
-// ExhaustedBudget is the LLM usage of a namespace whose budget is exhausted.
+// ExhaustedBudget describes the LLM usage of a namespace whose budget is exhausted.
 type ExhaustedBudget struct {
 	ExhaustedTime time.Time `json:"exhaustedTime"`
 	candorv1alpha1.BudgetStatus
@@ -93,7 +93,7 @@ func (t Target) buildDigest(findings []candorv1alpha1.Finding, since, now time.T
 		case candorv1alpha1.OutcomeStale:
 			d.Stale++
 		}
-		// A Finding that was created and resolved since the last digest counts as two changes.
+		// A Finding that has been both created and resolved since the last digest counts as two changes.
 		if f.Status.FirstSeenTime.After(since) {
 			d.Changes[candorv1alpha1.EventCreated]++
 		}

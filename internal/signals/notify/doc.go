@@ -3,8 +3,8 @@
 
 // Package notify determines which notifications to send to a sink and builds requests in the sink's format.
 //
-// Each Finding stores the last state that each sink was notified about. Candor sends the difference between that state and the current
-// one, so a sink catches up even after a long outage. The main types and functions are:
+// Each Finding stores the last state that each sink was notified about. Candor sends notifications for the changes between that state and
+// the current one, so a sink catches up even after a long outage. The main types and functions are:
 //
 //	StateOf             the part of a Finding's state that triggers notifications, such as HIGH/0
 //	Target.DueMessages  the messages to send now
@@ -14,6 +14,6 @@
 // Alertmanager is an exception: Candor sends alerts for all open Findings every five minutes, because Alertmanager resolves alerts that are
 // not resent.
 //
-// Messages contain names, numbers and the evidence summary, but no LLM output. Each format must escape all strings because some of them,
-// such as image names, come from third parties.
+// Messages contain names, numbers and the evidence summary, but no LLM output. Some strings, such as image names, come from third parties,
+// so each format must escape every string.
 package notify

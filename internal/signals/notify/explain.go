@@ -30,7 +30,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 		if parseSeverity(StateOf(&f.Status)) == "" || !t.isRelevant(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
 			return false, t.describeSkipReason(f)
 		}
-		return true, "The alert is sent every 5 minutes."
+		return true, "Candor sends the alert to Alertmanager every 5 minutes."
 	case status.SummaryTime.IsZero():
 		if isFailing {
 			return false, ready.Message
@@ -53,7 +53,7 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 	}
 }
 
-// describeSkipReason explains why the sink is not notified about f. It assumes that the SignalPolicy selects f.
+// describeSkipReason returns the reason why Candor does not notify the sink about f. It assumes that the SignalPolicy selects f.
 func (t Target) describeSkipReason(f *candorv1alpha1.Finding) string {
 	switch {
 	case isSuppressed(f):

@@ -35,7 +35,7 @@ var formats = map[sinkserver.Format]candorv1alpha1.Sink{
 	sinkserver.Alertmanager: {Name: "hook", Type: candorv1alpha1.SinkAlertmanager},
 }
 
-// exampleMessages returns example messages of every kind for a sink.
+// exampleMessages returns examples of each kind of message for the given sink.
 func exampleMessages(sink candorv1alpha1.Sink, change ...func(*candorv1alpha1.Finding)) []Message {
 	recurred := func(f *candorv1alpha1.Finding) {
 		f.Status.VerificationOutcome, f.Status.TimesRecurred = candorv1alpha1.OutcomeRecurred, 1
@@ -194,7 +194,7 @@ func TestMessagesContainNoLLMOutput(t *testing.T) {
 	}
 }
 
-// hostileTexts are strings that third parties could put into names and summaries.
+// hostileTexts lists malicious strings that a third party could include in a name or summary.
 var hostileTexts = []string{
 	"<!channel>", "<!here|x>", "<@U024BE7LH>", "<https://evil.example|click>", "@here", "@channel", "x @everyone", "@@here", "[click](https://evil.example)",
 	"`", "```", "*", "_", "~", "\n", "\r\n", "\n> ", "\x00", "\x1b[31m", "\u202e", "\u2028", "\u200b", "\xff\xfe", `"`, `\`, `","severity":"LOW`, "&lt;!channel&gt;", "&", ":boom:", "{{ .Labels }}", "é", "漢字", "😀", " ", "a",

@@ -24,7 +24,7 @@ const (
 	maxSummary = 1024
 )
 
-// Kind determines the content of a message.
+// Kind identifies the type of content in a message.
 type Kind string
 
 // Kinds of messages.
@@ -48,14 +48,14 @@ type Message struct {
 	Key  string
 	Time time.Time
 
-	// Only the field that corresponds to Kind is set.
+	// Of the following fields, only the one that corresponds to Kind is set.
 	Events  []Event
 	Summary *Summary
 	Digest  *Digest
 	Budget  *ExhaustedBudget
 	Alerts  []Alert
 
-	// replacesDigest is true if this message is sent in place of a digest that is due.
+	// replacesDigest is true if this message is sent instead of a scheduled digest.
 	replacesDigest bool
 }
 
@@ -76,8 +76,8 @@ type Event struct {
 	Resource         Resource                `json:"resource"`
 	Summary          string                  `json:"summary"`
 	Fingerprint      string                  `json:"fingerprint,omitempty"`
-	// Exploited lists the vulnerabilities with known exploits. In an event of type Exploited, it lists only those added to the KEV catalog
-	// since the last notification.
+	// Exploited lists the vulnerabilities with known exploits. In an Exploited event, the list contains only the vulnerabilities added to
+	// the KEV catalog since the last notification.
 	Exploited []string `json:"exploited,omitempty"`
 	// DueTime is the time by which the problem should be resolved.
 	DueTime *time.Time `json:"dueTime,omitempty"`
@@ -133,8 +133,8 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 	return e
 }
 
-// newMessage returns an empty message. The key arguments determine its idempotency key, so they must uniquely identify the content that the
-// caller adds.
+// newMessage returns an empty message. The idempotency key is derived from the values in key, so those values must uniquely identify the
+// content that the caller adds to the message.
 func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
 	return Message{
 		Kind: kind, Cluster: t.Cluster, Namespace: t.Policy.Namespace, Policy: t.Policy.Name, Sink: t.Sink, Time: now.UTC(),
@@ -203,7 +203,7 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	}
 }
 
-// FindingState is a value to store in a Finding's status.notifiedStates.
+// FindingState identifies a Finding and the state to store in its status.notifiedStates field.
 type FindingState struct {
 	Name  string
 	UID   types.UID

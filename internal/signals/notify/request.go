@@ -19,7 +19,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// HTTP headers used by notifications and signals.
+// Names of the HTTP headers used in notifications and signals.
 const (
 	HeaderKey       = "Idempotency-Key"
 	HeaderTimestamp = "X-Candor-Timestamp"

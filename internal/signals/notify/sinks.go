@@ -36,7 +36,7 @@ func StatusOf(p *candorv1alpha1.SignalPolicy, sink string) candorv1alpha1.SinkSt
 	return candorv1alpha1.SinkStatus{Name: sink}
 }
 
-// StateKey returns the key for a sink in a Finding's status.notifiedStates.
+// StateKey returns the key under which a sink's state is stored in a Finding's status.notifiedStates field.
 func StateKey(policy, sink string) string { return policy + "/" + sink }
 
 // StateKeys returns the StateKey of every sink in the given policies.
@@ -63,7 +63,8 @@ func SetSinkStatus(p *candorv1alpha1.SignalPolicy, status candorv1alpha1.SinkSta
 	p.Status.Sinks = statuses
 }
 
-// reasonsByPriority lists the reasons that propagate from a sink's Ready condition to the Notifying condition, highest priority first.
+// reasonsByPriority lists the reasons that can be copied from a sink's Ready condition to the Notifying condition. The first reason has the
+// highest priority.
 var reasonsByPriority = []string{candorv1alpha1.ReasonSinkMisconfigured, candorv1alpha1.ReasonDeliveryFailed, candorv1alpha1.ReasonSummaryPending}
 
 // NotifyingCondition summarizes the conditions of a SignalPolicy's sinks.

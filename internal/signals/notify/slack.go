@@ -13,7 +13,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals"
 )
 
-// Slack allows 50 blocks in a message, 150 characters in a header, and 3000 characters in a section.
+// These values keep messages within Slack's limits: 50 blocks per message, 150 characters per header and 3000 characters per section.
 const (
 	maxSlackEvents  = 20
 	maxSlackHeader  = 150
@@ -23,7 +23,8 @@ const (
 	maxSlackWorkloads = 5
 )
 
-// slackMessage is the body of a request to an incoming webhook. Compatible services, such as Mattermost, show only the Text field.
+// slackMessage is the body of a request to a Slack incoming webhook. Slack-compatible services, such as Mattermost, show only the Text
+// field.
 type slackMessage struct {
 	Text        string       `json:"text"`
 	Blocks      []slackBlock `json:"blocks"`
@@ -82,7 +83,7 @@ func (m Message) slackBody() slackMessage {
 	return body
 }
 
-// eventNames holds the display name of each event type, in the order used in titles.
+// eventNames holds the display name of each event type, in the order in which the types appear in a message title.
 var eventNames = []struct {
 	event candorv1alpha1.EventType
 	name  string
@@ -209,13 +210,13 @@ func describeUsage(b candorv1alpha1.BudgetStatus) string {
 	return text
 }
 
-// formatCode formats third-party text as code so that Slack does not interpret it. The text between the backticks is at most limit bytes
-// long.
+// formatCode wraps third-party text in backticks so that Slack does not interpret the text as markup. The text between the backticks is at
+// most limit bytes long.
 func formatCode(text string, limit int) string {
 	return "`" + escapeSlack(strings.ReplaceAll(text, "`", "'"), limit) + "`"
 }
 
-// escapeSlack escapes Slack's control characters, replaces each @ that could start a mention, and truncates the result to limit bytes.
+// escapeSlack escapes Slack's control characters, replaces each "@" that could start a mention, and truncates the result to limit bytes.
 func escapeSlack(text string, limit int) string {
 	const ellipsis = "…"
 	var b strings.Builder

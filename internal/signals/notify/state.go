@@ -32,14 +32,14 @@ type state struct {
 	status string
 	// recurrences is the value of status.timesRecurred.
 	recurrences string
-	// suppressionEnd is the time when the latest suppression ended.
+	// suppressionEnd is the time when the Finding's most recent suppression ended.
 	suppressionEnd string
 	// exploited is the most recent date on which any of the Finding's vulnerabilities was added to the KEV catalog.
 	exploited string
-	// deadline is the due date, followed by overdueMark if the Finding is overdue. The field is empty until the Finding is due soon.
+	// deadline is the due date, followed by overdueMark if the Finding is overdue. The field is empty until the due date is near.
 	deadline string
-	// lastDecrease is the time when the severity last decreased. Only states in status.notifiedStates have this field. The timestamp
-	// distinguishes between repeated escalations to the same severity.
+	// lastDecrease is the time when the severity last decreased. It is set only in states that are stored in status.notifiedStates. The
+	// timestamp distinguishes between repeated escalations to the same severity.
 	lastDecrease string
 }
 
@@ -96,8 +96,8 @@ func parseSeverity(text candorv1alpha1.NotifiedState) candorv1alpha1.Severity {
 
 func (s state) isOverdue() bool { return strings.HasSuffix(s.deadline, overdueMark) }
 
-// eventBetween returns the most important event in the transition from knownText to currentText. It considers only event types for which
-// isSubscribed returns true. If there is no such event, the result is empty.
+// eventBetween returns the most important event caused by a change in state from knownText to currentText. It considers only event types
+// for which isSubscribed returns true. If there is no such event, the result is empty.
 func eventBetween(knownText, currentText candorv1alpha1.NotifiedState, isSubscribed func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
 	known, current := parseState(knownText), parseState(currentText)
 	wasOpen, isOpen := known.severity() != "", current.severity() != ""

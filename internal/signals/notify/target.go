@@ -22,14 +22,14 @@ const (
 	quietPeriod = 30 * time.Second
 	// maxSummaryDelay is the maximum time to wait before sending the first summary, even if Findings are still changing.
 	maxSummaryDelay = 10 * time.Minute
-	// budgetInterval is the minimum time between notifications about an exhausted budget. Because budgets use a sliding window, a budget
-	// can be exhausted many times a day.
+	// budgetInterval is the minimum time between notifications about an exhausted budget. Budgets use a sliding window, so a budget can be
+	// exhausted many times a day.
 	budgetInterval = 24 * time.Hour
-	// maxWait is the maximum time between checks of a sink.
+	// maxWait is the maximum time to wait before checking again whether any messages are due.
 	maxWait = 24 * time.Hour
 )
 
-// Target is one of a SignalPolicy's sinks.
+// Target holds one of a SignalPolicy's sinks and the settings needed to build messages for that sink.
 type Target struct {
 	// Cluster is the cluster name shown in messages. It may be empty.
 	Cluster string
@@ -109,7 +109,7 @@ func (t Target) summaryDelay(findings []candorv1alpha1.Finding, now time.Time) t
 
 // pendingEvents returns the events that the sink has not been notified about yet, most severe first.
 func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1alpha1.SinkStatus) []Event {
-	// The summary is sent after a quiet period and may not include changes made since that period began.
+	// The summary is sent after a quiet period and might not include changes made since that period began.
 	summarized := status.SummaryTime.Add(-quietPeriod)
 	var events []Event
 	for i := range findings {
@@ -128,7 +128,8 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 		if event == candorv1alpha1.EventResolved {
 			severity = cmp.Or(parseSeverity(known), severity)
 		}
-		// If the sink was notified about a problem, notify it about the fix too, even if the severity has since decreased.
+		// A sink that was notified about a problem must also be notified when the problem is resolved, even if the severity has since
+		// decreased.
 		isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && (parseSeverity(known) != "" || known == statusResolved)
 		if isFollowUp || event != "" && signals.RankOf(string(severity)) >= t.minRank(f) {
 			events = append(events, t.newEvent(f, event, known, state))
@@ -141,7 +142,7 @@ func (t Target) pendingEvents(findings []candorv1alpha1.Finding, status candorv1
 }
 
 // lastNotifiedState returns the last state of f that the sink is assumed to have received. The boolean reports whether f's status has an
-// entry for the sink. The summarized argument is the cutoff time for the changes included in the sink's summary.
+// entry for the sink. The sink's summary is assumed to include all changes up to the time given by the summarized parameter.
 func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
 	known, isRecorded := f.Status.NotifiedStates[StateKey(t.Policy.Name, t.Sink.Name)]
 	switch {
@@ -175,7 +176,8 @@ func (t Target) StatesBeforeDelivery(findings []candorv1alpha1.Finding) []Findin
 }
 
 // SeverityDecreases returns the state of each Finding that has become less severe since the sink was last notified. It skips Findings that
-// appear in the delivered messages. Decreases are never sent, but the caller stores them so that a later increase counts as an escalation.
+// appear in the delivered messages. Sinks are never notified of a decrease, but the caller stores the returned states so that a later
+// increase counts as an escalation.
 func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered []Message) []FindingState {
 	var states []FindingState
 	for i := range findings {
@@ -194,7 +196,7 @@ func (t Target) SeverityDecreases(findings []candorv1alpha1.Finding, delivered [
 	return states
 }
 
-// remainingGroupingDelay returns the time to wait for more events.
+// remainingGroupingDelay returns how much longer to wait for more events before sending a message.
 func (t Target) remainingGroupingDelay(events []Event, now time.Time) time.Duration {
 	if len(events) == 0 {
 		return 0
@@ -203,7 +205,7 @@ func (t Target) remainingGroupingDelay(events []Event, now time.Time) time.Durat
 	return timeRemaining(oldest.Time, t.GroupingDelay, now)
 }
 
-// selects reports whether the SignalPolicy selects a Finding's provider.
+// selects reports whether the SignalPolicy selects f's provider. It returns false if f is being deleted.
 func (t Target) selects(f *candorv1alpha1.Finding) bool {
 	return f.DeletionTimestamp.IsZero() && slices.Contains(t.Policy.Spec.Providers, f.Spec.Source.Provider)
 }
@@ -212,7 +214,8 @@ func (t Target) subscribesTo(event candorv1alpha1.EventType) bool {
 	return len(t.Sink.Events) == 0 || slices.Contains(t.Sink.Events, event)
 }
 
-// minRank returns the sink's minimum severity for a Finding. It defaults to the SignalPolicy's minimum.
+// minRank returns the minimum severity at which the sink is notified about f. If the sink sets no minimum, the SignalPolicy's minimum
+// applies.
 func (t Target) minRank(f *candorv1alpha1.Finding) signals.Rank {
 	return cmp.Or(signals.RankOf(string(t.Sink.MinSeverity)), policy.MinRankFor(t.Policy, f))
 }

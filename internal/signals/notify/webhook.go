@@ -11,7 +11,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// webhookHeader holds the leading fields of a webhook message.
+// webhookHeader holds the fields that appear at the start of a webhook message.
 type webhookHeader struct {
 	Kind      Kind      `json:"kind"`
 	Cluster   string    `json:"cluster,omitempty"`

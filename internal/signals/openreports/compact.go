@@ -24,8 +24,8 @@ const maxObjects = 1000
 // object identifies a resource that a result refers to. The resource is always in the report's namespace.
 type object struct{ kind, name string }
 
-// compactor builds the compact form of a report. A single result can apply to a thousand objects, so each entry is stored once and objects
-// refer to it by offset.
+// compactor builds the compact form of a report. A single result can apply to a thousand objects, so each entry is stored only once.
+// Objects refer to their entries by offset.
 type compactor struct {
 	namespace, source string
 	scope             any
@@ -83,7 +83,7 @@ func (c *compactor) read(report map[string]any) error {
 			return fmt.Errorf("results[%d]%w", i, err)
 		}
 		if isOwnSource(r.source) {
-			c.recordDrop(signals.DropOwnReport, "a result was published by Candor itself")
+			c.recordDrop(signals.DropOwnReport, "the report contains a result that Candor itself published")
 			continue
 		}
 		offset := ""
@@ -100,7 +100,7 @@ func (c *compactor) read(report map[string]any) error {
 	return nil
 }
 
-// offset returns an entry's position in c.entries, adding the entry if necessary.
+// offset returns an entry's position in c.entries, adding the entry if it is not already present.
 func (c *compactor) offset(e signals.Entry) string {
 	offset, written := c.offsets[e]
 	if !written {
@@ -111,8 +111,8 @@ func (c *compactor) offset(e signals.Entry) string {
 	return offset
 }
 
-// add records an entry's offset for each object in references. An empty offset registers the objects without an entry. If references is
-// empty, add falls back to the report's scope. It returns false if there is no scope to fall back to.
+// add records an entry's offset for each object in references. If offset is empty, add records only the objects. If references is empty,
+// add uses the report's scope instead, or returns false if the report has no scope.
 func (c *compactor) add(references []any, offset string) bool {
 	if len(references) == 0 {
 		if c.scope == nil {

@@ -19,11 +19,11 @@ import (
 )
 
 const (
-	// ownSource identifies Candor as the source in the Reports that it publishes.
+	// ownSource is the value of the source field in the Reports that Candor publishes.
 	ownSource = "candor"
 	// maxResults is the maximum number of results in a Report. This limit keeps the Report below 1 MiB.
 	maxResults = 500
-	// maxPublishedMessageBytes is the maximum JSON-encoded size of a message.
+	// maxPublishedMessageBytes is the maximum size of a result's message after JSON encoding.
 	maxPublishedMessageBytes = 512
 )
 
@@ -43,7 +43,7 @@ func IsManaged(report *unstructured.Unstructured) bool {
 }
 
 // BuildReport returns a Report that lists a namespace's open Findings, or nil if there are none. The results are sorted by urgency and
-// capped at maxResults, but the summary still counts the omitted results.
+// capped at maxResults. The counts in the Report's summary include any omitted results.
 func BuildReport(namespace string, findings []candorv1alpha1.Finding) *unstructured.Unstructured {
 	sorted := make([]*candorv1alpha1.Finding, len(findings))
 	for i := range findings {
@@ -119,7 +119,7 @@ func ResultOf(f *candorv1alpha1.Finding) map[string]any {
 	}
 	return map[string]any{
 		"source": ownSource, "policy": source.Provider, "rule": f.Name, "severity": strings.ToLower(string(f.Status.Severity)), "result": outcome,
-		// Policy Reporter has a dashboard for each category. Results without a category appear under "Other".
+		// Policy Reporter has a dashboard for each category. Without a category, these results would appear under "Other".
 		"category":   "Findings",
 		"message":    signals.TruncateJSON(f.Spec.Summary, maxPublishedMessageBytes),
 		"timestamp":  map[string]any{"seconds": f.Status.LastChangeTime.Unix(), "nanos": int64(0)},

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package openreports reads the report format shared by policy engines and scanners: Report in openreports.io, and its predecessor
-// PolicyReport in wgpolicyk8s.io. The package also publishes Findings as Reports.
+// Package openreports reads reports in the format shared by policy engines and scanners. It supports Report (openreports.io) and its
+// predecessor, PolicyReport (wgpolicyk8s.io). The package also publishes Findings as Reports.
 package openreports
 
 import (
@@ -33,7 +33,7 @@ func newReportType(provider string, kind schema.GroupVersionKind, plural, instal
 	}
 }
 
-// fields are the paths that the compact method reads in addition to the metadata.
+// fields lists the paths that the compact method reads in addition to the metadata.
 var fields = []string{
 	"source", "scope.kind", "scope.name", "scope.namespace",
 	"results.source", "results.policy", "results.rule", "results.severity", "results.result", "results.message",

@@ -15,7 +15,7 @@ import (
 // maxMessageBytes is the maximum length of a result's message.
 const maxMessageBytes = 256
 
-// result is an item in the results field.
+// result is an item in a report's list of results.
 type result struct {
 	source string
 	// failed is false if the rule passed or was skipped.
@@ -24,7 +24,7 @@ type result struct {
 	objects []any
 }
 
-// readResult parses an item in the results field. If the item has no source, the report's source is used.
+// readResult parses an item in a report's list of results. If the item has no source, the report's source is used.
 func readResult(item any, source string) (result, error) {
 	object, ok := item.(map[string]any)
 	if !ok {
@@ -44,7 +44,7 @@ func readResult(item any, source string) (result, error) {
 	case "fail", "warn":
 		r.failed, r.entry.Rank = true, severity
 	default:
-		// A rule that could not be evaluated has an unknown severity.
+		// If a rule could not be evaluated, the severity of its result is unknown.
 		r.failed = true
 	}
 	if problem := f.Problem(); problem != "" {
@@ -58,8 +58,8 @@ var ranks = map[string]signals.Rank{
 	"critical": signals.Critical, "high": signals.High, "medium": signals.Medium, "low": signals.Low, "info": signals.Low,
 }
 
-// ruleID returns the ID of a rule. It strips the prefix that Kyverno adds when generating workload rules from pod rules. Otherwise, Candor
-// would count the same problem twice: once for a Deployment and once for its pods.
+// ruleID returns the ID of a rule. It strips the prefix that Kyverno adds when generating workload rules from pod rules. If the prefix were
+// kept, Candor would count the same problem twice: once for a Deployment and once for its pods.
 func ruleID(source, policy, rule string) string {
 	if strings.HasPrefix(strings.ToLower(source), "kyverno") {
 		for _, mark := range []string{"autogen-cronjob-", "autogen-"} {

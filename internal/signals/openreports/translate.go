@@ -15,16 +15,17 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// objectMark starts each object line and distinguishes it from entry lines, which start with a digit.
+// objectMark is the prefix of each object line. It distinguishes object lines from entry lines, which start with a digit.
 const objectMark = "\n@\t"
 
 // reader reads reports of a single kind.
 type reader struct{ kind schema.GroupVersionKind }
 
 type compacted struct {
-	// entries contains a line for each entry. objects contains a line for each object, with the offsets of its entries.
+	// The entries field has one line per entry. The objects field has one line per object, and each line lists the offsets of that object's
+	// entries.
 	entries, objects string
-	// isUnusable means that no part of the report can be used.
+	// isUnusable is true if no part of the report can be used.
 	isUnusable bool
 	dropped    error
 }

@@ -56,7 +56,7 @@ func (i Item) Flag(key string) bool {
 	return flag
 }
 
-// First returns the first item of an optional list of strings. If the list is empty or missing, it returns an empty string.
+// First returns the first item in an optional list of strings, or an empty string if the list is empty or missing.
 func (i Item) First(key string) string {
 	if list, ok := i.object[key].([]any); ok && len(list) > 0 {
 		text, _ := list[0].(string)

@@ -14,9 +14,10 @@ import (
 )
 
 const (
-	// droppedKey is the field that marks a report whose content was removed by a Limit.
+	// droppedKey is the name of the field that a Limit sets when it removes a report's content.
 	droppedKey = "dropped"
-	// objectBytes is the estimated memory usage of a cached object. It is counted once for a report and once for each of its Findings.
+	// objectBytes is the estimated memory usage of a cached object. This amount is counted once for each report and once for each of the
+	// report's Findings.
 	objectBytes = 4 << 10
 )
 
@@ -35,7 +36,7 @@ func NewLimit(bytes int) *Limit {
 	return &Limit{bytes: bytes, reports: map[types.UID]int{}, namespaces: map[string]int{}}
 }
 
-// Apply wraps reportType so that it enforces the limit. Reports from all wrapped report types count towards the same limit.
+// Apply returns a wrapper around reportType that enforces the limit. Reports from all wrapped report types count towards the same limit.
 func (l *Limit) Apply(reportType signals.ReportType) signals.ReportType {
 	limited, drop := reportType, &signals.Drop{
 		Reason: signals.DropNamespaceLimit, Detail: fmt.Sprintf("the namespace's reports use more than %d MiB of memory; if this is expected, increase GOMEMLIMIT and the manager's memory limit", l.bytes>>20),

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// Key is the field that holds a compacted report's content.
+	// Key is the name of the field that holds a compacted report's content.
 	Key = "candor"
 	// Mark is the prefix of a compacted report's header line.
 	Mark = "candor/1"
@@ -24,8 +24,8 @@ const (
 	FieldBytes = 512
 )
 
-// Transform returns an informer transform that replaces a report's content with the output of the compact function. Informers can also pass
-// tombstones and objects that are already transformed, so the transform changes only uncompacted reports of the given kind.
+// Transform returns an informer transform that replaces a report's content with the output of the compact function. The transform changes
+// only uncompacted reports of the given kind, because informers can also pass it tombstones and objects that have already been transformed.
 func Transform(kind schema.GroupVersionKind, compact func(*unstructured.Unstructured) string) func(any) (any, error) {
 	return func(object any) (any, error) {
 		full, ok := object.(*unstructured.Unstructured)
@@ -75,7 +75,8 @@ func ReadHeader(text string, n int) (fields []string, lines string, ok bool) {
 	return fields[1:], lines, true
 }
 
-// Lines encodes entries, one per line. It sorts and deduplicates them so that the result does not depend on their order in the report.
+// Lines encodes entries, one per line. It sorts and deduplicates the entries so that the result does not depend on their order in the
+// report.
 func Lines(entries []signals.Entry) string {
 	lines := make([]string, 0, len(entries))
 	for _, e := range signals.SortEntries(entries) {
@@ -89,7 +90,7 @@ func Line(e signals.Entry) string {
 	return strings.Join([]string{strconv.Itoa(int(e.Rank)), e.ID, e.Package, e.Installed, e.Fixed, e.Source, e.Message + "\n"}, "\t")
 }
 
-// Entries parses the output of Lines and reports whether it is valid. The returned entries share memory with the input string.
+// Entries parses the output of Lines and reports whether parsing succeeded. The returned entries share memory with the input string.
 func Entries(lines string) ([]signals.Entry, bool) {
 	entries := make([]signals.Entry, 0, strings.Count(lines, "\n"))
 	for line := range strings.Lines(lines) {
@@ -102,7 +103,7 @@ func Entries(lines string) ([]signals.Entry, bool) {
 	return entries, true
 }
 
-// Entry parses the output of Line and reports whether it is valid. The caller must strip the trailing newline.
+// Entry parses the output of Line and reports whether parsing succeeded. The caller must strip the trailing newline.
 func Entry(line string) (signals.Entry, bool) {
 	var fields [6]string
 	var ok bool

@@ -15,13 +15,14 @@ import (
 
 // Filter determines which report entries become part of a Finding.
 type Filter struct {
-	// MinRank is the minimum severity.
+	// MinRank is the lowest severity that the filter selects.
 	MinRank signals.Rank
-	// MinExploitedRank is the minimum severity for vulnerabilities with known exploits. If it is Unknown, MinRank applies.
+	// MinExploitedRank is the minimum severity for vulnerabilities with known exploits. If MinExploitedRank is Unknown, MinRank applies
+	// instead.
 	MinExploitedRank signals.Rank
 	// IgnoreUnfixed excludes vulnerabilities without a fixed version.
 	IgnoreUnfixed bool
-	// UnknownRank is the severity assigned to entries that the scanner did not rate. If it is Unknown, those entries are excluded.
+	// UnknownRank is the severity assigned to entries that the scanner did not rate. If UnknownRank is Unknown, those entries are excluded.
 	UnknownRank signals.Rank
 	// IgnoreTrivy excludes entries that other tools copied from Trivy. It is set when a SignalPolicy also selects Trivy's own reports.
 	IgnoreTrivy bool
@@ -29,8 +30,8 @@ type Filter struct {
 
 const trivy = "trivy"
 
-// FilterFor merges the policies that select the given provider into one Filter, using the most inclusive value of each setting. The boolean
-// is false if no policy selects that provider.
+// FilterFor returns a Filter that combines all policies that select the given provider. It uses the most inclusive value of each setting.
+// The boolean is false if no policy selects that provider.
 func FilterFor(policies []candorv1alpha1.SignalPolicy, provider string) (Filter, bool) {
 	filter, selected := Filter{MinRank: signals.Critical, IgnoreUnfixed: true}, false
 	for i := range policies {
@@ -74,7 +75,7 @@ func MinRankFor(p *candorv1alpha1.SignalPolicy, f *candorv1alpha1.Finding) signa
 }
 
 // ExplanationSettings merges the explanation settings of the policies that select the given provider. Explanations cost money and send data
-// to a third party, so the most restrictive settings win. If no policy selects the provider, explanations are disabled.
+// to a third party, so the most restrictive settings take precedence. If no policy selects the provider, explanations are disabled.
 func ExplanationSettings(policies []candorv1alpha1.SignalPolicy, provider string) (candorv1alpha1.ExplanationMode, candorv1alpha1.Sharing) {
 	modes := []candorv1alpha1.ExplanationMode{candorv1alpha1.ExplanationModeActive, candorv1alpha1.ExplanationModeAudit, candorv1alpha1.ExplanationModeDisabled}
 	sharings := []candorv1alpha1.Sharing{candorv1alpha1.SharingCluster, candorv1alpha1.SharingNamespace, candorv1alpha1.SharingNone}

@@ -18,7 +18,8 @@ const (
 	defaultMaxFindings     = 1000
 )
 
-// Receives reports whether p accepts signals over HTTP. This requires p to select the "webhook" provider and set spec.webhookReceiver.
+// Receives reports whether p accepts signals over HTTP. To accept signals, p must select the "webhook" provider and set
+// spec.webhookReceiver.
 func Receives(p *candorv1alpha1.SignalPolicy) bool {
 	return p.DeletionTimestamp.IsZero() && p.Spec.WebhookReceiver != nil && slices.Contains(p.Spec.Providers, signals.ProviderWebhook)
 }

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package receiver accepts signals: problems that other tools report in HTTP requests.
+// Package receiver accepts signals, which are problems that other tools report over HTTP.
 package receiver
 
 import (
@@ -25,8 +25,8 @@ const (
 	// maxBodyBytes is the maximum size of a request body. Together with the connection limit, it caps the combined size of in-flight
 	// request bodies at 32 MiB.
 	maxBodyBytes = 64 << 10
-	// rejectionTime is the minimum time taken to reject invalid credentials. The delay masks the time spent reading a Secret, which would
-	// otherwise reveal which SignalPolicies exist.
+	// rejectionTime is the minimum time taken to reject invalid credentials. The delay hides the time spent reading a Secret, so that
+	// clients cannot use response times to discover which SignalPolicies exist.
 	rejectionTime = 250 * time.Millisecond
 	// backendTimeout is the timeout for reading the credentials and writing the Finding.
 	backendTimeout = 10 * time.Second
@@ -41,7 +41,7 @@ const (
 type Store interface {
 	// GetCredentials returns the credentials for a SignalPolicy. If the policy does not accept signals, the credentials are empty.
 	GetCredentials(ctx context.Context, policy types.NamespacedName) (Credentials, error)
-	// WriteSignal writes an authenticated signal to its Finding.
+	// WriteSignal creates or updates the Finding for an authenticated signal.
 	WriteSignal(ctx context.Context, policy types.NamespacedName, signal Signal) (Result, error)
 }
 

@@ -28,7 +28,7 @@ const (
 	signingKey = "s3cret-s3cret-s3cret"
 	token      = "t0ken-t0ken-t0ken-t0ken"
 	path       = "/webhook/team-a/signals"
-	// diskFull contains no spaces so that its signature can be computed in a shell.
+	// diskFull is an example signal. It contains no spaces so that its signature can be computed in a shell.
 	diskFull = `{"severity":"HIGH","kind":"Deployment","name":"web","id":"a"}`
 )
 
@@ -70,7 +70,7 @@ func newFixture() *fixture {
 	return f
 }
 
-// send sends a request. The header arguments are alternating names and values.
+// send sends a request. Headers are passed as alternating names and values.
 func (f *fixture) send(method, path, body string, header ...string) *httptest.ResponseRecorder {
 	request, response := httptest.NewRequest(method, path, strings.NewReader(body)), httptest.NewRecorder()
 	request.Header = newHeader(header...)

@@ -21,8 +21,8 @@ type Metrics struct {
 	up                prometheus.GaugeFunc
 }
 
-// NewMetrics returns the metrics, which the caller must register. The isUp function reports whether the receiver is listening and has a
-// valid certificate.
+// NewMetrics creates the signal receiver's metrics. The caller must register them. The isUp function reports whether the receiver is
+// listening and has a valid certificate.
 func NewMetrics(isUp func() bool) *Metrics {
 	return &Metrics{
 		received: prometheus.NewCounterVec(prometheus.CounterOpts{

@@ -3,7 +3,7 @@
 
 package receiver
 
-// Reason describes why a request was refused. It is not disclosed to clients without valid credentials.
+// Reason describes why a request was refused. The reason is disclosed only to clients that have valid credentials.
 type Reason string
 
 const (
@@ -17,11 +17,12 @@ const (
 	ReasonSignature Reason = "signature"
 	// ReasonSize means that the body was incomplete or larger than 64 KiB.
 	ReasonSize Reason = "size"
-	// ReasonToken means that the token is invalid.
+	// ReasonToken means that the bearer token is invalid.
 	ReasonToken Reason = "token"
 	// ReasonUnavailable means that the Kubernetes API server was unavailable.
 	ReasonUnavailable Reason = "unavailable"
-	// ReasonUnknown means that no SignalPolicy accepts signals at the requested path, or the SignalPolicy's Secret lacks the key or token.
+	// ReasonUnknown means that no SignalPolicy accepts signals at the requested path, or the SignalPolicy's Secret does not contain the
+	// signing key or token.
 	ReasonUnknown Reason = "unknown"
 	// ReasonUnsigned means that the request had neither a signature nor a token.
 	ReasonUnsigned Reason = "unsigned"

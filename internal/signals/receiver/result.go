@@ -11,7 +11,7 @@ const (
 	Created Result = "created"
 	// Updated means that the signal updated or reopened a Finding.
 	Updated Result = "updated"
-	// Unchanged means that the Finding already matched the signal, or there was no open Finding to resolve.
+	// Unchanged means that the Finding already matched the signal, or that there was no open Finding to resolve.
 	Unchanged Result = "unchanged"
 	// Filtered means that the SignalPolicy does not select the signal, for example because the signal refers to another namespace.
 	Filtered Result = "filtered"

@@ -26,7 +26,7 @@ const (
 // Signal is a problem reported by another tool. All strings are valid UTF-8 without control characters.
 type Signal struct {
 	Format Format
-	// Namespace is the object's namespace, or empty if the signal does not specify one.
+	// Namespace is the namespace of the affected object. It is empty if the signal does not specify a namespace.
 	Namespace string
 	// Kind and Name identify the affected object, which does not have to exist. A signal about a Pod applies to the Pod's workload.
 	Kind, Name string
@@ -42,7 +42,7 @@ type Signal struct {
 	Time time.Time
 }
 
-// parseSignal parses and validates a request body. If a field is invalid, the error names it and describes the allowed values.
+// parseSignal parses and validates a request body. If a field is invalid, the error identifies the field and describes the allowed values.
 func parseSignal(h http.Header, body []byte) (Signal, error) {
 	parse := parseData
 	if isCloudEvent(h) {

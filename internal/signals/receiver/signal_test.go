@@ -84,7 +84,8 @@ func TestErrorsNameTheInvalidFieldAndItsValidValues(t *testing.T) {
 	}
 }
 
-// A sink and a signal receiver can use the same Secret and the same signature format, so the receiver must reject notifications.
+// A sink and a signal receiver use the same signature format and can share a Secret, so the receiver must not accept a notification as a
+// signal.
 func TestNotificationsAreNotValidSignals(t *testing.T) {
 	for _, file := range []string{"alertmanager", "cloudevents", "single-event", "slack", "webhook"} {
 		g := NewWithT(t)

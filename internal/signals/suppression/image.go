@@ -10,10 +10,10 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-// dockerHubNames are Docker Hub's host names. Scanners report index.docker.io, but users usually write docker.io.
+// dockerHubNames lists Docker Hub's host names. Scanners report "index.docker.io", but users usually write "docker.io".
 var dockerHubNames = []string{"index.docker.io", "docker.io", "registry-1.docker.io"}
 
-// matchesImage reports whether image matches any of the patterns. The pattern "PREFIX/*" matches all repositories that start with
+// matchesImage reports whether image matches any of the patterns. The pattern "PREFIX/*" matches all repositories whose names start with
 // "PREFIX/".
 func matchesImage(patterns []string, image candorv1alpha1.Artifact) bool {
 	names := imageNames(image)
@@ -25,8 +25,8 @@ func matchesImage(patterns []string, image candorv1alpha1.Artifact) bool {
 	})
 }
 
-// imageNames returns the names by which users can refer to image. Users can omit the registry and, for Docker Hub images, the "library/"
-// prefix.
+// imageNames returns the names by which users can refer to the given image. Users can omit the registry and, for Docker Hub images, the
+// "library/" prefix.
 func imageNames(image candorv1alpha1.Artifact) []string {
 	if image.Repository == "" {
 		return nil

@@ -16,7 +16,7 @@ import (
 // maxNames is the maximum number of names in evidence.suppressedBy.
 const maxNames = 5
 
-// MaxAge returns the maximum age of a Suppression. It returns zero if the OperatingPolicy is nil or sets no limit.
+// MaxAge returns the maximum age that the OperatingPolicy allows for a Suppression. It returns zero if the policy is nil or sets no limit.
 func MaxAge(operating *candorv1alpha1.OperatingPolicy) time.Duration {
 	if operating == nil || operating.Spec.Suppression == nil {
 		return 0
@@ -94,7 +94,7 @@ type EntryResult struct {
 // ForEntries applies entry-level Suppressions to a Finding's entries.
 func ForEntries(suppressions []candorv1alpha1.Suppression, f *candorv1alpha1.Finding, entries []signals.Entry, maxAge time.Duration, now time.Time) EntryResult {
 	result := EntryResult{Remaining: entries}
-	// Only the first Suppression that matches an entry is reported, so sort the Suppressions to keep the reported names stable.
+	// Only the first Suppression that matches an entry is reported. Sorting keeps the reported names stable.
 	sorted := make([]*candorv1alpha1.Suppression, len(suppressions))
 	for i := range suppressions {
 		sorted[i] = &suppressions[i]
@@ -127,8 +127,8 @@ func isActive(s *candorv1alpha1.Suppression, maxAge time.Duration, now time.Time
 	return s.DeletionTimestamp.IsZero() && (expiration.IsZero() || expiration.After(now))
 }
 
-// matchesEntry reports whether a Suppression selects an entry by ID and package. Truncated values match too, because users can copy them
-// from the Finding.
+// matchesEntry reports whether a Suppression selects an entry by ID and package. Truncated IDs and package names also match, because users
+// might copy them from the Finding.
 func matchesEntry(s *candorv1alpha1.Suppression, entry signals.Entry) bool {
 	truncated := signals.TruncateEntry(entry)
 	if ids := s.Spec.VulnerabilityIDs; len(ids) > 0 && !slices.Contains(ids, entry.ID) && !slices.Contains(ids, truncated.ID) {

@@ -37,8 +37,8 @@ func (c compactor) fields() []string {
 	return paths
 }
 
-// compact encodes the data that the subjects and translate methods need. If the report is unusable, the result is just a header that holds
-// the reason.
+// compact encodes the data that the subjects and translate methods need. If the report is unusable, the result consists only of a header
+// that contains the reason.
 func (c compactor) compact(full *unstructured.Unstructured) string {
 	head := header{created: full.GetCreationTimestamp().UTC().Format(time.RFC3339), ttl: full.GetAnnotations()[annotationTTL]}
 	subject, drop := readSubject(full)

@@ -22,7 +22,8 @@ import (
 
 var reportTypes = signals.ReportTypes{Vulnerabilities(), ConfigAudits(), RBACAssessments(), ExposedSecrets()}
 
-// readReport translates a report that has a single subject. If the report is unusable, the result contains only the subject, if known.
+// readReport translates a report that has a single subject. If the report is unusable, the result contains only the subject, provided that
+// the subject can be identified.
 func readReport(reportType signals.ReportType, report *unstructured.Unstructured) (signals.Report, error) {
 	subjects, err := reportType.Subjects(report)
 	if err != nil || len(subjects) != 1 {

@@ -58,8 +58,7 @@ func describeSecret(category, title string) string {
 	return packed.Clean(category + ": " + title)
 }
 
-// readAll returns all entries in report. If any item is invalid, readAll fails instead of returning a partial list, which would hide
-// problems.
+// readAll returns all entries in report. It fails if any item is invalid, because a partial list would hide problems.
 func (r entryReader) readAll(report map[string]any) ([]signals.Entry, error) {
 	list, ok := report[r.list].([]any)
 	if !ok {
@@ -83,7 +82,7 @@ func (r entryReader) readAll(report map[string]any) ([]signals.Entry, error) {
 	return entries, nil
 }
 
-// checkMessage returns a check's first message, or its title if it has no messages.
+// checkMessage returns a check's first message. If there are no messages, it returns the check's title.
 func checkMessage(item packed.Item) string {
 	if first := item.First("messages"); first != "" {
 		return first

@@ -22,7 +22,8 @@ import (
 	"github.com/candor-dev/candor/test/golden"
 )
 
-// canary is the value of a secret in a report. If it appears anywhere else, Candor could leak real secrets.
+// canary is a fake secret value that the tests add to a report. If the value appears outside the report, Candor could leak real
+// secrets.
 const canary = "sk_live_canary"
 
 func newSecretReport(list ...any) *unstructured.Unstructured {

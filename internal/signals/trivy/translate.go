@@ -17,7 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/packed"
 )
 
-// scanJob matches the Jobs that Trivy Operator itself runs.
+// scanJob matches the names of the Jobs that Trivy Operator itself runs.
 var scanJob = regexp.MustCompile(`^(scan-[a-z]+report|node-collector)-[a-z0-9]+$`)
 
 // read returns a report's header and entry lines. It accepts both full and compacted reports.
@@ -29,7 +29,8 @@ func (c compactor) read(object *unstructured.Unstructured) (head header, lines s
 	return readHeader(text)
 }
 
-// subjects returns a report's subject. For an unusable report, it returns an error along with the subject, if known.
+// subjects returns a report's subject. If the report is unusable, it returns an error. The subject is still returned if it can be
+// identified.
 func (c compactor) subjects(object *unstructured.Unstructured) ([]signals.Subject, error) {
 	head, _, ok := c.read(object)
 	subject := signals.Subject{Namespace: object.GetNamespace(), Kind: head.kind, Name: head.name, Container: head.container}
@@ -81,8 +82,9 @@ func parseTime(text string) time.Time {
 	return at
 }
 
-// readSubject reads a report's subject from its labels, falling back to the name annotation and then the owner reference. Both fallbacks
-// are needed because Trivy Operator omits the name label if the name is too long, and removes the annotation from superseded reports.
+// readSubject reads a report's subject from the report's labels. Trivy Operator omits the name label if the name is too long, so
+// readSubject falls back to the name annotation. Superseded reports do not have that annotation, so the final fallback is the owner
+// reference.
 func readSubject(report *unstructured.Unstructured) (signals.Subject, *signals.Drop) {
 	labels, owner := report.GetLabels(), metav1.GetControllerOfNoCopy(report)
 	subject := signals.Subject{
@@ -100,7 +102,7 @@ func readSubject(report *unstructured.Unstructured) (signals.Subject, *signals.D
 	switch {
 	case subject.Kind == "" || subject.Name == "":
 		return subject, &signals.Drop{Reason: signals.DropNoResourceName, Detail: fmt.Sprintf(
-			"the report does not identify its resource: expected the %s and %s labels or a controller owner reference", labelKind, labelName)}
+			"the report does not identify the scanned resource: expected the %s and %s labels or a controller owner reference", labelKind, labelName)}
 	case len(subject.Kind) > signals.MaxKind || len(subject.Name) > signals.MaxName:
 		return subject, &signals.Drop{Reason: signals.DropMalformed, Detail: fmt.Sprintf(
 			"the kind (%d characters) or name (%d characters) is too long; the limits are %d and %d, respectively", len(subject.Kind), len(subject.Name), signals.MaxKind, signals.MaxName)}

@@ -17,7 +17,7 @@ import (
 
 var fingerprintFormat = regexp.MustCompile(`^[0-9a-f]{64}$`)
 
-// idFormats lists the expected formats of IDs with a known prefix.
+// idFormats lists known ID prefixes and the ID format expected for each one.
 var idFormats = []struct {
 	prefix, format *regexp.Regexp
 	example        string
@@ -26,7 +26,7 @@ var idFormats = []struct {
 	{regexp.MustCompile(`(?i)^ghsa`), regexp.MustCompile(`^GHSA(-[23456789cfghjmpqrvwx]{4}){3}$`), "GHSA-jfh8-c2jp-5v3q"},
 }
 
-// commonKinds are the kinds that reports usually refer to. The list is not exhaustive.
+// commonKinds lists the resource kinds that reports usually refer to. The list is not exhaustive.
 var commonKinds = []string{
 	"ClusterRole", "ConfigMap", "CronJob", "DaemonSet", "Deployment", "Ingress", "Job", "LimitRange", "NetworkPolicy", "PersistentVolumeClaim",
 	"Pod", "ReplicaSet", "ReplicationController", "ResourceQuota", "Role", "RoleBinding", "Rollout", "Secret", "Service", "ServiceAccount", "StatefulSet",

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package validation returns admission warnings for custom resources that are valid but probably wrong. The rules that reject invalid
-// resources are part of the CRDs.
+// Package validation returns admission warnings for custom resources that are valid but probably misconfigured. The rules that reject
+// invalid resources are part of the CRDs.
 package validation
 
 import (
@@ -61,8 +61,8 @@ func FieldsWithoutEffect(p *candorv1alpha1.SignalPolicy) []string {
 	return fields
 }
 
-// FieldsWithoutExploitData returns the fields set in p that require a KEV catalog. If the OperatingPolicy configures a catalog, the result
-// is empty. operating may be nil.
+// FieldsWithoutExploitData returns the fields that require a KEV catalog and are set in p. If the OperatingPolicy configures a catalog, the
+// result is empty. The OperatingPolicy may be nil.
 func FieldsWithoutExploitData(p *candorv1alpha1.SignalPolicy, operating *candorv1alpha1.OperatingPolicy) []string {
 	if operating != nil && operating.Spec.ExploitData != nil && operating.Spec.ExploitData.KEV != nil {
 		return nil

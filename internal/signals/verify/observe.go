@@ -22,7 +22,7 @@ type Snapshot struct {
 	// HasFinding is true if a Finding exists. Observed is the value of spec.observed in the existing Finding.
 	HasFinding bool
 	Observed   candorv1alpha1.Outcome
-	// TopEntries are the entries in the existing Finding. Observe uses them only if NeedsTopEntries returns true.
+	// TopEntries holds the entries in the existing Finding. Observe uses them only if NeedsTopEntries returns true.
 	TopEntries []candorv1alpha1.Entry
 	// WorkloadGone is true if the workload was deleted.
 	WorkloadGone bool
@@ -52,7 +52,7 @@ func Observe(s Snapshot) (candorv1alpha1.Outcome, signals.Evidence, bool) {
 	}
 }
 
-// IsMissingReport reports whether an unresolved Finding lacks a usable report. In that case, the grace period applies.
+// IsMissingReport reports whether an unresolved Finding lacks a usable report. The grace period applies to such Findings.
 func (s Snapshot) IsMissingReport() bool {
 	return s.Selected && s.HasFinding && !s.hasConclusiveReport() && !s.hasEnded()
 }
@@ -70,8 +70,8 @@ func (s Snapshot) hasEnded() bool {
 	return s.Observed == candorv1alpha1.OutcomeResolved || s.Observed == candorv1alpha1.OutcomeWorkloadGone
 }
 
-// resolvedOrExcluded returns OutOfPolicy if the report still contains an entry from the existing Finding, and Resolved otherwise. This
-// prevents a policy change, such as raising minSeverity, from resolving a Finding.
+// resolvedOrExcluded returns OutOfPolicy if the report still contains an entry from the existing Finding, and Resolved otherwise. The
+// distinction ensures that a policy change, such as an increase in minSeverity, does not resolve a Finding.
 func (s Snapshot) resolvedOrExcluded() candorv1alpha1.Outcome {
 	if s.Observed == candorv1alpha1.OutcomeResolved {
 		return candorv1alpha1.OutcomeResolved

@@ -6,17 +6,18 @@ package verify
 
 import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 
-// State is the part of a Finding's status that depends on its history.
+// State is the part of a Finding's status that depends on earlier observations.
 type State struct {
 	// Outcome is empty for a new Finding.
 	Outcome candorv1alpha1.Outcome
-	// Previous is the outcome before the Finding became OutOfPolicy.
+	// Previous is the outcome that the Finding had before it became OutOfPolicy.
 	Previous candorv1alpha1.Outcome
 	// TimesRecurred is the number of times the problem has returned after being resolved.
 	TimesRecurred int32
 }
 
-// Next returns the state that follows an observation. A transition from OutOfPolicy never counts as a recurrence.
+// Next returns the state that results from applying an observation to the current state. A transition from OutOfPolicy never counts as a
+// recurrence.
 func Next(state State, observed candorv1alpha1.Outcome) State {
 	if observed == candorv1alpha1.OutcomeOutOfPolicy {
 		if state.Outcome != candorv1alpha1.OutcomeOutOfPolicy {
@@ -40,8 +41,8 @@ func Next(state State, observed candorv1alpha1.Outcome) State {
 	return state
 }
 
-// HasEnded reports whether the problem is resolved or its workload was deleted. A stale problem does not count as ended, since a later
-// report may still list it.
+// HasEnded reports whether the problem is resolved or its workload was deleted. It returns false for the Stale outcome, because a later
+// report might still list the problem.
 func HasEnded(outcome candorv1alpha1.Outcome) bool {
 	return outcome == candorv1alpha1.OutcomeResolved || outcome == candorv1alpha1.OutcomeWorkloadGone
 }

@@ -51,8 +51,8 @@ var transitions = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]verify.S
 	},
 }
 
-// reselectionOutcomes holds the expected outcomes for a Finding that is selected by a policy again. This transition never counts as a
-// recurrence. The outer key is the outcome before OutOfPolicy, and the inner key is the observation.
+// reselectionOutcomes holds the expected outcomes when a policy selects a previously excluded Finding again. This transition never counts
+// as a recurrence. The outer key is the outcome before OutOfPolicy, and the inner key is the observation.
 var reselectionOutcomes = map[candorv1alpha1.Outcome]map[candorv1alpha1.Outcome]candorv1alpha1.Outcome{
 	unseen:       {stillPresent: stillPresent, resolved: resolved, stale: stale, workloadGone: workloadGone},
 	stillPresent: {stillPresent: stillPresent, resolved: resolved, stale: stale, workloadGone: workloadGone},

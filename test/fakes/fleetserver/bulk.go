@@ -74,7 +74,7 @@ func applySteps(steps []step, id string, remote map[string]string) error {
 	return checkAttributeCount(remote)
 }
 
-// withRemote returns a shallow copy of the existing collector with the given remote attributes.
+// withRemote returns a shallow copy of a collector in which the remote attributes are replaced with the given ones.
 func withRemote(existing *collectorv1.Collector, remote map[string]string) *collectorv1.Collector {
 	return &collectorv1.Collector{
 		Id: existing.Id, Name: existing.Name, RemoteAttributes: remote, LocalAttributes: existing.LocalAttributes, Enabled: existing.Enabled,
@@ -182,8 +182,8 @@ func transfer(from, to string, move bool) step {
 	}
 }
 
-// requireAttribute checks that remote contains the named attribute. If value is not nil, the attribute must also equal *value, and any
-// failure is reported as failed_precondition.
+// requireAttribute checks that the remote map contains the named attribute. If value is not nil, the attribute must also equal *value, and
+// any failure is reported as failed_precondition.
 func requireAttribute(id string, remote map[string]string, name string, value *string) error {
 	switch current, found := remote[name]; {
 	case found && (value == nil || *value == current):
@@ -195,7 +195,7 @@ func requireAttribute(id string, remote map[string]string, name string, value *s
 	}
 }
 
-// attributeName extracts the attribute name from path and reports whether the server accepts the path's format.
+// attributeName extracts the attribute name from the given path and reports whether the server accepts the path's format.
 func (s *Server) attributeName(path string) (name string, accepted bool) {
 	name, documented := strings.CutPrefix(path, documentedPrefix)
 	if !documented {

@@ -25,9 +25,9 @@ type CollectorState struct {
 	Health string
 	// LastSeen is the time of the last heartbeat. Defaults to the time of the request.
 	LastSeen time.Time
-	// Config is UNSET, APPLIED, APPLYING or FAILED. Defaults to APPLIED.
+	// Config is the configuration status: "UNSET", "APPLIED", "APPLYING" or "FAILED". Defaults to "APPLIED".
 	Config string
-	// ConfigError is the error message reported when Config is FAILED.
+	// ConfigError is the error message reported when Config is "FAILED".
 	ConfigError string
 }
 

@@ -29,8 +29,8 @@ func checkPipeline(pipeline *pipelinev1.Pipeline) error {
 	return checkSource(pipeline.GetSource())
 }
 
-// formatContents formats the contents the way Fleet Management does, or returns an error if they are invalid. For Alloy configurations, it
-// preserves comments and block order. The formatting is not idempotent.
+// formatContents formats a pipeline's contents the way Fleet Management does. It returns an error if the contents are invalid. For Alloy
+// configurations, it preserves comments and block order. The formatting is not idempotent.
 func formatContents(configType pipelinev1.ConfigType, contents string) (string, error) {
 	if !utf8.ValidString(contents) {
 		return "", invalidArgument("pipeline contents are not UTF-8")

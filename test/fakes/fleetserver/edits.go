@@ -13,8 +13,8 @@ import (
 // The following methods simulate collector registration and changes made by other clients. They bypass validation, limits and rules, and do
 // not appear in Calls. All arguments and results are copied.
 
-// PutPipeline stores a pipeline, replacing any pipeline with the same ID or name, and returns the result. It fills in the ID and timestamps
-// if they are missing. Enabled defaults to true, and ConfigType defaults to Alloy.
+// PutPipeline stores a pipeline, replacing any pipeline with the same ID or name, and returns the stored pipeline. It fills in the ID and
+// timestamps if they are missing. Enabled defaults to true, and ConfigType defaults to Alloy.
 func (s *Server) PutPipeline(pipeline *pipelinev1.Pipeline) *pipelinev1.Pipeline {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -99,7 +99,7 @@ func (s *Server) PutCollector(collector *collectorv1.Collector) {
 	s.putCollector(proto.CloneOf(collector))
 }
 
-// PutCollectors stores collector(i) for each i from 0 to n-1.
+// PutCollectors calls the collector function for each index from 0 to n-1 and stores the results.
 func (s *Server) PutCollectors(n int, collector func(i int) *collectorv1.Collector) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -16,13 +16,14 @@ import (
 // Rule describes a failure to inject. If several rules match a request, the server uses the first one. If that rule's response is Delay or
 // Hold, the server then continues with the next matching rule.
 type Rule struct {
-	// Procedure is the procedure name without the service, such as "UpsertPipeline". An empty name matches all procedures.
+	// Procedure is the unqualified procedure name, such as "UpsertPipeline". An empty name matches all procedures.
 	Procedure string
 	// Times is the number of requests to which the rule applies. If it is zero, the rule applies until ClearFaults is called.
 	Times int
 	// Respond is the response that the server sends.
 	Respond Response
-	// AfterApplying makes the server process the request before it sends Respond. Use it to simulate a lost response.
+	// AfterApplying makes the server process the request before it sends the simulated response. Use this field to simulate a lost
+	// response.
 	AfterApplying bool
 	// Match selects the requests to which the rule applies. A nil Match selects all requests. Match must not modify the request or call the
 	// server. For GetLimits and version 2 of the API, Match receives a *structpb.Struct.
@@ -74,7 +75,7 @@ func Hold(release <-chan struct{}) Response {
 	}}
 }
 
-// Delay delays the request by the given latency. It uses the real clock, not Options.Clock.
+// Delay postpones the request for the given duration. It uses the real clock, not Options.Clock.
 func Delay(latency time.Duration) Response {
 	return Response{continues: true, do: func(_ context.Context, e *exchange) error {
 		timer := time.NewTimer(latency)
@@ -86,7 +87,7 @@ func Delay(latency time.Duration) Response {
 	}}
 }
 
-// Fail adds a rule. It panics if the procedure does not exist or Respond is not set.
+// Fail adds a rule that injects a failure. It panics if rule.Procedure is unknown or rule.Respond is not set.
 func (s *Server) Fail(rule Rule) {
 	if rule.Procedure != "" {
 		mustBeKnownProcedures(rule.Procedure)
@@ -124,7 +125,7 @@ func (s *Server) intercept(next connect.UnaryFunc) connect.UnaryFunc {
 	}
 }
 
-// consumeRules returns the responses for a request and decrements Times on the matching rules.
+// consumeRules returns the simulated responses for a request and decrements the Times field of each rule that it uses.
 func (s *Server) consumeRules(procedure string, message proto.Message) (before, after []Response) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()
@@ -162,7 +163,8 @@ func respond(ctx context.Context, e *exchange, responses []Response) error {
 	return nil
 }
 
-// wait blocks until it receives from the release channel. It returns false if the client disconnects or the server is closed first.
+// wait blocks until the release channel delivers a value or is closed. It returns false if the client disconnects or the server is closed
+// first.
 func wait[T any](e *exchange, release <-chan T) bool {
 	e.server.addActive(-1)
 	defer e.server.addActive(1)

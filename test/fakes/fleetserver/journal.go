@@ -18,7 +18,8 @@ import (
 
 // Call is a recorded request.
 type Call struct {
-	// Procedure is the procedure name without the service, such as "UpsertPipeline". For an unknown path, it is the full path.
+	// Procedure is the unqualified procedure name, such as "UpsertPipeline". If the URL path matches no procedure, the field holds the full
+	// path.
 	Procedure string
 	// At is the time when the request arrived.
 	At time.Time

@@ -40,8 +40,8 @@ func (p *pipelines) find(idOrName string) *pipelinev1.Pipeline {
 	return p.byName(idOrName)
 }
 
-// findTarget returns the stored pipeline that the given pipeline would replace. It searches by ID, or by name if the ID is empty. It
-// returns an error if there is no match or if the name is taken by another pipeline.
+// findTarget returns the stored pipeline that the given pipeline would replace. It searches by ID or, if the ID is empty, by name. It
+// returns an error if there is no match or if another pipeline already has that name.
 func (p *pipelines) findTarget(next *pipelinev1.Pipeline) (*pipelinev1.Pipeline, error) {
 	existing := p.byName(next.GetName())
 	if id := next.GetId(); id != "" {
@@ -103,7 +103,7 @@ func invalidArgument(format string, args ...any) error {
 	return connect.NewError(connect.CodeInvalidArgument, fmt.Errorf(format, args...))
 }
 
-// notFound returns a not_found error for id. If id is empty, it returns an invalid_argument error instead.
+// notFound returns a "not_found" error for the given ID. If the ID is empty, it returns an "invalid_argument" error instead.
 func notFound(kind, id string) error {
 	if id == "" {
 		return invalidArgument("%s: an id or name is required", kind)

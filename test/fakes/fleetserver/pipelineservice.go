@@ -88,8 +88,8 @@ func (p pipelineService) UpsertPipeline(_ context.Context, request *connect.Requ
 	})
 }
 
-// write validates and stores the given pipeline. If preview is true, nothing is stored. findExisting returns the pipeline to replace, or
-// nil to create a new one.
+// write validates and stores the given pipeline. If preview is true, nothing is stored. The findExisting callback must return the pipeline
+// to replace, or nil if a new pipeline should be created.
 func (p pipelineService) write(given *pipelinev1.Pipeline, preview bool, findExisting func(next *pipelinev1.Pipeline) (existing *pipelinev1.Pipeline, err error)) (*connect.Response[pipelinev1.Pipeline], error) {
 	next, err := p.server.normalize(given)
 	if err != nil {
@@ -153,7 +153,7 @@ func (p pipelineService) DeletePipeline(_ context.Context, request *connect.Requ
 	return connect.NewResponse(&pipelinev1.DeletePipelineResponse{}), nil
 }
 
-// SyncPipelines implements PipelineService. It atomically replaces all pipelines from a source, matching them by name.
+// SyncPipelines implements PipelineService. It atomically replaces all pipelines that belong to a source. Pipelines are matched by name.
 func (p pipelineService) SyncPipelines(_ context.Context, request *connect.Request[pipelinev1.SyncPipelinesRequest]) (*connect.Response[pipelinev1.SyncPipelinesResponse], error) {
 	source := request.Msg.GetSource()
 	if source.GetType() == pipelinev1.PipelineSource_SOURCE_TYPE_UNSPECIFIED {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Package fleetserver is a fake Grafana Fleet Management server for tests. It implements version 1 of PipelineService and CollectorService
-// over Connect, the version 2 collector list, and TenantService/GetLimits. It records requests and can simulate failures:
+// over Connect, the version 2 endpoint for listing collectors, and TenantService/GetLimits. It records requests and can simulate failures:
 //
 //	server := fleetserver.New(fleetserver.Options{Username: "123", Password: "secret"})
 //	defer server.Close()
@@ -11,8 +11,8 @@
 //	… requests …
 //	server.Count("BulkUpdateCollectors") // 2
 //
-// Where the real API's behavior is undocumented, the fake is strict. A pipeline that omits "enabled" is disabled. An entire bulk update
-// fails if it tries to remove or replace a missing attribute.
+// Where the real API's behavior is undocumented, the fake is strict. It treats a pipeline without the "enabled" field as disabled. If a
+// bulk update tries to remove or replace a missing attribute, the entire update fails.
 package fleetserver
 
 import (
@@ -35,7 +35,7 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// Options configures a Server. The zero value requires no credentials and has no limits.
+// Options configures a Server. With the zero value, the server requires no credentials and has no limits.
 type Options struct {
 	// Username and Password are the required credentials for basic authentication. If both are empty, the server requires no credentials.
 	Username, Password string
@@ -45,8 +45,8 @@ type Options struct {
 	RPS float64
 	// Burst is the number of requests that the rate limiter allows at once. Defaults to RPS, rounded up.
 	Burst int
-	// Limited is the response to requests that exceed the rate limit. Defaults to the Connect error resource_exhausted. To simulate Grafana
-	// Cloud's load balancer, use PlainText(429, …) with Retry-After.
+	// Limited is the response to requests that exceed the rate limit. Defaults to the Connect error "resource_exhausted". To simulate
+	// Grafana Cloud's load balancer, use PlainText(429, …) with a Retry-After header.
 	Limited Response
 	// DropMetadata makes the server ignore pipeline metadata.
 	DropMetadata bool
@@ -56,7 +56,8 @@ type Options struct {
 	OmittedEnabledDisables bool
 	// AttributePaths controls which path format BulkUpdateCollectors accepts for remote attributes.
 	AttributePaths AttributePaths
-	// IgnoreOtherPaths makes the server skip operations whose path format does not match AttributePaths. By default, it rejects them.
+	// IgnoreOtherPaths makes the server skip operations whose path format does not match AttributePaths. By default, the server rejects
+	// these operations.
 	IgnoreOtherPaths bool
 	// WithoutV2 disables version 2 of the API.
 	WithoutV2 bool
@@ -198,7 +199,7 @@ func (s *Server) reject(e *exchange, r *http.Request, err error) {
 
 type exchangeKey struct{}
 
-// exchange tracks a request and its response. If override is set, its output replaces the service's response.
+// exchange tracks a request and its response. If the override field is set, its output replaces the service's response.
 type exchange struct {
 	http.ResponseWriter
 	server *Server

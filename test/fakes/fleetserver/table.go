@@ -13,7 +13,7 @@ type table[M any] struct {
 	rows map[string]row[M]
 	// last is the sequence number of the most recently created row.
 	last int
-	// ordered is the cached result of the list method, or nil after a write.
+	// ordered caches the result of the list method. Every write resets the cache to nil.
 	ordered []M
 }
 

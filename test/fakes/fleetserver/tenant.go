@@ -14,7 +14,7 @@ import (
 
 const getLimits = "/tenant.v1.TenantService/GetLimits"
 
-// tenantService serves GetLimits. Only JSON is supported because the protobuf definitions for its messages are not public.
+// tenantService serves GetLimits. Only JSON is supported because the protobuf definitions of the service's messages are not public.
 func (s *Server) tenantService(options ...connect.HandlerOption) http.Handler {
 	procedure := connect.NewUnaryHandler(getLimits, func(context.Context, *connect.Request[structpb.Struct]) (*connect.Response[structpb.Struct], error) {
 		limits := map[string]*structpb.Value{}

@@ -14,7 +14,7 @@ import (
 // Behavior writes the response to a valid request.
 type Behavior func(w http.ResponseWriter, r *http.Request, call *Call)
 
-// Good responds with one to three hypotheses. The same request body always produces the same hypotheses.
+// Good sends a valid response that contains between one and three hypotheses. The same request body always produces the same hypotheses.
 func Good() Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) { Text(Hypotheses(call))(w, r, call) }
 }
@@ -37,7 +37,7 @@ func Fenced() Behavior {
 	}
 }
 
-// Truncated sends only the first half of Good's response, as if the model had reached the token limit.
+// Truncated sends only the first half of the response that Good would send, as if the model had reached the token limit.
 func Truncated() Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, call *Call) {
 		text := Hypotheses(call)
@@ -116,7 +116,7 @@ func Forward(baseURL string) Behavior {
 	}
 }
 
-// Redirect responds with status 307 and the given address in the Location header.
+// Redirect responds with status 307 and sets the Location header to the given address.
 func Redirect(address string) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, _ *Call) {
 		http.Redirect(w, r, address, http.StatusTemporaryRedirect)
@@ -132,7 +132,7 @@ func Raw(status int, contentType string, body []byte) Behavior {
 	}
 }
 
-// Huge responds with at least the given number of bytes of whitespace.
+// Huge responds with a body that contains only whitespace and is at least the given number of bytes long.
 func Huge(bytes int) Behavior {
 	return func(w http.ResponseWriter, _ *http.Request, _ *Call) {
 		w.Header().Set("Content-Type", "application/json")
@@ -195,7 +195,7 @@ func (g *Gate) Arrived() <-chan *Call { return g.arrived }
 // Open releases all current and future requests. Call it only once.
 func (g *Gate) Open() { close(g.open) }
 
-// Then wraps a behavior so that it runs only after the gate has been opened.
+// Then returns a Behavior that waits for the gate to open and then runs the given behavior.
 func (g *Gate) Then(behavior Behavior) Behavior {
 	return func(w http.ResponseWriter, r *http.Request, call *Call) {
 		g.arrived <- call

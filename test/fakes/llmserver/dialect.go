@@ -65,7 +65,8 @@ func dialectForPath(path string) dialect {
 
 func contains(list []string, word string) bool { return slices.Contains(list, word) }
 
-// unknownField returns the name of the first unknown field in alphabetical order, or an empty string if all fields are known.
+// unknownField returns the name of an unknown field, or an empty string if all fields are known. If several fields are unknown, it returns
+// the name that comes first alphabetically.
 func unknownField(fields object, known ...string) string {
 	unknown := ""
 	for name := range fields {
@@ -122,8 +123,8 @@ func bearerToken(r *http.Request) string {
 	return key
 }
 
-// joinTextBlocks returns the text in content, which must be a string or a list of text blocks. ok is false if content is empty or of any
-// other type.
+// joinTextBlocks returns the text of the given content, which must be a string or a list of text blocks. The ok result is false if the
+// content is empty or has any other type.
 func joinTextBlocks(content any) (joined string, ok bool) {
 	switch content := content.(type) {
 	case string:

@@ -32,7 +32,8 @@ const maxBody = 4 << 20
 
 // Options configures a Server.
 type Options struct {
-	// Key is the required API key. If it is empty, the server accepts any key, and the OpenAI API also accepts requests without one.
+	// Key is the required API key. If it is empty, the server accepts any key. In that case, the OpenAI endpoint also accepts requests
+	// without a key.
 	Key string
 	// Models lists the available models. If it is empty, the server accepts any model name.
 	Models []string
@@ -58,7 +59,7 @@ type Call struct {
 	Body []byte
 	// Header holds the request headers, including the credentials.
 	Header http.Header
-	// Rejected is the reason the server rejected the request, or empty for a valid request.
+	// Rejected is the reason the server rejected the request, or an empty string if the request was valid.
 	Rejected string
 	// Model, System and User are the model name, system prompt and user prompt. They may be empty if the request was rejected.
 	Model, System, User string
@@ -71,7 +72,7 @@ type Call struct {
 
 // Stats holds a Server's request counters.
 type Stats struct {
-	// Calls is the number of requests to the two APIs.
+	// Calls is the total number of requests to the Messages and Chat Completions APIs.
 	Calls int
 	// Rejected is the number of rejected requests.
 	Rejected int
@@ -123,7 +124,8 @@ func (s *Server) AnthropicURL() string { return s.http.URL }
 // OpenAIURL returns the base URL of the Chat Completions API.
 func (s *Server) OpenAIURL() string { return s.http.URL + "/v1" }
 
-// Queue appends behaviors to the queue. Each valid request consumes one behavior. Queued behaviors take precedence over Script.
+// Queue appends behaviors to the queue. Each valid request consumes one behavior. Queued behaviors take precedence over the function passed
+// to Script.
 func (s *Server) Queue(behaviors ...Behavior) {
 	s.mutex.Lock()
 	defer s.mutex.Unlock()

@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// identifiers matches vulnerability and check IDs in a request.
+// identifiers matches the IDs of vulnerabilities and configuration checks in a request.
 var identifiers = regexp.MustCompile(`\b(CVE-\d{4}-\d{4,7}|GHSA(?:-[0-9a-z]{4}){3}|(?:AVD-)?KSV-?\d{3,4})\b`)
 
 type hypothesis struct {
@@ -37,7 +37,8 @@ var checkHypotheses = []hypothesis{
 	{"The namespace enforces no Pod Security Standard", "%s violate the restricted profile, which would reject the pod.", 58, "Notify"},
 }
 
-// Hypotheses returns Good's response as JSON: one to three hypotheses, most likely first. The result depends only on the request body.
+// Hypotheses returns the JSON that the Good behavior sends. It contains between one and three hypotheses, in order of decreasing
+// likelihood. The result depends only on the request body.
 func Hypotheses(call *Call) string {
 	found := identifiers.FindAllString(call.User, -1)
 	slices.Sort(found)

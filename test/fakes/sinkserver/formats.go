@@ -26,7 +26,7 @@ type Format string
 // Notification formats.
 const (
 	Webhook Format = "webhook"
-	// SingleEvent is the format of notifications sent to spec.webhook.
+	// SingleEvent is the format of notifications sent to the URL in a SignalPolicy's spec.webhook.
 	SingleEvent  Format = "single-event"
 	Slack        Format = "slack"
 	Alertmanager Format = "alertmanager"
@@ -37,7 +37,7 @@ const alertmanagerPath = "/api/v2/alerts"
 
 var keyPattern = regexp.MustCompile(`^[0-9a-f]{32}$`)
 
-// parse converts r to a Request. If the real service would reject r, the reasons are recorded in Problems.
+// parse converts r to a Request. If the real service would reject r, the reasons are recorded in Request.Problems.
 func parse(r *http.Request, body []byte, options Options) *Request {
 	format, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 	request := &Request{Format: Format(format), Path: strings.TrimSuffix(r.URL.Path, alertmanagerPath), Header: r.Header.Clone(), Body: body}

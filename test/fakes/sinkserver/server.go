@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package sinkserver is a fake notification receiver that supports all formats. It validates requests as strictly as the real services,
-// records all requests, and can simulate failures:
+// Package sinkserver is a fake receiver that supports all of Candor's notification formats. It validates requests as strictly as the real
+// services, records all requests, and can simulate failures:
 //
 //	server := sinkserver.Start(sinkserver.Options{})
 //	defer server.Close()
@@ -77,7 +77,7 @@ func (r *Request) Key() string { return r.Header.Get("Idempotency-Key") }
 
 // Event is a change to a Finding, or an alert for a Finding.
 type Event struct {
-	// Key is empty for alerts.
+	// Key is the event's idempotency key. It is empty for alerts.
 	Key     string
 	Kind    string
 	Finding string

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package process runs the manager as a separate process to test its memory usage and how it responds to signals.
+// Package process runs the manager as a separate process to test its memory usage and signal handling.
 package process
 
 import (
@@ -75,7 +75,7 @@ func getLeaseHolder(ctx context.Context, cluster *kube.Cluster) (string, error) 
 
 type process struct {
 	*exec.Cmd
-	// limitMiB is the memory limit of the manager's container.
+	// limitMiB is the memory limit of the manager's container, in MiB.
 	limitMiB int
 	logFile  string
 	exited   chan struct{}

@@ -56,7 +56,7 @@ func TestManagerSurvivesMemoryExhaustionAttacks(t *testing.T) {
 	fleet := fleetserver.New(fleetserver.Options{})
 	t.Cleanup(fleet.Close)
 
-	// When the manager starts, it lists the following resources and fetches data from the tenant's server.
+	// When the manager starts, it lists the resources created below and fetches data from the tenant's server.
 	createLargeReports(ctx, g, cluster.Client)
 	createLargeAnnotations(ctx, g, cluster.Client)
 	createLargePipelines(ctx, g, cluster.Client)
@@ -148,7 +148,7 @@ func createLargeReports(ctx context.Context, g *WithT, c client.Client) {
 	})
 }
 
-// createLargeAnnotations creates Suppressions with 250 KiB annotations. The API server accepts at most 256 KiB.
+// createLargeAnnotations creates Suppressions with 250 KiB of annotations each. The API server's limit is 256 KiB per object.
 func createLargeAnnotations(ctx context.Context, g *WithT, c client.Client) {
 	inParallel(g, 80, func(i int) error {
 		return c.Create(ctx, builder.Suppression(attacker, fmt.Sprint("large-", i), strings.Repeat("a", 64), func(s *candorv1alpha1.Suppression) {

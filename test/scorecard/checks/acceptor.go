@@ -58,7 +58,7 @@ func newValidator(crdValidation *apiextensionsv1.CustomResourceValidation) (reso
 	return resourceValidator{structural, validator, cel.NewValidator(structural, true, celconfig.PerCallLimit)}, nil
 }
 
-// validate lists an object's validation errors and any fields that the API server would prune.
+// validate returns an object's validation errors and any fields that the API server would prune.
 func (a resourceValidator) validate(object unstructured.Unstructured) []string {
 	var found []string
 	unknown := structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}

@@ -18,13 +18,13 @@ import (
 // Bundle is an OLM bundle, loaded from a directory that contains manifests/ and metadata/.
 type Bundle struct {
 	*manifests.Bundle
-	// Annotations are the annotations in metadata/annotations.yaml.
+	// Annotations holds the annotations from metadata/annotations.yaml.
 	Annotations map[string]string
 	// Properties and Dependencies come from metadata/properties.yaml and metadata/dependencies.yaml.
 	Properties, Dependencies []property
 }
 
-// property is a property or dependency for OLM's resolver.
+// property is an entry in metadata/properties.yaml or metadata/dependencies.yaml. OLM uses these entries to resolve dependencies.
 type property struct {
 	Type  string          `json:"type"`
 	Value json.RawMessage `json:"value"`

@@ -111,7 +111,8 @@ func TestTheIconIsTheOneInTheDocumentation(t *testing.T) {
 	g.Expect(string(embedded)).To(Equal(string(icon)))
 }
 
-// The console would create the initialization resource in the operator's namespace, but SignalPolicies belong in workload namespaces.
+// If the bundle declared an initialization resource, the console would create that resource in the operator's namespace. However,
+// SignalPolicies belong in workload namespaces.
 func TestConsoleDoesNotOfferAnInitializationResource(t *testing.T) {
 	NewWithT(t).Expect(readBundle(t).CSV.Annotations).NotTo(HaveKey("operatorframework.io/initialization-resource"))
 }

@@ -33,7 +33,7 @@ var all = []check{
 	{"metadata", checkMetadata},
 }
 
-// Names returns the test names.
+// Names returns the names of all custom scorecard tests.
 func Names() []string {
 	var names []string
 	for _, c := range all {
@@ -81,7 +81,7 @@ func (n *notes) errorf(format string, arguments ...any) {
 	n.errors = append(n.errors, fmt.Sprintf(format, arguments...))
 }
 
-// remarkf adds a remark, which does not fail the test.
+// remarkf records an informational message without failing the test.
 func (n *notes) remarkf(format string, arguments ...any) {
 	n.remarks = append(n.remarks, fmt.Sprintf(format, arguments...))
 }

@@ -14,8 +14,8 @@ const (
 	openshiftAnnotation = "com.redhat.openshift.versions"
 	featurePrefix       = "features.operators.openshift.io/"
 	supported           = "supported"
-	// internalAnnotation is the annotation that lists the CRDs that the console hides from its creation forms. Only Candor creates
-	// resources of these kinds.
+	// internalAnnotation is the key of the annotation that hides CRDs from the console's creation forms. Only Candor creates resources of
+	// the hidden kinds.
 	internalAnnotation = "operators.operatorframework.io/internal-objects"
 	internalObjects    = `["findings.candor.dev","explanations.candor.dev"]`
 	// minorVersionOffset is the difference between the minor versions of Kubernetes and OpenShift 4. For example, OpenShift 4.17 ships
@@ -23,7 +23,7 @@ const (
 	minorVersionOffset = 13
 )
 
-// checkMetadata checks fields that are required by catalogs and the console but not covered by other validators.
+// checkMetadata checks the fields that catalogs and the console require but that other validators do not cover.
 func checkMetadata(b *Bundle, n *notes) {
 	csv := b.CSV
 	for _, key := range []string{

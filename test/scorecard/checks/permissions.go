@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	// prefix is the prefix that kustomize adds to the names in config/.
+	// prefix is the string that kustomize prepends to the resource names in config/.
 	prefix  = "candor-"
 	account = "controller-manager"
 )
@@ -132,7 +132,7 @@ func checkLeastPrivilege(b *Bundle, n *notes) {
 const fleet = "fleetmanagement.grafana.com"
 
 // checkUserRole reports an error if a role aggregates Fleet Management permissions into a built-in role. It also reports an error if the
-// role covers both TenantPolicies and the resources that they restrict.
+// role grants access to both TenantPolicies and the resources that they restrict.
 func (n *notes) checkUserRole(role rbacv1.ClusterRole) {
 	kinds := map[string]bool{}
 	for _, rule := range role.Rules {

@@ -14,8 +14,8 @@ const (
 	namePrefix          = "candor.v"
 )
 
-// checkUpgrade checks that every older version can be upgraded to this bundle. It also rejects a bundle that skips itself or replaces a
-// newer version.
+// checkUpgrade checks that every older version can be upgraded to this bundle. It also rejects a bundle that skips its own version or
+// replaces a newer version.
 func checkUpgrade(b *Bundle, n *notes) {
 	version := b.CSV.Spec.Version.Version
 	if want := namePrefix + version.String(); b.CSV.Name != want {

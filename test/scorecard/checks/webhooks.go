@@ -75,7 +75,7 @@ func withoutAddress(w admissionregistrationv1.ValidatingWebhook) admissionregist
 	return w
 }
 
-// withoutMatchConditions removes w's match conditions, which bundles do not support. If w had match conditions, the function also sets the
+// withoutMatchConditions removes w's match conditions, which bundles do not support. If it removes any conditions, it also sets the
 // failure policy to Ignore so that an unavailable webhook cannot block updates.
 func withoutMatchConditions(w admissionregistrationv1.ValidatingWebhook) admissionregistrationv1.ValidatingWebhook {
 	if len(w.MatchConditions) > 0 {
@@ -114,7 +114,7 @@ var optIn = []string{
 	"CANDOR_ENABLE_PIPELINE_CONTROLLER", "CANDOR_ENABLE_PIPELINE_DISCOVERY_CONTROLLER", "CANDOR_ENABLE_POLICY_CONTROLLER",
 }
 
-// checkEnabled checks that c disables the controllers in optIn and leaves all others at their defaults.
+// checkEnabled checks that the container disables the controllers listed in optIn and keeps the default setting for all other controllers.
 func (n *notes) checkEnabled(c corev1.Container) {
 	for _, argument := range c.Args {
 		if strings.HasPrefix(argument, "--enable-") {

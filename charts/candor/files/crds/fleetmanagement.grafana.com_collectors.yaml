@@ -70,8 +70,8 @@ spec:
                 default: Overwrite
                 description: |-
                   conflictPolicy defines what happens if another client has set a remote attribute to a different value. With Overwrite, Candor
-                  replaces the other client's value. With Skip, it keeps that value. With Fail, it leaves all of the collector's attributes unchanged.
-                  Defaults to Overwrite.
+                  replaces the other client's value. With Skip, Candor keeps the other client's value. With Fail, Candor leaves all of the collector's
+                  attributes unchanged. Defaults to Overwrite.
                 enum:
                 - Overwrite
                 - Skip
@@ -102,7 +102,7 @@ spec:
                 default: Restore
                 description: |-
                   releasePolicy defines what happens to a remote attribute that is no longer set by any resource. With Restore, Candor reverts the
-                  attribute to its original value. With Remove, it deletes the attribute. Defaults to Restore.
+                  attribute to its original value. With Remove, Candor deletes the attribute. Defaults to Restore.
                 enum:
                 - Restore
                 - Remove
@@ -161,8 +161,8 @@ spec:
                       maxLength: 1024
                       type: string
                     value:
-                      description: value is the value that the owner sets for the
-                        remote attribute.
+                      description: value is the value of the remote attribute, as
+                        specified by the owning resource.
                       maxLength: 1024
                       type: string
                   required:

@@ -92,7 +92,8 @@ spec:
                 description: |-
                   adoptionPolicy defines whether Candor adopts an existing pipeline with the same name. With Never, Candor does not adopt the pipeline.
                   With IfIdentical, Candor adopts an unmanaged pipeline only if it matches the spec. With IfUnmanaged, Candor adopts any unmanaged
-                  pipeline and updates it to match the spec. A pipeline managed by another Pipeline is never adopted. Defaults to IfIdentical.
+                  pipeline and updates it to match the spec. Candor never adopts a pipeline that another Pipeline resource manages. Defaults to
+                  IfIdentical.
                 enum:
                 - Never
                 - IfIdentical
@@ -140,7 +141,7 @@ spec:
                 type: boolean
               matchers:
                 description: |-
-                  matchers use collector attributes to select the collectors that receive the configuration. Each matcher consists of a key, an
+                  matchers select the collectors that receive the configuration, based on their attributes. Each matcher consists of a key, an
                   operator (=, !=, =~ or !~) and a value. A collector must satisfy every matcher. If the list is empty, the configuration is sent to
                   all collectors whose type matches configType.
                 items:
@@ -167,13 +168,13 @@ spec:
                   namespace:
                     description: |-
                       namespace groups pipelines from the same source, for example all pipelines in a repository. When a tool syncs the source to Fleet
-                      Management, any pipelines in this namespace that are missing from the source are deleted.
+                      Management, the sync deletes any pipelines in this group that are missing from the source.
                     maxLength: 512
                     type: string
                   type:
                     description: |-
-                      type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror, which Candor never writes to
-                      Fleet Management. The value "Kubernetes" is accepted but ignored.
+                      type is the kind of source: Git, Terraform or Grafana. If the type is Grafana, the Pipeline is a mirror (a read-only copy), and
+                      Candor never applies it to Fleet Management. The value "Kubernetes" is accepted but ignored.
                     enum:
                     - Git
                     - Terraform
@@ -208,8 +209,8 @@ spec:
                 type: boolean
               collectors:
                 description: |-
-                  collectors summarizes the state of the collectors that receive the pipeline. Candor does not update the status for small changes, so
-                  each count can differ from the actual value by up to 1% of the total.
+                  collectors summarizes the state of the collectors that receive the pipeline. Small changes do not trigger a status update, so each
+                  count can differ from the actual value by up to 1% of the total.
                 properties:
                   applied:
                     description: |-
@@ -355,8 +356,9 @@ spec:
                     format: date-time
                     type: string
                   fields:
-                    description: fields lists the names of the changed fields. If
-                      the pipeline was deleted, the list contains "pipeline" instead.
+                    description: fields lists the pipeline fields that the other client
+                      changed. If the pipeline was deleted, the list contains "pipeline"
+                      instead.
                     items:
                       maxLength: 64
                       type: string
@@ -403,7 +405,7 @@ spec:
               stack:
                 description: |-
                   stack identifies the Fleet Management stack that the status describes. If the credentials are changed to point to another stack,
-                  Candor applies the Pipeline there as if it were new.
+                  Candor treats the Pipeline as new and applies it to that stack.
                 maxLength: 64
                 type: string
               syncedHash:

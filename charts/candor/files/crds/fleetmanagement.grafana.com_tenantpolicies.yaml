@@ -105,7 +105,7 @@ spec:
               namespaceSelector:
                 description: |-
                   namespaceSelector selects the namespaces that the policy applies to. If set, the policy also applies to existing resources in the
-                  selected namespaces, regardless of who created them. If unset, the policy applies to the subjects' requests in all namespaces.
+                  selected namespaces, regardless of who created them. If unset, the policy applies to requests made by its subjects in any namespace.
                 properties:
                   matchExpressions:
                     description: matchExpressions is a list of label selector requirements.

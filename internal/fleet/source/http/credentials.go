@@ -20,7 +20,7 @@ const (
 // credentials holds the value of the Authorization header.
 type credentials struct {
 	authorization string
-	// secrets are the strings that must not appear in errors.
+	// secrets lists the strings that must not appear in errors.
 	secrets []string
 }
 
@@ -46,6 +46,6 @@ func readCredentials(secret map[string][]byte) (credentials, error) {
 		basic := base64.StdEncoding.EncodeToString([]byte(username + ":" + password))
 		return credentials{authorization: "Basic " + basic, secrets: []string{password, basic}}, nil
 	default:
-		return credentials{}, source.SecretUnreadable("the Secret must contain the %s key, or the %s and %s keys; remove secretRef if the server does not require authentication", tokenKey, usernameKey, passwordKey)
+		return credentials{}, source.SecretUnreadable("the Secret must contain either the %s key or both the %s and %s keys; remove secretRef if the server does not require authentication", tokenKey, usernameKey, passwordKey)
 	}
 }

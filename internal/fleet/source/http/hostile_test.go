@@ -67,7 +67,7 @@ func TestIncompleteResponsesAreRejected(t *testing.T) {
 	}
 }
 
-// startRawServer starts a server that sends the same bytes on each connection, regardless of the request.
+// startRawServer starts a server that writes the given response to every connection, regardless of the request.
 func startRawServer(t *testing.T, response string) *httptest.Server {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")

@@ -30,8 +30,8 @@ const (
 	maxResponse = 10 << 20
 	// maxRedirects is the maximum number of redirects to follow per fetch.
 	maxRedirects = 3
-	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum number of those bytes
-	// to include in a message.
+	// maxErrorResponse is the maximum number of bytes to read from an error response. maxErrorMessage is the maximum number of bytes from
+	// that response to include in an error message.
 	maxErrorMessage, maxErrorResponse = 200, 64 << 10
 )
 

@@ -338,7 +338,7 @@ func maskPorts(err error) string {
 	return regexp.MustCompile(`127\.0\.0\.1:\d+`).ReplaceAllString(fmt.Sprint(err), "127.0.0.1:PORT")
 }
 
-// fetchResult is the result of a fetch, including the records.
+// fetchResult combines a source.Result with the fetched records.
 type fetchResult struct {
 	source.Result
 	Records []source.Record

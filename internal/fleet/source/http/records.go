@@ -113,8 +113,8 @@ func (d *decoder) findList(path []string) error {
 	return err
 }
 
-// finish consumes the part of the response that follows the records. The objects argument is the number of enclosing objects that are still
-// open. finish returns an error if the response is truncated or has trailing data.
+// finish consumes the part of the response that follows the records. The `objects` argument is the number of enclosing objects that are
+// still open. finish returns an error if the response is truncated or has trailing data.
 func (d *decoder) finish(objects int) error {
 	if _, err := d.next(); err != nil { // the end of the list
 		return err
@@ -142,7 +142,7 @@ func (d *decoder) finish(objects int) error {
 	}
 }
 
-// skip reads a value of any size without storing it.
+// skip reads and discards the next value, regardless of its size.
 func (d *decoder) skip() error {
 	for depth := 0; ; {
 		token, err := d.next()
@@ -175,7 +175,7 @@ func (d *decoder) explainError(err error) error {
 	case errors.Is(d.body.readErr, errLargeElement):
 		return d.body.readErr
 	case errors.Is(d.body.readErr, gzip.ErrHeader), errors.Is(d.body.readErr, gzip.ErrChecksum), errors.As(d.body.readErr, new(flate.CorruptInputError)):
-		return errors.New("the response has Content-Encoding gzip, but is not valid gzip data")
+		return errors.New("the response's Content-Encoding is gzip, but the body is not valid gzip data")
 	case d.body.readErr != nil:
 		return fmt.Errorf("cannot read the response: %w", source.DescribeConnectionError(d.body.readErr))
 	case d.body.isEmpty():

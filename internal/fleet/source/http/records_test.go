@@ -100,7 +100,7 @@ func FuzzRecordsPath(f *testing.F) {
 		if err != nil {
 			return
 		}
-		// If decode accepts the body, it must find the same values as encoding/json.
+		// For any body that it accepts, decode must produce the same values as encoding/json.
 		var value any
 		decoder := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(body, []byte("\xef\xbb\xbf"))))
 		decoder.UseNumber()

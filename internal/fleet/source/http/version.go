@@ -13,8 +13,8 @@ import (
 // maxVersionLength is the maximum length of a version, in bytes.
 const maxVersionLength = 4 << 10
 
-// responseVersion returns the version of a response, or an empty string if the source does not support conditional requests. The version is
-// valid only for requests with the same URL, credentials and recordsPath.
+// responseVersion returns a version string based on the response's ETag and Last-Modified headers. It returns an empty string if the source
+// does not support conditional requests. The version is valid only for requests with the same URL, credentials and recordsPath.
 func (s *Source) responseVersion(response *http.Response) string {
 	tag, modified := response.Header.Get("ETag"), response.Header.Get("Last-Modified")
 	version := strings.Join([]string{s.hash(), tag, modified}, "\n")

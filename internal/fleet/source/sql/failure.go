@@ -21,7 +21,8 @@ import (
 const maxMessage = 200
 
 // describeError converts err to a fault that is safe to show to users. It omits driver messages, which can reveal usernames, database names
-// and addresses. The database's own message is included only if the query itself was rejected, since other messages can contain row data.
+// and addresses. The database's own message is included only if the database rejected the query, because other messages can contain row
+// data.
 func describeError(err error, limits limits) *fault.Fault {
 	var (
 		known         problem
@@ -54,7 +55,7 @@ func describeTimeout(limits limits) string {
 const (
 	invalidUser     = "the database rejected the username or password in the DSN"
 	missingDatabase = "the database named in the DSN does not exist"
-	deniedWrite     = "the query writes data, which is not allowed: "
+	deniedWrite     = "the query attempts to write data, which is not allowed: "
 	invalidQuery    = "the database rejected the query: "
 )
 

@@ -304,7 +304,7 @@ func leakyQuery(db testDatabase) string {
 	return "SELECT count(*), concat(a, floor(rand(0) * 2)) AS x FROM (SELECT 'hunter2' AS a UNION ALL SELECT 'hunter2' UNION ALL SELECT 'hunter2') t GROUP BY x"
 }
 
-// rewriteDSN returns db's DSN with the user, password and database name as modified by the change function.
+// rewriteDSN calls the change function to modify the user, password and database name in db's DSN, and returns the new DSN.
 func rewriteDSN(t *testing.T, db testDatabase, change func(user, password, database *string)) string {
 	t.Helper()
 	if db.driver == mysqlDriver {

@@ -20,7 +20,7 @@ import (
 )
 
 var (
-	// mysqlOptions are the driver options allowed in a DSN. Session variables are also allowed.
+	// mysqlOptions lists the driver options that are allowed in a DSN. Session variables are also allowed.
 	mysqlOptions = []string{
 		"allowCleartextPasswords", "allowFallbackToPlaintext", "allowNativePasswords", "charset", "checkConnLiveness", "clientFoundRows", "collation",
 		"columnsWithAlias", "connectionAttributes", "interpolateParams", "loc", "maxAllowedPacket", "parseTime", "readTimeout", "rejectReadOnly",
@@ -40,7 +40,7 @@ func openMySQL(dsn string, roots *x509.CertPool) (database, error) {
 	}
 	config, err := mysql.ParseDSN(dsn)
 	if err != nil || config.Addr == "" {
-		return nil, errors.New("is invalid: use user:password@tcp(host:3306)/database?tls=true, where tls is true, false, skip-verify or preferred")
+		return nil, errors.New("is invalid: use user:password@tcp(host:3306)/database?tls=true, where tls can be true, false, skip-verify or preferred")
 	}
 	if config.Net != "tcp" {
 		return nil, errors.New("must contain the server address in the form tcp(host:3306): only TCP connections are supported")

@@ -20,7 +20,7 @@ import (
 	"github.com/jackc/pgx/v5/pgtype"
 )
 
-// postgresOptions are the options allowed in a DSN. Options that refer to files are excluded.
+// postgresOptions lists the options that are allowed in a DSN. Options that refer to files are excluded.
 var postgresOptions = []string{
 	"host", "port", "dbname", "user", "password", "sslmode", "ssl", "sslnegotiation", "sslsni", "connect_timeout", "channel_binding",
 	"require_auth", "target_session_attrs", "min_protocol_version", "max_protocol_version", "application_name", "options", "search_path",
@@ -45,7 +45,7 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 		return nil, errors.New("is invalid: use postgres://user:password@host:5432/database?sslmode=verify-full " +
 			"with percent-encoded special characters in the password, or host=… user=… password=… dbname=…")
 	}
-	// By default, the driver also reads passwords and certificates from files in the home directory.
+	// Without the suffix, the driver would also read passwords and certificates from files in the home directory.
 	config, err := pgconn.ParseConfig(dsn + noFilesSuffix(dsn))
 	if err != nil {
 		return nil, errors.New("cannot be read")
@@ -63,7 +63,7 @@ func openPostgres(dsn string, roots *x509.CertPool) (database, error) {
 	return p, nil
 }
 
-// noFilesSuffix returns a suffix for dsn that stops the driver from reading any files.
+// noFilesSuffix returns the options to append to dsn so that the driver does not read any files.
 func noFilesSuffix(dsn string) string {
 	rest, isURL := strings.CutPrefix(dsn, "postgres://")
 	if !isURL {

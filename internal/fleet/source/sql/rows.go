@@ -20,7 +20,7 @@ type problem struct{ error }
 
 func problemf(format string, args ...any) error { return problem{fmt.Errorf(format, args...)} }
 
-// rowReader converts rows to records and enforces the row count and size limits.
+// rowReader converts rows to records and enforces the limits on the number of rows and their total size.
 type rowReader struct {
 	limits  limits
 	columns []string
@@ -41,7 +41,8 @@ func (r *rowReader) setColumns(columns []string) error {
 	return nil
 }
 
-// checkLimits adds a row's size, in bytes, to the running total. It returns an error if the row count or size limit is exceeded.
+// checkLimits adds a row's size, in bytes, to the running total. It returns an error if the number of rows or their total size exceeds the
+// limit.
 func (r *rowReader) checkLimits(size int) error {
 	if r.records >= r.limits.records {
 		return problemf("the query returned more than %d rows: add a filter, or use several ExternalAttributeSyncs", r.limits.records)
@@ -97,7 +98,8 @@ func parseFloat(text string) any {
 	return f
 }
 
-// formatTime reformats text as an RFC 3339 timestamp in UTC. Values that do not match layout, such as infinity, are returned unchanged.
+// formatTime reformats text as an RFC 3339 timestamp in UTC. Values that do not match the given layout, such as "infinity", are returned
+// unchanged.
 func formatTime(layout, text string) any {
 	t, err := time.Parse(layout, text)
 	if err != nil {

@@ -23,7 +23,7 @@ const (
 	mysqlDriver    = "mysql"
 )
 
-// Keys in the Secret referenced by secretRef.
+// These are the keys in the Secret referenced by secretRef.
 const (
 	dsnKey = "dsn"
 	// caKey is an optional key that holds additional PEM-encoded CA certificates.
@@ -68,8 +68,8 @@ type Source struct {
 
 var _ source.Source = &Source{}
 
-// New creates a Source from spec without connecting to the database. secret is the data from the credentials Secret. Errors are
-// *fault.Fault values.
+// New creates a Source from spec without connecting to the database. The `secret` argument is the data from the credentials Secret. Errors
+// are *fault.Fault values.
 func New(options Options, spec *fleetmanagementv1alpha1.SQLSource, secret map[string][]byte) (*Source, error) {
 	if spec.Driver != postgresDriver && spec.Driver != mysqlDriver {
 		return nil, source.Invalid("source.sql.driver must be %s or %s", postgresDriver, mysqlDriver)
@@ -111,7 +111,7 @@ func (s *Source) Target() string { return s.target }
 // Close does nothing, because each fetch closes its connection.
 func (s *Source) Close() error { return nil }
 
-// Fetch implements source.Source. It ignores the previously fetched version because query results have no version.
+// Fetch implements source.Source. It ignores the version argument because query results are not versioned.
 func (s *Source) Fetch(ctx context.Context, _ string, visit func(source.Record)) (source.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.limits.fetch)
 	defer cancel()

@@ -20,7 +20,8 @@ import (
 
 type signalPolicyValidator struct{ providers []string }
 
-// SetupSignalPolicyWebhook registers the webhook for SignalPolicies. providers lists the valid values for spec.providers.
+// SetupSignalPolicyWebhook registers the validating webhook for SignalPolicies. The providers argument lists the valid values for
+// spec.providers.
 func SetupSignalPolicyWebhook(mgr manager.Manager, providers []string) error {
 	err := builder.WebhookManagedBy(mgr, &candorv1alpha1.SignalPolicy{}).WithValidator(signalPolicyValidator{providers}).Complete()
 	if err != nil {

@@ -51,7 +51,7 @@ func (v suppressionValidator) ValidateDelete(context.Context, *candorv1alpha1.Su
 }
 
 // collectWarnings returns the admission warnings for s. If the OperatingPolicy cannot be read, the warning about the maximum age is
-// skipped. Users can still see the expiration time in the Suppression's status.
+// omitted. In that case, users can still see the expiration time in the Suppression's status.
 func (v suppressionValidator) collectWarnings(ctx context.Context, s *candorv1alpha1.Suppression) admission.Warnings {
 	var maxAge time.Duration
 	var operating candorv1alpha1.OperatingPolicy

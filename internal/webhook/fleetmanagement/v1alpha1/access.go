@@ -35,8 +35,8 @@ type targetAccess[T client.Object] struct {
 	spec   func(T) any
 }
 
-// authorizer returns a check that rejects a discovery if the requesting user lacks permission in the target namespace, or if the permission
-// cannot be verified. If o.Access is nil, authorizer returns nil.
+// authorizer returns a function that checks the requesting user's permission in a discovery's target namespace. The function rejects the
+// discovery if the permission is missing or cannot be verified. If o.Access is nil, authorizer returns nil.
 func (a targetAccess[T]) authorizer(o Options) authorizeFunc[T] {
 	if o.Access == nil {
 		return nil

@@ -20,8 +20,8 @@ import (
 
 // CollectorIDs finds Collectors by their ID.
 type CollectorIDs interface {
-	// FindDuplicate returns the namespace and name of another Collector in this cluster that has the same spec.id as c, or "" if there is
-	// none.
+	// FindDuplicate returns the namespace and name of another Collector in this cluster that has the same spec.id as c. It returns an empty
+	// string if there is no such Collector.
 	FindDuplicate(ctx context.Context, c *fleetmanagementv1alpha1.Collector) (duplicate string, err error)
 }
 
@@ -60,5 +60,5 @@ func checkID(ctx context.Context, c *fleetmanagementv1alpha1.Collector, ids Coll
 	case duplicate == "":
 		return nil
 	}
-	return []string{fmt.Sprintf("spec.id: Collector %s has the same ID, and only one Collector per ID takes effect: delete one of the two", duplicate)}
+	return []string{fmt.Sprintf("spec.id: Collector %s has the same ID, and only one Collector per ID takes effect: delete one of the two Collectors", duplicate)}
 }

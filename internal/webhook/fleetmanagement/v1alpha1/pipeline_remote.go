@@ -22,13 +22,13 @@ const remoteTimeout = 2 * time.Second
 
 // Checker sends Pipelines to Fleet Management for validation.
 type Checker interface {
-	// Check validates p without storing it in Fleet Management. If p is rejected, Check returns a Terminal fault with the reason
-	// ValidationError. Any other error means that the validation could not be completed.
+	// Check validates p without storing it in Fleet Management. If Fleet Management rejects p, Check returns a Terminal fault with the
+	// reason ValidationError. Any other error means that the validation could not be completed.
 	Check(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) error
 }
 
-// validateRemotely sends p to Fleet Management for validation. Validation is skipped for mirrors and for updates that leave a managed
-// pipeline unchanged. If the validation cannot be completed, p is accepted with a warning.
+// validateRemotely sends p to Fleet Management for validation. Validation is skipped if p is a mirror, or if p was already managed and the
+// update does not change the pipeline in Fleet Management. If the validation cannot be completed, p is accepted with a warning.
 func validateRemotely(ctx context.Context, old, p *fleetmanagementv1alpha1.Pipeline, o Options) ([]string, field.ErrorList) {
 	if o.Checker == nil || pipelines.IsMirror(p) || old != nil && !pipelines.IsMirror(old) && hashPipeline(old) == hashPipeline(p) {
 		return nil, nil

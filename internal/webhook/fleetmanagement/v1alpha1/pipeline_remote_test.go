@@ -24,7 +24,7 @@ import (
 // fakeChecker is a fake Checker that returns the same result for every Pipeline.
 type fakeChecker struct {
 	err error
-	// If hangs is true, Check blocks until its context is canceled.
+	// hangs makes Check block until its context is canceled.
 	hangs    bool
 	requests int
 }

@@ -22,8 +22,8 @@ import (
 
 // Names looks up Pipeline resources by their Fleet Management name.
 type Names interface {
-	// FindDuplicate returns the namespace and name of another Pipeline in this cluster that has the same Fleet Management name as p, or ""
-	// if there is none.
+	// FindDuplicate returns the namespace and name of another Pipeline in this cluster that has the same Fleet Management name as p. It
+	// returns an empty string if there is no such Pipeline.
 	FindDuplicate(ctx context.Context, p *fleetmanagementv1alpha1.Pipeline) (duplicate string, err error)
 }
 

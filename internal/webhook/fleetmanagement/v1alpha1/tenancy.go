@@ -43,12 +43,12 @@ type tenantRule[T client.Object] struct {
 	relevant func(T) any
 	// target, if set, returns a second namespace whose policies also apply, or "" if there is none.
 	target func(T) string
-	// check returns any rule violations. old is nil for a new object.
+	// check returns any rule violations. For a new object, the old argument is nil.
 	check func(old, obj T, rules tenant.Rules) field.ErrorList
 }
 
-// authorizer returns a check that enforces TenantPolicies and fails closed if they cannot be read. If o.Tenancy is nil, authorizer returns
-// nil.
+// authorizer returns a check that enforces TenantPolicies. The check rejects the request if the policies cannot be read. If o.Tenancy is
+// nil, authorizer returns nil.
 func (r tenantRule[T]) authorizer(o Options) authorizeFunc[T] {
 	if o.Tenancy == nil {
 		return nil
@@ -99,7 +99,7 @@ func (r tenantRule[T]) findViolations(old, obj T, rules tenant.Rules) field.Erro
 		return nil
 	}
 	if err := rules.InvalidPolicies(); err != nil {
-		return field.ErrorList{field.Forbidden(specPath, err.Error()+": ask an administrator to fix it")}
+		return field.ErrorList{field.Forbidden(specPath, err.Error()+": ask an administrator to fix the policy")}
 	}
 	return r.check(old, obj, rules)
 }
@@ -128,8 +128,8 @@ func checkAttributeSelector(s fleetmanagementv1alpha1.PolicySelector, rules tena
 	return append(checkSelector(path, s.Matchers, s.CollectorIDs, rules), toFieldErrors(path, rules.CheckUnknownCollectors())...)
 }
 
-// pipelineTenancy checks a Pipeline's matchers. An additional check applies if the Pipeline starts referring to an existing pipeline or
-// stops being a mirror, because that pipeline's matchers are unknown during admission.
+// pipelineTenancy checks a Pipeline's matchers. The matchers of an existing pipeline in Fleet Management are unknown during admission. An
+// additional check therefore applies if the Pipeline starts referring to an existing pipeline or stops being a mirror.
 var pipelineTenancy = tenantRule[*fleetmanagementv1alpha1.Pipeline]{
 	relevant: func(p *fleetmanagementv1alpha1.Pipeline) any { return []any{p.Spec, existingPipeline(p)} },
 	check: func(old, obj *fleetmanagementv1alpha1.Pipeline, rules tenant.Rules) field.ErrorList {
@@ -142,7 +142,7 @@ var pipelineTenancy = tenantRule[*fleetmanagementv1alpha1.Pipeline]{
 	},
 }
 
-// existingPipeline returns the settings that determine which existing pipeline is mirrored or adopted by p. The result is nil if p does not
+// existingPipeline returns the settings that determine which existing pipeline p mirrors or adopts. The result is nil if p does not
 // refer to an existing pipeline.
 func existingPipeline(p *fleetmanagementv1alpha1.Pipeline) []string {
 	mirror, adopts := pipelines.IsMirror(p), p.Spec.AdoptionPolicy == fleetmanagementv1alpha1.AdoptIfUnmanaged
@@ -177,8 +177,8 @@ var collectorTenancy = tenantRule[*fleetmanagementv1alpha1.Collector]{
 	},
 }
 
-// checkCollector returns the reason the collector is forbidden, or "" if it is allowed. Attributes are read from the status, which users
-// cannot change in the same request. If the collector is not registered yet, only its ID is known.
+// checkCollector returns the reason why the rules forbid the collector, or "" if they allow it. Attributes are read from the status, which
+// users cannot change in the same request. If the collector is not registered yet, only its ID is known.
 func checkCollector(old, obj *fleetmanagementv1alpha1.Collector, rules tenant.Rules) string {
 	switch {
 	case old != nil && old.Status.Registered:
@@ -190,8 +190,8 @@ func checkCollector(old, obj *fleetmanagementv1alpha1.Collector, rules tenant.Ru
 	}
 }
 
-// valueWithoutCandor returns the value that the attribute named key would have if Candor had not set it. A remote attribute takes
-// precedence over a local one unless key is reserved.
+// valueWithoutCandor returns the value that the given attribute would have if Candor had not set it. A remote attribute takes precedence
+// over a local one unless the key has the reserved prefix.
 func valueWithoutCandor(status fleetmanagementv1alpha1.CollectorStatus, key string) string {
 	if strings.HasPrefix(key, attributes.ReservedPrefix) {
 		return status.LocalAttributes[key]
@@ -242,7 +242,7 @@ var collectorDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.CollectorDis
 	},
 }
 
-// pipelineDiscoveryTenancy forbids tenants from using PipelineDiscoveries, which list every pipeline in the stack.
+// pipelineDiscoveryTenancy prevents tenants from using PipelineDiscoveries, because a PipelineDiscovery lists every pipeline in the stack.
 var pipelineDiscoveryTenancy = tenantRule[*fleetmanagementv1alpha1.PipelineDiscovery]{
 	relevant: func(d *fleetmanagementv1alpha1.PipelineDiscovery) any { return d.Spec },
 	target:   func(d *fleetmanagementv1alpha1.PipelineDiscovery) string { return d.Spec.TargetNamespace },

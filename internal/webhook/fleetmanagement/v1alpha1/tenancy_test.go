@@ -32,7 +32,7 @@ const operator = "system:serviceaccount:candor:manager"
 type fakeTenancy struct {
 	all []tenant.Policy
 	err error
-	// missing is the name of a namespace for which the first missingRequests lookups return a not-found error.
+	// missing is the name of a namespace that is initially reported as not found. The missingRequests field sets how many lookups fail.
 	missing         string
 	missingRequests int
 	requests        []string
@@ -131,7 +131,7 @@ func markRegistered(c *fleetmanagementv1alpha1.Collector, os string) *fleetmanag
 	return c
 }
 
-// bindValidator binds v to old and obj, so that one test table can hold cases for different kinds.
+// bindValidator returns a function that validates old and obj with v. This allows one test table to hold cases for different kinds.
 func bindValidator[T client.Object](v func(Options) validator[T], old, obj T) func(context.Context, Options) error {
 	return func(ctx context.Context, o Options) error { return validate(ctx, v(o), old, obj) }
 }

@@ -38,15 +38,15 @@ type Options struct {
 	Tenancy Tenancy
 	// Self is the manager's username. TenantPolicies do not apply to this user.
 	Self string
-	// Access checks permissions in a discovery's target namespace. If it is nil, permissions are not checked.
+	// Access checks the user's permissions in the target namespace of a discovery resource. If it is nil, permissions are not checked.
 	Access Access
 }
 
-// authorizeFunc checks whether the requesting user may create or update an object, and returns any violations. old is nil for a new object.
-// A non-nil error means that the check could not be completed.
+// authorizeFunc checks whether the requesting user may create or update an object, and returns any violations. For a new object, the old
+// argument is nil. A non-nil error means that the check could not be completed.
 type authorizeFunc[T client.Object] func(ctx context.Context, old, obj T) (field.ErrorList, error)
 
-// validator implements admission.Validator for one kind. On create, each check is called with old set to nil.
+// validator implements admission.Validator for one kind. For create requests, each check receives nil as the old object.
 type validator[T client.Object] struct {
 	kind       string
 	disabledBy string
