@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"go.opentelemetry.io/otel/trace"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -146,10 +145,11 @@ func New(ctx context.Context, cfg *rest.Config, options Options, deps Dependenci
 
 func managerOptions(options Options, deps Dependencies, certificate *webhookcert.Certificate) ctrl.Options {
 	return ctrl.Options{
-		Scheme:   NewScheme(),
-		Cache:    cacheOptions(),
-		NewCache: newCache,
-		Client:   clientOptions(),
+		Scheme:    NewScheme(),
+		Cache:     cacheOptions(),
+		NewCache:  newCache,
+		Client:    client.Options{Cache: &client.CacheOptions{EnableReadYourWritesConsistency: ptr.To(true)}},
+		NewClient: newClient,
 		Controller: ctrlconfig.Controller{
 			SkipNameValidation: ptr.To(deps.SkipNameValidation), ReconciliationTimeout: reconcileTimeout,
 		},
@@ -166,28 +166,6 @@ func managerOptions(options Options, deps Dependencies, certificate *webhookcert
 		RetryPeriod:                   &options.RetryPeriod,
 		GracefulShutdownTimeout:       ptr.To(shutdownTimeout),
 	}
-}
-
-// clientOptions returns the options for a client that reads from the cache. Field validation is disabled because typed objects cannot have
-// unknown or duplicate fields.
-func clientOptions() client.Options {
-	return client.Options{
-		Cache:           &client.CacheOptions{EnableReadYourWritesConsistency: ptr.To(true)},
-		FieldValidation: metav1.FieldValidationIgnore,
-	}
-}
-
-// newHTTP1Client returns a client that uses less CPU time per write than the manager's client, but is slower to detect a broken connection.
-// Use it only for writes that cost nothing to repeat. See ADR 53.
-func newHTTP1Client(mgr manager.Manager) (client.Client, error) {
-	cfg, options := rest.CopyConfig(mgr.GetConfig()), clientOptions()
-	cfg.NextProtos = []string{"http/1.1"}
-	options.Scheme, options.Mapper, options.Cache.Reader = mgr.GetScheme(), mgr.GetRESTMapper(), mgr.GetCache()
-	c, err := client.New(cfg, options)
-	if err != nil {
-		return nil, fmt.Errorf("creating an HTTP/1.1 client: %w", err)
-	}
-	return c, nil
 }
 
 func metricsOptions(options Options) metricsserver.Options {

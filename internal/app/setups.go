@@ -11,7 +11,6 @@ import (
 
 	"k8s.io/client-go/metadata"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -118,8 +117,6 @@ type builder struct {
 	models    *candorcontroller.Models
 	exploits  *exploits.Store
 	fleet     *fleet
-	// http1Client is the client for the report and finding controllers, which send most of the writes.
-	http1Client client.Client
 	// reportLimit limits the memory used by each namespace's reports.
 	reportLimit *packed.Limit
 	// watchdog is nil if leader election is disabled or Dependencies.Exit is unset.
@@ -148,9 +145,6 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 	}
 	// Start with empty exploit data. The operatingpolicy controller loads the data, but that controller might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
-	if b.http1Client, err = newHTTP1Client(mgr); err != nil {
-		return nil, err
-	}
 	b.models, err = options.Models.newModels()
 	return b, err
 }
@@ -212,7 +206,7 @@ func (b *builder) logMissingCRDs(s setup) error {
 
 func addReports(b *builder, workers int) error {
 	r := &candorcontroller.ReportReconciler{
-		Client: b.http1Client, APIReader: b.mgr.GetAPIReader(), Providers: b.providers, Workloads: b.workloads, Clock: b.deps.Clock,
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Providers: b.providers, Workloads: b.workloads, Clock: b.deps.Clock,
 		Grace: b.options.EvidenceGrace, Metrics: b.metrics, Exploits: b.exploits,
 	}
 	if err := r.SetupWithManager(b.mgr, controller.TypedOptions[signals.Identity]{
@@ -256,7 +250,7 @@ func (b *builder) newGate(reportType signals.ReportType, r *candorcontroller.Rep
 
 func addFindings(b *builder, workers int) error {
 	r := &candorcontroller.FindingReconciler{
-		Client: b.http1Client, Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
+		Client: b.mgr.GetClient(), Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock,
 		Retention: b.options.FindingRetention, Metrics: b.metrics, APIReader: b.mgr.GetAPIReader(), Models: b.models,
 	}
 	return r.SetupWithManager(b.mgr, b.controllerOptions(workers))

@@ -68,7 +68,7 @@ type SyncResult struct {
 	Silent bool
 	// Gone is true if Sync deleted the object. In that case, the Reconciler skips the status update.
 	Gone bool
-	// AfterStatusUpdate, if set, is called after the status has been updated.
+	// AfterStatusUpdate, if set, is called after the status has been updated, even if Sync returned an error.
 	AfterStatusUpdate func()
 }
 

@@ -45,6 +45,17 @@ func TestSuccessUpdatesTheStatusAndRecordsAnEvent(t *testing.T) {
 	}))
 }
 
+func TestAfterStatusUpdateIsCalledIfSyncFails(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture(t, newObject())
+	failure := errors.New("connection reset")
+	_, err := f.reconcile(syncer(func(*testObject) (SyncResult, error) {
+		return SyncResult{AfterStatusUpdate: func() { f.actions = append(f.actions, "AfterStatusUpdate") }}, failure
+	}))
+	g.Expect(err).To(MatchError(failure))
+	g.Expect(f.actions).To(HaveExactElements("status", HavePrefix("event Warning"), "AfterStatusUpdate"))
+}
+
 func TestUnchangedStatusIsNotWritten(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture(t, newObject())

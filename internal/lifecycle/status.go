@@ -42,7 +42,7 @@ func newStatusUpdate(result SyncResult, err error) statusUpdate {
 		return statusUpdate{SyncResult: result}
 	}
 	f := fault.Of(err, reasonFailed)
-	result = SyncResult{Reason: f.Reason, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: f.After}
+	result = SyncResult{Reason: f.Reason, Message: err.Error(), Status: metav1.ConditionFalse, PollAfter: f.After, AfterStatusUpdate: result.AfterStatusUpdate}
 	if f.Unclear {
 		result.Status = metav1.ConditionUnknown
 	}

@@ -99,9 +99,6 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 			return r.deleteFinding(ctx, f)
 		}
 	}
-	if err := r.updateExplanation(ctx, f); err != nil {
-		return lifecycle.SyncResult{}, err
-	}
 
 	result := verifiedCondition(f, previous.VerificationOutcome, isManaged)
 	result.PollAfter = earliest(earliest(untilTime(expiration, now), untilTime(suppressedUntil, now)), untilTime(deadlineCheck, now))
@@ -124,7 +121,8 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 			lifecycle.RecordEvent(r.Recorder, f, kind, c.Reason, c.Message)
 		}
 	}
-	return result, nil
+	// The status is stored even if the Explanation cannot be created, so the events must be recorded in that case too.
+	return result, r.updateExplanation(ctx, f)
 }
 
 // updateDeadline sets deadlineStartTime, dueTime and the Overdue condition. It returns the time of the next check and reports whether the
@@ -265,7 +263,7 @@ func (r *FindingReconciler) SetupWithManager(mgr manager.Manager, options contro
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{})
 		}), builder.WithPredicates(modelOrSuppressionLimitChanged))
 	b = r.watchExplanations(b)
-	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionVerified)
+	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionVerified)
 }
 
 // modelOrSuppressionLimitChanged matches OperatingPolicy updates that change the model or the maximum age of Suppressions. Other updates,
@@ -302,9 +300,9 @@ func listCachedFindings(ctx context.Context, cache client.Reader, namespace stri
 }
 
 // completeWithCondition builds a controller that sets a condition of the given type after each reconciliation.
-func completeWithCondition[T lifecycle.Object](b *builder.Builder, mgr manager.Manager, c client.Client, clk clock.PassiveClock, syncer lifecycle.Syncer[T], condition string) error {
-	err := b.Complete(reconcile.AsReconciler(c, &lifecycle.Reconciler[T]{
-		Client: c, Recorder: mgr.GetEventRecorder("candor"), Syncer: syncer, Condition: condition, Now: clk.Now,
+func completeWithCondition[T lifecycle.Object](b *builder.Builder, mgr manager.Manager, c clock.PassiveClock, syncer lifecycle.Syncer[T], condition string) error {
+	err := b.Complete(reconcile.AsReconciler(mgr.GetClient(), &lifecycle.Reconciler[T]{
+		Client: mgr.GetClient(), Recorder: mgr.GetEventRecorder("candor"), Syncer: syncer, Condition: condition, Now: c.Now,
 	}))
 	if err != nil {
 		return fmt.Errorf("setting up the controller: %w", err)

@@ -115,7 +115,7 @@ func (r *OperatingPolicyReconciler) SetupWithManager(mgr manager.Manager, option
 	b := lifecycle.BuilderFor(mgr, options, "operatingpolicy", &candorv1alpha1.OperatingPolicy{}).
 		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(countDelay, requestsForPolicy)).
 		Watches(&candorv1alpha1.Finding{}, enqueueAfter(recountDelay, requestsForPolicy), builder.WithPredicates(exploitedChanged))
-	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionReady)
+	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
 // exploitedChanged matches the Finding events that can affect the OperatingPolicy's status.exploitedVulnerabilities.

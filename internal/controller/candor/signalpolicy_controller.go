@@ -278,7 +278,7 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueAfter(countDelay, allPolicies), specChanged).
 		Watches(&candorv1alpha1.Explanation{}, enqueueAfter(recountDelay, r.policiesForExplanation)).
 		WatchesRawSource(source.Func(r.watchProviders))
-	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionReady)
+	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
 // findingCountChanged matches the Finding events that can affect the counts in a SignalPolicy's status. It skips the initial list,

@@ -104,7 +104,7 @@ func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options co
 		Watches(&candorv1alpha1.OperatingPolicy{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SuppressionList{})
 		}), builder.WithPredicates(predicate.GenerationChangedPredicate{}))
-	return completeWithCondition(b, mgr, r.Client, r.Clock, r, candorv1alpha1.ConditionReady)
+	return completeWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
 // requestsForFinding returns a request for each Suppression that matches the Finding or any of its entries.
