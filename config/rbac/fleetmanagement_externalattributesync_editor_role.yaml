@@ -2,8 +2,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: externalattributesync-editor-role
-# Not bound by default, and not aggregated into the standard roles: users with this role can change the whole Fleet Management stack. Only
-# the manager can change the status, because Candor restores collector attributes from the status.
+# This role is not bound by default or aggregated into the standard roles, because users with this role can change the whole Fleet
+# Management stack. Only the manager can change the status, because Candor restores collector attributes from the status.
 rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [externalattributesyncs]

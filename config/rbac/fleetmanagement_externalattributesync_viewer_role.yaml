@@ -2,7 +2,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: externalattributesync-viewer-role
-# Not bound by default, and not aggregated into the standard roles: the status contains data from external sources.
+# This role is not bound by default or aggregated into the standard roles, because the status contains data from external sources.
 rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [externalattributesyncs, externalattributesyncs/status]

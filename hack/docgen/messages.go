@@ -75,8 +75,8 @@ func messagesPage() (string, error) {
 	return page, err
 }
 
-// sectionFor returns the section that text belongs in, or "" if text is not a message. path is the source file, and the "function" argument
-// names the function that text is passed to.
+// sectionFor returns the section that text belongs in, or "" if text is not a message. The path and function arguments identify the source
+// file and the function that receives the text.
 func sectionFor(path, function, text string) string {
 	switch {
 	case !sentence.MatchString(text) && !phrase.MatchString(text), errorContext.MatchString(text), strings.HasPrefix(text, "kubectl "), strings.Contains(text, "SET LOCAL"):

@@ -191,7 +191,7 @@ var _ = Describe("Candor installed with OLM", Ordered, func() {
 		Expect(getCSVField(ctx, current, "{.metadata.name}")).NotTo(BeEmpty(), "the current version is kept")
 	})
 
-	It("keeps the Findings during the documented uninstall steps until the CRDs are deleted", func(ctx SpecContext) {
+	It("keeps the Findings until the documented uninstall procedure deletes the CRDs", func(ctx SpecContext) {
 		commands := documentedScripts("uninstall", "Uninstall with OLM")
 		runShell(ctx, commands[0])
 		// To detect a manager that ignores SIGTERM, the timeout must be shorter than the termination grace period (300 seconds).

@@ -143,10 +143,10 @@ const (
 	// ReasonListCollectorsFailed means that Candor could not list the collectors. Candor retries the request.
 	ReasonListCollectorsFailed = "ListCollectorsFailed"
 	// ReasonUpsertFailed means that Candor could not create some resources, for example because the target namespace does not exist. Candor
-	// retries the request.
+	// tries to create them again.
 	ReasonUpsertFailed = "UpsertFailed"
 	// ReasonStaleProcessingFailed means that Candor could not update or delete the resources whose pipelines or collectors were removed
-	// from Fleet Management. Candor retries the request.
+	// from Fleet Management. Candor tries again.
 	ReasonStaleProcessingFailed = "StaleProcessingFailed"
 	// ReasonRemovalSuspended means that a mass removal of resources is awaiting approval.
 	ReasonRemovalSuspended = "RemovalSuspended"

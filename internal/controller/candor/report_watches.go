@@ -293,7 +293,7 @@ func (r *ReportReconciler) identitiesForReports(ctx context.Context, index, key 
 }
 
 // resolveSubjects maps subjects to the identities of their workloads. It skips subjects that refer to a ReplicaSet or Job that is not in
-// the cache. If that ReplicaSet or Job is cached later, its own event enqueues the identity.
+// the cache. If that ReplicaSet or Job is added to the cache later, the resulting watch event enqueues the workload's identity.
 func (r *ReportReconciler) resolveSubjects(ctx context.Context, reportType signals.ReportType, subjects []signals.Subject) []signals.Identity {
 	var ids []signals.Identity
 	for _, subject := range subjects {

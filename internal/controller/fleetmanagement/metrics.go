@@ -163,7 +163,7 @@ func (m *Metrics) CountCollectors(mgr manager.Manager, cache *collectors.Cache) 
 	})
 }
 
-// CountPolicies adds metrics for the RemoteAttributePolicies. Only the leader exports them.
+// CountPolicies registers the RemoteAttributePolicy metrics. Only the leader exports them.
 func (m *Metrics) CountPolicies(mgr manager.Manager) {
 	m.scrape.add(kindMetrics{
 		kind: "RemoteAttributePolicy", list: &fleetmanagementv1alpha1.RemoteAttributePolicyList{}, reader: mgr.GetCache(), elected: mgr.Elected(),

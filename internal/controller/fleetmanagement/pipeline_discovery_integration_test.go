@@ -304,7 +304,7 @@ var _ = Describe("A PipelineDiscovery with onPipelineRemoved set to Delete", fun
 		eventually(env, env.discoveryReady(ctx)).Should(Equal("False/RemovalSuspended"))
 		expectUnchanged(ctx, env, names)
 		Expect(env.discoveryCondition(ctx, fleetmanagementv1alpha1.ConditionRemovalSuspended)()).To(Equal("True/RemovalSuspended"))
-		Expect(env.discoveryMessage(ctx)).To(match.Substrings("10 of", "20 pipelines", "approve-removal"))
+		Expect(env.discoveryMessage(ctx)).To(match.Substrings("10 of", "20 imported", "approve-removal"))
 		Expect(env.fleet.Count("GetPipeline")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"True/ReadOnly": 10, "False/ReadOnly": 10}))
 		env.expectNoRequests(func() { env.reconcileDiscovery() })

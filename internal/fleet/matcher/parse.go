@@ -82,7 +82,7 @@ func parseName(text string) (name, rest string, err error) {
 	case strings.ContainsRune("{}", rune(text[0])):
 		return "", "", errors.New(`a matcher must not be enclosed in braces: use the form name="value"`)
 	case text[0] == '\'':
-		return "", "", errors.New(`a name must not be in single quotes: use the form name="value"`)
+		return "", "", errors.New(`a name must not be enclosed in single quotes: use the form name="value"`)
 	case strings.ContainsRune("=!~", rune(text[0])):
 		return "", "", errors.New(`a matcher must start with an attribute name: use the form name="value"`)
 	}
@@ -129,7 +129,7 @@ func parseValue(name string, op Operator, text string) (string, error) {
 		return "", fmt.Errorf(`unexpected %s after the quoted value: escape " in the value as \", or add each matcher as a separate item`, quoteFirstRune(trimLeft(rest)))
 	}
 	if text[0] == '\'' && strings.HasSuffix(text, "'") && strings.Count(text, "'") == 2 {
-		return "", fmt.Errorf("a value must not be in single quotes: use %s", formatExample(name, op, strings.Trim(text, "'")))
+		return "", fmt.Errorf("a value must not be enclosed in single quotes: use %s", formatExample(name, op, strings.Trim(text, "'")))
 	}
 	return "", fmt.Errorf("a value that contains %s must be in double quotes: use %s, or add each matcher as a separate item",
 		quoteFirstRune(rest), formatExample(name, op, text))

@@ -2,7 +2,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: collectordiscovery-viewer-role
-# Not bound by default, and not aggregated into the standard roles.
+# This role is not bound by default or aggregated into the standard roles.
 rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [collectordiscoveries, collectordiscoveries/status]

@@ -2,7 +2,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: pipeline-viewer-role
-# Not bound by default, and not aggregated into the standard roles: pipeline contents can be confidential.
+# This role is not bound by default or aggregated into the standard roles, because pipeline contents can be confidential.
 rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [pipelines, pipelines/status]

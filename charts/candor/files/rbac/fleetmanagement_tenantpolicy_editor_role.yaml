@@ -2,8 +2,8 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: tenantpolicy-editor-role
-# Not bound by default, and not aggregated into other roles: users with this role can change every tenant's restrictions. Do not bind this
-# role to tenants.
+# This role is not bound by default or aggregated into the standard roles, because users with this role can change every tenant's
+# restrictions. Do not bind this role to tenants.
 rules:
 - apiGroups: [fleetmanagement.grafana.com]
   resources: [tenantpolicies]
