@@ -176,7 +176,7 @@ var _ = Describe("A CollectorDiscovery", func() {
 			env.fleet.DeleteCollector(id)
 		}
 		env.discoverAgain()
-		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(match.Substrings("20 of", "20 collectors", "approve-removal"))
+		eventually(env, func() string { return env.discoveryMessage(ctx) }).Should(match.Substrings("20 of", "20 imported", "approve-removal"))
 		Expect(env.resourceNames(ctx)()).To(Equal(collectorNames(20)))
 		Expect(env.fleet.Count("GetCollector")).To(BeZero())
 		eventually(env, env.countByReady(ctx)).Should(Equal(map[string]int{"False/NotRegistered": 20}))
