@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
@@ -33,7 +34,8 @@ func TestOnlyFrequentWritesUseHTTP1(t *testing.T) {
 	scheme := NewScheme()
 	c, err := newClient(cfg, client.Options{Scheme: scheme, Mapper: testrestmapper.TestOnlyStaticRESTMapper(scheme), HTTPClient: httpClient})
 	g.Expect(err).NotTo(HaveOccurred())
-	protocolOf := func(error) string {
+	protocolOf := func(err error) string {
+		g.Expect(apierrors.IsForbidden(err)).To(BeTrue(), "the client receives the response")
 		var request *http.Request
 		g.Expect(requests).To(Receive(&request))
 		g.Expect(request.Header.Get("Authorization")).To(Equal("Bearer token"))

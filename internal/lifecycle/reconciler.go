@@ -55,7 +55,7 @@ type Deleter[T Object] interface {
 	Delete(ctx context.Context, obj T) error
 }
 
-// SyncResult is the result of a successful Sync.
+// SyncResult is the result of Sync. If Sync returns an error, only AfterStatusUpdate is used.
 type SyncResult struct {
 	Reason, Message string
 	// Status is the condition's status. It defaults to True. Setting it to False does not cause a retry.
@@ -68,7 +68,8 @@ type SyncResult struct {
 	Silent bool
 	// Gone is true if Sync deleted the object. In that case, the Reconciler skips the status update.
 	Gone bool
-	// AfterStatusUpdate, if set, is called after the status has been updated, even if Sync returned an error.
+	// AfterStatusUpdate, if set, is called after the status has been updated, even if Sync returned an error. It is not called after a
+	// conflict or ErrPending.
 	AfterStatusUpdate func()
 }
 

@@ -121,7 +121,7 @@ func (r *FindingReconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding)
 			lifecycle.RecordEvent(r.Recorder, f, kind, c.Reason, c.Message)
 		}
 	}
-	// The status is stored even if the Explanation cannot be created, so the events must be recorded in that case too.
+	// Return the result even if there is an error. The status is still stored, so a retry would not record these events.
 	return result, r.updateExplanation(ctx, f)
 }
 

@@ -403,11 +403,7 @@ func (r *discoveryRun) finish(plan discovery.Plan, failure error, changed bool, 
 			*lastSuccess = *lastSync
 		}
 	}
-	if failure != nil {
-		result.AfterStatusUpdate()
-		return lifecycle.SyncResult{}, failure
-	}
-	return result, nil
+	return result, failure
 }
 
 func (r *discoveryRun) suspendedMessage(s discovery.Suspension) string {
