@@ -67,7 +67,7 @@ func messagesPage() (string, error) {
 		})
 		return nil
 	})
-	page := "This page lists the messages that Candor produces. An ellipsis (…) stands for a name, a number or another message.\n" +
+	page := "This page lists the messages that Candor produces. An ellipsis (…) represents a name, a number or another message.\n" +
 		"Errors can appear in conditions, events and logs, often after the name of a field or flag.\n"
 	for _, section := range []string{conditionMessages, admissionMessages, notificationMessages, pluginMessages, logMessages, otherMessages} {
 		page += "\n## " + section + "\n\n" + strings.Join(sets.List(sets.New(messages[section]...)), "")

@@ -131,7 +131,7 @@ func TestUnknownActionsBecomeNone(t *testing.T) {
 	}
 }
 
-// In the expected output, "LINK" stands for removedLink.
+// In the expected output, "LINK" is a placeholder for removedLink.
 func TestTextFromModelsContainsNoLinks(t *testing.T) {
 	for name, test := range map[string]struct{ input, want string }{
 		"plain text":                              {"libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2", "libc6 < 2.36-9 & zlib >= 1.3 (see [0] and a[1]), openssl@3.0.2"},

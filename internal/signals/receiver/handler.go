@@ -28,8 +28,8 @@ const (
 	// rejectionTime is the minimum time taken to reject invalid credentials. The delay hides the time spent reading a Secret, so that
 	// clients cannot use response times to discover which SignalPolicies exist.
 	rejectionTime = 250 * time.Millisecond
-	// backendTimeout is the timeout for reading the credentials and writing the Finding.
-	backendTimeout = 10 * time.Second
+	// storeTimeout is the timeout for reading the credentials and writing the Finding.
+	storeTimeout = 10 * time.Second
 	// signalsPerSecond and signalBurst set the rate limit for each SignalPolicy. Each replica enforces the limit separately.
 	signalsPerSecond, signalBurst = 10, 50
 	// maxLimiters is the maximum number of rate limiters to keep in memory. The least recently used one is evicted first.
@@ -91,7 +91,7 @@ func (h *handler) receive(w http.ResponseWriter, r *http.Request) response {
 	}
 
 	startTime := h.Clock.Now()
-	ctx, cancel := context.WithTimeout(r.Context(), backendTimeout)
+	ctx, cancel := context.WithTimeout(r.Context(), storeTimeout)
 	defer cancel()
 	credentials, err := h.Store.GetCredentials(ctx, policy)
 	if err != nil {
