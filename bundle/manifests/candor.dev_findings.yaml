@@ -182,8 +182,9 @@ spec:
                     maxLength: 64
                     type: string
                   digest:
-                    description: digest is the hex-encoded SHA-256 digest of all entries.
-                      The entries' messages are not included in the digest.
+                    description: |-
+                      digest is the hex-encoded SHA-256 digest of all entries, without their messages. It keeps its value while canonicalDigest or
+                      versionlessDigest does.
                     maxLength: 64
                     type: string
                   epssPercentile:
@@ -362,6 +363,12 @@ spec:
                     - MEDIUM
                     - HIGH
                     - CRITICAL
+                    type: string
+                  versionlessDigest:
+                    description: |-
+                      versionlessDigest is the digest of the entries without their installed versions. It lets the fingerprint stay the same when a new
+                      version of a package has the same vulnerabilities. This field is unset if no entry has an installed version.
+                    maxLength: 64
                     type: string
                   worstUnmuted:
                     description: worstUnmuted is deprecated. Candor moves the value

@@ -79,6 +79,18 @@ func (e Evidence) canonicalDigest() string {
 	return Evidence{Entries: SortEntries(canonical)}.Digest()
 }
 
+// versionlessDigest returns a hash of the entries without their installed versions. It returns an empty string if no entry has one.
+func (e Evidence) versionlessDigest() string {
+	if !slices.ContainsFunc(e.Entries, func(entry Entry) bool { return entry.Installed != "" }) {
+		return ""
+	}
+	data := make([]byte, 0, hashBufferBytes)
+	for _, entry := range e.Entries {
+		data = appendFields(data, entry.ID, entry.Package, SortVersions(entry.Fixed), entry.Rank.String())
+	}
+	return sha256Hex(data)
+}
+
 // SortVersions sorts a comma-separated list. The order is alphabetical, because it only has to be repeatable.
 func SortVersions(list string) string {
 	if !strings.Contains(list, ",") {
@@ -89,13 +101,14 @@ func SortVersions(list string) string {
 	return strings.Join(versions, ", ")
 }
 
-// Matches reports whether stored, which may be nil, has the same entries as e in any spelling.
+// Matches reports whether stored, which may be nil, has the same entries as e, in any spelling and with any installed versions.
 func (e Evidence) Matches(stored *candorv1alpha1.Evidence) bool {
 	if stored == nil || int(stored.Total) != len(e.Entries) {
 		return false
 	}
 	digest := e.Digest()
-	return digest == stored.Digest || cmp.Or(e.canonicalDigest(), digest) == cmp.Or(stored.CanonicalDigest, stored.Digest)
+	return digest == stored.Digest || cmp.Or(e.canonicalDigest(), digest) == cmp.Or(stored.CanonicalDigest, stored.Digest) ||
+		stored.VersionlessDigest != "" && stored.VersionlessDigest == e.versionlessDigest()
 }
 
 func (e Evidence) countEvents() int32 {
@@ -145,12 +158,13 @@ func (e Evidence) topEntries(subjectName, workloadName string, maxBytes int) []c
 	return top
 }
 
-// HashTopEntries returns a hash of a Finding's top entries. The wording of messages is excluded because a new scanner version may change
-// it. Whether there is a message is included, so that messages that can contain secrets are removed from existing Findings.
+// HashTopEntries returns a hash of a Finding's top entries. The wording of messages and the order of fixed versions are excluded because
+// they can differ between scans. Whether there is a message is included, so that messages that can contain secrets are removed.
 func HashTopEntries(top []candorv1alpha1.Entry) string {
 	data := make([]byte, 0, hashBufferBytes)
 	for _, e := range top {
-		data = appendFields(data, e.ID, e.Severity, e.Package, e.InstalledVersion, e.FixedVersion, strconv.FormatBool(e.Event), strconv.FormatBool(e.Message == ""))
+		data = appendFields(data, e.ID, e.Severity, e.Package, e.InstalledVersion, SortVersions(e.FixedVersion),
+			strconv.FormatBool(e.Event), strconv.FormatBool(e.Message == ""))
 	}
 	return sha256Hex(data)[:16]
 }

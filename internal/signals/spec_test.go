@@ -6,6 +6,7 @@ package signals
 import (
 	"encoding/json"
 	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 
@@ -77,7 +78,8 @@ func TestSpec(t *testing.T) {
 		Observed: candorv1alpha1.OutcomeStillPresent,
 		Evidence: &candorv1alpha1.Evidence{
 			Digest: evidence.Digest(), Total: 1, Fixable: 1, BySeverity: candorv1alpha1.SeverityCounts{High: 1}, Artifact: artifact,
-			Top: []candorv1alpha1.Entry{{ID: "CVE-2026-1", Severity: "HIGH", Package: "openssl", InstalledVersion: "3.0.1", FixedVersion: "3.0.2", Message: "a buffer overflow"}},
+			VersionlessDigest: hashFields("CVE-2026-1", "openssl", "3.0.2", "HIGH"),
+			Top:               []candorv1alpha1.Entry{{ID: "CVE-2026-1", Severity: "HIGH", Package: "openssl", InstalledVersion: "3.0.1", FixedVersion: "3.0.2", Message: "a buffer overflow"}},
 		},
 	}
 	id := Identity{Provider: "trivy", Namespace: "team-a", Kind: "Deployment", Name: "web", Container: "nginx"}
@@ -91,6 +93,55 @@ func TestSpec(t *testing.T) {
 		want.Source.RefName = "deployment-web-nginx"
 		NewWithT(t).Expect(Spec(vulnerabilities, id, report, evidence)).To(BeComparableTo(want))
 	})
+}
+
+func TestKeepFingerprint_OnlyANewProblemChangesIt(t *testing.T) {
+	id := Identity{Provider: "trivy", Namespace: "team-a", Kind: "Deployment", Name: "web", Container: "nginx"}
+	asCached := func(f *candorv1alpha1.Finding) *candorv1alpha1.Finding {
+		f = f.DeepCopy()
+		f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: HashTopEntries(f.Spec.Evidence.Top)}}
+		return f
+	}
+	for seed := range uint64(200) {
+		g, random := NewWithT(t), rand.New(rand.NewPCG(seed, 0))
+		entry, fixes := newOpenSSLEntry(), []string{"3.0.2", "3.1.1"}
+		image := candorv1alpha1.Artifact{Repository: "library/nginx"}
+		var current *candorv1alpha1.Finding
+		for step := range 30 {
+			before, previousImage := entry, image
+			switch random.IntN(8) {
+			case 0:
+				entry.ID = fmt.Sprint("CVE-2026-", random.IntN(2))
+			case 1:
+				entry.Rank = High + Rank(random.IntN(2))
+			case 2:
+				fixes[0] = fmt.Sprint("3.0.", 2+random.IntN(2))
+			}
+			entry.Installed, image.Digest = fmt.Sprint("2.", random.IntN(3)), []string{"", "sha256:a", "sha256:b"}[random.IntN(3)]
+			first := random.IntN(2)
+			entry.Fixed = fixes[first] + ", " + fixes[1-first]
+			evidence := Evidence{Entries: []Entry{entry}, MaxRank: entry.Rank}
+			build := func() *candorv1alpha1.Finding {
+				f := &candorv1alpha1.Finding{Spec: Spec(vulnerabilities, id, Report{Artifact: image}, evidence)}
+				KeepFingerprint(current, &f.Spec)
+				return f
+			}
+			next := build()
+			if current != nil {
+				isSame := entry.ID == before.ID && entry.Rank == before.Rank && SortVersions(entry.Fixed) == SortVersions(before.Fixed)
+				g.Expect(Fingerprint(Of(next)) == Fingerprint(Of(current))).To(Equal(isSame), "seed %d, step %d", seed, step)
+				if isSame && image.Digest != "" && image == previousImage {
+					g.Expect(asCached(next)).To(Equal(asCached(current)), "seed %d, step %d: the same image", seed, step)
+				}
+			}
+			if image.Digest == "" || image != previousImage {
+				g.Expect(next.Spec.Evidence.Top[0].InstalledVersion).To(Equal(entry.Installed), "seed %d, step %d", seed, step)
+			}
+			current = next
+			g.Expect(build()).To(Equal(current), "seed %d, step %d: a rescan", seed, step)
+			g.Expect(evidence.Matches(current.Spec.Evidence)).To(BeTrue())
+		}
+	}
 }
 
 func TestFingerprintChangesWithTheEvidence(t *testing.T) {

@@ -123,7 +123,8 @@ type ExploitedVulnerability struct {
 
 // Evidence contains the report entries selected by the namespace's SignalPolicies.
 type Evidence struct {
-	// digest is the hex-encoded SHA-256 digest of all entries. The entries' messages are not included in the digest.
+	// digest is the hex-encoded SHA-256 digest of all entries, without their messages. It keeps its value while canonicalDigest or
+	// versionlessDigest does.
 	// +required
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest"`
@@ -133,6 +134,12 @@ type Evidence struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	CanonicalDigest string `json:"canonicalDigest,omitempty"`
+
+	// versionlessDigest is the digest of the entries without their installed versions. It lets the fingerprint stay the same when a new
+	// version of a package has the same vulnerabilities. This field is unset if no entry has an installed version.
+	// +optional
+	// +kubebuilder:validation:MaxLength=64
+	VersionlessDigest string `json:"versionlessDigest,omitempty"`
 
 	// total is the number of entries.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Total"

@@ -79,12 +79,37 @@ var _ = Describe("The history", func() {
 			restartManager(ctx)
 			t.scan(ctx, "web", entries)
 		})).To(BeEmpty())
+	})
 
-		recorded := finding().Spec.History
-		entries[0].(map[string]any)["installedVersion"] = "1.0.0-r1"
-		t.scan(ctx, "web", entries)
-		Expect(announced(ctx)).To(HaveLen(1))
-		Expect(finding().Spec.History).To(Equal(recorded))
+	It("treats a new package version with the same IDs as no news", func(ctx SpecContext) {
+		llm, entries := startLLM(ctx), builder.Vulnerabilities(40, "HIGH")
+		startWith(ctx, entries)
+		changePolicy(ctx, func(p *candorv1alpha1.SignalPolicySpec) { p.Explanations = nil })
+		settleExplanations(ctx)
+		Eventually(finding).Should(HaveField("Status.Hypotheses", Not(BeEmpty())))
+		before := finding()
+		writesFor := func(tag, version string) []string {
+			for _, entry := range entries {
+				entry.(map[string]any)["installedVersion"] = version
+			}
+			return t.writesDuring(ctx, func() {
+				t.apply(ctx, builder.VulnerabilityReport(t.name, "StatefulSet", "web", "app", entries, builder.Tag(tag)))
+			})
+		}
+		forNewImage := writesFor("1.28", before.Spec.Evidence.Top[0].InstalledVersion)
+		Expect(forNewImage).To(Equal([]string{"patch findings"}))
+		Expect(writesFor("1.28", "0.9.0-r1")).To(BeEmpty(), "the scanner names another version in the same image")
+		Expect(writesFor("1.29", "0.9.0-r2")).To(Equal(forNewImage))
+		Expect(t.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
+
+		settleExplanations(ctx)
+		after := finding()
+		Expect(after.Spec.Evidence.Top).To(HaveEach(HaveField("InstalledVersion", "0.9.0-r2")))
+		Expect(after.Spec.UpgradePlan.Steps).To(HaveEach(HaveField("InstalledVersion", "0.9.0-r2")))
+		Expect(after.Spec.History).To(Equal(before.Spec.History))
+		Expect(after.Status).To(Equal(before.Status))
+		Expect(announced(ctx)).To(BeEmpty())
+		Expect(llm.Stats().Calls).To(Equal(1))
 	})
 
 	It("does not announce the entries that a wider policy brings in", func(ctx SpecContext) {

@@ -79,7 +79,7 @@ func contentKey(f *candorv1alpha1.Finding) string {
 	if f.Spec.Evidence == nil || f.Spec.Evidence.Digest == "" {
 		return f.Namespace + "/" + f.Name
 	}
-	return f.Spec.Source.Provider + " " + f.Spec.Evidence.Digest
+	return f.Spec.Source.Provider + " " + cmp.Or(f.Spec.Evidence.VersionlessDigest, f.Spec.Evidence.Digest)
 }
 
 func newProblem(f *candorv1alpha1.Finding, now time.Time) Problem {
