@@ -5,6 +5,7 @@ package explanation
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -94,24 +95,26 @@ func Next(
 	return nil, recheck
 }
 
-// PendingCost returns the maximum cost of the largest request that any of the Findings is waiting for. The boolean is false if no Finding
-// is waiting. Findings in Audit mode are excluded because their requests are never sent.
+// PendingCost returns the maximum cost of the largest request that a Finding is waiting for. The boolean is false if no Finding is waiting.
+// Findings in Audit mode are excluded because their requests are never sent. findingsOf returns the Findings that refer to an Explanation.
+// It is called only until a waiting Finding is found.
 func PendingCost(
-	explanations []candorv1alpha1.Explanation, findings []*candorv1alpha1.Finding, budgets *Budgets, model *candorv1alpha1.Model,
+	explanations []candorv1alpha1.Explanation, findingsOf func(name string) []*candorv1alpha1.Finding, budgets *Budgets,
+	model *candorv1alpha1.Model,
 ) (Cost, bool) {
-	pending := map[string]*candorv1alpha1.Explanation{}
+	var pending []*candorv1alpha1.Explanation
 	for i := range explanations {
 		if IsPending(&explanations[i]) {
-			pending[explanations[i].Name] = &explanations[i]
+			pending = append(pending, &explanations[i])
 		}
 	}
-	size, isWaiting := 0, false
-	for _, f := range findings {
-		if e := explanationOf(f, pending); e != nil && (!isWaiting || requestBytes(e) > size) && budgets.isRequested(f, model) {
-			size, isWaiting = requestBytes(e), true
+	slices.SortFunc(pending, func(a, b *candorv1alpha1.Explanation) int { return cmp.Compare(requestBytes(b), requestBytes(a)) })
+	for _, e := range pending {
+		if slices.ContainsFunc(findingsOf(e.Name), func(f *candorv1alpha1.Finding) bool { return budgets.isRequested(f, model) }) {
+			return MaxCost(requestBytes(e), model.MaxOutputTokens, model.Prices), true
 		}
 	}
-	return MaxCost(size, model.MaxOutputTokens, model.Prices), isWaiting
+	return MaxCost(0, model.MaxOutputTokens, model.Prices), false
 }
 
 // explanationOf returns the Explanation that f refers to, or nil if byName does not have it.

@@ -56,7 +56,7 @@ func TestRecreatedClusterPolicyDeliversTheWaitingEvents(t *testing.T) {
 	target.Policy.UID = "original"
 	f := newFinding("web", "CRITICAL", withLastChange(10*time.Minute))
 	f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{hash("original", target.Policy.Name, target.Sink.Name)[:16]: "HIGH/0"}
-	KeepNotifiedStates(f, []candorv1alpha1.SignalPolicy{*target.Policy})
+	KeepNotifiedStates(f, []candorv1alpha1.SignalPolicy{*target.Policy}, true)
 
 	target.Policy.UID, target.Policy.Status.Sinks[0].SummaryTime = "recreated", metav1.NewTime(noon.Add(-time.Minute))
 	messages, _ := target.DueMessages([]*candorv1alpha1.Finding{f}, noon)

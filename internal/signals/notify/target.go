@@ -248,10 +248,13 @@ func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []Findi
 }
 
 // KeepNotifiedStates stores the StatesBeforeDelivery of all sinks of the policies in f's status. Doing so as part of the change to f saves
-// one write for each sink.
-func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy) {
+// one write for each sink. If f's state is unchanged, only failing sinks are considered, because their next attempt can be an hour away.
+func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, isStateChanged bool) {
 	for i := range policies {
 		for _, sink := range SinksOf(&policies[i]) {
+			if !isStateChanged && !meta.IsStatusConditionFalse(StatusOf(&policies[i], sink.Name).Conditions, candorv1alpha1.ConditionReady) {
+				continue
+			}
 			states := Target{Policy: &policies[i], Sink: sink}.StatesBeforeDelivery([]*candorv1alpha1.Finding{f})
 			if len(states) == 0 || len(f.Status.NotifiedStates) >= maxNotifiedStates {
 				continue

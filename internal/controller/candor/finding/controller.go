@@ -109,10 +109,11 @@ func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifec
 	deadlineCheck, deadlineChanged := r.updateDeadline(f, previous, policies)
 
 	previousState := notify.StateOf(previous)
-	if previousState != notify.StateOf(&f.Status) || previous.VerificationOutcome != next.Outcome {
+	isStateChanged := previousState != notify.StateOf(&f.Status) || previous.VerificationOutcome != next.Outcome
+	if isStateChanged {
 		f.Status.PreviousState, f.Status.LastChangeTime = previousState, metav1.NewTime(now)
-		notify.KeepNotifiedStates(f, policies)
 	}
+	notify.KeepNotifiedStates(f, policies, isStateChanged)
 
 	var expiration time.Time
 	if r.Retention > 0 && isManaged && !verify.IsOpen(next.Outcome) {

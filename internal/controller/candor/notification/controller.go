@@ -112,6 +112,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	}
 	// A Finding that cannot be written must not hold up the others.
 	recordErr := errors.Join(r.recordDelivery(ctx, target, m, slices.Collect(maps.Values(m.states))), r.recordUpdates(ctx, target, m, nil))
+	if now := r.Clock.Now(); now.Before(m.retryTime) && len(notify.StatusOf(target.Policy, key.Sink).Conditions) > 0 {
+		// During a backoff, the finding controller stores the states that a change would overwrite.
+		if err := errors.Join(recordErr, r.storeSinkStatus(ctx, p, m)); err != nil {
+			return ctrl.Result{}, err
+		}
+		return ctrl.Result{RequeueAfter: m.retryTime.Sub(now)}, nil
+	}
 	var findings []*candorv1alpha1.Finding
 	if m.delivery == nil {
 		if target.Policies, findings, err = r.listFindings(ctx, p); err != nil {
@@ -150,15 +157,11 @@ func (r *Reconciler) listFindings(ctx context.Context, p *storedPolicy) (policy.
 	return policies, findings, err
 }
 
-// notifySink sends any messages that are due and updates the sink's status. Both steps are skipped while the sink is in backoff. notifySink
-// returns the time until the next check.
+// notifySink sends any messages that are due and updates the sink's status. It returns the time until the next check.
 func (r *Reconciler) notifySink(
 	ctx context.Context, p *storedPolicy, target notify.Target, m *sinkMemory, findings []*candorv1alpha1.Finding,
 ) (time.Duration, error) {
 	now, status := r.Clock.Now(), notify.StatusOf(target.Policy, target.Sink.Name)
-	if now.Before(m.retryTime) && len(status.Conditions) > 0 {
-		return m.retryTime.Sub(now), r.storeSinkStatus(ctx, p, m)
-	}
 	m.retryTime = time.Time{}
 	if m.delivery == nil {
 		d := r.newDelivery(ctx, target, findings, now)

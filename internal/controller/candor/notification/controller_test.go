@@ -125,6 +125,8 @@ func (n *notificationTest) updateFinding(name string, change func(*candorv1alpha
 		f.Status.FirstSeenTime = f.Status.LastChangeTime
 	}
 	change(&f.Status)
+	// Only the states for failing sinks are kept, so that the reconciler has to store the others.
+	notify.KeepNotifiedStates(&f, []candorv1alpha1.SignalPolicy{*n.policy()}, false)
 	n.Expect(n.Client.Status().Update(n.Context(), &f)).To(Succeed())
 }
 
@@ -410,6 +412,32 @@ func TestChangesBetweenRetriesAreSentWithTheNextRetry(t *testing.T) {
 	n.updateFinding("f1", setSeverity("HIGH"))
 	n.reconcileAfter(time.Hour)
 	n.Expect(n.receivedMessages()[2:]).To(Equal([]string{"f0 FindingResolved, f1 FindingEscalated"}))
+}
+
+func TestSinkInBackoffListsNoFindings(t *testing.T) {
+	n := newNotificationTest(t, 3)
+	n.reconcileAfter(time.Minute)
+	n.server.Respond(sinkserver.Status(429, "Retry-After", "3600"))
+	n.updateFinding("f0", setSeverity("CRITICAL"))
+	n.reconcileAfter(time.Minute)
+	lists := 0
+	n.Client = interceptor.NewClient(n.Client.(client.WithWatch), interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if _, isFindings := list.(*candorv1alpha1.FindingList); isFindings {
+				lists++
+			}
+			return c.List(ctx, list, options...)
+		},
+	})
+	for _, name := range []string{"f1", "f2"} {
+		n.updateFinding(name, setOutcome(candorv1alpha1.OutcomeResolved))
+		n.reconcileAfter(time.Minute)
+	}
+	n.Expect(lists).To(BeZero())
+
+	n.server.Respond(nil)
+	n.reconcileAfter(time.Hour)
+	n.Expect(n.receivedMessages()[2:]).To(Equal([]string{"f0 FindingEscalated, f1 FindingResolved, f2 FindingResolved"}))
 }
 
 func TestSinkThatRejectsEverythingIsNotFlooded(t *testing.T) {

@@ -28,14 +28,14 @@ func (r *SignalReceiver) countFindings(ctx context.Context, p *candorv1alpha1.Si
 	if err := r.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.MatchingFields{store.IndexReceiverPolicy: p.Name}, client.UnsafeDisableDeepCopy); err != nil {
 		return SignalFindings{}, fmt.Errorf("counting the Findings for SignalPolicy %s/%s: %w", p.Namespace, p.Name, err)
 	}
-	return CountSignalFindings(list.Items, p), nil
+	return CountSignalFindings(store.Pointers(list.Items), p), nil
 }
 
 // CountSignalFindings counts the Findings that were created from p's signals.
-func CountSignalFindings(findings []candorv1alpha1.Finding, p *candorv1alpha1.SignalPolicy) SignalFindings {
+func CountSignalFindings(findings []*candorv1alpha1.Finding, p *candorv1alpha1.SignalPolicy) SignalFindings {
 	var counts SignalFindings
-	for i := range findings {
-		if f := &findings[i]; signals.IdentityOf(f).Policy() == p.Name {
+	for _, f := range findings {
+		if signals.IdentityOf(f).Policy() == p.Name {
 			counts.Total++
 			if verify.IsOpen(f.Spec.Observed) {
 				counts.Open++

@@ -53,14 +53,10 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	updateFieldsWithoutEffect(p, validation.OperatingFieldsWithoutEffect(p), now)
 
 	// List the Findings before the Explanations, so that the Explanations include those of all migrated Findings.
-	all, err := store.ListFindings(ctx, r.Client, metav1.NamespaceAll, client.DisableReadYourWritesConsistency)
+	unmigrated, err := r.listByIndex(ctx, store.IndexUnmigrated, "true", client.Limit(1))
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	if store.IsAuditMode(p) {
-		all = nil // no Finding is waiting for the budget
-	}
-	mayWait := mayWaitSinceUpgrade(p, all)
 	var explanations candorv1alpha1.ExplanationList
 	if err := r.Client.List(ctx, &explanations, client.UnsafeDisableDeepCopy); err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Explanations: %w", err)
@@ -83,16 +79,14 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	} else {
 		result.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", model.Name, model.Provider)
 		var exhausted *explanation.Budget
-		cost, isWaiting := explanation.PendingCost(explanations.Items, all, budgets, model)
-		if !budget.Allows(cost) {
-			exhausted = &budget
-		} else if isWaiting {
-			// Ignore Findings that are blocked by their namespace's budget. Counting them would prevent the OperatingPolicy's
-			// BudgetExhausted condition from clearing.
-			unblocked := slices.DeleteFunc(all, func(f *candorv1alpha1.Finding) bool { return budgets.FindExhausted(f.Namespace, cost) != nil })
-			_, isWaiting = explanation.PendingCost(explanations.Items, unblocked, budgets, model)
+		isWaiting := false
+		if !store.IsAuditMode(p) {
+			if exhausted, isWaiting, err = r.checkBudget(ctx, explanations.Items, budgets, model); err != nil {
+				return lifecycle.SyncResult{}, err
+			}
+			isWaiting = isWaiting || mayWaitSinceUpgrade(p, unmigrated)
 		}
-		becameExhausted = updateBudgetExhausted(p, isWaiting || mayWait, exhausted, now)
+		becameExhausted = updateBudgetExhausted(p, isWaiting, exhausted, now)
 		if reason, message := r.Models.CheckModel(model); reason != "" {
 			result = lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
 		} else if message := describeRejectedModel(p); message != "" {
@@ -126,6 +120,38 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		}
 	}
 	return result, nil
+}
+
+// checkBudget returns the cluster's budget if it does not cover the largest waiting request, and reports whether a Finding is waiting.
+func (r *OperatingPolicyReconciler) checkBudget(
+	ctx context.Context, explanations []candorv1alpha1.Explanation, budgets *explanation.Budgets, model *candorv1alpha1.Model,
+) (exhausted *explanation.Budget, isWaiting bool, err error) {
+	findingsOf := func(name string) (findings []*candorv1alpha1.Finding) {
+		if err == nil {
+			findings, err = r.listByIndex(ctx, store.IndexExplanation, name)
+		}
+		return findings
+	}
+	cost, isWaiting := explanation.PendingCost(explanations, findingsOf, budgets, model)
+	if budget := budgets.Cluster(); !budget.Allows(cost) {
+		return &budget, isWaiting, err
+	}
+	if isWaiting {
+		// Ignore Findings that are blocked by their namespace's budget. Counting them would prevent the OperatingPolicy's
+		// BudgetExhausted condition from clearing.
+		isBlocked := func(f *candorv1alpha1.Finding) bool { return budgets.FindExhausted(f.Namespace, cost) != nil }
+		_, isWaiting = explanation.PendingCost(explanations, func(name string) []*candorv1alpha1.Finding {
+			return slices.DeleteFunc(findingsOf(name), isBlocked)
+		}, budgets, model)
+	}
+	return nil, isWaiting, err
+}
+
+func (r *OperatingPolicyReconciler) listByIndex(
+	ctx context.Context, index, key string, options ...client.ListOption,
+) ([]*candorv1alpha1.Finding, error) {
+	options = append(options, client.MatchingFields{index: key}, client.DisableReadYourWritesConsistency)
+	return store.ListFindings(ctx, r.Client, metav1.NamespaceAll, options...)
 }
 
 // describeRejectedModel returns the message of the LLMPaused condition if the pause is caused by the configuration. For other pauses, such

@@ -69,13 +69,12 @@ type SignalPolicyReconciler struct {
 
 // Sync implements lifecycle.Syncer.
 func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.SignalPolicy) (lifecycle.SyncResult, error) {
-	var findings candorv1alpha1.FindingList
-	err := r.Client.List(ctx, &findings, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
+	findings, err := store.ListFindings(ctx, r.Client, p.Namespace, client.DisableReadYourWritesConsistency)
 	if err != nil {
-		return lifecycle.SyncResult{}, fmt.Errorf("listing the Findings in namespace %s: %w", p.Namespace, err)
+		return lifecycle.SyncResult{}, err
 	}
-	pendingNames := updateFindingCounts(p, pointersTo(findings.Items))
-	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, findings.Items, pendingNames)
+	pendingNames := updateFindingCounts(p, findings)
+	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, findings, pendingNames)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -89,7 +88,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 		return lifecycle.SyncResult{}, err
 	}
 	receiver := r.checkReceiver(ctx, p)
-	receiverFull := r.updateReceiver(ctx, p, receiver, findings.Items)
+	receiverFull := r.updateReceiver(ctx, p, receiver, findings)
 
 	result := applyMemoryLimit(p, r.updateProviders(p, receiver.providerState(), nil))
 	result.PollAfter = lifecycle.Earliest(lifecycle.UntilTime(budgetReset, r.Clock.Now()), lifecycle.Earliest(receiver.recheckAfter, omittedRecheck))
@@ -132,17 +131,9 @@ func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []*candorv1alp
 	return pending
 }
 
-func pointersTo[T any](items []T) []*T {
-	pointers := make([]*T, len(items))
-	for i := range items {
-		pointers[i] = &items[i]
-	}
-	return pointers
-}
-
 // updateBudget sets p's status.budget and BudgetExhausted condition. It returns the time when the budget resets and reports whether the
 // condition became True.
-func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy, findings []candorv1alpha1.Finding, pendingNames sets.Set[string]) (resetTime time.Time, becameExhausted bool, err error) {
+func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy, findings []*candorv1alpha1.Finding, pendingNames sets.Set[string]) (resetTime time.Time, becameExhausted bool, err error) {
 	operatingPolicy, err := store.GetOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return time.Time{}, false, err
@@ -177,8 +168,14 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 			pending = append(pending, *e)
 		}
 	}
-	cost, isWaiting := explanation.PendingCost(pending, store.Pointers(findings), budgets, model)
-	isWaiting = (isWaiting || mayWaitSinceUpgrade(p, store.Pointers(findings))) && !store.IsAuditMode(operatingPolicy)
+	byExplanation := map[string][]*candorv1alpha1.Finding{}
+	for _, f := range findings {
+		if e := f.Status.Explanation; e != nil && pendingNames.Has(e.Name) {
+			byExplanation[e.Name] = append(byExplanation[e.Name], f)
+		}
+	}
+	cost, isWaiting := explanation.PendingCost(pending, func(name string) []*candorv1alpha1.Finding { return byExplanation[name] }, budgets, model)
+	isWaiting = (isWaiting || mayWaitSinceUpgrade(p, findings)) && !store.IsAuditMode(operatingPolicy)
 	return budget.ResetTime, updateBudgetExhausted(p, isWaiting, budgets.FindExhausted(p.Namespace, cost), now), nil
 }
 

@@ -74,7 +74,7 @@ func (s receiverState) providerState() providerState {
 }
 
 // updateReceiver sets the Receiving and ReceiverFull conditions. It reports whether the receiver has just become full.
-func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1alpha1.SignalPolicy, state receiverState, findings []candorv1alpha1.Finding) bool {
+func (r *SignalPolicyReconciler) updateReceiver(ctx context.Context, p *candorv1alpha1.SignalPolicy, state receiverState, findings []*candorv1alpha1.Finding) bool {
 	switch {
 	case state.err != nil:
 		logf.FromContext(ctx).Error(state.err, "Failed to read the Secret for a signal receiver")

@@ -33,6 +33,8 @@ const (
 	IndexReceiverPolicy = "receiverPolicy"
 	// IndexExploited has a single key, "true", which selects the Findings with known exploits.
 	IndexExploited = "exploited"
+	// IndexUnmigrated has a single key, "true", which selects the Findings whose status is still in the format of an earlier version.
+	IndexUnmigrated = "unmigrated"
 	// IndexAttempted has a single key, "true", which selects the Explanations with at least one attempt. Other Explanations do not count
 	// towards a budget.
 	IndexAttempted = "attempted"
@@ -77,7 +79,8 @@ func AddIndexes(ctx context.Context, c cache.Cache) error {
 			}
 			return []string{f.Status.Explanation.Name}
 		},
-		IndexExploited: func(f *candorv1alpha1.Finding) []string { return boolIndexKeys(exploits.LatestDate(f) != "") },
+		IndexExploited:  func(f *candorv1alpha1.Finding) []string { return boolIndexKeys(exploits.LatestDate(f) != "") },
+		IndexUnmigrated: func(f *candorv1alpha1.Finding) []string { return boolIndexKeys(f.Status.FirstSeen != nil) },
 		IndexReceiverPolicy: func(f *candorv1alpha1.Finding) []string {
 			if name := signals.IdentityOf(f).Policy(); name != "" {
 				return []string{name}
