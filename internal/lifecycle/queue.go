@@ -171,6 +171,7 @@ func (o *fairOrder[T]) Pop() T {
 	defer o.mu.Unlock()
 	l := o.turns[0]
 	request := l.pop()
+	o.turns[0] = nil // the array would keep the lane's requests in memory
 	o.turns, l.running, l.hasTurn = o.turns[1:], l.running+1, false
 	o.waiting--
 	o.schedule(l)
