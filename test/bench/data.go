@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
@@ -20,6 +21,8 @@ const (
 	uniform = "uniform"
 	// realistic runs each image in several workloads, and draws the vulnerabilities of all images from one pool.
 	realistic = "realistic"
+	// overload is like realistic, with too little memory for the reports. Only some images have CRITICAL vulnerabilities.
+	overload = "overload"
 )
 
 const (
@@ -35,7 +38,7 @@ func workload(i int) string { return fmt.Sprintf("workload-%05d", i) }
 
 func (b *bench) namespace(i int) string { return fmt.Sprintf("team-%02d", i%b.size.namespaces) }
 
-// report returns the report for the workload with index i. Each report has a CRITICAL vulnerability.
+// report returns the report for the workload with index i. Each report has a CRITICAL vulnerability, unless the data is overload.
 func (b *bench) report(i int, additional ...any) *unstructured.Unstructured {
 	if i < len(b.latencies) {
 		additional = append(additional, updatedVulnerability())
@@ -45,7 +48,11 @@ func (b *bench) report(i int, additional ...any) *unstructured.Unstructured {
 		return builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", entries)
 	}
 	image := i / workloadsPerImage
-	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(imageEntries(image), additional...))
+	entries := imageEntries(image)
+	if !b.size.isCritical(i) {
+		entries = slices.DeleteFunc(entries, func(e any) bool { return e.(map[string]any)["severity"] == "CRITICAL" })
+	}
+	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(entries, additional...))
 	repository := fmt.Sprintf("shop/service-%04d", image)
 	report.Object["report"].(map[string]any)["artifact"] = map[string]any{
 		"repository": repository, "tag": "1.27", "digest": fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(repository))),

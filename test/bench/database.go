@@ -62,13 +62,13 @@ func (b *bench) updateDatabase(ctx context.Context) error {
 	workloads, messages, start := min(b.size.affected, b.size.reports), b.countClusterMessages(), time.Now()
 	done := make(chan error, 1)
 	go func() { done <- b.addVulnerability(ctx, workloads) }()
-	var latencies []time.Duration
+	var latencies, serverDelays, ownDelays []time.Duration
 	for len(done) == 0 {
-		latency, err := b.changeQuietReport(ctx, len(latencies))
+		serverDelay, latency, err := b.changeQuietReport(ctx, len(latencies))
 		if err != nil {
 			return err
 		}
-		latencies = append(latencies, latency)
+		latencies, serverDelays, ownDelays = append(latencies, latency), append(serverDelays, serverDelay), append(ownDelays, latency-serverDelay)
 		time.Sleep(2 * time.Second)
 	}
 	duration := time.Since(start)
@@ -82,7 +82,9 @@ func (b *bench) updateDatabase(ctx context.Context) error {
 			workloads, duration.Seconds(), served.writes("findings")/findings, served.writes("findings/status")/findings,
 			b.countClusterMessages()-messages),
 		fmt.Sprintf("database update: latency of %d changes in a quiet namespace: %.2f s (p50), %.2f s (maximum)",
-			len(latencies), percentile(latencies, 50).Seconds(), percentile(latencies, 100).Seconds()))
+			len(latencies), percentile(latencies, 50).Seconds(), percentile(latencies, 100).Seconds()),
+		fmt.Sprintf("database update: at most %.2f s until the API server's watch cache had a change, and at most %.2f s after that",
+			percentile(serverDelays, 100).Seconds(), percentile(ownDelays, 100).Seconds()))
 	return nil
 }
 
@@ -100,31 +102,37 @@ func (b *bench) addVulnerability(ctx context.Context, workloads int) error {
 	if err := b.manager.waitForMetric(ctx, updatedReports, before+float64(workloads)); err != nil {
 		return err
 	}
-	return wait.PollUntilContextCancel(ctx, 2*time.Second, true, func(ctx context.Context) (bool, error) {
-		depth, err := b.manager.metric(ctx, `workqueue_depth{controller="finding"`)
-		return depth == 0, err
-	})
+	return b.manager.waitUntilIdle(ctx)
 }
 
-// changeQuietReport returns the time that a change in the quiet namespace takes to reach the Finding's status.
-func (b *bench) changeQuietReport(ctx context.Context, change int) (time.Duration, error) {
+// changeQuietReport returns the times that a change in the quiet namespace takes to reach the API server's watch cache, from which Candor
+// receives it, and the Finding's status.
+func (b *bench) changeQuietReport(ctx context.Context, change int) (serverDelay, latency time.Duration, err error) {
 	report := builder.VulnerabilityReport(quietNamespace, "StatefulSet", "web", "nginx", []any{builder.Vulnerability(cveID(change), "zlib", "HIGH")})
 	write, start := b.replace, time.Now()
 	if change == 0 {
 		write = b.create
 	}
 	if err := write(ctx, report); err != nil {
-		return 0, fmt.Errorf("changing the report in the quiet namespace: %w", err)
+		return 0, 0, fmt.Errorf("changing the report in the quiet namespace: %w", err)
 	}
+	if err := wait.PollUntilContextCancel(ctx, 200*time.Millisecond, true, func(ctx context.Context) (bool, error) {
+		cached := report.DeepCopy()
+		err := b.cluster.Client.Get(ctx, client.ObjectKeyFromObject(report), cached, &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}})
+		return err == nil && strings.Contains(fmt.Sprint(cached.Object["report"]), cveID(change)), client.IgnoreNotFound(err)
+	}); err != nil {
+		return 0, 0, fmt.Errorf("reading the report in the quiet namespace: %w", err)
+	}
+	serverDelay = time.Since(start)
 	id := signals.Identity{Provider: "trivy", Namespace: quietNamespace, Kind: "StatefulSet", Name: "web", Container: "nginx"}
-	err := wait.PollUntilContextCancel(ctx, 200*time.Millisecond, false, func(ctx context.Context) (bool, error) {
+	err = wait.PollUntilContextCancel(ctx, 200*time.Millisecond, false, func(ctx context.Context) (bool, error) {
 		var f candorv1alpha1.Finding
 		if err := b.cluster.Client.Get(ctx, client.ObjectKey{Namespace: quietNamespace, Name: id.FindingName()}, &f); err != nil {
 			return false, client.IgnoreNotFound(err)
 		}
 		return strings.Contains(f.Spec.Summary, cveID(change)) && f.Status.Fingerprint == signals.Fingerprint(signals.Of(&f)), nil
 	})
-	return time.Since(start), err
+	return serverDelay, time.Since(start), err
 }
 
 // waitForSilence returns the request counts once Candor has finished its work.

@@ -39,6 +39,7 @@ type size struct {
 var optionalSteps = map[string][]string{
 	uniform:   {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database"},
 	realistic: {"baseline", "restart", "rescan", "updates", "database"},
+	overload:  {"restart"},
 }
 
 func (s size) includes(step string) bool {
@@ -48,12 +49,15 @@ func (s size) includes(step string) bool {
 func (s size) validate() error {
 	known, isKnown := optionalSteps[s.data]
 	if !isKnown {
-		return fmt.Errorf("--data=%s: must be %s or %s", s.data, uniform, realistic)
+		return fmt.Errorf("--data=%s: must be %s, %s or %s", s.data, uniform, realistic, overload)
 	}
 	for step := range strings.SplitSeq(s.steps, ",") {
 		if s.steps != "all" && s.steps != "" && !slices.Contains(known, step) {
 			return fmt.Errorf("--steps: unknown step %q; the steps for %s data are %s", step, s.data, strings.Join(known, ","))
 		}
+	}
+	if s.data == overload && s.reports < minOverloadReports {
+		return fmt.Errorf("--data=%s requires --reports=%d or more", overload, minOverloadReports)
 	}
 	if s.includes("exploits") && !s.includes("explanations") {
 		return errors.New("--steps: exploits requires explanations")
@@ -77,7 +81,8 @@ func main() {
 	flag.IntVar(&s.sinks, "sinks", 2, "number of sinks in each namespace: 0, 1 or 2")
 	flag.IntVar(&s.collectors, "collectors", 0, "number of collectors in Fleet Management; 0 selects the benchmark for Findings")
 	flag.IntVar(&s.affected, "affected", 5000, "number of workloads that the database step changes")
-	flag.StringVar(&s.data, "data", uniform, "uniform: each report is different; realistic: ten workloads share each image")
+	flag.StringVar(&s.data, "data", uniform,
+		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory")
 	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all, or some of "+strings.Join(optionalSteps[uniform], ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads and reports directly to etcd, which is faster")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
@@ -166,6 +171,7 @@ func (b *bench) runFindings(ctx context.Context) error {
 	}
 	add(s.includes("updates") || s.includes("database"), "notifications: send a summary to each sink", b.waitForSummaries)
 	add(s.includes("restart"), "restart: process unchanged reports", b.restart)
+	add(s.data == overload, "overload: add a CRITICAL vulnerability", b.checkOverload)
 	add(s.includes("rescan"), "rescan: delete and recreate all reports", b.recreateReports)
 	add(s.includes("updates"), "updates: change 50 reports per second", b.updateReports)
 	add(s.includes("explanations"), "explanations: create Explanations in Audit mode", b.createExplanations)

@@ -17,6 +17,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 )
 
 // process is a running manager. The manager runs in a separate process so that its memory usage can be measured in isolation.
@@ -63,7 +65,7 @@ func (b *bench) startManager(ctx context.Context, arguments ...string) (*process
 		return nil, fmt.Errorf("creating the log file: %w", err)
 	}
 	command.Stdout, command.Stderr = log, log
-	command.Env = append(os.Environ(), "GOGC=35", "GOMAXPROCS=1", "GOMEMLIMIT=410MiB") // as in config/manager
+	command.Env = append(os.Environ(), "GOGC=35", "GOMAXPROCS=1", fmt.Sprintf("GOMEMLIMIT=%dMiB", b.size.memoryMiB())) // as in config/manager
 	if err := command.Start(); err != nil {
 		return nil, fmt.Errorf("starting Candor: %w", err)
 	}
@@ -101,6 +103,14 @@ func (p *process) waitForMetric(ctx context.Context, prefix string, want float64
 			return errors.Join(errors.New("the manager exited unexpectedly"), err)
 		}
 	}
+}
+
+// waitUntilIdle waits until the work queues are empty.
+func (p *process) waitUntilIdle(ctx context.Context) error {
+	return wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
+		depth, err := p.metric(ctx, "workqueue_depth{")
+		return depth == 0, err
+	})
 }
 
 // metric scrapes the manager and returns the sum of all series that start with the given prefix.

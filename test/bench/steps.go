@@ -181,7 +181,7 @@ func (b *bench) firstStart(ctx context.Context) (err error) {
 	if b.manager, err = b.startWithSinks(ctx); err != nil {
 		return err
 	}
-	err = b.manager.waitForMetric(ctx, `candor_findings{outcome="StillPresent"`, float64(b.size.reports))
+	err = b.manager.waitForMetric(ctx, criticalFindings, float64(b.size.findings()))
 	if len(b.rounds) > 0 {
 		b.rounds[len(b.rounds)-1].firstStartDuration = time.Since(start)
 	}
@@ -210,7 +210,11 @@ func (b *bench) restart(ctx context.Context) (err error) {
 	if b.manager, err = b.startWithSinks(ctx); err != nil {
 		return err
 	}
-	return b.manager.waitForMetric(ctx, `candor_reports_ingested_total{provider="trivy",result="unchanged"`, float64(b.size.reports))
+	err = b.manager.waitForMetric(ctx, `candor_reports_ingested_total{provider="trivy",result="unchanged"`, float64(b.size.findings()))
+	if err != nil {
+		return err
+	}
+	return b.manager.waitUntilIdle(ctx)
 }
 
 func (b *bench) recreateReports(ctx context.Context) error {
