@@ -2611,18 +2611,12 @@ spec:
           - ""
           resources:
           - namespaces
+          - pods
           - replicationcontrollers
           verbs:
           - get
           - list
           - watch
-        - apiGroups:
-          - ""
-          resources:
-          - pods
-          verbs:
-          - get
-          - list
         - apiGroups:
           - ""
           - events.k8s.io

@@ -1,6 +1,6 @@
 # The purpose of each of the manager's permissions, in the form "<API group>/<resource> <verbs>: <purpose>". If two roles have the same
 # permission, prefix the key with the role name.
-/pods get,list: Find the workload that owns a Pod referenced in a report, and check which images run before a problem is resolved.
+/pods get,list,watch: Find the workload that owns a Pod referenced in a report, check which images run before a problem is resolved, and notice rollbacks.
 /replicationcontrollers get,list,watch: Find the DeploymentConfig that a report belongs to, and the revisions that have replicas.
 apps/deployments get,list,watch: Find the Knative Service that a report belongs to, and check whether a Finding's workload still exists.
 apps/daemonsets get: Check whether a Finding's workload and container still exist, and read the workload's selector.

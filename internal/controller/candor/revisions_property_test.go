@@ -31,7 +31,7 @@ type revisionModel struct {
 	hasUnrated bool
 	// isReported is true while the revision has a report. wasReported is true if it has had one since it was last scaled up.
 	isReported, wasReported bool
-	// isKnown is true if Candor must recognize the revision as vulnerable without a report.
+	// isKnown is true if a report has ever shown that the revision is vulnerable. Candor must then recognize it without a report.
 	isKnown bool
 }
 
@@ -50,8 +50,8 @@ type workloadModel struct {
 	outcome candorv1alpha1.Outcome
 }
 
-// isWatched reports whether the revisions are resources that Candor watches.
-func (m *workloadModel) isWatched() bool {
+// hasReplicaSets reports whether the revisions are ReplicaSets or ReplicationControllers, rather than pods.
+func (m *workloadModel) hasReplicaSets() bool {
 	return m.kind == "Deployment" || m.kind == "DeploymentConfig"
 }
 
@@ -122,7 +122,7 @@ func (m *workloadModel) setReplicas(ctx context.Context, i int, replicas int32) 
 	r := m.revisions[i]
 	r.replicas, r.wasReported = replicas, replicas > 0 && (r.wasReported || r.isReported)
 	switch {
-	case m.isWatched():
+	case m.hasReplicaSets():
 		m.scale(ctx, i, r.number, replicas)
 	case replicas > 0 && m.reusesTag:
 		m.runPod(ctx, i, fmt.Sprint(i))
@@ -218,7 +218,7 @@ func (m *workloadModel) check(ctx context.Context, isGraceOver bool) {
 	m.outcome = f.Status.VerificationOutcome
 	for i, r := range m.revisions {
 		isNamed := f.Spec.Evidence.Artifact.Digest == fmt.Sprint("sha256:", i)
-		r.isKnown = r.isKnown || len(r.ids) > 0 && (isNamed || m.isWatched() && r.wasReported)
+		r.isKnown = r.isKnown || len(r.ids) > 0 && (isNamed || r.wasReported)
 	}
 }
 
@@ -239,6 +239,13 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 			})
 		}
 		seen := map[string]bool{}
+		checkAll := func() {
+			for _, m := range models {
+				previous := m.outcome
+				m.check(ctx, false)
+				seen[fmt.Sprintf("%s from %s to %s", m.kind, previous, m.outcome)] = true
+			}
+		}
 		for step := range 30 {
 			isRestart := step%10 == 9 // a restart also begins a new grace period, so none ends in this loop
 			if isRestart {
@@ -251,18 +258,10 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 				startManager(ctx)
 			}
 			settle(ctx)
-			for _, isWatched := range []bool{true, false} {
-				if !isWatched { // Candor reads pods periodically
-					clock.Step(verify.RolloutTime)
-					settle(ctx)
-				}
-				for _, m := range models {
-					if previous := m.outcome; m.isWatched() == isWatched {
-						m.check(ctx, false)
-						seen[fmt.Sprintf("%s from %s to %s", m.kind, previous, m.outcome)] = true
-					}
-				}
-			}
+			checkAll()
+			clock.Step(verify.RolloutTime)
+			settle(ctx)
+			checkAll()
 		}
 		Expect(slices.Collect(maps.Keys(seen))).To(ContainElements(
 			"Deployment from Resolved to Stale", "StatefulSet from Resolved to Recurred", "StrimziPodSet from Resolved to Recurred"))

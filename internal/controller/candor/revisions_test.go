@@ -5,6 +5,7 @@ package candor_test
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -20,6 +21,7 @@ import (
 	"github.com/candor-dev/candor/internal/signals/verify"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
+	"github.com/candor-dev/candor/test/kube"
 )
 
 func verifiedMessage(f *candorv1alpha1.Finding) string {
@@ -154,7 +156,6 @@ var _ = Describe("A Finding", func() {
 		w.apply(ctx, asLatest(w.report(1, "fixed")))
 		Expect(w.state(ctx)).To(Equal("Resolved"))
 		w.runPod(ctx, 1, "old")
-		advance(ctx, verify.RolloutTime)
 		Eventually(w.state).WithContext(ctx).Should(Equal("Recurred CVE-1"))
 		advance(ctx, options.EvidenceGrace+time.Minute)
 		Expect(w.state(ctx)).To(Equal("Recurred CVE-1"))
@@ -212,7 +213,6 @@ var _ = Describe("A Finding", func() {
 			pod := workload{w.team, "ReplicaSet", "web-2"}.runPod(ctx, 0, "v2")
 			pod.Labels["app"] = "web"
 			Expect(cluster.Client.Update(ctx, pod)).To(Succeed())
-			advance(ctx, time.Minute)
 			Eventually(w.state).WithContext(ctx).Should(Equal("Recurred CVE-1"))
 			Expect(w.read(ctx, "trivy", "app").Status.TimesRecurred).To(BeEquivalentTo(1))
 		})
@@ -259,14 +259,13 @@ var _ = Describe("A Finding", func() {
 		}
 		Expect(w.state(ctx)).To(Equal("Resolved"))
 		w.runPod(ctx, 0, "v0")
-		advance(ctx, verify.RolloutTime)
 		Eventually(w.state).WithContext(ctx).Should(Equal("Stale"))
 		Expect(verifiedMessage(w.read(ctx, "trivy", "app"))).To(ContainSubstring("sha256:v0"))
 	})
 
 	DescribeTable("recurs if a StatefulSet is recreated and adopts its old pods", func(ctx SpecContext, isScanned bool) {
 		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
-		w.runPod(ctx, 0, "old")
+		pod := w.runPod(ctx, 0, "old")
 		w.apply(ctx, w.report(1, "old", "CVE-1"))
 		settle(ctx)
 		w.delete(ctx, builder.StatefulSet(w.name, "db"), w.report(1, "old"))
@@ -275,10 +274,44 @@ var _ = Describe("A Finding", func() {
 		if isScanned {
 			w.apply(ctx, w.report(1, "fixed"))
 		} else {
-			advance(ctx, options.EvidenceGrace)
+			pod.OwnerReferences[0].UID = "recreated"
+			Expect(cluster.Client.Update(ctx, pod)).To(Succeed())
 		}
 		Eventually(w.state).WithContext(ctx).Should(Equal("Recurred CVE-1"))
 	}, Entry("with a report about the new template", true), Entry("without a report", false))
+
+	It("ends with the pods of a StatefulSet that is deleted after its report", func(ctx SpecContext) {
+		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
+		pod := w.runPod(ctx, 0, "old")
+		w.apply(ctx, w.report(1, "old", "CVE-1"))
+		settle(ctx)
+		w.delete(ctx, w.report(1, "old"))
+		settle(ctx)
+		w.delete(ctx, builder.StatefulSet(w.name, "db"), pod)
+		advance(ctx, verify.RolloutTime)
+		Eventually(w.state).WithContext(ctx).Should(Equal("WorkloadGone"))
+	})
+
+	It("reads the pods of a resolved workload only after they have changed", func(ctx SpecContext) {
+		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
+		w.apply(ctx, w.report(1, "old", "CVE-1"))
+		settle(ctx)
+		w.runPod(ctx, 0, "fixed")
+		w.apply(ctx, asLatest(w.report(1, "fixed")))
+		Expect(w.state(ctx)).To(Equal("Resolved"))
+		advance(ctx, verify.RolloutTime)
+		before := len(requests.Requests())
+		lists := func() []kube.Request {
+			return slices.DeleteFunc(requests.Requests()[before:], func(r kube.Request) bool { return r.Namespace != w.name || r.Key() != "list pods" })
+		}
+		advance(ctx, 2*options.EvidenceGrace)
+		Expect(lists()).To(BeEmpty())
+		for ordinal := range 10 {
+			w.runPod(ctx, ordinal, "fixed")
+		}
+		advance(ctx, verify.RolloutTime)
+		Eventually(lists).Should(HaveLen(1))
+	})
 
 	DescribeTable("has no report for a container of a custom resource's pods", func(ctx SpecContext, hasSidecar bool, want string) {
 		w := newTeam(ctx).workload(ctx, "StrimziPodSet", "kafka")

@@ -6,10 +6,8 @@ package verify
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/reader"
 )
 
 // observeResolved checks that a resolved Finding still has its proof. An ordinary rollout or rescan lacks a report for a while, so the
@@ -30,9 +28,9 @@ func (s Snapshot) observeResolved() Decision {
 	isRunning := !s.IsContainerRemoved && (s.HasReplicas || len(s.RunningPods) > 0)
 	switch isIdle := !s.hasConclusiveReport() && !isRunning; {
 	case s.isProven() || isIdle && s.Finding.WasResolved:
-		return Decision{Observed: candorv1alpha1.OutcomeResolved, RecheckAfter: s.resolvedRecheck()}
+		return Decision{Observed: candorv1alpha1.OutcomeResolved}
 	case isIdle:
-		return Decision{RecheckAfter: s.resolvedRecheck()}
+		return Decision{}
 	}
 	for _, revision := range s.Unreported() {
 		if slices.Contains(s.Finding.ReplacedRevisions, revision.Name) {
@@ -55,10 +53,8 @@ func (s Snapshot) observeDeleted() Decision {
 	if !s.canHaveOldPods() {
 		return Decision{}
 	}
-	if d, hasReturned := s.observeReturn(s.Finding.Evidence.Artifact.Digest); hasReturned {
-		return d
-	}
-	return Decision{RecheckAfter: s.Grace}
+	d, _ := s.observeReturn(s.Finding.Evidence.Artifact.Digest)
+	return d
 }
 
 func (s Snapshot) canHaveOldPods() bool {
@@ -85,17 +81,18 @@ func (s Snapshot) findUnscannedPod(digest string) string {
 	return s.RunningPods[digest]
 }
 
-// resolvedRecheck returns the time until the pods of a resolved Finding are read again. Candor watches ReplicaSets, but no watch reports
-// the rollback of a StatefulSet, a DaemonSet or a custom resource.
-func (s Snapshot) resolvedRecheck() time.Duration {
+// ReturningDigests returns the images that change the outcome of an ended Finding as soon as a pod runs one of them.
+func ReturningDigests(spec *candorv1alpha1.FindingSpec) []string {
+	var digests []string
 	switch {
-	case !s.resolvedNeedsPods():
-		return 0
-	case s.HasReplicas || s.Finding.Source.Kind == reader.DeploymentKind || s.Finding.Evidence.Artifact == candorv1alpha1.Artifact{}:
-		return s.Grace
-	default:
-		return RolloutTime
+	case spec.Observed == candorv1alpha1.OutcomeResolved:
+		digests = append([]string{spec.ReplacedDigest}, spec.EarlierDigests...)
+	case spec.WasResolved:
+		digests = []string{spec.ReplacedDigest}
+	case spec.Observed == candorv1alpha1.OutcomeWorkloadGone:
+		digests = []string{digestOf(spec)}
 	}
+	return slices.DeleteFunc(digests, func(digest string) bool { return digest == "" })
 }
 
 func (s Snapshot) resolvedNeedsPods() bool {

@@ -16,18 +16,12 @@ rules:
   - ""
   resources:
   - namespaces
+  - pods
   - replicationcontrollers
   verbs:
   - get
   - list
   - watch
-- apiGroups:
-  - ""
-  resources:
-  - pods
-  verbs:
-  - get
-  - list
 - apiGroups:
   - ""
   - events.k8s.io

@@ -25,7 +25,7 @@ import (
 )
 
 const (
-	// shortRecheck is the delay before a terminating workload or a workload's pods are first read again. Candor does not watch them.
+	// shortRecheck is the delay before a terminating workload or a workload's pods are first read again.
 	shortRecheck = 15 * time.Second
 	// longRecheck is the delay between later checks. After an hour, the delay grows until it reaches maxRecheck.
 	longRecheck = 5 * time.Minute

@@ -52,6 +52,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 	b := builder.TypedControllerManagedBy[signals.Identity](mgr).Named("report").WithOptions(options).
 		WatchesRawSource(source.TypedFunc[signals.Identity](r.watchProviders)).
 		WatchesRawSource(source.TypedFunc[signals.Identity](r.watchExploitData)).
+		WatchesRawSource(r.watchPods(mgr)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.Finding{}, r.identitiesForFinding, func(before, after *candorv1alpha1.Finding) bool {
 			return before.Generation != after.Generation || before.Labels[candorv1alpha1.LabelState] != after.Labels[candorv1alpha1.LabelState]
 		})).

@@ -47,7 +47,7 @@ var generatedPodName = regexp.MustCompile(`-[bcdfghjklmnpqrstvwxz2456789]{5}$`)
 type Cluster struct {
 	*Providers
 	cache cache.Cache
-	// live reads pods and workloads directly from the API server, because watching all pods would use too much memory.
+	// live reads pods and workloads directly from the API server, because caching all pods would use too much memory.
 	live client.Reader
 	// lookups holds the results of PodController and Exists, which rarely change.
 	lookups *lru.LRUExpireCache

@@ -1,0 +1,95 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package report
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/listwatch"
+	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/signals/reader"
+	"github.com/candor-dev/candor/internal/signals/verify"
+)
+
+// +kubebuilder:rbac:groups="",resources=pods,verbs=watch
+
+var podFields = []string{"metadata.deletionTimestamp", "status.containerStatuses.imageID", "status.initContainerStatuses.imageID"}
+
+// watchPods returns a source that enqueues the identities whose outcome depends on a changed pod. It does not cache the pods.
+func (r *Reconciler) watchPods(mgr manager.Manager) source.TypedFunc[signals.Identity] {
+	return func(ctx context.Context, _ identityQueue) error {
+		decode := listwatch.Unstructured(signals.WorkloadKinds[reader.PodKind], podFields)
+		pods, err := listwatch.New(mgr.GetConfig(), mgr.GetHTTPClient(), corev1.SchemeGroupVersion.WithResource("pods"), decode,
+			func(o any) (any, error) { return o, nil })
+		if err != nil {
+			return err
+		}
+		go pods.Follow(ctx, func(pod client.Object) { r.enqueueForPod(ctx, pod.(*unstructured.Unstructured)) }, func() { r.enqueueEnded(ctx) })
+		return nil
+	}
+}
+
+// enqueueForPod enqueues an ended Finding at once if pod runs an image that had its entries. Other changes are collected for a while,
+// because each check lists the workload's pods.
+func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstructured) {
+	workload := reader.Ref{Kind: reader.PodKind, Name: pod.GetName()}
+	if owner := reader.ControllerOf(pod); owner != (reader.Ref{}) {
+		var err error
+		if workload, _, err = (reader.Reader{Cluster: r.Cluster}).Resolve(ctx, pod.GetNamespace(), owner); err != nil {
+			logf.FromContext(ctx).Error(err, "Failed to find the workload for a pod")
+		}
+	}
+	for _, f := range r.listFindingsNamed(ctx, pod.GetNamespace(), workload.Name) {
+		id := signals.IdentityOf(f)
+		_, isUnproven := r.unprovenSince.Load(id)
+		switch {
+		case id.Kind != workload.Kind || !signals.IsManaged(f):
+		case runsAnyOf(pod, verify.ReturningDigests(&f.Spec)):
+			r.queue.Add(id)
+		case isUnproven || verify.HasEnded(f.Spec.Observed):
+			r.queue.AddAfter(id, longRecheck)
+		}
+	}
+}
+
+// runsAnyOf reports whether a pod that is not terminating has a container with one of the digests.
+func runsAnyOf(pod *unstructured.Unstructured, digests []string) bool {
+	if len(digests) == 0 || pod.GetDeletionTimestamp() != nil {
+		return false
+	}
+	for _, field := range []string{"containerStatuses", "initContainerStatuses"} {
+		statuses, _, _ := unstructured.NestedSlice(pod.Object, "status", field)
+		for _, item := range statuses {
+			status, _ := item.(map[string]any)
+			imageID, _ := status["imageID"].(string)
+			if _, digest, _ := strings.Cut(imageID, "@"); slices.Contains(digests, digest) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// enqueueEnded enqueues all ended Findings. Unproven ones are checked periodically anyway.
+func (r *Reconciler) enqueueEnded(ctx context.Context) {
+	findings, err := r.Cluster.AllFindings(ctx)
+	if err != nil {
+		logf.FromContext(ctx).Error(err, "Failed to list Findings")
+	}
+	for _, f := range findings {
+		if verify.HasEnded(f.Spec.Observed) && signals.IsManaged(f) {
+			lifecycle.AddWithLowPriority(r.queue, signals.IdentityOf(f))
+		}
+	}
+}

@@ -1,0 +1,42 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package listwatch
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+func TestFollowReportsChangesAndGapsWithoutListingAllObjects(t *testing.T) {
+	g, calls := NewWithT(t), make(chan string, 10)
+	event := func(kind, object string) string { return fmt.Sprintf(`{"type":%q,"object":%s}`, kind, object) }
+	watches := make(chan string, 2)
+	watches <- event("MODIFIED", thingJSON("a")) + event("DELETED", thingJSON("b")) + event("ERROR", expiredStatus)
+	watches <- event("ADDED", thingJSON("c"))
+	s := newSource(t, func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		query := r.URL.Query()
+		g.Expect(query).NotTo(Or(HaveKey("continue"), HaveKey("sendInitialEvents")))
+		if !query.Has("watch") {
+			g.Expect(query.Get("limit")).To(Equal("1"))
+			_, _ = fmt.Fprintf(w, listTemplate, "more", thingJSON("listed"))
+			return
+		}
+		g.Expect(query.Get("resourceVersion")).To(Equal("7"))
+		_, _ = w.Write([]byte(<-watches))
+		w.(http.Flusher).Flush()
+		<-r.Context().Done()
+	}, nil)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	go s.Follow(ctx, func(o client.Object) { calls <- o.GetName() }, func() { calls <- "missed" })
+	for _, want := range []string{"missed", "a", "b", "missed", "c"} {
+		g.Expect(<-calls).To(Equal(want))
+	}
+}
