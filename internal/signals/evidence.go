@@ -101,14 +101,13 @@ func SortVersions(list string) string {
 	return strings.Join(versions, ", ")
 }
 
-// Matches reports whether stored, which may be nil, has the same entries as e, in any spelling and with any installed versions.
+// Matches reports whether stored, which may be nil, has the same entries as e in any spelling.
 func (e Evidence) Matches(stored *candorv1alpha1.Evidence) bool {
 	if stored == nil || int(stored.Total) != len(e.Entries) {
 		return false
 	}
 	digest := e.Digest()
-	return digest == stored.Digest || cmp.Or(e.canonicalDigest(), digest) == cmp.Or(stored.CanonicalDigest, stored.Digest) ||
-		stored.VersionlessDigest != "" && stored.VersionlessDigest == e.versionlessDigest()
+	return digest == stored.Digest || cmp.Or(e.canonicalDigest(), digest) == cmp.Or(stored.CanonicalDigest, stored.Digest)
 }
 
 func (e Evidence) countEvents() int32 {

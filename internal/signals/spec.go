@@ -43,24 +43,22 @@ func Spec(reportType ReportType, id Identity, report Report, evidence Evidence) 
 // KeepFingerprint copies the hashed fields from current, which may be nil, to desired if their entries differ only in spelling or in the
 // installed versions. The Finding then keeps its explanation and its Suppressions.
 func KeepFingerprint(current *candorv1alpha1.Finding, desired *candorv1alpha1.FindingSpec) {
-	if current == nil || current.Spec.Evidence == nil {
+	if current == nil || current.Spec.Evidence == nil || current.Spec.Summary == desired.Summary {
 		return
 	}
 	stored, latest := current.Spec.Evidence, desired.Evidence
 	canonical := cmp.Or(latest.CanonicalDigest, latest.Digest)
 	isRespelled := canonical == cmp.Or(stored.CanonicalDigest, stored.Digest)
 	hasSameProblems := isRespelled || latest.VersionlessDigest != "" && latest.VersionlessDigest == stored.VersionlessDigest
-	isIdentical := isRespelled && stored.Digest == latest.Digest
-	isKept := hasSameProblems && !isIdentical && stored.BySeverity == latest.BySeverity &&
+	isKept := hasSameProblems && stored.Digest != latest.Digest && stored.BySeverity == latest.BySeverity &&
 		current.Spec.Severity == desired.Severity && stored.Artifact.Repository == latest.Artifact.Repository
-	// The packages of an image cannot change, so another version in the same image is another spelling.
-	switch isSameImage := latest.Artifact.Digest != "" && latest.Artifact.Digest == stored.Artifact.Digest; {
-	case isKept && (isRespelled || isSameImage):
-		latest.Digest, latest.CanonicalDigest, latest.Top = stored.Digest, stored.CanonicalDigest, stored.Top
-	case isKept && canonical == stored.Digest:
-		latest.Digest, latest.CanonicalDigest = stored.Digest, ""
-	case isKept:
-		latest.Digest, latest.CanonicalDigest = stored.Digest, canonical
+	if isKept {
+		if latest.Digest, latest.CanonicalDigest = stored.Digest, canonical; canonical == stored.Digest {
+			latest.CanonicalDigest = ""
+		}
+		if isRespelled {
+			latest.Top = stored.Top
+		}
 	}
 	if isKept || otherSpelling.Replace(current.Spec.Summary) == desired.Summary {
 		desired.Summary = current.Spec.Summary

@@ -108,7 +108,7 @@ func TestKeepFingerprint_OnlyANewProblemChangesIt(t *testing.T) {
 		image := candorv1alpha1.Artifact{Repository: "library/nginx"}
 		var current *candorv1alpha1.Finding
 		for step := range 30 {
-			before, previousImage := entry, image
+			before := entry
 			switch random.IntN(8) {
 			case 0:
 				entry.ID = fmt.Sprint("CVE-2026-", random.IntN(2))
@@ -117,7 +117,7 @@ func TestKeepFingerprint_OnlyANewProblemChangesIt(t *testing.T) {
 			case 2:
 				fixes[0] = fmt.Sprint("3.0.", 2+random.IntN(2))
 			}
-			entry.Installed, image.Digest = fmt.Sprint("2.", random.IntN(3)), []string{"", "sha256:a", "sha256:b"}[random.IntN(3)]
+			entry.Installed = fmt.Sprint("2.", random.IntN(3))
 			first := random.IntN(2)
 			entry.Fixed = fixes[first] + ", " + fixes[1-first]
 			evidence := Evidence{Entries: []Entry{entry}, MaxRank: entry.Rank}
@@ -130,13 +130,11 @@ func TestKeepFingerprint_OnlyANewProblemChangesIt(t *testing.T) {
 			if current != nil {
 				isSame := entry.ID == before.ID && entry.Rank == before.Rank && SortVersions(entry.Fixed) == SortVersions(before.Fixed)
 				g.Expect(Fingerprint(Of(next)) == Fingerprint(Of(current))).To(Equal(isSame), "seed %d, step %d", seed, step)
-				if isSame && image.Digest != "" && image == previousImage {
-					g.Expect(asCached(next)).To(Equal(asCached(current)), "seed %d, step %d: the same image", seed, step)
+				if isSame && entry.Installed == before.Installed {
+					g.Expect(asCached(next)).To(Equal(asCached(current)), "seed %d, step %d: another order", seed, step)
 				}
 			}
-			if image.Digest == "" || image != previousImage {
-				g.Expect(next.Spec.Evidence.Top[0].InstalledVersion).To(Equal(entry.Installed), "seed %d, step %d", seed, step)
-			}
+			g.Expect(next.Spec.Evidence.Top[0].InstalledVersion).To(Equal(entry.Installed), "seed %d, step %d", seed, step)
 			current = next
 			g.Expect(build()).To(Equal(current), "seed %d, step %d: a rescan", seed, step)
 			g.Expect(evidence.Matches(current.Spec.Evidence)).To(BeTrue())

@@ -5,6 +5,8 @@ package candor_test
 
 import (
 	"context"
+	"net/http"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -98,7 +100,6 @@ var _ = Describe("The history", func() {
 		}
 		forNewImage := writesFor("1.28", before.Spec.Evidence.Top[0].InstalledVersion)
 		Expect(forNewImage).To(Equal([]string{"patch findings"}))
-		Expect(writesFor("1.28", "0.9.0-r1")).To(BeEmpty(), "the scanner names another version in the same image")
 		Expect(writesFor("1.29", "0.9.0-r2")).To(Equal(forNewImage))
 		Expect(t.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
 
@@ -110,6 +111,26 @@ var _ = Describe("The history", func() {
 		Expect(after.Status).To(Equal(before.Status))
 		Expect(announced(ctx)).To(BeEmpty())
 		Expect(llm.Stats().Calls).To(Equal(1))
+	})
+
+	It("records what a failing sink has missed without waiting for the next attempt", func(ctx SpecContext) {
+		entries := builder.Vulnerabilities(3, "HIGH")
+		startWith(ctx, entries)
+		sinks.RespondTo(func(r *sinkserver.Request) sinkserver.Response {
+			if strings.HasSuffix(r.Path, "/"+t.name) {
+				return sinkserver.Status(http.StatusTooManyRequests, "Retry-After", "3600")
+			}
+			return nil
+		})
+		DeferCleanup(func() { sinks.Respond(nil) })
+		advance(ctx, time.Minute)
+		t.scan(ctx, "db", entries)
+		advance(ctx, time.Minute)
+		t.waitForSinks(ctx, "False/DeliveryFailed")
+		settle(ctx)
+		Expect(finding().Status.NotifiedStates).To(BeEmpty())
+		t.scan(ctx, "web", append(entries, builder.Vulnerability("CVE-2026-99999", "zlib", "HIGH")))
+		Eventually(finding).Should(HaveField("Status.NotifiedStates", HaveLen(1)))
 	})
 
 	It("does not announce the entries that a wider policy brings in", func(ctx SpecContext) {

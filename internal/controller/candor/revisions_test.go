@@ -135,6 +135,20 @@ var _ = Describe("A Finding", func() {
 		Eventually(w.state).WithContext(ctx).Should(Equal(want))
 	}, Entry("with a clean image", nil, "Resolved"), Entry("with a partial fix", []string{"CVE-2"}, "StillPresent CVE-2"))
 
+	It("names the running image and version while a rollout of another version is stuck", func(ctx SpecContext) {
+		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
+		scan := func(build string) *candorv1alpha1.Evidence {
+			entry := builder.Vulnerability("CVE-1", "zlib", "HIGH")
+			entry["installedVersion"] = build
+			w.apply(ctx, builder.VulnerabilityReport(w.name, "StatefulSet", "db", "app", []any{entry}, builder.Tag(build)))
+			settle(ctx)
+			return w.read(ctx, "trivy", "app").Spec.Evidence
+		}
+		w.runPod(ctx, 0, "1.0")
+		before := scan("1.0")
+		Expect(scan("1.1")).To(Equal(before))
+	})
+
 	It("becomes stale instead of resolved if a pod runs an image that was never scanned", func(ctx SpecContext) {
 		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
 		w.runPod(ctx, 0, "other")

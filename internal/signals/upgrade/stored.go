@@ -4,7 +4,6 @@
 package upgrade
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -88,8 +87,7 @@ func checksum(plan candorv1alpha1.UpgradePlan) string {
 	return hex.EncodeToString(sum[:4])
 }
 
-// hash ignores the entries without a fix, and the order of an entry's fixed versions, which can differ between scans. So can the spelling
-// of an installed version, which the image's digest therefore replaces.
+// hash ignores the entries without a fix, and the order of an entry's fixed versions, which can differ between scans.
 func (in Inputs) hash() string {
 	h, line := sha256.New(), make([]byte, 0, 256)
 	write := func(fields ...string) {
@@ -104,8 +102,8 @@ func (in Inputs) hash() string {
 		write(v.ID)
 	}
 	for _, e := range in.Entries {
-		if installed := cmp.Or(in.Evidence.Artifact.Digest, e.Installed); e.Fixed != "" {
-			write(e.ID, e.Rank.String(), e.Ecosystem.String(), e.Package, installed, signals.SortVersions(e.Fixed))
+		if e.Fixed != "" {
+			write(e.ID, e.Rank.String(), e.Ecosystem.String(), e.Package, e.Installed, signals.SortVersions(e.Fixed))
 		}
 	}
 	return hex.EncodeToString(h.Sum(nil)[:7])
