@@ -74,6 +74,9 @@ func (b *bench) checkOverload(ctx context.Context) error {
 			limited++
 		}
 	}
+	if limited == 0 || incomplete == 0 {
+		return fmt.Errorf("the limit is not reported: %d policies have the condition, and %.0f reports count for the alert", limited, incomplete)
+	}
 	b.results = append(b.results,
 		fmt.Sprintf("overload: GOMEMLIMIT=%dMiB; %d of %d policies have the condition; %.0f reports count for the alert",
 			b.size.memoryMiB(), limited, len(policies.Items), incomplete),

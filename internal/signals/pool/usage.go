@@ -12,7 +12,7 @@ const (
 	floors  = int(nothing) + 1
 )
 
-// Estimates of memory usage, in bytes. They add up to the heap that the benchmark measures after a restart.
+// Estimates of memory usage, in bytes. They add up to the heap during a restart, when all queues are full.
 const (
 	reportBytes = 512
 	// subjectBytes includes the indexes, and the workload's cached Deployment and ReplicaSet.
