@@ -5,6 +5,7 @@ package listwatch
 
 import (
 	"context"
+	"time"
 
 	metainternalversion "k8s.io/apimachinery/pkg/apis/meta/internalversion"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,8 +15,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
+// missedInterval is the time between calls of the missed function while no watch succeeds.
+const missedInterval = 10 * time.Minute
+
 // Follow calls changed for each object that is created, updated or deleted, until ctx is canceled. Unlike an informer, it neither lists
-// nor stores the objects. It calls missed whenever it continues after changes that it has not seen, including at the start.
+// nor stores the objects. It calls missed at the start, whenever it continues after changes that it has not seen, and periodically while
+// it is not allowed to watch.
 func (s *Source) Follow(ctx context.Context, changed func(client.Object), missed func()) {
 	f := &follower{Source: s, changed: changed, missed: missed}
 	toolscache.NewReflectorWithOptions(f, nil, f, toolscache.ReflectorOptions{Name: s.resource.Resource, TypeDescription: s.resource.String()}).
@@ -27,8 +32,9 @@ type follower struct {
 	*Source
 	changed func(client.Object)
 	missed  func()
-	// hasGap is true from a list until the next successful watch.
-	hasGap bool
+	// hasGap is true from a list until the next call of missed.
+	hasGap     bool
+	missedTime time.Time
 }
 
 // IsWatchListSemanticsUnSupported keeps the reflector from requesting all objects at the start of a watch.
@@ -46,8 +52,8 @@ func (f *follower) ListWithContext(ctx context.Context, _ metav1.ListOptions) (r
 
 func (f *follower) WatchWithContext(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
 	w, err := f.Source.WatchWithContext(ctx, options)
-	if err == nil && f.hasGap {
-		f.hasGap = false
+	if f.hasGap && (err == nil || time.Since(f.missedTime) >= missedInterval) {
+		f.hasGap, f.missedTime = false, time.Now()
 		f.missed()
 	}
 	return w, err

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -39,4 +40,22 @@ func TestFollowReportsChangesAndGapsWithoutListingAllObjects(t *testing.T) {
 	for _, want := range []string{"missed", "a", "b", "missed", "c"} {
 		g.Expect(<-calls).To(Equal(want))
 	}
+}
+
+func TestFollowReportsAGapOnceWhileTheWatchIsForbidden(t *testing.T) {
+	var watches, missed atomic.Int32
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s := newSource(t, func(w http.ResponseWriter, r *http.Request) {
+		if !r.URL.Query().Has("watch") {
+			_, _ = fmt.Fprintf(w, listTemplate, "", "")
+			return
+		}
+		if watches.Add(1) == 3 {
+			cancel()
+		}
+		w.WriteHeader(http.StatusForbidden)
+	}, nil)
+	s.Follow(ctx, func(client.Object) {}, func() { missed.Add(1) })
+	NewWithT(t).Expect(missed.Load()).To(BeEquivalentTo(1))
 }

@@ -71,19 +71,30 @@ func (v View) AddRunningPods(byDigest map[string]string, pods []corev1.Pod) {
 		if _, hasContainer := containerImage(pod, v.id.Container); !v.isActive(pod) || v.id.Container != "" && !hasContainer {
 			continue
 		}
-		_, digest, _ := strings.Cut(containerStatus(pod, v.id.Container).ImageID, "@")
-		if pod.DeletionTimestamp != nil { // a resolution does not wait for terminating pods, so they must not undo it
-			digest = ""
-		}
+		digest := RunningDigest(pod, v.id.Container)
 		byDigest[digest] = cmp.Or(byDigest[digest], pod.Name)
 	}
+}
+
+// RunningDigest returns the digest of the image that a container runs. The result is empty if the digest is unknown, or if the pod has
+// finished or is terminating. A resolution does not wait for terminating pods, so they must not undo it.
+func RunningDigest(pod *corev1.Pod, container string) string {
+	if pod.DeletionTimestamp != nil || hasFinished(pod) {
+		return ""
+	}
+	_, digest, _ := strings.Cut(containerStatus(pod, container).ImageID, "@")
+	return digest
+}
+
+func hasFinished(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 }
 
 // isActive reports whether pod belongs to the workload and has not finished.
 func (v View) isActive(pod *corev1.Pod) bool {
 	_, belongs := v.controllers[ControllerOf(pod)]
 	belongs = belongs || v.id.Kind == PodKind && v.id.Name == pod.Name
-	return belongs && pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
+	return belongs && !hasFinished(pod)
 }
 
 // isTagMoved reports whether the scanner found another digest under the tag of the previous image.

@@ -6,10 +6,10 @@ package report
 import (
 	"context"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -24,7 +24,10 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=watch
 
-var podFields = []string{"metadata.deletionTimestamp", "status.containerStatuses.imageID", "status.initContainerStatuses.imageID"}
+var podFields = []string{
+	"metadata.deletionTimestamp", "status.phase", "status.containerStatuses.name", "status.containerStatuses.imageID",
+	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID",
+}
 
 // watchPods returns a source that enqueues the identities whose outcome depends on a changed pod. It does not cache the pods.
 func (r *Reconciler) watchPods(mgr manager.Manager) source.TypedFunc[signals.Identity] {
@@ -55,7 +58,7 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 		_, isUnproven := r.unprovenSince.Load(id)
 		switch {
 		case id.Kind != workload.Kind || !signals.IsManaged(f):
-		case runsAnyOf(pod, verify.ReturningDigests(&f.Spec)):
+		case runsAnyOf(pod, id.Container, verify.ReturningDigests(&f.Spec)):
 			r.queue.Add(id)
 		case isUnproven || verify.HasEnded(f.Spec.Observed):
 			r.queue.AddAfter(id, longRecheck)
@@ -63,22 +66,10 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 	}
 }
 
-// runsAnyOf reports whether a pod that is not terminating has a container with one of the digests.
-func runsAnyOf(pod *unstructured.Unstructured, digests []string) bool {
-	if len(digests) == 0 || pod.GetDeletionTimestamp() != nil {
-		return false
-	}
-	for _, field := range []string{"containerStatuses", "initContainerStatuses"} {
-		statuses, _, _ := unstructured.NestedSlice(pod.Object, "status", field)
-		for _, item := range statuses {
-			status, _ := item.(map[string]any)
-			imageID, _ := status["imageID"].(string)
-			if _, digest, _ := strings.Cut(imageID, "@"); slices.Contains(digests, digest) {
-				return true
-			}
-		}
-	}
-	return false
+func runsAnyOf(object *unstructured.Unstructured, container string, digests []string) bool {
+	var pod corev1.Pod
+	return len(digests) > 0 && runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &pod) == nil &&
+		slices.Contains(digests, reader.RunningDigest(&pod, container))
 }
 
 // enqueueEnded enqueues all ended Findings. Unproven ones are checked periodically anyway.
