@@ -49,6 +49,6 @@ func (b *bench) waitForSummaries(ctx context.Context) error {
 }
 
 func (b *bench) printNotifications() {
-	fmt.Printf("notifications: %d Findings, %d sinks, %d messages: %d to webhooks, %d to Slack\n", b.size.reports, b.size.sinks*b.size.namespaces,
-		len(b.sinks.Requests()), len(b.sinks.Requests(sinkserver.Webhook)), len(b.sinks.Requests(sinkserver.Slack)))
+	fmt.Printf("notifications: %d Findings, %d sinks, %d messages: %d to webhooks, %d to Slack\n", b.size.findings(),
+		b.size.sinks*b.size.namespaces, len(b.sinks.Requests()), len(b.sinks.Requests(sinkserver.Webhook)), len(b.sinks.Requests(sinkserver.Slack)))
 }

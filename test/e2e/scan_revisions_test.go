@@ -78,6 +78,17 @@ func revisionSpecs() {
 			HaveField("Status.Fingerprint", before.Status.Fingerprint)))
 	})
 
+	It("keeps the fingerprint and the status when a new package version has the same vulnerabilities", func(ctx SpecContext) {
+		before := waitForFinding(ctx, namespace, "ordinary", beExplained)
+		patched := pushImage(ctx, "app:1.2", "openssl=3.5.3-r1")
+		rollOutImage(ctx, namespace, "ordinary", patched)
+		waitForFinding(ctx, namespace, "ordinary", HaveField("Spec.Evidence.Artifact.Digest", digestOf(patched)))
+		waitForManager(ctx, namespace)
+		Expect(findingGetter(namespace, "ordinary")(ctx)).To(And(
+			HaveField("Generation", before.Generation+1), HaveField("Status", Equal(before.Status)),
+			HaveField("Spec.Evidence.Top", HaveExactElements(HaveField("InstalledVersion", "3.5.3-r1")))))
+	})
+
 	It("keeps the Finding open during a clean canary, and resolves it when the rollout completes", func(ctx SpecContext) {
 		waitForFinding(ctx, namespace, "canary", beOpen)
 		old := replicaSetName(ctx, namespace, "canary", 1)
