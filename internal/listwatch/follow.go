@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/watch"
 	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -21,8 +22,8 @@ const missedInterval = 10 * time.Minute
 // Follow calls changed for each object that is created, updated or deleted, until ctx is canceled. Unlike an informer, it neither lists
 // nor stores the objects. It calls missed at the start, whenever it continues after changes that it has not seen, and periodically while
 // it is not allowed to watch.
-func (s *Source) Follow(ctx context.Context, changed func(client.Object), missed func()) {
-	f := &follower{Source: s, changed: changed, missed: missed}
+func (s *Source) Follow(ctx context.Context, clk clock.PassiveClock, changed func(client.Object), missed func()) {
+	f := &follower{Source: s, clock: clk, changed: changed, missed: missed}
 	toolscache.NewReflectorWithOptions(f, nil, f, toolscache.ReflectorOptions{Name: s.resource.Resource, TypeDescription: s.resource.String()}).
 		RunWithContext(ctx)
 }
@@ -30,6 +31,7 @@ func (s *Source) Follow(ctx context.Context, changed func(client.Object), missed
 // follower is both the ListerWatcher and the store of a reflector, which resumes watches and backs off after errors.
 type follower struct {
 	*Source
+	clock   clock.PassiveClock
 	changed func(client.Object)
 	missed  func()
 	// hasGap is true from a list until the next call of missed.
@@ -52,8 +54,8 @@ func (f *follower) ListWithContext(ctx context.Context, _ metav1.ListOptions) (r
 
 func (f *follower) WatchWithContext(ctx context.Context, options metav1.ListOptions) (watch.Interface, error) {
 	w, err := f.Source.WatchWithContext(ctx, options)
-	if f.hasGap && (err == nil || time.Since(f.missedTime) >= missedInterval) {
-		f.hasGap, f.missedTime = false, time.Now()
+	if f.hasGap && (err == nil || f.clock.Since(f.missedTime) >= missedInterval) {
+		f.hasGap, f.missedTime = false, f.clock.Now()
 		f.missed()
 	}
 	return w, err

@@ -9,8 +9,11 @@ import (
 	"net/http"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/utils/clock"
+	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -36,14 +39,15 @@ func TestFollowReportsChangesAndGapsWithoutListingAllObjects(t *testing.T) {
 	}, nil)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	go s.Follow(ctx, func(o client.Object) { calls <- o.GetName() }, func() { calls <- "missed" })
+	go s.Follow(ctx, clock.RealClock{}, func(o client.Object) { calls <- o.GetName() }, func() { calls <- "missed" })
 	for _, want := range []string{"missed", "a", "b", "missed", "c"} {
 		g.Expect(<-calls).To(Equal(want))
 	}
 }
 
-func TestFollowReportsAGapOnceWhileTheWatchIsForbidden(t *testing.T) {
+func TestFollowReportsAGapPeriodicallyWhileTheWatchIsForbidden(t *testing.T) {
 	var watches, missed atomic.Int32
+	clk := clocktesting.NewFakeClock(time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC))
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	s := newSource(t, func(w http.ResponseWriter, r *http.Request) {
@@ -52,10 +56,11 @@ func TestFollowReportsAGapOnceWhileTheWatchIsForbidden(t *testing.T) {
 			return
 		}
 		if watches.Add(1) == 3 {
+			clk.Step(missedInterval)
 			cancel()
 		}
 		w.WriteHeader(http.StatusForbidden)
 	}, nil)
-	s.Follow(ctx, func(client.Object) {}, func() { missed.Add(1) })
-	NewWithT(t).Expect(missed.Load()).To(BeEquivalentTo(1))
+	s.Follow(ctx, clk, func(client.Object) {}, func() { missed.Add(1) })
+	NewWithT(t).Expect(missed.Load()).To(BeEquivalentTo(2), "after the first and the third attempt")
 }

@@ -129,7 +129,8 @@ func TestKeepFingerprint_OnlyANewProblemChangesIt(t *testing.T) {
 			next := build()
 			if current != nil {
 				isSame := entry.ID == before.ID && entry.Rank == before.Rank && SortVersions(entry.Fixed) == SortVersions(before.Fixed)
-				g.Expect(Fingerprint(Of(next)) == Fingerprint(Of(current))).To(Equal(isSame), "seed %d, step %d", seed, step)
+				isKept := Fingerprint(Of(next)) == Fingerprint(Of(current))
+				g.Expect(isKept).To(Equal(isSame), "seed %d, step %d", seed, step)
 				if isSame && entry.Installed == before.Installed {
 					g.Expect(asCached(next)).To(Equal(asCached(current)), "seed %d, step %d: another order", seed, step)
 				}

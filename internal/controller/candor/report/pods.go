@@ -38,7 +38,8 @@ func (r *Reconciler) watchPods(mgr manager.Manager) source.TypedFunc[signals.Ide
 		if err != nil {
 			return err
 		}
-		go pods.Follow(ctx, func(pod client.Object) { r.enqueueForPod(ctx, pod.(*unstructured.Unstructured)) }, func() { r.enqueueEnded(ctx) })
+		go pods.Follow(ctx, r.Clock, func(pod client.Object) { r.enqueueForPod(ctx, pod.(*unstructured.Unstructured)) },
+			func() { r.enqueueEnded(ctx) })
 		return nil
 	}
 }
