@@ -79,7 +79,8 @@ metadata:
                   "severity": "HIGH"
                 }
               ],
-              "total": 2
+              "total": 2,
+              "versionlessDigest": "b7fd78b48319f103ce252e8340d63c1afbb67a46b3a936e3e45c6dd2fea262e7"
             },
             "observed": "StillPresent",
             "severity": "CRITICAL",

@@ -18,6 +18,7 @@ spec:
   observed: StillPresent
   evidence:
     digest: 0f8712a36f0a800ea929f7ee8289889c6ea14c378fad17c6782121cdb44bb8fb
+    versionlessDigest: b7fd78b48319f103ce252e8340d63c1afbb67a46b3a936e3e45c6dd2fea262e7
     total: 2
     fixable: 2
     bySeverity:
