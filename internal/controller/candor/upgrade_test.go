@@ -23,6 +23,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/signals/provider/trivy"
 	"github.com/candor-dev/candor/internal/signals/receiver"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
@@ -214,6 +215,11 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	Expect(json.Unmarshal([]byte(storedNames.Replace(string(text))), &before)).To(Succeed())
 	Expect(f.UID).To(Equal(before.UID))
 	Expect(f.Spec.Summary).To(Equal(before.Spec.Summary))
+	if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent { // the only addition to the evidence
+		entries := signals.Evidence{Entries: signals.StoredEntries(before.Spec.Evidence.Top)}
+		rebuilt := signals.Spec(trivy.Vulnerabilities(), signals.IdentityOf(f), signals.Report{}, entries)
+		before.Spec.Evidence.VersionlessDigest = rebuilt.Evidence.VersionlessDigest
+	}
 	Expect(f.Spec.Evidence).To(Equal(before.Spec.Evidence))
 	Expect(f.Status.Fingerprint).To(Equal(before.Status.Fingerprint))
 	Expect(f.Status.VerificationOutcome).To(Equal(before.Status.VerificationOutcome))
