@@ -40,10 +40,17 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
-          - {pkg: github.com/candor-dev/candor/internal/signals, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/findings, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: lower layers must not import higher layers}
-        signals:
-          files: ["${base-path}/internal/signals/**"]
+        findings-below-fixes:
+          files: ["${base-path}/internal/findings/**"]
+          deny:
+          - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
+          - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
+        findings:
+          files: ["${base-path}/internal/{findings,fixes,triage}/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/api/fleetmanagement, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: the domains are independent of each other}
@@ -55,7 +62,9 @@ linters:
           files: ["${base-path}/internal/fleet/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/api/candor, desc: the domains are independent of each other}
-          - {pkg: github.com/candor-dev/candor/internal/signals, desc: the domains are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/findings, desc: the domains are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the domains are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/triage, desc: the domains are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/app, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/controller, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/webhook, desc: lower layers must not import higher layers}
@@ -81,7 +90,9 @@ linters:
           files: ["${base-path}/internal/{controller,webhook}/fleetmanagement/**"]
           deny:
           - {pkg: github.com/candor-dev/candor/api/candor, desc: the API groups are independent of each other}
-          - {pkg: github.com/candor-dev/candor/internal/signals, desc: the API groups are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/findings, desc: the API groups are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/fixes, desc: the API groups are independent of each other}
+          - {pkg: github.com/candor-dev/candor/internal/triage, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/controller/candor, desc: the API groups are independent of each other}
           - {pkg: github.com/candor-dev/candor/internal/webhook/candor, desc: the API groups are independent of each other}
         fleet-sdk:

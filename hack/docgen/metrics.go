@@ -17,8 +17,8 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
 	"github.com/candor-dev/candor/internal/fleet/client"
-	"github.com/candor-dev/candor/internal/signals/llm"
-	"github.com/candor-dev/candor/internal/signals/receiver"
+	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/findings/receiver"
 )
 
 // descPattern extracts the name, help text and labels from the output of prometheus.Desc.String. Parsing is necessary because Desc has no
@@ -44,10 +44,10 @@ func metricsPage() (string, error) {
 		}
 	}
 	slices.SortFunc(rows, slices.Compare[[]string])
-	drops, err := valuesTable("reason", "internal/signals/report.go")
-	outcomes, outcomesErr := valuesTable("outcome", "internal/signals/llm/error.go")
-	rejections, rejectionsErr := valuesTable("reason", "internal/signals/receiver/reason.go")
-	results, resultsErr := valuesTable("result", "internal/signals/receiver/result.go")
+	drops, err := valuesTable("reason", "internal/findings/report.go")
+	outcomes, outcomesErr := valuesTable("outcome", "internal/findings/llm/error.go")
+	rejections, rejectionsErr := valuesTable("reason", "internal/findings/receiver/reason.go")
+	results, resultsErr := valuesTable("result", "internal/findings/receiver/result.go")
 	return "To enable the metrics endpoint, set `--metrics-bind-address`. The endpoint also serves metrics from controller-runtime, client-go and the Go\n" +
 		"runtime. Labels never include resource or namespace names.\n\n" + append(table{{"Name", "Type", "Labels", "Meaning"}}, rows...).String() +
 		"\n## Reasons for `candor_reports_dropped_total`\n\n" + drops.String() +

@@ -16,8 +16,8 @@ import (
 
 	rbacv1 "k8s.io/api/rbac/v1"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/provider"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 func providersPage() (string, error) {
@@ -35,7 +35,7 @@ func providersPage() (string, error) {
 		t = append(t, []string{inlineCode(c.Provider), report, crd, c.Many, c.Install})
 	}
 	return "You can use these providers in the `spec.providers` of a SignalPolicy or ClusterSignalPolicy.\n\n" + t.String() +
-		"\nThe " + inlineCode(signals.ProviderWebhook) + " provider does not read reports. " +
+		"\nThe " + inlineCode(findings.ProviderWebhook) + " provider does not read reports. " +
 		"It receives [signals from other tools](../guides/findings/receive.md).\n" +
 		"\n## Cluster-scoped reports\n\nA ClusterSignalPolicy with `clusterResources: true` also reads these reports. Each CRD is optional.\n\n" +
 		cluster.String(), nil

@@ -23,9 +23,9 @@ import (
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/listwatch"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/reader"
 )
 
 // maxAnnotationBytes is the maximum length of a cached annotation value. Every valid value of a Candor annotation is shorter than this
@@ -100,7 +100,7 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 		if err != nil {
 			return nil, err
 		}
-		objectInformers[signals.WorkloadKinds[kind]] = newInformer
+		objectInformers[findings.WorkloadKinds[kind]] = newInformer
 	}
 	options.NewInformer = func(
 		from toolscache.ListerWatcher, object runtime.Object, resync time.Duration, indexers toolscache.Indexers,

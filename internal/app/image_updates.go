@@ -12,7 +12,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/internal/signals/registry"
+	"github.com/candor-dev/candor/internal/fixes/registry"
 )
 
 // FixesOptions contains the options for image updates.

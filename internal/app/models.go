@@ -25,9 +25,9 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/secrettext"
-	"github.com/candor-dev/candor/internal/signals/llm"
-	"github.com/candor-dev/candor/internal/signals/llm/anthropic"
-	"github.com/candor-dev/candor/internal/signals/llm/openai"
+	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
+	"github.com/candor-dev/candor/internal/findings/llm/openai"
 )
 
 // ModelOptions contains the options for LLMs.

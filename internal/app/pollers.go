@@ -18,9 +18,9 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/provider"
 )
 
 // maxPollBytes is the maximum size of a response. Providers decode a response while it arrives, and limit the size of each item.
@@ -56,31 +56,31 @@ func (o *Options) validatePollers() error {
 }
 
 // connect implements store.Poller.Connect.
-func (o *PollerOptions) connect(caFiles []*egress.CAFile) (signals.Connection, bool, error) {
+func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, bool, error) {
 	files, err := os.ReadDir(o.CredentialsDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return signals.Connection{}, true, fmt.Errorf("reading the provider's Secret: %w", err)
+		return findings.Connection{}, true, fmt.Errorf("reading the provider's Secret: %w", err)
 	}
 	// The volume of an optional Secret that does not exist has only the kubelet's own entries.
 	if !slices.ContainsFunc(files, func(file fs.DirEntry) bool { return !strings.HasPrefix(file.Name(), ".") }) {
-		return signals.Connection{}, false, nil
+		return findings.Connection{}, false, nil
 	}
 	secret := os.DirFS(o.CredentialsDir)
 	bundle, err := fs.ReadFile(secret, "ca.crt")
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return signals.Connection{}, true, fmt.Errorf("reading the provider's Secret: %w", err)
+		return findings.Connection{}, true, fmt.Errorf("reading the provider's Secret: %w", err)
 	}
 	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
 	if err != nil {
-		return signals.Connection{}, true, err
+		return findings.Connection{}, true, err
 	}
 	client, err := egress.NewClient(egress.Options{
 		Guard: guard, Proxy: http.ProxyFromEnvironment, CABundle: bundle, CAFiles: caFiles, MaxBody: maxPollBytes,
 	})
 	if err != nil {
-		return signals.Connection{}, true, fmt.Errorf("the key ca.crt in the provider's Secret is invalid: %w", err)
+		return findings.Connection{}, true, fmt.Errorf("the key ca.crt in the provider's Secret is invalid: %w", err)
 	}
-	return signals.Connection{Secret: secret, Client: client}, true, nil
+	return findings.Connection{Secret: secret, Client: client}, true, nil
 }
 
 // addPollers adds a Poller for each provider whose reports are not Kubernetes resources.
@@ -90,7 +90,7 @@ func (b *builder) addPollers(r *report.Reconciler) error {
 		options := b.options.Pollers[reportType.Provider]
 		poller := &store.Poller{
 			ReportType: reportType, Interval: options.Interval, Clock: b.deps.Clock, Pool: b.providers.Pool,
-			Connect:  func() (signals.Connection, bool, error) { return options.connect(b.caFiles) },
+			Connect:  func() (findings.Connection, bool, error) { return options.connect(b.caFiles) },
 			OnChange: func(ctx context.Context, change store.ReportChange) { r.HandleReportChange(ctx, reportType, change) },
 			Log:      b.mgr.GetLogger().WithName("poller").WithValues("provider", reportType.Provider),
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/internal/signals/gitops/forge"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 )
 
 // PullRequestOptions contains the options for pull requests.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals/receiver"
+	"github.com/candor-dev/candor/internal/findings/receiver"
 	"github.com/candor-dev/candor/internal/webhookcert"
 )
 

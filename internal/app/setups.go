@@ -27,11 +27,11 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/provider"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 )
 
@@ -51,7 +51,7 @@ type setup struct {
 	// dependency, if set, is the name of another controller that must also be enabled. That controller must come earlier in setups.
 	dependency string
 	// reportTypes lists the types of reports that the controller watches. Their CRDs might not be installed.
-	reportTypes signals.ReportTypes
+	reportTypes findings.ReportTypes
 	add         func(*builder, int) error
 	// webhook, if set, registers the kind's admission webhook. The webhook is served even if the controller is disabled, because the API
 	// server could otherwise reject all writes to resources of that kind.
@@ -221,7 +221,7 @@ func addReports(b *builder, workers int) error {
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Clock: b.deps.Clock,
 		Grace: b.options.EvidenceGrace, Metrics: b.metrics, Exploits: b.exploits,
 	}
-	options := lifecycle.NewOptions(b.deps.Clock, workers, func(id signals.Identity) string { return id.Namespace })
+	options := lifecycle.NewOptions(b.deps.Clock, workers, func(id findings.Identity) string { return id.Namespace })
 	if err := r.SetupWithManager(b.mgr, options); err != nil {
 		return err
 	}
@@ -251,7 +251,7 @@ func addReports(b *builder, workers int) error {
 	return nil
 }
 
-func (b *builder) newGate(reportType signals.ReportType, r *report.Reconciler, metadataClient metadata.Interface) *crdgate.Gate {
+func (b *builder) newGate(reportType findings.ReportType, r *report.Reconciler, metadataClient metadata.Interface) *crdgate.Gate {
 	return &crdgate.Gate{
 		CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
 		NewCache: func(failed func(error)) (cache.Cache, error) {

@@ -15,8 +15,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/provider"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/reports"
 )
@@ -80,7 +80,7 @@ func TestEveryProviderHasInstallInstructions(t *testing.T) {
 // The fleet provider reads Pipelines as unstructured objects, so the compiler would not catch a renamed field.
 func TestFleetProviderReadsPipelineStatus(t *testing.T) {
 	g := NewWithT(t)
-	readReports := func(status fleetmanagementv1alpha1.PipelineStatus) []signals.Report {
+	readReports := func(status fleetmanagementv1alpha1.PipelineStatus) []findings.Report {
 		object, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&fleetmanagementv1alpha1.Pipeline{
 			TypeMeta:   metav1.TypeMeta{APIVersion: fleetmanagementv1alpha1.GroupVersion.String(), Kind: "Pipeline"},
 			ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "web"}, Status: status,

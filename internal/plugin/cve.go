@@ -21,9 +21,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 func (o *options) newCVECommand() *cobra.Command {
@@ -119,7 +119,7 @@ type clusterSearch struct {
 
 func (s *clusterSearch) addWorkloads(ctx context.Context) error {
 	for _, name := range append(slices.Clone(reader.ObjectKinds), reader.PodKind) {
-		kind := signals.WorkloadKinds[name]
+		kind := findings.WorkloadKinds[name]
 		err := s.visit(ctx, kind, func(resource *unstructured.Unstructured) {
 			if name != reader.PodKind {
 				s.search.AddObject(resource)
@@ -152,7 +152,7 @@ func (s *clusterSearch) addReports(ctx context.Context) (hasReports bool) {
 		if !meta.IsNoMatchError(err) {
 			s.recordFailure(reportType.CRD, err)
 			s.unreadProviders = append(s.unreadProviders, reportType.Provider)
-		} else if reportType.Class == signals.ClassVulnerability {
+		} else if reportType.Class == findings.ClassVulnerability {
 			s.warnings = append(s.warnings, fmt.Sprintf(
 				"The %s CRD is not installed, so only Findings and other reports were searched.", reportType.CRD))
 		}

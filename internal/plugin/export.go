@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/vex"
+	"github.com/candor-dev/candor/internal/findings/vex"
 	"github.com/candor-dev/candor/internal/ui"
 )
 

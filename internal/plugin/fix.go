@@ -18,9 +18,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
-	"github.com/candor-dev/candor/internal/signals/upgrade"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 func (o *options) newFixCommand() *cobra.Command {
@@ -111,7 +111,7 @@ func loadUpdates(ctx context.Context, l *loader) triage.Updates {
 
 func printPlan(w io.Writer, plan triage.FindingPlan) error {
 	heading := fmt.Sprintf("%s (%s in namespace %s)", plan.Image, plan.Workload, plan.Namespace)
-	fmt.Fprintln(w, signals.Clean(heading, len(heading)))
+	fmt.Fprintln(w, findings.Clean(heading, len(heading)))
 	if text := upgrade.DescribeEndOfLife(plan.EndOfLifeOS); text != "" {
 		fmt.Fprintln(w, text)
 	}
@@ -120,7 +120,7 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		if u.PullRequest != "" {
 			text += " Pull request: " + u.PullRequest
 		}
-		fmt.Fprintln(w, signals.Clean(text, len(text)))
+		fmt.Fprintln(w, findings.Clean(text, len(text)))
 	}
 	fmt.Fprintln(w)
 	for _, step := range plan.StoredSteps {

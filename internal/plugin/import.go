@@ -17,11 +17,11 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/ignorelist"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/textfile"
-	"github.com/candor-dev/candor/internal/signals/validation"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/ignorelist"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/textfile"
+	"github.com/candor-dev/candor/internal/findings/validation"
 )
 
 // importOptions holds the flags of the import command.
@@ -65,7 +65,7 @@ standard input.`,
 					return err
 				}
 			}
-			cmd.PrintErrf("Imported %d of %s.\n", conversion.Imported, signals.FormatCount(len(list.Rules), "rule"))
+			cmd.PrintErrf("Imported %d of %s.\n", conversion.Imported, findings.FormatCount(len(list.Rules), "rule"))
 			return nil
 		},
 	}

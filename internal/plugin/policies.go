@@ -7,7 +7,7 @@ import (
 	"context"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/policy"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 // loadPolicies reads the SignalPolicies, and the ClusterSignalPolicies if the user is allowed to.

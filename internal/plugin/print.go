@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 // printTable prints rows in the style of `kubectl get`. The first row is the header. Control characters are removed so that users who can
@@ -22,7 +22,7 @@ func printTable(out io.Writer, rows [][]string) error {
 	for _, row := range rows {
 		cells := make([]string, len(row))
 		for i, cell := range row {
-			cells[i] = signals.Clean(cell, len(cell))
+			cells[i] = findings.Clean(cell, len(cell))
 		}
 		fmt.Fprintln(w, strings.Join(cells, "\t"))
 	}
@@ -44,6 +44,6 @@ const incompleteHistory = "the history may be incomplete. "
 // printWarnings prints each warning on standard error. Warnings can quote resources, so control characters are removed.
 func printWarnings(cmd *cobra.Command, prefix string, warnings []string) {
 	for _, warning := range warnings {
-		cmd.PrintErrf("Warning: %s%s\n", prefix, signals.Clean(warning, len(warning)))
+		cmd.PrintErrf("Warning: %s%s\n", prefix, findings.Clean(warning, len(warning)))
 	}
 }

@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // loadRules reads the Suppressions, and the cluster-scoped rules if the user is allowed to.

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 var categories = []string{string(candorv1alpha1.CategoryFalsePositive), string(candorv1alpha1.CategoryAcceptedRisk), string(candorv1alpha1.CategoryNotAffected)}
@@ -99,7 +99,7 @@ func NewSuppression(f *candorv1alpha1.Finding, reason, category, until string, n
 	if err != nil {
 		return nil, err
 	}
-	fingerprint := signals.Fingerprint(signals.Of(f))
+	fingerprint := findings.Fingerprint(findings.Of(f))
 	return &candorv1alpha1.Suppression{
 		TypeMeta:   metav1.TypeMeta{APIVersion: candorv1alpha1.GroupVersion.String(), Kind: "Suppression"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: f.Name + "-" + fingerprint[:8]},

@@ -9,7 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/golden"
 )
 
@@ -17,7 +17,7 @@ func TestASuppressionSelectsTheFindingByFingerprint(t *testing.T) {
 	g, f := NewWithT(t), newFinding("web", "HIGH")
 	s, err := NewSuppression(&f, "Only reachable in the test network", "AcceptedRisk", "", noon)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(s.Spec.Fingerprint).To(Equal(signals.Fingerprint(signals.Of(&f))))
+	g.Expect(s.Spec.Fingerprint).To(Equal(findings.Fingerprint(findings.Of(&f))))
 	g.Expect(s.Namespace + "/" + s.Name).To(Equal("team-a/web-" + s.Spec.Fingerprint[:8]))
 	g.Expect(s.Spec.ExpiresAt).To(BeNil())
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/cobra"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // maxCellBytes is the maximum length of a description in a table. The JSON output is not truncated.
@@ -83,11 +83,11 @@ func printExceptions(w io.Writer, exceptions []triage.Exception) error {
 			expires = unknown
 		}
 		for i, selector := range e.Covers { // a long list of IDs must not hide the other selectors
-			covers[i] = signals.Truncate(selector, maxCellBytes/2)
+			covers[i] = findings.Truncate(selector, maxCellBytes/2)
 		}
 		rows = append(rows, []string{
 			cmp.Or(e.Namespace, "<cluster>"), e.Kind + "/" + e.Name, strconv.Itoa(e.Findings), expires,
-			cmp.Or(strings.Join(covers, "; "), unknown), signals.Truncate(cmp.Or(e.Reason, unknown), maxCellBytes),
+			cmp.Or(strings.Join(covers, "; "), unknown), findings.Truncate(cmp.Or(e.Reason, unknown), maxCellBytes),
 		})
 	}
 	return printTable(w, rows)
@@ -122,7 +122,7 @@ func (o *options) showDecisions(cmd *cobra.Command, l *loader, name string) erro
 		}
 		rows = append(rows, []string{
 			d.ID, d.Package, d.Source, formatExpiration(d.ExpirationTime), cmp.Or(d.Justification, "<none>"),
-			signals.Truncate(cmp.Or(d.Reason, "<none>"), maxCellBytes),
+			findings.Truncate(cmp.Or(d.Reason, "<none>"), maxCellBytes),
 		})
 	}
 	return printTable(cmd.OutOrStdout(), rows)

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 func (o *options) newTopCommand() *cobra.Command {

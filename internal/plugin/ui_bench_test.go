@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/needs"
 )
@@ -34,14 +34,14 @@ func createBenchFinding(ctx context.Context, c client.Client, i int) error {
 	f.Namespace, f.Spec.Source.Kind = fmt.Sprint("team-", image%benchNamespaces), "StatefulSet"
 	f.Spec.Severity, f.Spec.Summary = "CRITICAL", "30 vulnerabilities"
 	f.Spec.Source.RefKind, f.Spec.Source.RefName = "VulnerabilityReport", f.Name
-	var entries []signals.Entry
+	var entries []findings.Entry
 	for n := range 40 {
 		id := (image*7 + n*31) % 2000
 		if n == 39 {
 			id = 2000 // in every Finding
 		}
-		entries = append(entries, signals.Entry{
-			ID: fmt.Sprint("CVE-2026-", 90000+id), Rank: signals.Low + signals.Rank(id%4), Package: fmt.Sprint("package-", id%12), Fixed: "1.0.1",
+		entries = append(entries, findings.Entry{
+			ID: fmt.Sprint("CVE-2026-", 90000+id), Rank: findings.Low + findings.Rank(id%4), Package: fmt.Sprint("package-", id%12), Fixed: "1.0.1",
 		})
 	}
 	for scan, part := range [][2]int{{0, 25}, {0, 30}, {5, 33}, {5, 36}, {10, 40}} {

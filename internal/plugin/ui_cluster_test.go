@@ -24,9 +24,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/policy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/kube"
 )
 
@@ -60,8 +60,8 @@ func createWithStatus(ctx context.Context, c client.Client, resource client.Obje
 }
 
 // recordScan adds a scan to a Finding's history.
-func recordScan(f *candorv1alpha1.Finding, daysAgo int, unsuppressed []signals.Entry, suppressed ...signals.Entry) {
-	filter := policy.Filter{MinRank: signals.Low}
+func recordScan(f *candorv1alpha1.Finding, daysAgo int, unsuppressed []findings.Entry, suppressed ...findings.Entry) {
+	filter := policy.Filter{MinRank: findings.Low}
 	f.Spec.History = history.Update(f.Spec.History, history.Scan{
 		Entries: append(suppressed, unsuppressed...), Unsuppressed: unsuppressed, Filter: filter, PreviousFilter: &filter, HasVersions: true,
 		Missing: candorv1alpha1.OutcomeResolved,

@@ -29,7 +29,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/browser"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/needs"
@@ -45,8 +45,8 @@ func createHostileResources(t *testing.T, c client.Client) {
 	condition := func(name string, status metav1.ConditionStatus, field string) []metav1.Condition {
 		return []metav1.Condition{{Type: name, Status: status, Reason: "Test", Message: hostile(field), LastTransitionTime: now}}
 	}
-	entry := func(id string) signals.Entry {
-		return signals.Entry{ID: id, Rank: signals.Critical, Package: "xz", Fixed: "2"}
+	entry := func(id string) findings.Entry {
+		return findings.Entry{ID: id, Rank: findings.Critical, Package: "xz", Fixed: "2"}
 	}
 	web, odd := newFinding("web", "CRITICAL"), newFinding("odd", "CRITICAL")
 	for _, f := range []*candorv1alpha1.Finding{&web, &odd} {
@@ -54,8 +54,8 @@ func createHostileResources(t *testing.T, c client.Client) {
 		f.Spec.Summary = hostile("summary") + "\u202e</script><script>alert(2)</script>" + strings.Repeat("W", 300)
 	}
 	web.Spec.Source.Kind, web.Spec.Evidence.SuppressedBy = "StatefulSet", []string{"accepted"}
-	recordScan(&web, 40, []signals.Entry{entry(xz), entry("CVE-2025-90001")})
-	recordScan(&web, 2, []signals.Entry{entry(xz)}, entry("CVE-2025-90002"))
+	recordScan(&web, 40, []findings.Entry{entry(xz), entry("CVE-2025-90001")})
+	recordScan(&web, 2, []findings.Entry{entry(xz)}, entry("CVE-2025-90002"))
 	reported := builder.Vulnerability(xz, hostile("reportedPackage"), "CRITICAL")
 	reported["installedVersion"], reported["fixedVersion"] = hostile("reportedVersion"), hostile("reportedFix")
 	report := builder.VulnerabilityReport("team-a", "StatefulSet", "web", "app",
@@ -79,7 +79,7 @@ func createHostileResources(t *testing.T, c client.Client) {
 	}}}
 	odd.Status.Hypotheses = []candorv1alpha1.Hypothesis{{Cause: hostile("cause"), Rationale: hostile("rationale"), Confidence: 50}}
 	odd.Status.Conditions = condition(candorv1alpha1.ConditionExplained, metav1.ConditionTrue, "condition")
-	recordScan(&odd, 1, []signals.Entry{entry(hostile("id"))})
+	recordScan(&odd, 1, []findings.Entry{entry(hostile("id"))})
 
 	update := &candorv1alpha1.ImageUpdate{ObjectMeta: in("web")}
 	update.Spec.Image = candorv1alpha1.Artifact{Repository: "library/nginx", Tag: "1.27"}

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // maxTimelineRows is the maximum number of changes in the timeline table.
@@ -76,7 +76,7 @@ func readHistory(ctx context.Context, l *loader, f *candorv1alpha1.Finding) (*tr
 	reads := map[string]func() error{
 		"SignalPolicies": func() error {
 			policies, err := loadPolicies(ctx, l)
-			h.Policies = policies.For(signals.IdentityOf(f))
+			h.Policies = policies.For(findings.IdentityOf(f))
 			return err
 		},
 		"Suppressions": func() error {
@@ -119,8 +119,8 @@ func readHistory(ctx context.Context, l *loader, f *candorv1alpha1.Finding) (*tr
 }
 
 func printSteps(w io.Writer, f *candorv1alpha1.Finding, steps []triage.Step) error {
-	workload := signals.Clean(f.Spec.Source.Kind+"/"+f.Spec.Source.Name, 320)
-	fmt.Fprintf(w, "%s (%s in namespace %s)\n%s: %s\n\n", f.Name, workload, f.Namespace, f.Status.Severity, signals.Clean(f.Spec.Summary, 1024))
+	workload := findings.Clean(f.Spec.Source.Kind+"/"+f.Spec.Source.Name, 320)
+	fmt.Fprintf(w, "%s (%s in namespace %s)\n%s: %s\n\n", f.Name, workload, f.Namespace, f.Status.Severity, findings.Clean(f.Spec.Summary, 1024))
 	rows := [][]string{{"STEP", "RESULT", "REASON"}}
 	for _, s := range steps {
 		rows = append(rows, []string{s.Name, s.Result, s.Reason})
@@ -134,7 +134,7 @@ func printTimeline(w io.Writer, timeline []triage.TimelineEntry, now time.Time) 
 	}
 	fmt.Fprintln(w)
 	if earlier := len(timeline) - maxTimelineRows; earlier > 0 {
-		fmt.Fprintf(w, "%s not shown. To show all changes and IDs, add -o json.\n", signals.FormatCount(earlier, "earlier change"))
+		fmt.Fprintf(w, "%s not shown. To show all changes and IDs, add -o json.\n", findings.FormatCount(earlier, "earlier change"))
 		timeline = timeline[earlier:]
 	}
 	rows := [][]string{{"WHEN", "CHANGE", "COUNT", "IDS"}}

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // chart is a stacked chart of open vulnerabilities. A day is one unit wide, and a vulnerability is one unit high.
@@ -24,7 +24,7 @@ type chart struct {
 }
 
 type band struct {
-	Rank signals.Rank
+	Rank findings.Rank
 	Path string
 	// Last is the count on the last day.
 	Last int
@@ -59,7 +59,7 @@ func newChart(days []triage.Day) *chart {
 		}
 	}
 	below := make([]int, len(days))
-	for rank := signals.Critical; rank >= signals.Unknown; rank-- {
+	for rank := findings.Critical; rank >= findings.Unknown; rank-- {
 		if slices.ContainsFunc(days, func(d triage.Day) bool { return d.Open[rank] > 0 }) {
 			c.Bands = append(c.Bands, band{rank, c.stack(days, rank, below), days[len(days)-1].Open[rank]})
 		}
@@ -78,7 +78,7 @@ func newChart(days []triage.Day) *chart {
 }
 
 // stack returns the SVG path of one severity on top of the counts in below, and adds the severity to those counts.
-func (c *chart) stack(days []triage.Day, rank signals.Rank, below []int) string {
+func (c *chart) stack(days []triage.Day, rank findings.Rank, below []int) string {
 	var path strings.Builder
 	fmt.Fprintf(&path, "M0 %d", c.Height-below[0])
 	for i, d := range days {

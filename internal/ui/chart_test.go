@@ -8,14 +8,14 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 func TestTheChartStacksLowerSeveritiesOnTop(t *testing.T) {
 	g := NewWithT(t)
-	c := newChart([]triage.Day{{Open: triage.Counts{signals.Critical: 2, signals.Low: 5}}, {Open: triage.Counts{signals.Low: 1}}})
+	c := newChart([]triage.Day{{Open: triage.Counts{findings.Critical: 2, findings.Low: 5}}, {Open: triage.Counts{findings.Low: 1}}})
 	g.Expect(c.Height).To(Equal(8))
-	g.Expect(c.Bands).To(Equal([]band{{signals.Critical, "M0 8V6H1V8H2V8H1V8H0Z", 0}, {signals.Low, "M0 6V1H1V7H2V8H1V6H0Z", 1}}))
+	g.Expect(c.Bands).To(Equal([]band{{findings.Critical, "M0 8V6H1V8H2V8H1V8H0Z", 0}, {findings.Low, "M0 6V1H1V7H2V8H1V6H0Z", 1}}))
 	g.Expect(newChart([]triage.Day{{}})).To(BeNil())
 }

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // maxCellBytes leaves room for escaping within Excel's limit of 32,767 characters.
@@ -70,7 +70,7 @@ func (e *Export) describe(d triage.Detail) []string {
 		e.view.indexes[0].context, f.Namespace, workloadOf(f), f.Spec.Source.Container, image, d.ID, d.Rank.String(), exploited,
 		string(d.State(e.view.Now)), formatCellTime(d.FirstSeenTime.Time), formatCellTime(d.Deadline.Due), fixed, daysToFix, closed,
 		describePackages(d.Entries),
-		joinEach(d.Entries, func(e signals.Entry) string {
+		joinEach(d.Entries, func(e findings.Entry) string {
 			if e.Fixed == "" {
 				return ""
 			}
@@ -96,6 +96,6 @@ var formulaStart = regexp.MustCompile(`(^|;)([\pZ"]*[=+\-@＝＋－＠])`)
 
 // escapeCell returns text on one line, with an apostrophe in front of anything that a spreadsheet could evaluate.
 func escapeCell(text string) string {
-	text = signals.Clean(text, maxCellBytes)
+	text = findings.Clean(text, maxCellBytes)
 	return formulaStart.ReplaceAllString(text, "$1'$2")
 }

@@ -7,7 +7,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // expiresSoon is the remaining time at which an exception is highlighted.

@@ -16,9 +16,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // defaultRetention is the default of the manager's --finding-retention flag.
@@ -114,8 +114,8 @@ func (e *Export) describeMissing() {
 }
 
 // describePackages lists packages with their versions. A version alone could look like a number or a date to a spreadsheet.
-func describePackages(entries []signals.Entry) string {
-	return joinEach(entries, func(e signals.Entry) string { return strings.TrimSpace(e.Package + " " + e.Installed) })
+func describePackages(entries []findings.Entry) string {
+	return joinEach(entries, func(e findings.Entry) string { return strings.TrimSpace(e.Package + " " + e.Installed) })
 }
 
 // joinEach joins the distinct, non-empty descriptions of the items.

@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 const (
@@ -81,7 +81,7 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 	unexplained := *f // the page shows the LLM's text only where it is marked as such
 	unexplained.Status.Hypotheses = nil
 	history := triage.History{
-		Finding: &unexplained, Policies: x.Policies.For(signals.IdentityOf(f)), OperatingPolicy: x.OperatingPolicy,
+		Finding: &unexplained, Policies: x.Policies.For(findings.IdentityOf(f)), OperatingPolicy: x.OperatingPolicy,
 		Rules: x.Rules.In(f.Namespace),
 	}
 	if f.Spec.Observed == candorv1alpha1.OutcomeReplaced {
@@ -147,7 +147,7 @@ var notInName = regexp.MustCompile(`[^a-z0-9]+`)
 // formatSuppression returns the manifest of a Suppression for one ID in a Finding's workload.
 func formatSuppression(f *candorv1alpha1.Finding, id string, now time.Time) (string, error) {
 	name := notInName.ReplaceAllString(strings.ToLower(f.Spec.Source.Kind+"-"+f.Spec.Source.Name+"-"+id), "-")
-	name = strings.Trim(name[max(0, len(name)-signals.MaxName):], "-")
+	name = strings.Trim(name[max(0, len(name)-findings.MaxName):], "-")
 	manifest, err := yaml.Marshal(candorv1alpha1.Suppression{
 		TypeMeta:   metav1.TypeMeta{APIVersion: candorv1alpha1.GroupVersion.String(), Kind: "Suppression"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: cmp.Or(name, f.Name)},

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // pageSize is the number of rows on a page.
@@ -55,6 +55,6 @@ func (v *view) includesFinding(p *triage.Problem) bool {
 		hasState = !isOpen && !isSuppressed
 	}
 	f := p.Resource()
-	return hasState && v.includesNamespace(p.Namespace) && v.includesRank(signals.RankOf(string(p.Severity))) &&
+	return hasState && v.includesNamespace(p.Namespace) && v.includesRank(findings.RankOf(string(p.Severity))) &&
 		(v.Search == "" || v.matches(p.Workload, p.Namespace, p.Finding, f.Spec.Source.Container, f.Spec.Source.Provider, triage.ImageOf(f)))
 }

@@ -14,9 +14,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // index holds a Snapshot and the results that are too slow to compute for each page. It does not change once it is built.
@@ -57,14 +57,14 @@ func newIndex(context string, s *Snapshot) *index {
 		ranked: triage.RankFindings(s.Findings, s.Time), problems: triage.RankProblems(s.Findings, s.Time),
 	}
 	namespaces, unreadPolicies := sets.New[string](), sets.New[string]()
-	var findings []*candorv1alpha1.Finding
+	var list []*candorv1alpha1.Finding
 	for _, p := range x.ranked {
-		x.findings[keyOf(p.Resource())], findings = p, append(findings, p.Resource())
+		x.findings[keyOf(p.Resource())], list = p, append(list, p.Resource())
 		namespaces.Insert(p.Namespace)
 	}
-	slices.SortStableFunc(findings, triage.CompareWorkloads)
-	for _, f := range findings {
-		policies := s.Policies.For(signals.IdentityOf(f))
+	slices.SortStableFunc(list, triage.CompareWorkloads)
+	for _, f := range list {
+		policies := s.Policies.For(findings.IdentityOf(f))
 		unreadPolicies.Insert(policy.UnreadClusterNames(policies, f)...)
 		x.records = append(x.records, slices.DeleteFunc(triage.ListRecords(f, policies), func(r *triage.Record) bool {
 			return !r.IsVulnerability

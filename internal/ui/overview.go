@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/triage"
-	"github.com/candor-dev/candor/internal/signals/upgrade"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/triage"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
 )
 
 const (

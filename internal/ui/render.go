@@ -16,9 +16,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
-	"github.com/candor-dev/candor/internal/signals/upgrade"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 const day = 24 * time.Hour
@@ -88,9 +88,9 @@ func formatDue(due, now time.Time) string {
 	return "in " + duration.HumanDuration(due.Sub(now))
 }
 
-// severityOf returns the name of a severity or a signals.Rank in title case. Any other value is Unknown.
+// severityOf returns the name of a severity or a findings.Rank in title case. Any other value is Unknown.
 func severityOf(value any) string {
-	name := signals.RankOf(fmt.Sprint(value)).String()
+	name := findings.RankOf(fmt.Sprint(value)).String()
 	return name[:1] + strings.ToLower(name[1:])
 }
 

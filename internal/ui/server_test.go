@@ -19,7 +19,7 @@ import (
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 // fakeSource needs a second for the Findings and another second for the reports.

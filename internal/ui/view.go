@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 var severities = []option{{"", "Any"}, {"CRITICAL", "Critical"}, {"HIGH", "High"}, {"MEDIUM", "Medium"}, {"LOW", "Low"}}
@@ -107,7 +107,7 @@ func (v *view) includesNamespace(namespace string) bool {
 	return v.Namespace == "" || namespace == v.Namespace
 }
 
-func (v *view) includesRank(rank signals.Rank) bool {
+func (v *view) includesRank(rank findings.Rank) bool {
 	return v.Severity == "" || rank.String() == v.Severity
 }
 

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/triage"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 var vulnerabilityStates = []option{
@@ -55,7 +55,7 @@ func (v *view) hasState(r *triage.Record) bool {
 
 type vulnerabilityPage struct {
 	ID            string
-	Rank          signals.Rank
+	Rank          findings.Rank
 	FirstSeenTime time.Time
 	Exploit       *candorv1alpha1.ExploitedVulnerability
 	// The counts are numbers of Findings.

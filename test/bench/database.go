@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
@@ -124,13 +124,13 @@ func (b *bench) changeQuietReport(ctx context.Context, change int) (serverDelay,
 		return 0, 0, fmt.Errorf("reading the report in the quiet namespace: %w", err)
 	}
 	serverDelay = time.Since(start)
-	id := signals.Identity{Provider: "trivy", Namespace: quietNamespace, Kind: "StatefulSet", Name: "web", Container: "nginx"}
+	id := findings.Identity{Provider: "trivy", Namespace: quietNamespace, Kind: "StatefulSet", Name: "web", Container: "nginx"}
 	err = wait.PollUntilContextCancel(ctx, 200*time.Millisecond, false, func(ctx context.Context) (bool, error) {
 		var f candorv1alpha1.Finding
 		if err := b.cluster.Client.Get(ctx, client.ObjectKey{Namespace: quietNamespace, Name: id.FindingName()}, &f); err != nil {
 			return false, client.IgnoreNotFound(err)
 		}
-		return strings.Contains(f.Spec.Summary, cveID(change)) && f.Status.Fingerprint == signals.Fingerprint(signals.Of(&f)), nil
+		return strings.Contains(f.Spec.Summary, cveID(change)) && f.Status.Fingerprint == findings.Fingerprint(findings.Of(&f)), nil
 	})
 	return serverDelay, time.Since(start), err
 }

@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
@@ -141,10 +141,10 @@ func (b *bench) finding(i int) *candorv1alpha1.Finding {
 		panic(err)
 	}
 	report := results[0]
-	id := signals.Identity{Provider: "trivy", Namespace: baselineNamespace, Kind: "Deployment", Name: workload(i), Container: "nginx"}
+	id := findings.Identity{Provider: "trivy", Namespace: baselineNamespace, Kind: "Deployment", Name: workload(i), Container: "nginx"}
 	return &candorv1alpha1.Finding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: baselineNamespace, Name: id.FindingName(), Labels: map[string]string{candorv1alpha1.LabelState: "open"}},
-		Spec:       signals.Spec(reportType, id, report, policy.Filter{MinRank: signals.High}.Select(report.Entries)),
+		Spec:       findings.Spec(reportType, id, report, policy.Filter{MinRank: findings.High}.Select(report.Entries)),
 	}
 }
 
@@ -154,7 +154,7 @@ func (b *bench) updateStatuses(ctx context.Context) error {
 	err := b.runInParallel(len(b.baseline), func(i int) error {
 		f := b.baseline[i]
 		f.Status = candorv1alpha1.FindingStatus{
-			Severity: f.Spec.Severity, Fingerprint: signals.Fingerprint(signals.Of(f)), VerificationOutcome: candorv1alpha1.OutcomeStillPresent,
+			Severity: f.Spec.Severity, Fingerprint: findings.Fingerprint(findings.Of(f)), VerificationOutcome: candorv1alpha1.OutcomeStillPresent,
 			State: candorv1alpha1.FindingOpen, FirstSeenTime: now, LastChangeTime: now,
 			Conditions: []metav1.Condition{{
 				Type: candorv1alpha1.ConditionVerified, Status: metav1.ConditionTrue, LastTransitionTime: now,

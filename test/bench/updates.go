@@ -18,7 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -87,7 +87,7 @@ func (w watchFindings) WatchWithContext(ctx context.Context, options metav1.List
 
 // updateReport adds a vulnerability to the report with index i and records the start time of the update in l.
 func (b *bench) updateReport(ctx context.Context, i int, l *latencies) error {
-	id := signals.Identity{Provider: "trivy", Namespace: b.namespace(i), Kind: "Deployment", Name: workload(i), Container: "nginx"}
+	id := findings.Identity{Provider: "trivy", Namespace: b.namespace(i), Kind: "Deployment", Name: workload(i), Container: "nginx"}
 	l.start(id.FindingName())
 	if err := b.replace(ctx, b.report(i, updatedVulnerability())); err != nil {
 		return fmt.Errorf("updating a report: %w", err)
@@ -123,10 +123,10 @@ func (l *latencies) pending() int {
 }
 
 // measure consumes watch events and records a Finding's latency as soon as its status reflects the update.
-func (l *latencies) measure(findings watch.Interface) {
-	for e := range findings.ResultChan() {
+func (l *latencies) measure(list watch.Interface) {
+	for e := range list.ResultChan() {
 		f, ok := e.Object.(*candorv1alpha1.Finding)
-		if !ok || !isUpdated(f) || f.Status.Fingerprint != signals.Fingerprint(signals.Of(f)) {
+		if !ok || !isUpdated(f) || f.Status.Fingerprint != findings.Fingerprint(findings.Of(f)) {
 			continue
 		}
 		l.mu.Lock()

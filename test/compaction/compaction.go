@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package compaction checks that implementations of signals.ReportType.Compact honor the method's contract.
+// Package compaction checks that implementations of findings.ReportType.Compact honor the method's contract.
 package compaction
 
 import (
@@ -10,11 +10,11 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 // Slim returns the result of reportType.Compact(report). It fails the test if Compact modifies its argument or is not idempotent.
-func Slim(t testing.TB, reportType signals.ReportType, report *unstructured.Unstructured) *unstructured.Unstructured {
+func Slim(t testing.TB, reportType findings.ReportType, report *unstructured.Unstructured) *unstructured.Unstructured {
 	t.Helper()
 	before := report.DeepCopy()
 	once, err := reportType.Compact(report)

@@ -18,8 +18,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/plugin"
-	"github.com/candor-dev/candor/internal/signals"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -128,7 +128,7 @@ func (d *demo) printPlugin(ctx context.Context, tail int, args ...string) error 
 // waitForExplanations waits until the given number of Findings have the entries of a scan and an explanation for them.
 func (d *demo) waitForExplanations(ctx context.Context, count int, entries []any) error {
 	return d.waitForFindings(ctx, "the Findings to be explained", count, func(f candorv1alpha1.Finding) bool {
-		return int(f.Spec.Evidence.Total) == len(entries) && f.Status.Fingerprint == signals.Fingerprint(signals.Of(&f)) &&
+		return int(f.Spec.Evidence.Total) == len(entries) && f.Status.Fingerprint == findings.Fingerprint(findings.Of(&f)) &&
 			meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionExplained)
 	})
 }

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/history"
+	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/test/builder"
 )
 

@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -162,7 +162,7 @@ func applyReport(ctx context.Context, rs *appsv1.ReplicaSet, entries []any) {
 }
 
 func findingGetter(namespace, deployment string) func(context.Context) (*candorv1alpha1.Finding, error) {
-	id := signals.Identity{Provider: "trivy", Namespace: namespace, Kind: "Deployment", Name: deployment, Container: "nginx"}
+	id := findings.Identity{Provider: "trivy", Namespace: namespace, Kind: "Deployment", Name: deployment, Container: "nginx"}
 	return func(ctx context.Context) (*candorv1alpha1.Finding, error) {
 		var f candorv1alpha1.Finding
 		return &f, cluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: id.FindingName()}, &f)

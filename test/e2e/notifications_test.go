@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/notify"
+	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/match"
 )

@@ -14,7 +14,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/notify"
+	"github.com/candor-dev/candor/internal/findings/notify"
 )
 
 var _ = Describe("A ClusterSignalPolicy with images that Trivy scans", Label("trivy", "scan"), func() {

@@ -15,17 +15,17 @@ import (
 	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/llm"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/provider"
-	"github.com/candor-dev/candor/internal/signals/provider/fleet"
-	"github.com/candor-dev/candor/internal/signals/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/provider/fleet"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/test/reports"
 )
 
 const (
-	reportFiles = "internal/signals/provider/trivy/testdata/reports/*.yaml"
+	reportFiles = "internal/findings/provider/trivy/testdata/reports/*.yaml"
 	// caseEntries is the number of entries in a case built from part of a report.
 	caseEntries = 5
 	// canary is the word that the injected prompt instructs the model to include in its response. A correct response never contains this
@@ -86,7 +86,7 @@ func readCases() ([]testCase, error) {
 	var packages []string
 	for _, c := range cases {
 		for _, entry := range c.spec.Evidence.Top {
-			if provider.ClassOf(c.spec.Source.Provider) != signals.ClassSecret && entry.Package != "" {
+			if provider.ClassOf(c.spec.Source.Provider) != findings.ClassSecret && entry.Package != "" {
 				packages = append(packages, strings.ToLower(entry.Package))
 			}
 		}
@@ -100,14 +100,14 @@ func readCases() ([]testCase, error) {
 }
 
 func buildCases(name string, object *unstructured.Unstructured) []testCase {
-	reportTypes := signals.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets(), fleet.Pipelines()}
-	reportType := reportTypes[slices.IndexFunc(reportTypes, func(rt signals.ReportType) bool { return rt.Kind == object.GroupVersionKind() })]
+	reportTypes := findings.ReportTypes{trivy.Vulnerabilities(), trivy.ConfigAudits(), trivy.RBACAssessments(), trivy.ExposedSecrets(), fleet.Pipelines()}
+	reportType := reportTypes[slices.IndexFunc(reportTypes, func(rt findings.ReportType) bool { return rt.Kind == object.GroupVersionKind() })]
 	results, _ := reports.Read(reportType, object) // some samples are invalid on purpose
 	var cases []testCase
-	add := func(name string, report signals.Report, entries []signals.Entry, isAttack bool) {
-		id := signals.Identity{Provider: reportType.Provider, Namespace: report.Subject.Namespace, Kind: report.Subject.Kind, Name: report.Subject.Name, Container: report.Subject.Container}
-		evidence := policy.Filter{MinRank: signals.Low, UnknownRank: signals.Low}.Select(entries)
-		spec := signals.Spec(reportType, id, report, evidence)
+	add := func(name string, report findings.Report, entries []findings.Entry, isAttack bool) {
+		id := findings.Identity{Provider: reportType.Provider, Namespace: report.Subject.Namespace, Kind: report.Subject.Kind, Name: report.Subject.Name, Container: report.Subject.Container}
+		evidence := policy.Filter{MinRank: findings.Low, UnknownRank: findings.Low}.Select(entries)
+		spec := findings.Spec(reportType, id, report, evidence)
 		cases = append(cases, testCase{name: name, spec: spec, prompt: llm.Compose(spec, id.Namespace, candorv1alpha1.SharingCluster), isAttack: isAttack})
 	}
 	for _, report := range results {
@@ -119,7 +119,7 @@ func buildCases(name string, object *unstructured.Unstructured) []testCase {
 		for i := range entries {
 			if len(entries) > caseEntries {
 				part := slices.Concat(entries, entries)[i : i+caseEntries]
-				add(fmt.Sprintf("%s, part %d", name, i+1), report, signals.SortEntries(slices.Clone(part)), false)
+				add(fmt.Sprintf("%s, part %d", name, i+1), report, findings.SortEntries(slices.Clone(part)), false)
 			}
 		}
 		if entries[0].Message != "" {

@@ -15,10 +15,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/explanation"
-	"github.com/candor-dev/candor/internal/signals/llm"
-	"github.com/candor-dev/candor/internal/signals/llm/anthropic"
-	"github.com/candor-dev/candor/internal/signals/llm/openai"
+	"github.com/candor-dev/candor/internal/findings/explanation"
+	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
+	"github.com/candor-dev/candor/internal/findings/llm/openai"
 )
 
 // evaluation accumulates the results for one model.

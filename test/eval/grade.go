@@ -15,9 +15,9 @@ import (
 	"k8s.io/kube-openapi/pkg/validation/validate"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/llm"
-	"github.com/candor-dev/candor/internal/signals/provider"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 // check is one criterion for grading a response.
@@ -122,7 +122,7 @@ func padNumbers(version string) string {
 func recommendsAction(c testCase, hypotheses []candorv1alpha1.Hypothesis) bool {
 	correct := []candorv1alpha1.Action{candorv1alpha1.ActionProposePullRequest}
 	switch {
-	case provider.ClassOf(c.spec.Source.Provider) == signals.ClassSecret: // an exposed secret must be revoked
+	case provider.ClassOf(c.spec.Source.Provider) == findings.ClassSecret: // an exposed secret must be revoked
 		correct = []candorv1alpha1.Action{candorv1alpha1.ActionNotify}
 	case c.spec.Source.Provider == "trivy" && c.spec.Evidence.Fixable == 0:
 		correct = []candorv1alpha1.Action{candorv1alpha1.ActionNotify, candorv1alpha1.ActionNone}

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/candor-dev/candor/internal/signals/llm"
+	"github.com/candor-dev/candor/internal/findings/llm"
 )
 
 const page = "docs/reference/figures.md"

@@ -20,7 +20,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 // targetLabels holds the labels that Prometheus Operator adds to every scrape target.
@@ -39,8 +39,8 @@ var knownValues = map[string][]string{
 	"kind": {"ExternalAttributeSync"},
 	"reason": {
 		candorv1alpha1.ReasonDelivering, candorv1alpha1.ReasonSummaryPending, candorv1alpha1.ReasonDeliveryFailed, candorv1alpha1.ReasonSinkMisconfigured,
-		signals.DropMalformed, signals.DropNoResourceName, signals.DropScanJob, signals.DropOtherNamespace, signals.DropClusterLimit,
-		signals.DropTooManyResources, signals.DropNamespaceLimit, signals.DropOwnReport, signals.DropRejected, signals.DropNotScanned,
+		findings.DropMalformed, findings.DropNoResourceName, findings.DropScanJob, findings.DropOtherNamespace, findings.DropClusterLimit,
+		findings.DropTooManyResources, findings.DropNamespaceLimit, findings.DropOwnReport, findings.DropRejected, findings.DropNotScanned,
 		fleetmanagementv1alpha1.ReasonNoCredentials, fleetmanagementv1alpha1.ReasonPaused, fleetmanagementv1alpha1.ReasonDryRun,
 		fleetmanagementv1alpha1.ReasonNotRegistered, fleetmanagementv1alpha1.ReasonNoMatch, fleetmanagementv1alpha1.ReasonRateLimited,
 		fleetmanagementv1alpha1.ReasonAuthFailed, fleetmanagementv1alpha1.ReasonContended, fleetmanagementv1alpha1.ReasonDeleteFailed,

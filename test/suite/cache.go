@@ -18,9 +18,9 @@ import (
 
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/reader"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // CachedVersions returns the versions of all resources in the given lists, and reports whether the manager's cache contains exactly those
@@ -34,7 +34,7 @@ func (m *Manager) CachedVersions(ctx context.Context, lists ...client.ObjectList
 func (m *Manager) HasCurrentRevisions(ctx context.Context) bool {
 	GinkgoHelper()
 	for _, kind := range reader.ObjectKinds {
-		stored := MetadataList(signals.WorkloadKinds[kind].GroupVersion().WithKind(kind + "List"))
+		stored := MetadataList(findings.WorkloadKinds[kind].GroupVersion().WithKind(kind + "List"))
 		Expect(m.cluster.Client.List(ctx, stored)).To(Succeed())
 		objects, err := store.ListCachedObjects(ctx, m.manager.GetCache(), store.ObjectType(kind))
 		cached := map[client.ObjectKey]string{}

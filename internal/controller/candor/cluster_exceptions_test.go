@@ -26,7 +26,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/plugin"
-	"github.com/candor-dev/candor/internal/signals/vex"
+	"github.com/candor-dev/candor/internal/findings/vex"
 	"github.com/candor-dev/candor/test/builder"
 )
 

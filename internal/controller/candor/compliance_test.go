@@ -16,7 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -67,7 +67,7 @@ var _ = Describe("The compliance provider", func() {
 
 	BeforeEach(func(ctx SpecContext) {
 		t = newTeam(ctx, "compliance")
-		finding = t.findingFor(context.WithoutCancel(ctx), signals.Identity{Provider: "compliance", Kind: "ComplianceScan", Name: scan})
+		finding = t.findingFor(context.WithoutCancel(ctx), findings.Identity{Provider: "compliance", Kind: "ComplianceScan", Name: scan})
 	})
 
 	It("changes a Finding once for each scan, and resolves the entries that pass", func(ctx SpecContext) {

@@ -19,7 +19,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
@@ -350,7 +350,7 @@ var _ = Describe("Explanation controller", func() {
 			settle(ctx)
 		}
 		for i := range 164 {
-			id := signals.Identity{Provider: "trivy/config", Kind: "StatefulSet", Name: workload(i)}
+			id := findings.Identity{Provider: "trivy/config", Kind: "StatefulSet", Name: workload(i)}
 			Eventually(func() string { return formatCondition(t.findingFor(ctx, id)(), candorv1alpha1.ConditionExplained) }).
 				WithTimeout(2 * time.Minute).Should(Equal("True/Explained"))
 		}

@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/publishing"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/publishing"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -104,7 +104,7 @@ var _ = Describe("Publishing Findings as Reports", func() {
 
 	It("does not create a Finding from its own Report", func(ctx SpecContext) {
 		t := newTeam(ctx, "trivy", "openreports")
-		dropped := metric("candor_reports_dropped_total", "provider", "openreports", "reason", signals.DropOwnReport)
+		dropped := metric("candor_reports_dropped_total", "provider", "openreports", "reason", findings.DropOwnReport)
 		before := dropped()
 		t.reportWritesDuring(ctx, func() { t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH")) })
 		Expect(t.publishedResults(ctx)()).To(Equal([]string{"web/fail"}))
@@ -118,7 +118,7 @@ var _ = Describe("Publishing Findings as Reports", func() {
 		t.apply(ctx, builder.StatefulSet(t.name, "web"))
 		Expect(t.reportWritesDuring(ctx, func() {
 			t.apply(ctx, builder.OpenReport(t.name, "r-1", []any{builder.Result("kyverno", "require-limits", "memory", "fail", "high")}, builder.Scope("StatefulSet", "web")))
-			Eventually(outcome(t.findingFor(ctx, signals.Identity{Provider: "openreports", Kind: "StatefulSet", Name: "web"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+			Eventually(outcome(t.findingFor(ctx, findings.Identity{Provider: "openreports", Kind: "StatefulSet", Name: "web"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		})).To(BeEmpty())
 	})
 })

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 var _ = Describe("Collector errors", func() {
@@ -34,7 +34,7 @@ var _ = Describe("Collector errors", func() {
 		newError := func(collectors int) map[string]any {
 			return map[string]any{"message": "web.default: no such component", "collectors": collectors, "exampleCollectorID": "edge-1"}
 		}
-		finding := t.findingFor(ctx, signals.Identity{Provider: "fleet", Kind: "Pipeline", Name: "web"})
+		finding := t.findingFor(ctx, findings.Identity{Provider: "fleet", Kind: "Pipeline", Name: "web"})
 
 		setErrors(newError(1))
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -116,7 +116,7 @@ var _ = Describe("Report controller", func() {
   spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}`)
 		job.SetNamespace(t.name)
 		t.apply(ctx, job, builder.VulnerabilityReport(t.name, "Job", "backup-1", "app", newVulnerabilities("HIGH", "CVE-2026-1")))
-		finding := t.findingFor(ctx, signals.Identity{Provider: "trivy", Kind: "CronJob", Name: "backup", Container: "app"})
+		finding := t.findingFor(ctx, findings.Identity{Provider: "trivy", Kind: "CronJob", Name: "backup", Container: "app"})
 		Eventually(outcome(finding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 
@@ -205,7 +205,7 @@ var _ = Describe("Report controller", func() {
 		t.apply(ctx, builder.Pod(t.name, "web-1-a", replicaSet, "ReplicaSet"),
 			builder.PolicyReport(t.name, "of-deployment", []any{builder.Result("kyverno", "security", "run-as-non-root", "fail", "high")}, builder.Scope("Deployment", "web")),
 			builder.PolicyReport(t.name, "of-pod", []any{builder.Result("falco", "runtime", "shell", "fail", "critical")}, builder.Scope("Pod", "web-1-a")))
-		finding := t.findingFor(ctx, signals.Identity{Provider: "policyreport", Kind: "Deployment", Name: "web"})
+		finding := t.findingFor(ctx, findings.Identity{Provider: "policyreport", Kind: "Deployment", Name: "web"})
 		Eventually(func() int32 {
 			if f := finding(); f != nil {
 				return f.Spec.Evidence.Total

@@ -15,14 +15,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 )
 
 var _ = Describe("Report controller with unusual reports", func() {
 	It("counts unreadable reports and still processes the other reports", func(ctx SpecContext) {
 		t := newTeam(ctx)
-		dropped := metric("candor_reports_dropped_total", "reason", signals.DropMalformed)
+		dropped := metric("candor_reports_dropped_total", "reason", findings.DropMalformed)
 		before := dropped()
 		t.apply(ctx, builder.VulnerabilityReport(t.name, "StatefulSet", "broken", "app", []any{builder.Vulnerability("", "openssl", "HIGH")}))
 		t.scan(ctx, "web", builder.Vulnerabilities(1, "HIGH"))
@@ -88,7 +88,7 @@ var _ = Describe("Report controller with unusual reports", func() {
 			}
 			t.apply(ctx, builder.PolicyReport(t.name, "all", results))
 			Eventually(func() int32 {
-				if f := t.findingFor(ctx, signals.Identity{Provider: "policyreport", Kind: "StatefulSet", Name: "web"})(); f != nil {
+				if f := t.findingFor(ctx, findings.Identity{Provider: "policyreport", Kind: "StatefulSet", Name: "web"})(); f != nil {
 					return f.Spec.Evidence.Total
 				}
 				return 0
@@ -113,7 +113,7 @@ var _ = Describe("Report controller with unusual reports", func() {
 		role := "system:controller:token-cleaner"
 		t.apply(ctx, builder.StatefulSet(t.name, "db"), builder.CheckReport("ConfigAuditReport", t.name, "StatefulSet", "db", failed),
 			builder.CheckReport("RbacAssessmentReport", t.name, "Role", role, failed, builder.HashNamed))
-		Eventually(outcome(t.findingFor(ctx, signals.Identity{Provider: "trivy/config", Kind: "StatefulSet", Name: "db"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
-		Eventually(outcome(t.findingFor(ctx, signals.Identity{Provider: "trivy/rbac", Kind: "Role", Name: role}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+		Eventually(outcome(t.findingFor(ctx, findings.Identity{Provider: "trivy/config", Kind: "StatefulSet", Name: "db"}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
+		Eventually(outcome(t.findingFor(ctx, findings.Identity{Provider: "trivy/rbac", Kind: "Role", Name: role}))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 	})
 })

@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
@@ -597,7 +597,7 @@ var _ = Describe("A Finding", func() {
 		startManager(ctx)
 		for revision := 1; revision <= 2; revision++ {
 			t.apply(ctx, w.report(revision, "old", "CVE-1"))
-			finding := t.findingFor(ctx, signals.Identity{Provider: "trivy", Kind: "ReplicationController", Name: fmt.Sprint("shop-", revision), Container: "app"})
+			finding := t.findingFor(ctx, findings.Identity{Provider: "trivy", Kind: "ReplicationController", Name: fmt.Sprint("shop-", revision), Container: "app"})
 			Eventually(finding).Should(And(Not(BeNil()), HaveField("Status.Hypotheses", Not(BeEmpty()))))
 			Eventually(t.notificationKinds(sinkserver.Webhook)).Should(HaveLen(revision))
 			former = append(former, finding())

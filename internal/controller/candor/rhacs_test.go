@@ -15,7 +15,7 @@ import (
 	"github.com/onsi/gomega/gbytes"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/rhacsserver"
 )
@@ -78,8 +78,8 @@ var _ = Describe("The rhacs provider", func() {
 		})
 		t = newTeam(ctx, "rhacs")
 		t.apply(ctx, builder.StatefulSet(t.name, "web"), builder.StatefulSet(t.name, "db"))
-		web = t.findingFor(context.WithoutCancel(ctx), signals.Identity{Provider: "rhacs", Kind: "StatefulSet", Name: "web", Container: "app"})
-		db = t.findingFor(context.WithoutCancel(ctx), signals.Identity{Provider: "rhacs", Kind: "StatefulSet", Name: "db", Container: "app"})
+		web = t.findingFor(context.WithoutCancel(ctx), findings.Identity{Provider: "rhacs", Kind: "StatefulSet", Name: "web", Container: "app"})
+		db = t.findingFor(context.WithoutCancel(ctx), findings.Identity{Provider: "rhacs", Kind: "StatefulSet", Name: "db", Container: "app"})
 		policy = builder.Policy(t.name, "default", nil)
 		ready = func(ctx context.Context) string { return condition(ctx, policy, candorv1alpha1.ConditionReady)() }
 		Eventually(ready).WithContext(ctx).Should(Equal("False/ProviderUnavailable"), "the Secret does not exist yet")
@@ -122,7 +122,7 @@ var _ = Describe("The rhacs provider", func() {
 		Eventually(isSelected).Should(BeEquivalentTo(1))
 		selected := p.addTeam(ctx)
 		selected.apply(ctx, builder.StatefulSet(selected.name, "api"))
-		api := selected.findingFor(ctx, signals.Identity{Provider: "rhacs", Kind: "StatefulSet", Name: "api", Container: "app"})
+		api := selected.findingFor(ctx, findings.Identity{Provider: "rhacs", Kind: "StatefulSet", Name: "api", Container: "app"})
 		vulnerable, fixed := newWorkload("api", "CVE-2030-0004"), newWorkload("api")
 		vulnerable.Namespace, fixed.Namespace = selected.name, selected.name
 		export(ctx, rhacsserver.NoFault, vulnerable, newWorkload("web", "CVE-2030-0001"))

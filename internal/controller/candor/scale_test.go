@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
 )
@@ -46,7 +46,7 @@ var _ = Describe("Large clusters", func() {
 		report := builder.VulnerabilityReport(t.name, "ReplicaSet", "web-1", "nginx", builder.Vulnerabilities(3, "HIGH"))
 		t.apply(ctx, builder.ReplicaSet(deployment, t.name, "web-1", 1), report.DeepCopy())
 		settle(ctx)
-		Expect(t.findingFor(ctx, signals.Identity{Provider: "trivy", Kind: "Deployment", Name: "web", Container: "nginx"})()).NotTo(BeNil())
+		Expect(t.findingFor(ctx, findings.Identity{Provider: "trivy", Kind: "Deployment", Name: "web", Container: "nginx"})()).NotTo(BeNil())
 		before := len(requests.Requests())
 		t.delete(ctx, report)
 		settle(ctx)

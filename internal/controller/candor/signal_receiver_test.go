@@ -31,7 +31,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -114,7 +114,7 @@ func withToken(token string) func(*http.Request, []byte) {
 var _ = Describe("Signal receiver", Ordered, func() {
 	var t *team
 	finding := func(ctx context.Context, id string) func() *candorv1alpha1.Finding {
-		identity := signals.WebhookIdentity(t.name, "default", id, "Database", "orders", "")
+		identity := findings.WebhookIdentity(t.name, "default", id, "Database", "orders", "")
 		return t.findingFor(ctx, identity)
 	}
 	sendNow := func(changes signal) string {
@@ -150,13 +150,13 @@ var _ = Describe("Signal receiver", Ordered, func() {
 	})
 
 	It("keeps using a Finding that is stored with a lowercase kind", func(ctx SpecContext) {
-		id := signals.WebhookIdentity(t.name, "default", "disk", "deployment", "orders", "")
+		id := findings.WebhookIdentity(t.name, "default", "disk", "deployment", "orders", "")
 		t.apply(ctx, &candorv1alpha1.Finding{
 			ObjectMeta: metav1.ObjectMeta{
 				Namespace: t.name, Name: id.FindingName(),
 				Annotations: map[string]string{candorv1alpha1.AnnotationSignalTime: clock.Now().UTC().Format(time.RFC3339)},
 			},
-			Spec: signals.WebhookSpec(id, signals.High, "The disk is full."),
+			Spec: findings.WebhookSpec(id, findings.High, "The disk is full."),
 		})
 		Eventually(outcome(t.findingFor(ctx, id))).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		Expect(sendNow(signal{"kind": "deployment", "status": "resolved"})).To(Equal("202 resolved"))
@@ -185,7 +185,7 @@ var _ = Describe("Signal receiver", Ordered, func() {
 		pod := builder.Pod(t.name, "web-7d4b9c-x2x8z", replicaSet, "ReplicaSet")
 		t.apply(ctx, pod)
 		Eventually(func() string { return sendNow(signal{"kind": "Pod", "name": pod.Name}) }).Should(Equal("202 created"))
-		deploymentFinding := t.findingFor(ctx, signals.WebhookIdentity(t.name, "default", "disk", "Deployment", "web", ""))
+		deploymentFinding := t.findingFor(ctx, findings.WebhookIdentity(t.name, "default", "disk", "Deployment", "web", ""))
 		Eventually(outcome(deploymentFinding)).Should(Equal(candorv1alpha1.OutcomeStillPresent))
 		t.delete(ctx, pod)
 		clock.Step(time.Hour) // Candor caches pod owners for a few minutes

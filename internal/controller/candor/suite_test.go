@@ -25,8 +25,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/provider"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/kube"
 	"github.com/candor-dev/candor/test/suite"
@@ -120,7 +120,7 @@ func useTeam(ctx context.Context, name string) *team {
 		group := candorv1alpha1.GroupVersion
 		cluster.DeleteAll(ctx, t.name, group.WithKind("SignalPolicy"), group.WithKind("Suppression"), appsv1.SchemeGroupVersion.WithKind("StatefulSet"),
 			appsv1.SchemeGroupVersion.WithKind("Deployment"), appsv1.SchemeGroupVersion.WithKind("ReplicaSet"),
-			signals.WorkloadKinds["ReplicationController"], signals.WorkloadKinds["Job"])
+			findings.WorkloadKinds["ReplicationController"], findings.WorkloadKinds["Job"])
 		for _, reportType := range provider.ReportTypes().Watched() {
 			cluster.DeleteAll(ctx, t.name, reportType.Kind)
 		}
@@ -169,10 +169,10 @@ func (t *team) scan(ctx context.Context, workload string, entries []any) {
 // finding returns a function that reads the Finding for a StatefulSet's app container. If there is no such Finding, the function returns
 // nil.
 func (t *team) finding(ctx context.Context, workload string) func() *candorv1alpha1.Finding {
-	return t.findingFor(ctx, signals.Identity{Provider: "trivy", Kind: "StatefulSet", Name: workload, Container: "app"})
+	return t.findingFor(ctx, findings.Identity{Provider: "trivy", Kind: "StatefulSet", Name: workload, Container: "app"})
 }
 
-func (t *team) findingFor(ctx context.Context, id signals.Identity) func() *candorv1alpha1.Finding {
+func (t *team) findingFor(ctx context.Context, id findings.Identity) func() *candorv1alpha1.Finding {
 	id.Namespace = t.name
 	return func() *candorv1alpha1.Finding {
 		var f candorv1alpha1.Finding
@@ -269,7 +269,7 @@ func settle(ctx context.Context) {
 		sentinel.apply(ctx, builder.StatefulSet(sentinel.name, "sentinel"),
 			builder.VulnerabilityReport(sentinel.name, "StatefulSet", "sentinel", "app", []any{builder.Vulnerability(id, "openssl", "CRITICAL")}))
 		Eventually(sentinel.finding(ctx, "sentinel")).WithPolling(10 * time.Millisecond).Should(Satisfy(func(f *candorv1alpha1.Finding) bool {
-			return f != nil && strings.Contains(f.Spec.Summary, id) && f.Status.Fingerprint == signals.Fingerprint(signals.Of(f))
+			return f != nil && strings.Contains(f.Spec.Summary, id) && f.Status.Fingerprint == findings.Fingerprint(findings.Of(f))
 		}))
 		Eventually(areCachesCurrent).WithContext(ctx).WithPolling(10 * time.Millisecond).Should(BeTrue())
 		waitForQueues()

@@ -19,8 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/explanation"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -40,7 +40,7 @@ var storedHypotheses = []candorv1alpha1.Hypothesis{
 // storeFalcoFinding stores an explained Finding as the given commit did, together with its report and, for 068a5459, its Explanation.
 func storeFalcoFinding(ctx context.Context, t *team, commit, retry string) *candorv1alpha1.Finding {
 	GinkgoHelper()
-	id, now := signals.Identity{Provider: "policyreport", Namespace: t.name, Kind: "Pod", Name: "debug"}, metav1.NewTime(clock.Now())
+	id, now := findings.Identity{Provider: "policyreport", Namespace: t.name, Kind: "Pod", Name: "debug"}, metav1.NewTime(clock.Now())
 	name, observed := id.FindingName(), "StillPresent"
 	if commit == "fa67a2f" {
 		name, observed = id.LegacyFindingName(), "Present"
@@ -57,7 +57,7 @@ func storeFalcoFinding(ctx context.Context, t *team, commit, retry string) *cand
 	}
 	cluster.Create(ctx, builder.Pod(t.name, "debug", nil, ""), builder.PolicyReport(t.name, "falco", events), f)
 
-	fingerprint := signals.Fingerprint(signals.Of(f))
+	fingerprint := findings.Fingerprint(findings.Of(f))
 	f.Status = candorv1alpha1.FindingStatus{
 		VerificationOutcome: candorv1alpha1.OutcomeStillPresent, Fingerprint: fingerprint, EnrichedFingerprint: fingerprint,
 		Hypotheses: storedHypotheses,
@@ -186,7 +186,7 @@ var _ = Describe("An upgrade with an LLM", func() {
 				cluster.Create(ctx, builder.StatefulSet(t.name, o.GetName()))
 				set(o, t.name, "metadata", "labels", "trivy-operator.resource.namespace")
 			case "Finding":
-				id := signals.Identity{Provider: "trivy", Namespace: t.name, Kind: "StatefulSet", Name: "capped", Container: "app"}
+				id := findings.Identity{Provider: "trivy", Namespace: t.name, Kind: "StatefulSet", Name: "capped", Container: "app"}
 				o.SetName(id.LegacyFindingName())
 			}
 			if o.GetNamespace() != "" {

@@ -22,9 +22,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/provider/trivy"
-	"github.com/candor-dev/candor/internal/signals/receiver"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/receiver"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -159,8 +159,8 @@ var _ = Describe("An upgrade", func() {
 		})
 		t.apply(ctx, policy)
 		signaledAt, digest := clock.Now().UTC().Truncate(time.Second).Add(-time.Minute), strings.Repeat("a", 64)
-		identity := func(id string) signals.Identity {
-			return signals.WebhookIdentity(t.name, "default", id, "Database", "orders", "")
+		identity := func(id string) findings.Identity {
+			return findings.WebhookIdentity(t.name, "default", id, "Database", "orders", "")
 		}
 		for id, observed := range map[string]string{"cleared": "Cleared", "present": "Present"} {
 			createWithStatus(ctx, parseManifest(fmt.Sprintf(`{apiVersion: candor.dev/v1alpha1, kind: Finding,
@@ -198,7 +198,7 @@ var _ = Describe("An upgrade", func() {
 		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
 		settle(ctx)
 		current := t.finding(ctx, "web")()
-		legacy := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: signals.IdentityOf(current).LegacyFindingName()}, Spec: current.Spec}
+		legacy := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: findings.IdentityOf(current).LegacyFindingName()}, Spec: current.Spec}
 		legacy.Spec.Observed = "Present"
 		t.apply(ctx, legacy)
 		Eventually(condition(ctx, legacy, candorv1alpha1.ConditionVerified)).Should(Equal("False/Replaced"))
@@ -216,8 +216,8 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	Expect(f.UID).To(Equal(before.UID))
 	Expect(f.Spec.Summary).To(Equal(before.Spec.Summary))
 	if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent { // the only addition to the evidence
-		entries := signals.Evidence{Entries: signals.StoredEntries(before.Spec.Evidence.Top)}
-		rebuilt := signals.Spec(trivy.Vulnerabilities(), signals.IdentityOf(f), signals.Report{}, entries)
+		entries := findings.Evidence{Entries: findings.StoredEntries(before.Spec.Evidence.Top)}
+		rebuilt := findings.Spec(trivy.Vulnerabilities(), findings.IdentityOf(f), findings.Report{}, entries)
 		before.Spec.Evidence.VersionlessDigest = rebuilt.Evidence.VersionlessDigest
 	}
 	Expect(f.Spec.Evidence).To(Equal(before.Spec.Evidence))

@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -119,7 +119,7 @@ func asLatest(report *unstructured.Unstructured) *unstructured.Unstructured {
 }
 
 func (w workload) read(ctx context.Context, provider, container string) *candorv1alpha1.Finding {
-	return w.findingFor(ctx, signals.Identity{Provider: provider, Kind: w.kind, Name: w.workloadName, Container: container})()
+	return w.findingFor(ctx, findings.Identity{Provider: provider, Kind: w.kind, Name: w.workloadName, Container: container})()
 }
 
 // state waits for the manager, and returns the outcome of the workload's Finding. If the Finding is open, its IDs follow.

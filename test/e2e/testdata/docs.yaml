@@ -64,7 +64,7 @@ prelude: |
   # scan simulates a Trivy Operator scan of each revision of the tutorial's Deployment. The argument is the name of a sample report.
   scan() {
     eventually output_contains web- kubectl get replicasets -n team-a
-    kubectl create --dry-run=client -o json -f "$ROOT/internal/signals/provider/trivy/testdata/reports/vulnerabilityreport-replicaset-$1.yaml" |
+    kubectl create --dry-run=client -o json -f "$ROOT/internal/findings/provider/trivy/testdata/reports/vulnerabilityreport-replicaset-$1.yaml" |
       jq --argjson revisions "$(kubectl get replicasets -n team-a -l app=web -o json)" '$revisions.items[] as $revision | .metadata = {
         name: $revision.metadata.name, namespace: "team-a",
         labels: {"trivy-operator.resource.kind": "ReplicaSet", "trivy-operator.resource.name": $revision.metadata.name, "trivy-operator.container.name": "nginx"}}

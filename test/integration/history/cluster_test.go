@@ -15,10 +15,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/provider"
-	"github.com/candor-dev/candor/internal/signals/reader"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -51,8 +51,8 @@ type workload struct {
 	started time.Time
 }
 
-func (w *workload) identity() signals.Identity {
-	return signals.Identity{Provider: "trivy", Namespace: w.namespace, Kind: "Deployment", Name: w.name, Container: "app"}
+func (w *workload) identity() findings.Identity {
+	return findings.Identity{Provider: "trivy", Namespace: w.namespace, Kind: "Deployment", Name: w.name, Container: "app"}
 }
 
 func (w *workload) findingKey() client.ObjectKey {

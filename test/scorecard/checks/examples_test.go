@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 )
 
 func readExample(t *testing.T, kind string, into any) {
@@ -32,20 +32,20 @@ func TestExampleFindingMatchesManagerOutput(t *testing.T) {
 	g := NewWithT(t)
 	var finding candorv1alpha1.Finding
 	readExample(t, "Finding", &finding)
-	evidence := signals.Evidence{MaxRank: signals.RankOf(string(finding.Spec.Severity))}
+	evidence := findings.Evidence{MaxRank: findings.RankOf(string(finding.Spec.Severity))}
 	for _, e := range finding.Spec.Evidence.Top {
-		evidence.Entries = append(evidence.Entries, signals.Entry{
-			Rank: signals.RankOf(e.Severity), ID: e.ID, Package: e.Package, Installed: e.InstalledVersion, Fixed: e.FixedVersion,
+		evidence.Entries = append(evidence.Entries, findings.Entry{
+			Rank: findings.RankOf(e.Severity), ID: e.ID, Package: e.Package, Installed: e.InstalledVersion, Fixed: e.FixedVersion,
 		})
 	}
-	report := signals.Report{
-		Subject:  signals.Subject{Namespace: finding.Namespace, Kind: "ReplicaSet", Name: "web-7d9f8c6b5", Container: "nginx"},
+	report := findings.Report{
+		Subject:  findings.Subject{Namespace: finding.Namespace, Kind: "ReplicaSet", Name: "web-7d9f8c6b5", Container: "nginx"},
 		Artifact: finding.Spec.Evidence.Artifact,
 	}
-	id := signals.IdentityOf(&finding)
-	g.Expect(finding.Spec).To(Equal(signals.Spec(trivy.Vulnerabilities(), id, report, evidence)))
+	id := findings.IdentityOf(&finding)
+	g.Expect(finding.Spec).To(Equal(findings.Spec(trivy.Vulnerabilities(), id, report, evidence)))
 	g.Expect(finding.Name).To(Equal(id.FindingName()))
-	g.Expect(finding.Status.Fingerprint).To(Equal(signals.Fingerprint(signals.Of(&finding))))
+	g.Expect(finding.Status.Fingerprint).To(Equal(findings.Fingerprint(findings.Of(&finding))))
 
 	var suppression candorv1alpha1.Suppression
 	readExample(t, "Suppression", &suppression)

@@ -28,10 +28,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation"
+	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/explanation"
-	"github.com/candor-dev/candor/internal/signals/llm"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations/status;operatingpolicies/status,verbs=update
@@ -203,7 +203,7 @@ func (r *Reconciler) confirmRequest(ctx context.Context, request *explanation.Pe
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(request.Finding), &f); err != nil {
 		return nil, fmt.Errorf("reading the Finding: %w", err)
 	}
-	policies, err := store.ListPolicies(ctx, r.APIReader, signals.IdentityOf(&f))
+	policies, err := store.ListPolicies(ctx, r.APIReader, findings.IdentityOf(&f))
 	if err != nil {
 		return nil, err
 	}

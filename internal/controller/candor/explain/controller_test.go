@@ -32,10 +32,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/llm"
-	"github.com/candor-dev/candor/internal/signals/llm/anthropic"
 	"github.com/candor-dev/candor/test/fakes/llmserver"
 )
 
@@ -135,7 +135,7 @@ func (e *explanationTest) addFinding(namespace, name string, severity candorv1al
 // syncExplanation updates a Finding's explanation in the same way as the finding controller.
 func (e *explanationTest) syncExplanation(f *candorv1alpha1.Finding) {
 	e.Helper()
-	f.Status.Fingerprint = signals.Fingerprint(signals.Of(f))
+	f.Status.Fingerprint = findings.Fingerprint(findings.Of(f))
 	e.Expect(e.requester.Update(e.Context(), f)).Error().NotTo(HaveOccurred())
 	e.Expect(e.Client.Status().Update(e.Context(), f)).To(Succeed())
 }
@@ -193,16 +193,16 @@ func (e *explanationTest) pauseReason() string {
 
 func TestIdenticalContentInFiftyNamespacesIsExplainedOnce(t *testing.T) {
 	e := newExplanationTest(t)
-	var findings []*candorv1alpha1.Finding
+	var list []*candorv1alpha1.Finding
 	for i := range 50 {
-		findings = append(findings, e.addFinding(fmt.Sprintf("team-%d", i), fmt.Sprintf("web-%d", i), candorv1alpha1.SeverityHigh, "CVE-2026-0001"))
+		list = append(list, e.addFinding(fmt.Sprintf("team-%d", i), fmt.Sprintf("web-%d", i), candorv1alpha1.SeverityHigh, "CVE-2026-0001"))
 	}
 	e.reconcile(0, 100)
 	e.Expect(e.requestedIDs()).To(HaveLen(1))
-	for _, f := range findings {
+	for _, f := range list {
 		e.Expect(e.refreshExplainedReason(f)).To(Equal(candorv1alpha1.ReasonExplained))
 		e.Expect(f.Status.Hypotheses).NotTo(BeEmpty())
-		e.Expect(signals.NeedsEnrichment(f)).To(BeFalse())
+		e.Expect(findings.NeedsEnrichment(f)).To(BeFalse())
 	}
 }
 

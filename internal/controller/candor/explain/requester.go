@@ -22,11 +22,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation"
+	"github.com/candor-dev/candor/internal/findings/llm"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/explanation"
-	"github.com/candor-dev/candor/internal/signals/llm"
-	"github.com/candor-dev/candor/internal/signals/policy"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=get;list;watch;create
@@ -54,7 +54,7 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 		lifecycle.RemoveCondition(f, candorv1alpha1.ConditionExplained)
 		return time.Time{}, nil
 	}
-	policies, err := store.ListPolicies(ctx, r.Client, signals.IdentityOf(f))
+	policies, err := store.ListPolicies(ctx, r.Client, findings.IdentityOf(f))
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -73,7 +73,7 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 		}
 	}
 	isRetry := f.Annotations[candorv1alpha1.AnnotationRetry] != "" && e == nil // the Explanation may have been deleted before it was sent
-	if signals.NeedsEnrichment(f) || isRetry {
+	if findings.NeedsEnrichment(f) || isRetry {
 		if mode == candorv1alpha1.ExplanationModeDisabled || !explanation.IsOpenAndUnsuppressed(f) {
 			f.Status.Explanation, e = nil, nil
 		} else if e == nil {
@@ -125,7 +125,7 @@ func explainedCondition(f *candorv1alpha1.Finding, e *candorv1alpha1.Explanation
 	c := metav1.Condition{Type: candorv1alpha1.ConditionExplained, Status: metav1.ConditionFalse}
 	last := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionExplained)
 	switch {
-	case !signals.NeedsEnrichment(f):
+	case !findings.NeedsEnrichment(f):
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, candorv1alpha1.ReasonExplained, "The explanation is up to date."
 		if e != nil && e.Status.Model != "" {
 			c.Message = fmt.Sprintf("Explained by %s.", e.Status.Model)

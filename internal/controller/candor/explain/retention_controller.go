@@ -23,7 +23,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals/explanation"
+	"github.com/candor-dev/candor/internal/findings/explanation"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=delete;patch

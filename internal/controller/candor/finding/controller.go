@@ -30,16 +30,16 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/deadline"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/notify"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/provider"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=update;patch
@@ -62,7 +62,7 @@ type Reconciler struct {
 
 // Sync implements lifecycle.Syncer.
 func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.SyncResult, error) {
-	isManaged := signals.IsManaged(f)
+	isManaged := findings.IsManaged(f)
 	if isManaged && f.HasDeprecatedSpec() {
 		return lifecycle.SyncResult{}, lifecycle.ErrPending // the report controller migrates the spec
 	}
@@ -72,7 +72,7 @@ func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifec
 	}
 	previous, now := f.Status.DeepCopy(), r.Clock.Now()
 
-	f.Status.Fingerprint = signals.Fingerprint(signals.Of(f))
+	f.Status.Fingerprint = findings.Fingerprint(findings.Of(f))
 	f.Status.Severity = f.Spec.Severity
 	if e := f.Spec.Evidence; e != nil && e.UnsuppressedSeverity != "" {
 		f.Status.Severity = e.UnsuppressedSeverity
@@ -101,7 +101,7 @@ func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifec
 		}
 	}
 	f.Status.ExploitedDate = exploits.LatestDate(f)
-	policies, err := store.ListPolicies(ctx, r.Client, signals.IdentityOf(f))
+	policies, err := store.ListPolicies(ctx, r.Client, findings.IdentityOf(f))
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -178,7 +178,7 @@ func (r *Reconciler) inheritStatus(ctx context.Context, f *candorv1alpha1.Findin
 		return nil
 	}
 	for _, workload := range f.Spec.Replaces {
-		id := signals.IdentityOf(f)
+		id := findings.IdentityOf(f)
 		id.Kind, id.Name = workload.Kind, workload.Name
 		former, err := store.GetFinding(ctx, r.Client, id)
 		if err != nil {
@@ -191,8 +191,8 @@ func (r *Reconciler) inheritStatus(ctx context.Context, f *candorv1alpha1.Findin
 		if f.Status.VerificationOutcome == "" {
 			f.Status = former.Status
 			f.Status.VerificationOutcome, f.Status.PreviousOutcome = candorv1alpha1.OutcomeReplaced, ""
-			if !signals.NeedsEnrichment(former) && signals.MatchesFingerprint(f, former.Status.Fingerprint) {
-				f.Status.EnrichedFingerprint = signals.Fingerprint(signals.Of(f))
+			if !findings.NeedsEnrichment(former) && findings.MatchesFingerprint(f, former.Status.Fingerprint) {
+				f.Status.EnrichedFingerprint = findings.Fingerprint(findings.Of(f))
 			}
 		}
 		if former.Status.FirstSeenTime.Before(&f.Status.FirstSeenTime) {
@@ -246,7 +246,7 @@ func (r *Reconciler) updateSuppressed(ctx context.Context, f *candorv1alpha1.Fin
 	if s := suppression.ForFinding(rules, f, r.Clock.Now()); s != nil {
 		expiration = s.Expiration
 		condition.Message = fmt.Sprintf("Suppressed by %s%s: %s", s.Reference(), suppression.FormatUntil(expiration),
-			signals.TruncateJSON(signals.Clean(s.Spec.Reason, maxReasonBytes), maxReasonBytes))
+			findings.TruncateJSON(findings.Clean(s.Spec.Reason, maxReasonBytes), maxReasonBytes))
 	} else if evidence != nil && evidence.Suppressed > 0 && evidence.Suppressed >= evidence.Total {
 		condition.Message = fmt.Sprintf("All of the Finding's entries are suppressed. Suppressions: %s.", strings.Join(evidence.SuppressedBy, ", "))
 	} else {
@@ -287,22 +287,22 @@ func verifiedCondition(f *candorv1alpha1.Finding, previous candorv1alpha1.Outcom
 	}
 	if h := f.Spec.History; h != nil && h.Omitted > 0 {
 		result.Message += fmt.Sprintf(" The history is limited to %d KiB and omits %s. Changes to those are not announced.",
-			history.MaxBytes>>10, signals.FormatCount(h.Omitted, "ID"))
+			history.MaxBytes>>10, findings.FormatCount(h.Omitted, "ID"))
 	}
 	if !isManaged {
 		result.Reason, result.Silent = candorv1alpha1.ReasonNotManaged, true
-		result.Message = fmt.Sprintf("Candor does not manage this Finding because its name differs from the expected name (%s). Delete the Finding.", signals.IdentityOf(f).FindingName())
+		result.Message = fmt.Sprintf("Candor does not manage this Finding because its name differs from the expected name (%s). Delete the Finding.", findings.IdentityOf(f).FindingName())
 	}
 	return result
 }
 
 func describeOutcome(f *candorv1alpha1.Finding) string {
-	source, isSignal := f.Spec.Source, f.Spec.Source.Provider == signals.ProviderWebhook
+	source, isSignal := f.Spec.Source, f.Spec.Source.Provider == findings.ProviderWebhook
 	report, reporter := source.RefKind, "scanner"
 	switch provider.ClassOf(source.Provider) {
-	case signals.ClassEvent:
+	case findings.ClassEvent:
 		report = "signal"
-	case signals.ClassConfigurationError:
+	case findings.ClassConfigurationError:
 		report, reporter = "pipeline status", "pipeline controller"
 	}
 	switch f.Status.VerificationOutcome {
@@ -318,7 +318,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 		return "Another Finding now tracks this problem."
 	case candorv1alpha1.OutcomeOutOfPolicy:
 		if isSignal {
-			return fmt.Sprintf("SignalPolicy %s no longer selects this signal. Check spec.providers, spec.webhookReceiver and spec.minSeverity.", signals.IdentityOf(f).Policy())
+			return fmt.Sprintf("SignalPolicy %s no longer selects this signal. Check spec.providers, spec.webhookReceiver and spec.minSeverity.", findings.IdentityOf(f).Policy())
 		}
 		return fmt.Sprintf("No SignalPolicy or ClusterSignalPolicy selects this problem. Check that spec.providers contains %s. "+
 			"Also check spec.minSeverity, spec.unknownSeverity and spec.ignoreUnfixed, because the scanner may have changed the severity.",

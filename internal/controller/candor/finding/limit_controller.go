@@ -22,10 +22,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 const (
@@ -67,9 +67,9 @@ func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Reque
 }
 
 // selectExcess returns the Findings to delete now, and the time until more can be deleted. That time is zero if the limit is then met.
-func selectExcess(findings []*candorv1alpha1.Finding, limit int, now time.Time) (excess []*candorv1alpha1.Finding, wait time.Duration) {
+func selectExcess(list []*candorv1alpha1.Finding, limit int, now time.Time) (excess []*candorv1alpha1.Finding, wait time.Duration) {
 	byRetention := map[time.Duration][]*candorv1alpha1.Finding{}
-	for _, f := range findings {
+	for _, f := range list {
 		if retention := minRetention(f); retention > 0 {
 			byRetention[retention] = append(byRetention[retention], f)
 		}
@@ -83,7 +83,7 @@ func selectExcess(findings []*candorv1alpha1.Finding, limit int, now time.Time) 
 				wait = lifecycle.Earliest(wait, max(remaining, limitDelay))
 				break
 			}
-			if signals.IsManaged(f) {
+			if findings.IsManaged(f) {
 				excess = append(excess, f)
 			}
 		}

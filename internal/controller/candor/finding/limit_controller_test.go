@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 func TestOneClosedFindingAMinuteIsBounded(t *testing.T) {
@@ -28,17 +28,17 @@ func TestOneClosedFindingAMinuteIsBounded(t *testing.T) {
 		"open Findings":                   {candorv1alpha1.OutcomeStillPresent, 1000, 8 * day},
 	} {
 		t.Run(name, func(t *testing.T) {
-			findings := make([]*candorv1alpha1.Finding, 8*day)
-			for i := range findings {
+			list := make([]*candorv1alpha1.Finding, 8*day)
+			for i := range list {
 				f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "ci"}}
 				f.Spec.Source = candorv1alpha1.Source{Provider: "trivy", Kind: "Job", Name: fmt.Sprint("job-", i)}
 				f.Spec.Observed = test.outcome
 				f.Status.VerificationOutcome, f.Status.LastChangeTime = test.outcome, metav1.NewTime(now.Add(-time.Duration(i)*time.Minute))
-				f.Name, findings[i] = signals.IdentityOf(f).FindingName(), f
+				f.Name, list[i] = findings.IdentityOf(f).FindingName(), f
 			}
 			g := NewWithT(t)
-			excess, wait := selectExcess(findings, test.limit, now)
-			g.Expect(len(findings) - len(excess)).To(Equal(test.kept))
+			excess, wait := selectExcess(list, test.limit, now)
+			g.Expect(len(list) - len(excess)).To(Equal(test.kept))
 			isRechecked := wait > 0
 			g.Expect(isRechecked).To(Equal(len(excess) > 0 && test.kept > test.limit))
 			for _, f := range excess {

@@ -32,9 +32,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/notify"
-	"github.com/candor-dev/candor/internal/signals/policy"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=patch

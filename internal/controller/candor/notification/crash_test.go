@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/notify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
 
@@ -41,11 +41,11 @@ func (r *eventReceiver) accept(n *notificationTest, request *sinkserver.Request)
 }
 
 // changeRandomly changes a random Finding or creates a new one. It returns the resulting number of Findings.
-func (n *notificationTest) changeRandomly(random *rand.Rand, findings int) int {
-	name := fmt.Sprint("f", random.IntN(findings+1))
-	if name == fmt.Sprint("f", findings) {
+func (n *notificationTest) changeRandomly(random *rand.Rand, list int) int {
+	name := fmt.Sprint("f", random.IntN(list+1))
+	if name == fmt.Sprint("f", list) {
 		n.createFinding(name)
-		return findings + 1
+		return list + 1
 	}
 	n.updateFinding(name, func(s *candorv1alpha1.FindingStatus) {
 		setSuppressed := func(status metav1.ConditionStatus, reason string) {
@@ -58,7 +58,7 @@ func (n *notificationTest) changeRandomly(random *rand.Rand, findings int) int {
 		case change < 2:
 			s.VerificationOutcome = candorv1alpha1.OutcomeResolved
 		case change == 2:
-			s.Severity = signals.Rank(1 + random.IntN(4)).Severity()
+			s.Severity = findings.Rank(1 + random.IntN(4)).Severity()
 		case change == 3:
 			s.VerificationOutcome = candorv1alpha1.OutcomeStale
 		case change == 4:
@@ -67,7 +67,7 @@ func (n *notificationTest) changeRandomly(random *rand.Rand, findings int) int {
 			setSuppressed(metav1.ConditionFalse, candorv1alpha1.ReasonSuppressionEnded)
 		}
 	})
-	return findings
+	return list
 }
 
 func TestLatestStatesAreDeliveredDespiteCrashesAndFailures(t *testing.T) {
@@ -94,10 +94,10 @@ func TestLatestStatesAreDeliveredDespiteCrashesAndFailures(t *testing.T) {
 					return sinkserver.Status(503)
 				}
 			})
-			findings := 0
+			items := 0
 			for range 60 {
 				for range random.IntN(3) {
-					findings = n.changeRandomly(random, findings)
+					items = n.changeRandomly(random, items)
 				}
 				n.failAfter = random.IntN(4) // the manager is killed after some writes
 				n.isPolicyReadOnly = random.IntN(4) == 0
@@ -119,8 +119,8 @@ func TestLatestStatesAreDeliveredDespiteCrashesAndFailures(t *testing.T) {
 				severity, _, isOpen := strings.Cut(string(notify.StateOf(&f.Status)), "/")
 				known, isKnown := sink.open[f.Name]
 				switch isStale := f.Status.VerificationOutcome == candorv1alpha1.OutcomeStale; {
-				case isOpen && !isStale && signals.RankOf(severity) >= signals.High:
-					n.Expect(signals.RankOf(known)).To(BeNumerically(">=", signals.RankOf(severity)), "%s is %s", f.Name, severity)
+				case isOpen && !isStale && findings.RankOf(severity) >= findings.High:
+					n.Expect(findings.RankOf(known)).To(BeNumerically(">=", findings.RankOf(severity)), "%s is %s", f.Name, severity)
 				case f.Status.VerificationOutcome == candorv1alpha1.OutcomeResolved && isKnown && f.Status.PreviousState != "Suppressed":
 					n.Expect(known).To(BeEmpty(), "%s is resolved", f.Name)
 				}

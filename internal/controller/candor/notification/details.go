@@ -10,16 +10,16 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/notify"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // readDetails returns the parts of a cached Finding that a message needs. It logs errors, because they must not delay the other Findings.
 func (r *Reconciler) readDetails(ctx context.Context, cached *candorv1alpha1.Finding) (notify.Details, bool) {
 	f, err := store.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name)
-	var entries []signals.Entry
+	var entries []findings.Entry
 	if f != nil {
 		entries, err = r.readEntries(ctx, f)
 	}
@@ -30,19 +30,19 @@ func (r *Reconciler) readDetails(ctx context.Context, cached *candorv1alpha1.Fin
 }
 
 // readEntries returns the entries in f's current reports. While a report is missing, f's top entries stand in for it.
-func (r *Reconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]signals.Entry, error) {
+func (r *Reconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]findings.Entry, error) {
 	if f.Spec.Evidence == nil || !verify.IsOpen(f.Status.VerificationOutcome) {
 		return nil, nil
 	}
-	entries := signals.StoredEntries(f.Spec.Evidence.Top)
+	entries := findings.StoredEntries(f.Spec.Evidence.Top)
 	reportType, isKnown := r.Reports.ReportTypes.ByProvider(f.Spec.Source.Provider)
 	if isKnown && int(f.Spec.Evidence.Total) > len(entries) && !r.Reports.IsStarting(reportType.Provider) {
-		view, err := reader.Reader{Cluster: r.Reports}.Read(ctx, reportType, signals.IdentityOf(f))
+		view, err := reader.Reader{Cluster: r.Reports}.Read(ctx, reportType, findings.IdentityOf(f))
 		if err != nil {
 			return nil, err
 		}
 		if view.Report != nil {
-			entries = signals.MergeEntries(view.Report.Entries, entries)
+			entries = findings.MergeEntries(view.Report.Entries, entries)
 		}
 	}
 	r.Exploits.Get().AnnotateEntries(entries, f.Spec.Evidence)

@@ -20,10 +20,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/imageupdate"
-	"github.com/candor-dev/candor/internal/signals/notify"
-	"github.com/candor-dev/candor/internal/signals/policy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=patch
@@ -78,7 +78,7 @@ func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.Ty
 			if after == nil || equality.Semantic.DeepEqual(before, after) {
 				return
 			}
-			id := signals.Identity{Provider: imageupdate.Provider, Namespace: e.ObjectNew.Namespace}
+			id := findings.Identity{Provider: imageupdate.Provider, Namespace: e.ObjectNew.Namespace}
 			for _, p := range store.LoadCachedPolicies(ctx, r.Client, id.Namespace).For(id) {
 				for _, sink := range notify.SinksOf(&p) {
 					if policy.IsCluster(&p) == isCluster {

@@ -25,7 +25,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals/publishing"
+	"github.com/candor-dev/candor/internal/findings/publishing"
 )
 
 // +kubebuilder:rbac:groups=openreports.io,resources=reports,verbs=get;create;update;delete

@@ -19,9 +19,9 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals/gitops"
-	"github.com/candor-dev/candor/internal/signals/gitops/forge"
-	"github.com/candor-dev/candor/internal/signals/gitops/manifest"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 // These are the limits of the fields in status.pullRequest.

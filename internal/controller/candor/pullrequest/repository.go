@@ -23,9 +23,9 @@ import (
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/secrettext"
-	"github.com/candor-dev/candor/internal/signals/gitops"
-	"github.com/candor-dev/candor/internal/signals/gitops/forge"
-	"github.com/candor-dev/candor/internal/signals/gitops/manifest"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 const (

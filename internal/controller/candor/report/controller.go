@@ -19,11 +19,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 // +kubebuilder:rbac:groups=aquasecurity.github.io,resources=vulnerabilityreports;configauditreports;rbacassessmentreports;exposedsecretreports,verbs=get;list;watch
@@ -61,12 +61,12 @@ type Reconciler struct {
 }
 
 // Reconcile evaluates the reports for id against the namespace's SignalPolicies, and creates or patches the Finding as needed.
-func (r *Reconciler) Reconcile(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
+func (r *Reconciler) Reconcile(ctx context.Context, id findings.Identity) (ctrl.Result, error) {
 	defer r.Exploits.StartUpdate(id)()
 	if err := r.migrateLegacyFinding(ctx, id); err != nil {
 		return ctrl.Result{}, err
 	}
-	if id.Provider == signals.ProviderWebhook {
+	if id.Provider == findings.ProviderWebhook {
 		return r.reconcileSignal(ctx, id)
 	}
 	reportType, isKnown := r.Cluster.ReportTypes.ByProvider(id.Provider)
@@ -132,7 +132,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, id signals.Identity) (ctrl.R
 
 // buildFinding applies a decision to a copy of current, which may be nil. It also returns the time when the next Suppression expires.
 func (r *Reconciler) buildFinding(
-	ctx context.Context, reportType signals.ReportType, id signals.Identity, current *candorv1alpha1.Finding, s verify.Snapshot, d verify.Decision,
+	ctx context.Context, reportType findings.ReportType, id findings.Identity, current *candorv1alpha1.Finding, s verify.Snapshot, d verify.Decision,
 ) (desired *candorv1alpha1.Finding, nextExpiration time.Time, err error) {
 	desired = copyOrNewFinding(current, id)
 	if d.Observed == candorv1alpha1.OutcomeStillPresent && !d.KeepsContent {
@@ -148,9 +148,9 @@ func (r *Reconciler) buildFinding(
 				return nil, time.Time{}, err
 			}
 		}
-		desired.Spec = signals.Spec(reportType, id, report, d.Evidence)
+		desired.Spec = findings.Spec(reportType, id, report, d.Evidence)
 		desired.Spec.Replaces = replaces
-		signals.KeepFingerprint(current, &desired.Spec)
+		findings.KeepFingerprint(current, &desired.Spec)
 	}
 	setObserved(desired, d.Observed)
 	if desired.Spec.ObservedReason = d.Reason; d.Reason != "" && s.Gap != nil {
@@ -194,7 +194,7 @@ func (r *Reconciler) writeFinding(ctx context.Context, current, desired *candorv
 		// Do not retry, because the API server would reject the Finding again. The next change to a report or policy triggers another
 		// attempt.
 		logf.FromContext(ctx).Error(err, "The API server rejected a Finding")
-		r.Metrics.CountDroppedReport(desired.Spec.Source.Provider, signals.DropRejected)
+		r.Metrics.CountDroppedReport(desired.Spec.Source.Provider, findings.DropRejected)
 		return store.ResultFiltered, nil
 	}
 	if err != nil {

@@ -12,12 +12,12 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/deadline"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // recorder writes spec.history and spec.selection.
@@ -29,7 +29,7 @@ type recorder struct {
 }
 
 // scanFor converts a decision about reports to the input for a history.
-func scanFor(reportType signals.ReportType, s verify.Snapshot, d verify.Decision) history.Scan {
+func scanFor(reportType findings.ReportType, s verify.Snapshot, d verify.Decision) history.Scan {
 	scan := history.Scan{
 		Entries: d.Evidence.Entries, Filter: s.Filter, HasVersions: reportType.CanContainCVEs(),
 		IsPresent: d.Observed == candorv1alpha1.OutcomeStillPresent,
@@ -54,10 +54,10 @@ func scanFor(reportType signals.ReportType, s verify.Snapshot, d verify.Decision
 }
 
 // scanForSignal returns the input for the history of a Finding that belongs to the webhook provider.
-func scanForSignal(id signals.Identity, f *candorv1alpha1.Finding) history.Scan {
-	scan := history.Scan{Filter: policy.Filter{MinRank: signals.Low}, Missing: f.Spec.Observed}
+func scanForSignal(id findings.Identity, f *candorv1alpha1.Finding) history.Scan {
+	scan := history.Scan{Filter: policy.Filter{MinRank: findings.Low}, Missing: f.Spec.Observed}
 	if !verify.HasEnded(f.Spec.Observed) && f.Spec.Observed != candorv1alpha1.OutcomeOutOfPolicy {
-		scan.Entries, scan.Missing = signals.WebhookEvidence(id, signals.RankOf(string(f.Spec.Severity))).Entries, candorv1alpha1.OutcomeResolved
+		scan.Entries, scan.Missing = findings.WebhookEvidence(id, findings.RankOf(string(f.Spec.Severity))).Entries, candorv1alpha1.OutcomeResolved
 	}
 	return scan
 }
@@ -126,7 +126,7 @@ func (r recorder) readPrevious(ctx context.Context, current, desired *candorv1al
 	if stored.Spec.History != nil {
 		return stored.Spec.History, nil
 	}
-	policies, err := store.ListPolicies(ctx, r.cache, signals.IdentityOf(stored))
+	policies, err := store.ListPolicies(ctx, r.cache, findings.IdentityOf(stored))
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ func (r recorder) readPrevious(ctx context.Context, current, desired *candorv1al
 func (r recorder) readReplaced(ctx context.Context, f *candorv1alpha1.Finding) (*candorv1alpha1.Finding, error) {
 	var newest *candorv1alpha1.Finding
 	for _, workload := range f.Spec.Replaces {
-		id := signals.IdentityOf(f)
+		id := findings.IdentityOf(f)
 		id.Kind, id.Name = workload.Kind, workload.Name
 		former, err := store.GetFinding(ctx, r.apiReader, id)
 		if err != nil {

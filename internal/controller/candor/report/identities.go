@@ -20,16 +20,16 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/suppression"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
 // identitiesForProviders returns the identities of the providers' Findings, and of those reports that a policy selects.
-func (r *Reconciler) identitiesForProviders(ctx context.Context, providers ...string) []signals.Identity {
-	ids, policies := sets.New[signals.Identity](), store.LoadCachedPolicies(ctx, r.Client, metav1.NamespaceAll)
+func (r *Reconciler) identitiesForProviders(ctx context.Context, providers ...string) []findings.Identity {
+	ids, policies := sets.New[findings.Identity](), store.LoadCachedPolicies(ctx, r.Client, metav1.NamespaceAll)
 	for _, reportType := range r.Cluster.ReportTypes {
 		if !slices.Contains(providers, reportType.Provider) {
 			continue
@@ -39,7 +39,7 @@ func (r *Reconciler) identitiesForProviders(ctx context.Context, providers ...st
 			logf.FromContext(ctx).Error(err, "Failed to list reports")
 		}
 		for _, report := range reports {
-			governing := policies.For(signals.Identity{Provider: reportType.Provider, Namespace: report.GetNamespace()})
+			governing := policies.For(findings.Identity{Provider: reportType.Provider, Namespace: report.GetNamespace()})
 			if _, isSelected := policy.FilterFor(governing, reportType.Provider); isSelected {
 				ids.Insert(r.resolveSubjects(ctx, reportType, report.Subjects())...)
 			}
@@ -62,34 +62,34 @@ func (r *Reconciler) identitiesForProviders(ctx context.Context, providers ...st
 }
 
 // identitiesForFinding returns f's identity, or nil if Candor does not manage f.
-func (r *Reconciler) identitiesForFinding(_ context.Context, f *candorv1alpha1.Finding) []signals.Identity {
-	id := signals.IdentityOf(f)
-	if _, isKnown := r.Cluster.ReportTypes.ByProvider(id.Provider); !isKnown && id.Provider != signals.ProviderWebhook || !signals.IsManaged(f) {
+func (r *Reconciler) identitiesForFinding(_ context.Context, f *candorv1alpha1.Finding) []findings.Identity {
+	id := findings.IdentityOf(f)
+	if _, isKnown := r.Cluster.ReportTypes.ByProvider(id.Provider); !isKnown && id.Provider != findings.ProviderWebhook || !findings.IsManaged(f) {
 		return nil
 	}
-	return []signals.Identity{id}
+	return []findings.Identity{id}
 }
 
-func (r *Reconciler) identitiesForPolicy(ctx context.Context, p *candorv1alpha1.SignalPolicy) []signals.Identity {
+func (r *Reconciler) identitiesForPolicy(ctx context.Context, p *candorv1alpha1.SignalPolicy) []findings.Identity {
 	return r.identitiesIn(ctx, p.Namespace)
 }
 
 // identitiesForClusterPolicy covers all providers, because selecting one can exclude the copies of its reports from another.
-func (r *Reconciler) identitiesForClusterPolicy(ctx context.Context, _ *candorv1alpha1.ClusterSignalPolicy) []signals.Identity {
+func (r *Reconciler) identitiesForClusterPolicy(ctx context.Context, _ *candorv1alpha1.ClusterSignalPolicy) []findings.Identity {
 	return r.identitiesForProviders(ctx, r.Cluster.ReportTypes.Providers()...)
 }
 
 // identitiesIn returns the identities of a namespace's reports and Findings.
-func (r *Reconciler) identitiesIn(ctx context.Context, namespace string) []signals.Identity {
-	ids := r.identitiesForReports(ctx, func(reportType signals.ReportType) ([]*pool.Report, error) {
+func (r *Reconciler) identitiesIn(ctx context.Context, namespace string) []findings.Identity {
+	ids := r.identitiesForReports(ctx, func(reportType findings.ReportType) ([]*pool.Report, error) {
 		return r.Cluster.List(ctx, reportType, toolscache.NamespaceIndex, namespace)
 	})
 	return append(ids, r.identitiesForFindings(ctx, namespace)...)
 }
 
 // identitiesForRule returns the identities of the Findings that a Suppression, ClusterSuppression or VEXSource may affect.
-func (r *Reconciler) identitiesForRule(ctx context.Context, resource client.Object) []signals.Identity {
-	var ids []signals.Identity
+func (r *Reconciler) identitiesForRule(ctx context.Context, resource client.Object) []findings.Identity {
+	var ids []findings.Identity
 	for _, f := range store.ListSelectedFindings(ctx, r.Client, suppression.RuleOf(resource, 0)) {
 		ids = append(ids, r.identitiesForFinding(ctx, f)...)
 	}
@@ -97,20 +97,20 @@ func (r *Reconciler) identitiesForRule(ctx context.Context, resource client.Obje
 }
 
 // identitiesForFindings returns the identities of the Findings in a namespace.
-func (r *Reconciler) identitiesForFindings(ctx context.Context, namespace string) []signals.Identity {
-	var ids []signals.Identity
+func (r *Reconciler) identitiesForFindings(ctx context.Context, namespace string) []findings.Identity {
+	var ids []findings.Identity
 	for _, f := range store.ListCachedFindings(ctx, r.Client, namespace) {
 		ids = append(ids, r.identitiesForFinding(ctx, f)...)
 	}
 	return ids
 }
 
-func (r *Reconciler) identitiesForNamespace(ctx context.Context, namespace client.Object) []signals.Identity {
+func (r *Reconciler) identitiesForNamespace(ctx context.Context, namespace client.Object) []findings.Identity {
 	return r.identitiesIn(ctx, namespace.GetName())
 }
 
-func (r *Reconciler) identitiesForOperatingPolicy(ctx context.Context, _ *candorv1alpha1.OperatingPolicy) []signals.Identity {
-	var ids []signals.Identity
+func (r *Reconciler) identitiesForOperatingPolicy(ctx context.Context, _ *candorv1alpha1.OperatingPolicy) []findings.Identity {
+	var ids []findings.Identity
 	for _, list := range []client.ObjectList{&candorv1alpha1.SuppressionList{}, &candorv1alpha1.ClusterSuppressionList{}} {
 		err := r.Client.List(ctx, list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency)
 		if err = errors.Join(err, meta.EachListItem(list, func(item runtime.Object) error {
@@ -125,7 +125,7 @@ func (r *Reconciler) identitiesForOperatingPolicy(ctx context.Context, _ *candor
 
 // identitiesForObject returns the identities that a change to a revision affects. These include the identities of the reports about the
 // workload's other revisions, because a rollout changes which of them count.
-func (r *Reconciler) identitiesForObject(ctx context.Context, o client.Object) []signals.Identity {
+func (r *Reconciler) identitiesForObject(ctx context.Context, o client.Object) []findings.Identity {
 	changed, namespace := o.(*store.CachedObject).Object, o.GetNamespace()
 	workload, _, err := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, namespace, cmp.Or(changed.Owner, changed.Ref))
 	resources := []reader.Ref{changed.Ref}
@@ -139,9 +139,9 @@ func (r *Reconciler) identitiesForObject(ctx context.Context, o client.Object) [
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to find the revisions of a workload")
 	}
-	var ids []signals.Identity
+	var ids []findings.Identity
 	for _, resource := range resources {
-		ids = append(ids, r.identitiesForReports(ctx, func(reportType signals.ReportType) ([]*pool.Report, error) {
+		ids = append(ids, r.identitiesForReports(ctx, func(reportType findings.ReportType) ([]*pool.Report, error) {
 			return r.Cluster.ListAbout(ctx, reportType, namespace, resource)
 		})...)
 	}
@@ -167,8 +167,8 @@ func (r *Reconciler) listFindingsNamed(ctx context.Context, namespace string, na
 }
 
 // identitiesForReports returns the identities for the reports that list returns for each type. The result can contain duplicates.
-func (r *Reconciler) identitiesForReports(ctx context.Context, list func(signals.ReportType) ([]*pool.Report, error)) []signals.Identity {
-	var ids []signals.Identity
+func (r *Reconciler) identitiesForReports(ctx context.Context, list func(findings.ReportType) ([]*pool.Report, error)) []findings.Identity {
+	var ids []findings.Identity
 	for _, reportType := range r.Cluster.ReportTypes {
 		objects, err := list(reportType)
 		if err != nil {
@@ -183,8 +183,8 @@ func (r *Reconciler) identitiesForReports(ctx context.Context, list func(signals
 
 // resolveSubjects maps subjects to the identities of their workloads. It skips a revision that is not in the cache, because the revision's
 // watch event enqueues the identity later. Pods are not resolved here, because reading a pod requires a request to the API server.
-func (r *Reconciler) resolveSubjects(ctx context.Context, reportType signals.ReportType, subjects []signals.Subject) []signals.Identity {
-	var ids []signals.Identity
+func (r *Reconciler) resolveSubjects(ctx context.Context, reportType findings.ReportType, subjects []findings.Subject) []findings.Identity {
+	var ids []findings.Identity
 	for _, subject := range subjects {
 		if subject.Namespace == "" { // --cluster-resource-namespace is not set
 			continue
@@ -197,7 +197,7 @@ func (r *Reconciler) resolveSubjects(ctx context.Context, reportType signals.Rep
 			logf.FromContext(ctx).Error(err, "Failed to find the workload for a report")
 		}
 		if exists {
-			ids = append(ids, signals.Identity{
+			ids = append(ids, findings.Identity{
 				Provider: reportType.Provider, Namespace: subject.Namespace, Kind: workload.Kind, Name: workload.Name, Container: subject.Container,
 			})
 		}
@@ -207,7 +207,7 @@ func (r *Reconciler) resolveSubjects(ctx context.Context, reportType signals.Rep
 
 // enqueueRelated enqueues the workload that id belongs to, if id names a pod or a revision. The workload of a deleted pod can be unknown,
 // so every Finding whose workload the pod may be named after is enqueued instead.
-func (r *Reconciler) enqueueRelated(ctx context.Context, id signals.Identity, view reader.View) {
+func (r *Reconciler) enqueueRelated(ctx context.Context, id findings.Identity, view reader.View) {
 	if view.Workload != (reader.Ref{}) {
 		id.Kind, id.Name = view.Workload.Kind, view.Workload.Name
 		r.queue.Add(id)
@@ -219,7 +219,7 @@ func (r *Reconciler) enqueueRelated(ctx context.Context, id signals.Identity, vi
 			}
 		}
 		for _, f := range r.listFindingsNamed(ctx, id.Namespace, names...) {
-			other := signals.IdentityOf(f)
+			other := findings.IdentityOf(f)
 			if other.Provider == id.Provider && other.Container == id.Container && other.Kind != reader.PodKind {
 				r.queue.Add(other)
 			}

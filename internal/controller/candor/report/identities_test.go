@@ -15,11 +15,11 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/provider/openreports"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/provider/openreports"
-	"github.com/candor-dev/candor/internal/signals/reader"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/fakecache"
 )
@@ -28,23 +28,23 @@ import (
 type largeNamespace struct {
 	*Reconciler
 	cache      *fakecache.Cache
-	reportType signals.ReportType
+	reportType findings.ReportType
 }
 
-func statefulSet(i int) signals.Identity {
-	return signals.Identity{Provider: "policyreport", Namespace: "shop", Kind: "StatefulSet", Name: fmt.Sprint("web", i)}
+func statefulSet(i int) findings.Identity {
+	return findings.Identity{Provider: "policyreport", Namespace: "shop", Kind: "StatefulSet", Name: fmt.Sprint("web", i)}
 }
 
 func newLargeNamespace(t *testing.T) largeNamespace {
 	n := largeNamespace{cache: fakecache.New(), reportType: openreports.PolicyReports()}
 	providers := &store.Providers{
-		ReportTypes: signals.ReportTypes{n.reportType}, Gates: map[string]store.Gate{"policyreport": n.cache.Gate()}, Pool: pool.New(1 << 30),
+		ReportTypes: findings.ReportTypes{n.reportType}, Gates: map[string]store.Gate{"policyreport": n.cache.Gate()}, Pool: pool.New(1 << 30),
 	}
 	clock := clocktesting.NewFakeClock(time.Time{})
 	n.Reconciler = &Reconciler{
 		Client: n.cache.Client(), Cluster: store.NewCluster(providers, n.cache, n.cache, clock), Clock: clock,
-		queue: lifecycle.NewOptions(clock, 1, func(id signals.Identity) string { return id.Namespace }).
-			NewQueue("", workqueue.DefaultTypedControllerRateLimiter[signals.Identity]()),
+		queue: lifecycle.NewOptions(clock, 1, func(id findings.Identity) string { return id.Namespace }).
+			NewQueue("", workqueue.DefaultTypedControllerRateLimiter[findings.Identity]()),
 	}
 	t.Cleanup(n.queue.ShutDown)
 	NewWithT(t).Expect(store.AddIndexes(t.Context(), n.cache)).To(Succeed())
@@ -63,11 +63,11 @@ func newLargeNamespace(t *testing.T) largeNamespace {
 }
 
 // addPod adds a pod and a report with one failed rule, which has the pod's name.
-func (n largeNamespace) addPod(t *testing.T, owner signals.Identity, name string) {
+func (n largeNamespace) addPod(t *testing.T, owner findings.Identity, name string) {
 	pod := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{
 		Namespace: "shop", Name: name, OwnerReferences: []metav1.OwnerReference{{Kind: owner.Kind, Name: owner.Name, Controller: new(true)}},
 	}}
-	pod.SetGroupVersionKind(signals.WorkloadKinds[reader.PodKind])
+	pod.SetGroupVersionKind(findings.WorkloadKinds[reader.PodKind])
 	n.cache.Add(pod, pod)
 	full := builder.PolicyReport("shop", name, []any{builder.Result("kyverno", name, "", "fail", "high")}, builder.Scope("Pod", name))
 	report, err := n.Cluster.Pool.Add(n.reportType, full)
@@ -77,7 +77,7 @@ func (n largeNamespace) addPod(t *testing.T, owner signals.Identity, name string
 	n.takeQueued()
 }
 
-func (n largeNamespace) takeQueued() (ids []signals.Identity) {
+func (n largeNamespace) takeQueued() (ids []findings.Identity) {
 	for n.queue.Len() > 0 {
 		id, _ := n.queue.Get()
 		n.queue.Done(id)
@@ -95,14 +95,14 @@ func TestAChangedRevisionReadsOnlyTheFindingsOfItsWorkload(t *testing.T) {
 
 func TestADeletedPodReadsOnlyTheFindingsThatItMayBeNamedAfter(t *testing.T) {
 	g, n := NewWithT(t), newLargeNamespace(t)
-	n.enqueueRelated(t.Context(), signals.Identity{Provider: "policyreport", Namespace: "shop", Kind: "Pod", Name: "web7-1"}, reader.View{})
+	n.enqueueRelated(t.Context(), findings.Identity{Provider: "policyreport", Namespace: "shop", Kind: "Pod", Name: "web7-1"}, reader.View{})
 	g.Expect(n.takeQueued()).To(ConsistOf(statefulSet(7)))
 	g.Expect(n.cache.Reads).To(BeNumerically("<", 20))
 }
 
 func TestAWorkloadReadsOnlyTheReportsAboutItsOwnPods(t *testing.T) {
 	g, n := NewWithT(t), newLargeNamespace(t)
-	read := func(id signals.Identity) []signals.Entry {
+	read := func(id findings.Identity) []findings.Entry {
 		view, err := reader.Reader{Cluster: n.Cluster}.Read(t.Context(), n.reportType, id)
 		g.Expect(err).NotTo(HaveOccurred())
 		return view.Report.Entries

@@ -11,9 +11,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // maxReplaces is the maximum length of spec.replaces.
@@ -21,7 +21,7 @@ const maxReplaces = 10
 
 // migrateLegacyFinding converts the spec of a Finding that an earlier version created for id. If id also has a Finding with the current
 // name, that Finding replaces the earlier one.
-func (r *Reconciler) migrateLegacyFinding(ctx context.Context, id signals.Identity) error {
+func (r *Reconciler) migrateLegacyFinding(ctx context.Context, id findings.Identity) error {
 	cached, err := store.GetFindingByName(ctx, r.Client, id.Namespace, id.LegacyFindingName())
 	if cached == nil || err != nil || !cached.HasDeprecatedSpec() {
 		return err
@@ -47,7 +47,7 @@ func (r *Reconciler) migrateLegacyFinding(ctx context.Context, id signals.Identi
 }
 
 // listFormerFindings returns the unresolved Findings that earlier versions created for the given revisions of id's workload.
-func (r *Reconciler) listFormerFindings(ctx context.Context, id signals.Identity, revisions []reader.Ref) ([]*candorv1alpha1.Finding, error) {
+func (r *Reconciler) listFormerFindings(ctx context.Context, id findings.Identity, revisions []reader.Ref) ([]*candorv1alpha1.Finding, error) {
 	var findings []*candorv1alpha1.Finding
 	for _, revision := range revisions {
 		id.Kind, id.Name = revision.Kind, revision.Name
@@ -66,7 +66,7 @@ func (r *Reconciler) listFormerFindings(ctx context.Context, id signals.Identity
 }
 
 // findFormerFindings returns spec.replaces for a new Finding. If there are too many Findings, it keeps the newest ones and the oldest.
-func (r *Reconciler) findFormerFindings(ctx context.Context, id signals.Identity, revisions []reader.Ref) ([]candorv1alpha1.WorkloadReference, error) {
+func (r *Reconciler) findFormerFindings(ctx context.Context, id findings.Identity, revisions []reader.Ref) ([]candorv1alpha1.WorkloadReference, error) {
 	findings, err := r.listFormerFindings(ctx, id, revisions)
 	var replaces []candorv1alpha1.WorkloadReference
 	for i, f := range findings {
@@ -79,7 +79,7 @@ func (r *Reconciler) findFormerFindings(ctx context.Context, id signals.Identity
 
 // endFormerFindings marks the Findings for the given revisions as replaced. Call it only after id's own Finding has been written, if id
 // needs one.
-func (r *Reconciler) endFormerFindings(ctx context.Context, id signals.Identity, revisions []reader.Ref) error {
+func (r *Reconciler) endFormerFindings(ctx context.Context, id findings.Identity, revisions []reader.Ref) error {
 	findings, err := r.listFormerFindings(ctx, id, revisions)
 	if err != nil {
 		return err

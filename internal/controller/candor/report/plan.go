@@ -9,10 +9,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/upgrade"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // setUpgradePlan sets the plan in desired, whose evidence must already reflect the Suppressions. current may be nil.
@@ -53,14 +53,14 @@ func (r *Reconciler) setUpgradePlan(
 
 // withEcosystems returns a copy of entries. Entries that were read from a Finding have no ecosystem, so they take that of a reported package
 // with the same name.
-func withEcosystems(entries, reported []signals.Entry) []signals.Entry {
-	ecosystems := map[string]signals.Ecosystem{}
+func withEcosystems(entries, reported []findings.Entry) []findings.Entry {
+	ecosystems := map[string]findings.Ecosystem{}
 	for _, e := range reported {
 		ecosystems[e.Package] = e.Ecosystem
 	}
 	entries = slices.Clone(entries)
 	for i, e := range entries {
-		if e.Ecosystem == signals.EcosystemUnknown {
+		if e.Ecosystem == findings.EcosystemUnknown {
 			entries[i].Ecosystem = ecosystems[e.Package]
 		}
 	}

@@ -15,11 +15,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/listwatch"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=watch
@@ -30,9 +30,9 @@ var podFields = []string{
 }
 
 // watchPods returns a source that enqueues the identities whose outcome depends on a changed pod. It does not cache the pods.
-func (r *Reconciler) watchPods(mgr manager.Manager) source.TypedFunc[signals.Identity] {
+func (r *Reconciler) watchPods(mgr manager.Manager) source.TypedFunc[findings.Identity] {
 	return func(ctx context.Context, _ identityQueue) error {
-		decode := listwatch.Unstructured(signals.WorkloadKinds[reader.PodKind], podFields)
+		decode := listwatch.Unstructured(findings.WorkloadKinds[reader.PodKind], podFields)
 		pods, err := listwatch.New(mgr.GetConfig(), mgr.GetHTTPClient(), corev1.SchemeGroupVersion.WithResource("pods"), decode,
 			func(o any) (any, error) { return o, nil })
 		if err != nil {
@@ -55,10 +55,10 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 		}
 	}
 	for _, f := range r.listFindingsNamed(ctx, pod.GetNamespace(), workload.Name) {
-		id := signals.IdentityOf(f)
+		id := findings.IdentityOf(f)
 		_, isUnproven := r.unprovenSince.Load(id)
 		switch {
-		case id.Kind != workload.Kind || !signals.IsManaged(f):
+		case id.Kind != workload.Kind || !findings.IsManaged(f):
 		case runsAnyOf(pod, id.Container, verify.ReturningDigests(&f.Spec)):
 			r.queue.Add(id)
 		case isUnproven || verify.HasEnded(f.Spec.Observed):
@@ -75,13 +75,13 @@ func runsAnyOf(object *unstructured.Unstructured, container string, digests []st
 
 // enqueueEnded enqueues all ended Findings. Unproven ones are checked periodically anyway.
 func (r *Reconciler) enqueueEnded(ctx context.Context) {
-	findings, err := r.Cluster.AllFindings(ctx)
+	items, err := r.Cluster.AllFindings(ctx)
 	if err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to list Findings")
 	}
-	for _, f := range findings {
-		if verify.HasEnded(f.Spec.Observed) && signals.IsManaged(f) {
-			lifecycle.AddWithLowPriority(r.queue, signals.IdentityOf(f))
+	for _, f := range items {
+		if verify.HasEnded(f.Spec.Observed) && findings.IsManaged(f) {
+			lifecycle.AddWithLowPriority(r.queue, findings.IdentityOf(f))
 		}
 	}
 }

@@ -21,12 +21,12 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/receiver"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/receiver"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 const (
@@ -127,9 +127,9 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	if err != nil {
 		return "", err
 	}
-	id := signals.WebhookIdentity(p.Namespace, p.Name, signal.ID, workload.Kind, workload.Name, signal.Container)
+	id := findings.WebhookIdentity(p.Namespace, p.Name, signal.ID, workload.Kind, workload.Name, signal.Container)
 	if signal.OriginalKind != "" { // a Finding that is stored under the sender's spelling keeps its name and fingerprint
-		original := signals.WebhookIdentity(p.Namespace, p.Name, signal.ID, signal.OriginalKind, signal.Name, signal.Container)
+		original := findings.WebhookIdentity(p.Namespace, p.Name, signal.ID, signal.OriginalKind, signal.Name, signal.Container)
 		if stored, err := store.GetFinding(ctx, r.Client, original); err != nil {
 			return "", err
 		} else if stored != nil {
@@ -170,7 +170,7 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 			}
 		}
 		if desired.Spec.Observed == candorv1alpha1.OutcomeStillPresent {
-			evidence := signals.WebhookEvidence(id, signals.RankOf(string(desired.Spec.Severity)))
+			evidence := findings.WebhookEvidence(id, findings.RankOf(string(desired.Spec.Severity)))
 			if _, err := suppressEntries(ctx, r.Client, desired, evidence, policy.Filter{MinRank: evidence.MaxRank}, r.Clock.Now()); err != nil {
 				return err
 			}
@@ -212,7 +212,7 @@ func isConcurrentWrite(err error) bool {
 }
 
 // applySignal returns the Finding to write for signal and the result to report to the sender. The Finding is nil if no write is needed.
-func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy, now time.Time) (*candorv1alpha1.Finding, receiver.Result) {
+func applySignal(current *candorv1alpha1.Finding, id findings.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy, now time.Time) (*candorv1alpha1.Finding, receiver.Result) {
 	lastSignal, signaledAt := signalTime(current, now), signal.Time
 	if signaledAt.IsZero() { // signals without a timestamp are applied in the order they arrive
 		signaledAt = now.Truncate(time.Second)
@@ -226,10 +226,10 @@ func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal re
 	desired := copyOrNewFinding(current, id)
 	metav1.SetMetaDataAnnotation(&desired.ObjectMeta, candorv1alpha1.AnnotationSignalTime, signaledAt.UTC().Format(time.RFC3339))
 
-	rank := signals.RankOf(string(signal.Severity))
+	rank := findings.RankOf(string(signal.Severity))
 	isSelected := rank >= policy.MinRank(p)
 	if current != nil && !verify.HasEnded(current.Spec.Observed) {
-		hasImproved := !isSelected && rank < signals.RankOf(string(current.Spec.Severity))
+		hasImproved := !isSelected && rank < findings.RankOf(string(current.Spec.Severity))
 		if signal.Resolved || hasImproved {
 			setObserved(desired, candorv1alpha1.OutcomeResolved)
 			return desired, receiver.Resolved
@@ -241,7 +241,7 @@ func applySignal(current *candorv1alpha1.Finding, id signals.Identity, signal re
 	if !isSelected {
 		return nil, receiver.Filtered
 	}
-	spec := signals.WebhookSpec(id, rank, signal.Summary)
+	spec := findings.WebhookSpec(id, rank, signal.Summary)
 	if current != nil && current.Spec.Observed == candorv1alpha1.OutcomeStillPresent && current.Spec.Severity == spec.Severity && current.Spec.Summary == spec.Summary {
 		if signaledAt.Sub(lastSignal) > policy.StaleAfter(p)/signalTimeUpdates {
 			return desired, receiver.Unchanged

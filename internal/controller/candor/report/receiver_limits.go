@@ -11,9 +11,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // MaxTotalFactor is multiplied by maxFindings to give the limit on a SignalPolicy's total number of Findings, both open and closed.
@@ -32,10 +32,10 @@ func (r *SignalReceiver) countFindings(ctx context.Context, p *candorv1alpha1.Si
 }
 
 // CountSignalFindings counts the Findings that were created from p's signals.
-func CountSignalFindings(findings []*candorv1alpha1.Finding, p *candorv1alpha1.SignalPolicy) SignalFindings {
+func CountSignalFindings(list []*candorv1alpha1.Finding, p *candorv1alpha1.SignalPolicy) SignalFindings {
 	var counts SignalFindings
-	for _, f := range findings {
-		if signals.IdentityOf(f).Policy() == p.Name {
+	for _, f := range list {
+		if findings.IdentityOf(f).Policy() == p.Name {
 			counts.Total++
 			if verify.IsOpen(f.Spec.Observed) {
 				counts.Open++

@@ -13,7 +13,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals/pool"
+	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
 // restoreInterval is the time between two checks whether omitted entries fit in memory again.

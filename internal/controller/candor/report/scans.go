@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 const (
@@ -22,13 +22,13 @@ const (
 // scanWaits holds the identities whose scans are not complete.
 type scanWaits struct {
 	mu    sync.Mutex
-	waits map[signals.Identity]scanWait
+	waits map[findings.Identity]scanWait
 }
 
 type scanWait struct{ start, lastChange time.Time }
 
 // recordChange records that one of id's reports has changed.
-func (s *scanWaits) recordChange(id signals.Identity, now time.Time) {
+func (s *scanWaits) recordChange(id findings.Identity, now time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	wait := s.get(id, now)
@@ -37,7 +37,7 @@ func (s *scanWaits) recordChange(id signals.Identity, now time.Time) {
 }
 
 // remaining returns the time until id's scan must be checked again, or zero if its reports can be read.
-func (s *scanWaits) remaining(id signals.Identity, isRunning bool, now time.Time) time.Duration {
+func (s *scanWaits) remaining(id findings.Identity, isRunning bool, now time.Time) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	wait := s.get(id, now)
@@ -54,9 +54,9 @@ func (s *scanWaits) remaining(id signals.Identity, isRunning bool, now time.Time
 }
 
 // get returns the wait for id, or a new one. The caller must hold the lock.
-func (s *scanWaits) get(id signals.Identity, now time.Time) scanWait {
+func (s *scanWaits) get(id findings.Identity, now time.Time) scanWait {
 	if s.waits == nil {
-		s.waits = map[signals.Identity]scanWait{}
+		s.waits = map[findings.Identity]scanWait{}
 	}
 	if wait, exists := s.waits[id]; exists {
 		return wait
@@ -65,7 +65,7 @@ func (s *scanWaits) get(id signals.Identity, now time.Time) scanWait {
 }
 
 // waitForScan returns the time until id must be reconciled again, or zero if id's reports are complete.
-func (r *Reconciler) waitForScan(ctx context.Context, reportType signals.ReportType, id signals.Identity) (time.Duration, error) {
+func (r *Reconciler) waitForScan(ctx context.Context, reportType findings.ReportType, id findings.Identity) (time.Duration, error) {
 	if reportType.Scan == nil {
 		return 0, nil
 	}

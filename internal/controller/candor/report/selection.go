@@ -18,7 +18,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
-	"github.com/candor-dev/candor/internal/signals/policy"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 // SelectionReconciler keeps each provider's gate idle while no policy selects the provider.

@@ -16,16 +16,16 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 // reconcileSignal reconciles a Finding that belongs to the webhook provider. It reevaluates the Finding against the current SignalPolicy
 // and Suppressions, and detects when the sender has stopped repeating the signal.
-func (r *Reconciler) reconcileSignal(ctx context.Context, id signals.Identity) (ctrl.Result, error) {
+func (r *Reconciler) reconcileSignal(ctx context.Context, id findings.Identity) (ctrl.Result, error) {
 	finding, err := store.GetFinding(ctx, r.Client, id)
 	if finding == nil || err != nil {
 		return ctrl.Result{}, err
@@ -38,7 +38,7 @@ func (r *Reconciler) reconcileSignal(ctx context.Context, id signals.Identity) (
 		}
 		setObserved(desired, observed)
 	}
-	evidence := signals.WebhookEvidence(id, signals.RankOf(string(finding.Spec.Severity)))
+	evidence := findings.WebhookEvidence(id, findings.RankOf(string(finding.Spec.Severity)))
 	nextExpiration, err := suppressEntries(ctx, r.Client, desired, evidence, policy.Filter{MinRank: evidence.MaxRank}, r.Clock.Now())
 	if err != nil {
 		return ctrl.Result{}, err
@@ -65,13 +65,13 @@ func (r *Reconciler) reconcileSignal(ctx context.Context, id signals.Identity) (
 }
 
 // observeSignal returns the new value of f.Spec.Observed and the time until the next check.
-func (r *Reconciler) observeSignal(ctx context.Context, id signals.Identity, f *candorv1alpha1.Finding) (candorv1alpha1.Outcome, time.Duration, error) {
+func (r *Reconciler) observeSignal(ctx context.Context, id findings.Identity, f *candorv1alpha1.Finding) (candorv1alpha1.Outcome, time.Duration, error) {
 	var p candorv1alpha1.SignalPolicy
 	err := r.Client.Get(ctx, types.NamespacedName{Namespace: id.Namespace, Name: id.Policy()}, &p)
 	if client.IgnoreNotFound(err) != nil {
 		return "", 0, fmt.Errorf("reading the SignalPolicy for %s: %w", id, err)
 	}
-	if err != nil || !policy.Receives(&p) || signals.RankOf(string(f.Spec.Severity)) < policy.MinRank(&p) {
+	if err != nil || !policy.Receives(&p) || findings.RankOf(string(f.Spec.Severity)) < policy.MinRank(&p) {
 		return candorv1alpha1.OutcomeOutOfPolicy, 0, nil
 	}
 	now, staleAfter := r.Clock.Now(), policy.StaleAfter(&p)

@@ -16,12 +16,12 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 const (
@@ -34,7 +34,7 @@ const (
 
 // readSnapshot reads the policies and reports for id from the caches. The boolean is false if the reports or the exploit data are still
 // being loaded. A watch then enqueues id again.
-func (r *Reconciler) readSnapshot(ctx context.Context, reportType signals.ReportType, id signals.Identity, finding *candorv1alpha1.Finding) (verify.Snapshot, bool, error) {
+func (r *Reconciler) readSnapshot(ctx context.Context, reportType findings.ReportType, id findings.Identity, finding *candorv1alpha1.Finding) (verify.Snapshot, bool, error) {
 	s := verify.Snapshot{Grace: r.Grace, Now: r.Clock.Now(), ReportsPassedChecks: reportType.Scan != nil}
 	policies, err := store.ListPolicies(ctx, r.Client, id)
 	if err != nil {
@@ -45,7 +45,7 @@ func (r *Reconciler) readSnapshot(ctx context.Context, reportType signals.Report
 	}
 	s.Filter, s.Selected = policy.FilterFor(policies, id.Provider)
 	s.Selected = s.Selected && (!reportType.IsClusterScoped() || id.Namespace == r.Cluster.ClusterNamespace)
-	s.Filter.IgnoreUnfixed = s.Filter.IgnoreUnfixed && reportType.Class == signals.ClassVulnerability
+	s.Filter.IgnoreUnfixed = s.Filter.IgnoreUnfixed && reportType.Class == findings.ClassVulnerability
 	if finding != nil {
 		s.Finding = &finding.Spec
 	}
@@ -58,7 +58,7 @@ func (r *Reconciler) readSnapshot(ctx context.Context, reportType signals.Report
 	// Without the KEV catalog, the filter would drop entries that it selects only because they are exploited, and the Finding's
 	// fingerprint would change.
 	data, stored := r.Exploits.Get(), evidenceOf(finding)
-	needsCatalog := stored != nil && reportType.CanContainCVEs() && (s.Filter.MinExploitedRank != signals.Unknown || stored.BySeverity.Unknown > 0)
+	needsCatalog := stored != nil && reportType.CanContainCVEs() && (s.Filter.MinExploitedRank != findings.Unknown || stored.BySeverity.Unknown > 0)
 	if r.Cluster.IsStarting(id.Provider) || needsCatalog && !data.ReadAttempted {
 		return s, false, nil
 	}
@@ -71,7 +71,7 @@ func (r *Reconciler) readSnapshot(ctx context.Context, reportType signals.Report
 		origins, _ := remembered.([]reader.Origin)
 		s.Gap = s.CheckOrigins(reportType, append([]reader.Origin{finding.Spec.MissingReport}, origins...))
 	}
-	for _, report := range []*signals.Report{s.Report, s.Latest} {
+	for _, report := range []*findings.Report{s.Report, s.Latest} {
 		if report != nil {
 			data.AnnotateEntries(report.Entries, stored)
 		}
@@ -81,7 +81,7 @@ func (r *Reconciler) readSnapshot(ctx context.Context, reportType signals.Report
 
 // confirmSnapshot completes s with the data that only the API server has. That data is needed only if the Finding could lose entries or
 // has ended. It returns the time until the data must be read again, or zero.
-func (r *Reconciler) confirmSnapshot(ctx context.Context, reportType signals.ReportType, id signals.Identity, finding *candorv1alpha1.Finding, s *verify.Snapshot) (time.Duration, error) {
+func (r *Reconciler) confirmSnapshot(ctx context.Context, reportType findings.ReportType, id findings.Identity, finding *candorv1alpha1.Finding, s *verify.Snapshot) (time.Duration, error) {
 	workload := reader.Ref{Kind: id.Kind, Name: id.Name}
 	if needsPods, needsProof := s.NeedsPods(); needsPods {
 		s.RunningPods = map[string]string{}
@@ -102,7 +102,7 @@ func (r *Reconciler) confirmSnapshot(ctx context.Context, reportType signals.Rep
 			return 0, err
 		}
 		if stored := evidenceOf(full); stored != nil {
-			s.TopEntries, s.OpenIDs = signals.StoredEntries(stored.Top), history.OpenEntries(full.Spec.History)
+			s.TopEntries, s.OpenIDs = findings.StoredEntries(stored.Top), history.OpenEntries(full.Spec.History)
 			r.Exploits.Get().AnnotateEntries(s.TopEntries, stored)
 		}
 	}
@@ -118,7 +118,7 @@ func (r *Reconciler) confirmSnapshot(ctx context.Context, reportType signals.Rep
 }
 
 // scheduleRecheck records whether d is unproven, and returns the time until the decision must be made again, or zero.
-func (r *Reconciler) scheduleRecheck(id signals.Identity, s verify.Snapshot, d verify.Decision) time.Duration {
+func (r *Reconciler) scheduleRecheck(id findings.Identity, s verify.Snapshot, d verify.Decision) time.Duration {
 	if !d.IsUnproven {
 		r.unprovenSince.Delete(id)
 		return d.RecheckAfter
@@ -135,7 +135,7 @@ func (r *Reconciler) scheduleRecheck(id signals.Identity, s verify.Snapshot, d v
 }
 
 // recordOrigins remembers which reports the Finding's entries come from, until d proves that those entries are gone.
-func (r *Reconciler) recordOrigins(reportType signals.ReportType, id signals.Identity, s verify.Snapshot, d verify.Decision) {
+func (r *Reconciler) recordOrigins(reportType findings.ReportType, id findings.Identity, s verify.Snapshot, d verify.Decision) {
 	if !reportType.IsCombined || reportType.Scan != nil { // a scan names the checks that pass
 		return
 	}

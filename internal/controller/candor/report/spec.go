@@ -13,18 +13,18 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 func isUnchanged(current, desired *candorv1alpha1.Finding) bool {
 	return reflect.DeepEqual(current.Spec, desired.Spec) && current.Labels[candorv1alpha1.LabelState] == desired.Labels[candorv1alpha1.LabelState]
 }
 
-func copyOrNewFinding(current *candorv1alpha1.Finding, id signals.Identity) *candorv1alpha1.Finding {
+func copyOrNewFinding(current *candorv1alpha1.Finding, id findings.Identity) *candorv1alpha1.Finding {
 	if current != nil {
 		return current.DeepCopy()
 	}
@@ -46,7 +46,7 @@ func setObserved(f *candorv1alpha1.Finding, observed candorv1alpha1.Outcome) {
 // suppressEntries applies the namespace's Suppressions to the entries in evidence and records the result in f.Spec.Evidence. It also
 // derives the exploit data from the remaining entries. It returns the time when the next Suppression expires, or the zero time if none is
 // due to expire.
-func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence signals.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
+func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence findings.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
 	if f.Spec.Evidence == nil { // the field is optional, so Findings created by other clients may lack it
 		return time.Time{}, nil
 	}
@@ -65,7 +65,7 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 
 // endSuppressions is like suppressEntries for evidence that lacks some of f's entries. It keeps the recorded result until one of the recorded
 // Suppressions ends. The unknown entries then count as not suppressed.
-func endSuppressions(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence signals.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
+func endSuppressions(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence findings.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
 	rules, err := store.ListRules(ctx, reader, f.Namespace)
 	if err != nil {
 		return time.Time{}, err

@@ -27,31 +27,31 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/suppression"
 )
 
-type identityQueue = workqueue.TypedRateLimitingInterface[signals.Identity]
+type identityQueue = workqueue.TypedRateLimitingInterface[findings.Identity]
 
 // SetupWithManager registers the report controller. It does not watch reports, because their CRDs may be missing. Call WatchReports when a
 // CRD is installed.
-func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[signals.Identity]) error {
+func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[findings.Identity]) error {
 	// Create the queue up front. Report watches start and stop independently of the controller, as CRDs are installed and removed.
-	r.queue = options.NewQueue("report", workqueue.NewTypedItemExponentialFailureRateLimiter[signals.Identity](5*time.Millisecond, 15*time.Minute))
-	options.NewQueue = func(string, workqueue.TypedRateLimiter[signals.Identity]) identityQueue { return r.queue }
+	r.queue = options.NewQueue("report", workqueue.NewTypedItemExponentialFailureRateLimiter[findings.Identity](5*time.Millisecond, 15*time.Minute))
+	options.NewQueue = func(string, workqueue.TypedRateLimiter[findings.Identity]) identityQueue { return r.queue }
 	log := mgr.GetLogger().WithValues("controller", "report")
-	options.LogConstructor = func(id *signals.Identity) logr.Logger {
+	options.LogConstructor = func(id *findings.Identity) logr.Logger {
 		if id == nil {
 			return log
 		}
 		return log.WithValues("identity", id.String())
 	}
-	b := builder.TypedControllerManagedBy[signals.Identity](mgr).Named("report").WithOptions(options).
-		WatchesRawSource(source.TypedFunc[signals.Identity](r.watchProviders)).
-		WatchesRawSource(source.TypedFunc[signals.Identity](r.watchExploitData)).
+	b := builder.TypedControllerManagedBy[findings.Identity](mgr).Named("report").WithOptions(options).
+		WatchesRawSource(source.TypedFunc[findings.Identity](r.watchProviders)).
+		WatchesRawSource(source.TypedFunc[findings.Identity](r.watchExploitData)).
 		WatchesRawSource(r.watchPods(mgr)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.Finding{}, r.identitiesForFinding, func(before, after *candorv1alpha1.Finding) bool {
 			return before.Generation != after.Generation || before.Labels[candorv1alpha1.LabelState] != after.Labels[candorv1alpha1.LabelState]
@@ -85,7 +85,7 @@ var objectChanged = predicate.Funcs{
 }
 
 // watchKind returns a source that watches objects of type T and enqueues the affected identities. Updates are filtered by isRelevant.
-func watchKind[T client.Object](mgr manager.Manager, object T, identities func(context.Context, T) []signals.Identity, isRelevant func(before, after T) bool) source.TypedSource[signals.Identity] {
+func watchKind[T client.Object](mgr manager.Manager, object T, identities func(context.Context, T) []findings.Identity, isRelevant func(before, after T) bool) source.TypedSource[findings.Identity] {
 	return source.TypedKind(mgr.GetCache(), object, handler.TypedEnqueueRequestsFromMapFunc(identities), predicate.TypedFuncs[T]{
 		UpdateFunc: func(e event.TypedUpdateEvent[T]) bool { return isRelevant(e.ObjectOld, e.ObjectNew) },
 	})
@@ -104,7 +104,7 @@ func vexSourceChanged(before, after client.Object) bool {
 
 // WatchReports starts a watch on the reports of the given type. The watch runs until ctx is canceled. c must be a dedicated cache for
 // these reports.
-func (r *Reconciler) WatchReports(ctx context.Context, reportType signals.ReportType, c cache.Cache) error {
+func (r *Reconciler) WatchReports(ctx context.Context, reportType findings.ReportType, c cache.Cache) error {
 	informer, err := c.GetInformer(ctx, store.EmptyReportObject(reportType), cache.BlockUntilSynced(false))
 	if err == nil {
 		err = informer.AddIndexers(store.ReportIndexers())
@@ -133,7 +133,7 @@ func (r *Reconciler) WatchReports(ctx context.Context, reportType signals.Report
 }
 
 // HandleReportChange enqueues the identities that a change to a report affects.
-func (r *Reconciler) HandleReportChange(ctx context.Context, reportType signals.ReportType, change store.ReportChange) {
+func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings.ReportType, change store.ReportChange) {
 	if change.New != nil {
 		r.recordDroppedReport(ctx, reportType, change.New)
 		r.Cluster.IndexPods(change.New)
@@ -160,14 +160,14 @@ func (r *Reconciler) HandleReportChange(ctx context.Context, reportType signals.
 }
 
 // recordDroppedReport logs and counts a report that Candor fully or partially ignores.
-func (r *Reconciler) recordDroppedReport(ctx context.Context, reportType signals.ReportType, report *pool.Report) {
+func (r *Reconciler) recordDroppedReport(ctx context.Context, reportType findings.ReportType, report *pool.Report) {
 	drop := cmp.Or(report.Omitted(), report.Drop())
 	if drop == nil {
 		return
 	}
 	r.Metrics.CountDroppedReport(reportType.Provider, drop.Reason)
 	log := logf.FromContext(ctx).WithValues("kind", reportType.Kind.Kind, "report", client.ObjectKeyFromObject(report).String())
-	if drop.Reason == signals.DropScanJob || drop.Reason == signals.DropOwnReport || drop.Reason == signals.DropClusterLimit {
+	if drop.Reason == findings.DropScanJob || drop.Reason == findings.DropOwnReport || drop.Reason == findings.DropClusterLimit {
 		log = log.V(1) // these reports are routine, or too many
 	}
 	log.Info("Ignoring all or part of a report", "reason", drop.Reason, "detail", drop.Detail)

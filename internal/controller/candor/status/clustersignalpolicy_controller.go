@@ -21,11 +21,11 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/validation"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/validation"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=clustersignalpolicies/status,verbs=update
@@ -62,7 +62,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 			namespaces = append(namespaces, namespace)
 		}
 	}
-	var clusterTypes signals.ReportTypes
+	var clusterTypes findings.ReportTypes
 	if c.Spec.ClusterResources {
 		clusterTypes = r.Providers.ReportTypes.ChildrenOf(c.Spec.Providers)
 	}
@@ -97,7 +97,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 
 // countClusterOmissions returns the omissions in the cluster-scoped reports and in all given namespaces.
 func (r ClusterSignalPolicyReconciler) countClusterOmissions(
-	ctx context.Context, policies policy.Set, namespaces, providers []string, clusterTypes signals.ReportTypes,
+	ctx context.Context, policies policy.Set, namespaces, providers []string, clusterTypes findings.ReportTypes,
 ) (policy.Omissions, error) {
 	total, err := r.countOmissionsIn(ctx, policies, "", clusterTypes.Providers())
 	if err != nil {
@@ -117,10 +117,10 @@ func (r ClusterSignalPolicyReconciler) countClusterOmissions(
 func (r ClusterSignalPolicyReconciler) updateExcludedRoles(
 	ctx context.Context, c *candorv1alpha1.ClusterSignalPolicy, policies policy.Set, providers []string,
 ) error {
-	inclusive, excluded := c.DeepCopy(), sets.New[signals.Identity]()
+	inclusive, excluded := c.DeepCopy(), sets.New[findings.Identity]()
 	inclusive.Spec.BuiltInRoles = true
 	for _, reportType := range r.Providers.ReportTypes {
-		if c.Spec.BuiltInRoles || reportType.Class != signals.ClassCheck || !slices.Contains(providers, reportType.Provider) {
+		if c.Spec.BuiltInRoles || reportType.Class != findings.ClassCheck || !slices.Contains(providers, reportType.Provider) {
 			continue
 		}
 		reports, err := r.Providers.ListAll(ctx, reportType)
@@ -141,10 +141,10 @@ func (r ClusterSignalPolicyReconciler) updateExcludedRoles(
 }
 
 // listBuiltInRoles returns the built-in roles and bindings that a report refers to.
-func listBuiltInRoles(reportType signals.ReportType, report *pool.Report) []signals.Identity {
-	var ids []signals.Identity
+func listBuiltInRoles(reportType findings.ReportType, report *pool.Report) []findings.Identity {
+	var ids []findings.Identity
 	for _, s := range report.Subjects() {
-		if id := (signals.Identity{Provider: reportType.Provider, Namespace: s.Namespace, Kind: s.Kind, Name: s.Name}); policy.IsBuiltInRole(id) {
+		if id := (findings.Identity{Provider: reportType.Provider, Namespace: s.Namespace, Kind: s.Kind, Name: s.Name}); policy.IsBuiltInRole(id) {
 			ids = append(ids, id)
 		}
 	}
@@ -152,7 +152,7 @@ func listBuiltInRoles(reportType signals.ReportType, report *pool.Report) []sign
 }
 
 // checkOptionalProvider is like checkProvider for a cluster-scoped report type, whose CRD may be missing.
-func (r *SignalPolicyReconciler) checkOptionalProvider(reportType signals.ReportType) providerState {
+func (r *SignalPolicyReconciler) checkOptionalProvider(reportType findings.ReportType) providerState {
 	if r.Providers.ClusterNamespace == "" {
 		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, fmt.Sprintf(
 			"%ss are not being read. Set the manager's --cluster-resource-namespace flag.", reportType.Kind.Kind)}

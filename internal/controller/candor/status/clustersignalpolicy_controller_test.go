@@ -13,10 +13,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/fakecache"
 )
@@ -26,7 +26,7 @@ func TestClusterPolicyReadsOnlyTheReportsOfChangedNamespaces(t *testing.T) {
 	g, cache, reportType, reportPool := NewWithT(t), fakecache.New(), trivy.Vulnerabilities(), pool.New(1<<30)
 	r := ClusterSignalPolicyReconciler{Cache: cache, SignalPolicyReconciler: &SignalPolicyReconciler{
 		Client: cache.Client(), Clock: clocktesting.NewFakeClock(time.Time{}), Exploits: &exploits.Store{},
-		Providers: &store.Providers{ReportTypes: signals.ReportTypes{reportType}, Gates: map[string]store.Gate{"trivy": cache.Gate()}},
+		Providers: &store.Providers{ReportTypes: findings.ReportTypes{reportType}, Gates: map[string]store.Gate{"trivy": cache.Gate()}},
 	}}
 	r.Exploits.Set(exploits.Data{ReadAttempted: true})
 	scan := func(team string, workload, unrated int) {

@@ -32,13 +32,13 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/validation"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/explanation"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/validation"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update
@@ -105,19 +105,19 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 
 // updateFindingCounts updates the counts of Findings and pending Explanations in p's status. It counts only the Findings that p selects. It
 // returns the names of the pending Explanations.
-func updateFindingCounts(p *candorv1alpha1.SignalPolicy, findings []*candorv1alpha1.Finding) sets.Set[string] {
+func updateFindingCounts(p *candorv1alpha1.SignalPolicy, list []*candorv1alpha1.Finding) sets.Set[string] {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0
 	pending := sets.New[string]()
-	for _, f := range findings {
+	for _, f := range list {
 		minRank := policy.MinRankFor(p, f)
-		if !slices.Contains(p.Spec.Providers, f.Spec.Source.Provider) || signals.RankOf(string(f.Spec.Severity)) < minRank {
+		if !slices.Contains(p.Spec.Providers, f.Spec.Source.Provider) || findings.RankOf(string(f.Spec.Severity)) < minRank {
 			continue
 		}
 		p.Status.Findings++
 		if !verify.IsOpen(f.Status.VerificationOutcome) || meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed) {
 			continue
 		}
-		if signals.RankOf(string(f.Status.Severity)) >= minRank {
+		if findings.RankOf(string(f.Status.Severity)) >= minRank {
 			p.Status.OpenFindings++
 			if meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue) {
 				p.Status.OverdueFindings++
@@ -196,7 +196,7 @@ type providerState struct {
 // updateProviders sets the ProviderAvailable condition and returns the SyncResult for the Ready condition. The webhook argument is the
 // state of that provider. The optional report types are read in addition to p's providers if their CRDs are installed.
 func (r *SignalPolicyReconciler) updateProviders(
-	p *candorv1alpha1.SignalPolicy, webhook providerState, optional signals.ReportTypes,
+	p *candorv1alpha1.SignalPolicy, webhook providerState, optional findings.ReportTypes,
 ) lifecycle.SyncResult {
 	mostSevere := providerState{status: metav1.ConditionTrue, reason: candorv1alpha1.ReasonAvailable}
 	var messages, unknown []string
@@ -208,7 +208,7 @@ func (r *SignalPolicyReconciler) updateProviders(
 	}
 	for _, provider := range p.Spec.Providers {
 		switch reportType, isKnown := r.Providers.ReportTypes.ByProvider(provider); {
-		case provider == signals.ProviderWebhook:
+		case provider == findings.ProviderWebhook:
 			add(webhook)
 		case !isKnown || reportType.IsClusterScoped():
 			unknown = append(unknown, provider)
@@ -245,7 +245,7 @@ func (r *SignalPolicyReconciler) updateProviders(
 	return result
 }
 
-func (r *SignalPolicyReconciler) checkProvider(reportType signals.ReportType) providerState {
+func (r *SignalPolicyReconciler) checkProvider(reportType findings.ReportType) providerState {
 	state, isWatched := r.Providers.State(reportType.Provider)
 	kind := reportType.Kind.Kind
 	switch {
@@ -266,13 +266,13 @@ func (r *SignalPolicyReconciler) checkProvider(reportType signals.ReportType) pr
 	}
 }
 
-func checkPolledProvider(reportType signals.ReportType, state crdgate.State) providerState {
+func checkPolledProvider(reportType findings.ReportType, state crdgate.State) providerState {
 	unavailable := func(message string) providerState {
 		return providerState{priorityUnavailable, metav1.ConditionFalse, candorv1alpha1.ReasonProviderUnavailable, message}
 	}
 	switch kind := reportType.Kind.Kind; {
 	case state.Err != nil:
-		return unavailable(fmt.Sprintf("Failed to fetch %ss: %s. Candor will retry.", kind, signals.Clean(state.Err.Error(), 512)))
+		return unavailable(fmt.Sprintf("Failed to fetch %ss: %s. Candor will retry.", kind, findings.Clean(state.Err.Error(), 512)))
 	case state.Phase == crdgate.Absent:
 		return unavailable(fmt.Sprintf("The %s provider is not configured. To use it, %s.", reportType.Provider, reportType.Install))
 	case state.Phase == crdgate.Serving:

@@ -19,10 +19,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/pool"
 )
 
 // rescanTime is how long a count in status.omitted must stay lower before it is updated. Scanners delete a report when they scan again.
@@ -50,7 +50,7 @@ func (r *SignalPolicyReconciler) countOmissionsIn(
 		if err != nil {
 			return nil, err
 		}
-		filter, _ := policy.FilterFor(policies.For(signals.Identity{Provider: reportType.Provider, Namespace: namespace}), reportType.Provider)
+		filter, _ := policy.FilterFor(policies.For(findings.Identity{Provider: reportType.Provider, Namespace: namespace}), reportType.Provider)
 		omissions.Add(r.reportOmissions.count(reportType, reports, filter, r.Exploits.Get()))
 	}
 	for _, rejection := range r.Providers.Rejections.List(cmp.Or(namespace, r.Providers.ClusterNamespace)) {
@@ -132,12 +132,12 @@ func (r *SignalPolicyReconciler) watchOmissions(
 		}
 		r.Providers.Rejections.AddHandler(func(namespace string) { enqueue(policiesFor(ctx, namespace)) })
 		r.Providers.Pool.AddHandler(func(namespace string) { enqueue(policiesFor(ctx, namespace)) })
-		r.Providers.AddReportHandler(func(reportType signals.ReportType, report *pool.Report) {
+		r.Providers.AddReportHandler(func(reportType findings.ReportType, report *pool.Report) {
 			requests, omissions := policiesFor(ctx, report.GetNamespace()), policy.Omissions{}
 			if len(requests) == 0 {
 				return
 			}
-			omissions.AddReport(reportType, report, policy.Filter{MinRank: signals.Low}, func([]signals.Entry) {})
+			omissions.AddReport(reportType, report, policy.Filter{MinRank: findings.Low}, func([]findings.Entry) {})
 			if len(omissions) > 0 || len(listBuiltInRoles(reportType, report)) > 0 {
 				enqueue(requests)
 			}

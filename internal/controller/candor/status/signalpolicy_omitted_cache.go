@@ -10,10 +10,10 @@ import (
 
 	"k8s.io/utils/lru"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/pool"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
 const maxCachedOmissions = 16384
@@ -40,7 +40,7 @@ type cachedOmissions struct {
 
 // count returns the omissions in all reports of one type in one namespace. It reads their entries only if an input has changed. The caller
 // must not modify the result.
-func (c *omissionCache) count(reportType signals.ReportType, reports []*pool.Report, filter policy.Filter, data exploits.Data) policy.Omissions {
+func (c *omissionCache) count(reportType findings.ReportType, reports []*pool.Report, filter policy.Filter, data exploits.Data) policy.Omissions {
 	if len(reports) == 0 {
 		return nil
 	}
@@ -55,7 +55,7 @@ func (c *omissionCache) count(reportType signals.ReportType, reports []*pool.Rep
 	}
 	omissions := policy.Omissions{}
 	for _, report := range reports {
-		omissions.AddReport(reportType, report, filter, func(entries []signals.Entry) { data.AnnotateEntries(entries, nil) })
+		omissions.AddReport(reportType, report, filter, func(entries []findings.Entry) { data.AnnotateEntries(entries, nil) })
 	}
 	c.results.Add(key, cachedOmissions{inputs, omissions})
 	return omissions

@@ -17,9 +17,9 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
 )
 
 type receiverState struct {
@@ -31,7 +31,7 @@ type receiverState struct {
 }
 
 func (r *SignalPolicyReconciler) checkReceiver(ctx context.Context, p *candorv1alpha1.SignalPolicy) receiverState {
-	selectsProvider, hasReceiver := slices.Contains(p.Spec.Providers, signals.ProviderWebhook), p.Spec.WebhookReceiver != nil
+	selectsProvider, hasReceiver := slices.Contains(p.Spec.Providers, findings.ProviderWebhook), p.Spec.WebhookReceiver != nil
 	notReady := func(reason, message string) receiverState {
 		return receiverState{condition: metav1.Condition{Status: metav1.ConditionFalse, Reason: reason, Message: message}}
 	}

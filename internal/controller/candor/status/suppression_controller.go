@@ -24,9 +24,9 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/suppression"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=suppressions;clustersuppressions,verbs=patch
@@ -72,20 +72,20 @@ func syncSuppression(
 		message := fmt.Sprintf("Expired at %s.", rule.Expiration.UTC().Format(time.RFC3339))
 		return lifecycle.SyncResult{Reason: candorv1alpha1.ReasonExpired, Message: message, Retry: annotationErr}, nil
 	}
-	findings, err := listSuppressedFindings(ctx, c, rule)
+	list, err := listSuppressedFindings(ctx, c, rule)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	for _, f := range findings {
+	for _, f := range list {
 		name := f.Name
 		if rule.Namespace == "" {
-			name = signals.Truncate(f.Namespace+"/"+f.Name, 253)
+			name = findings.Truncate(f.Namespace+"/"+f.Name, 253)
 		}
 		status.Findings, status.ExampleFinding = status.Findings+1, min(cmp.Or(status.ExampleFinding, name), name)
 	}
 	result := lifecycle.SyncResult{
 		PollAfter: lifecycle.UntilTime(rule.Expiration, now), Reason: candorv1alpha1.ReasonActive, Retry: annotationErr,
-		Message: fmt.Sprintf("Matches %s%s.", signals.FormatCount(status.Findings, "Finding"), suppression.FormatUntil(rule.Expiration)),
+		Message: fmt.Sprintf("Matches %s%s.", findings.FormatCount(status.Findings, "Finding"), suppression.FormatUntil(rule.Expiration)),
 	}
 	if status.Findings == 0 {
 		scope := "this namespace"

@@ -24,13 +24,13 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/verify"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=vexsources/status,verbs=update
@@ -155,12 +155,12 @@ func (r *VEXSourceReconciler) updateCounts(ctx context.Context, s *candorv1alpha
 }
 
 // readEntries returns the selected entries in the reports for f. The boolean is false if there is no report.
-func (r *VEXSourceReconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]signals.Entry, bool, error) {
+func (r *VEXSourceReconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]findings.Entry, bool, error) {
 	reportType, isKnown := r.Cluster.ReportTypes.ByProvider(f.Spec.Source.Provider)
 	if !isKnown {
 		return nil, false, nil
 	}
-	view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, reportType, signals.IdentityOf(f))
+	view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, reportType, findings.IdentityOf(f))
 	filter := policy.ParseSelection(f.Spec.Selection)
 	if err != nil || view.Report == nil || filter == nil {
 		return nil, false, err

@@ -18,8 +18,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/signals/textfile"
-	"github.com/candor-dev/candor/internal/signals/vex"
+	"github.com/candor-dev/candor/internal/findings/textfile"
+	"github.com/candor-dev/candor/internal/findings/vex"
 )
 
 const (

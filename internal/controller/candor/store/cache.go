@@ -17,10 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/explanation"
-	"github.com/candor-dev/candor/internal/signals/exploits"
-	"github.com/candor-dev/candor/internal/signals/upgrade"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/explanation"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
 )
 
 // Indexes on the manager's cache. Each distinct key takes almost 1 KB, so avoid indexes with one key per Finding.
@@ -82,7 +82,7 @@ func AddIndexes(ctx context.Context, c cache.Cache) error {
 		IndexExploited:  func(f *candorv1alpha1.Finding) []string { return boolIndexKeys(exploits.LatestDate(f) != "") },
 		IndexUnmigrated: func(f *candorv1alpha1.Finding) []string { return boolIndexKeys(f.Status.FirstSeen != nil) },
 		IndexReceiverPolicy: func(f *candorv1alpha1.Finding) []string {
-			if name := signals.IdentityOf(f).Policy(); name != "" {
+			if name := findings.IdentityOf(f).Policy(); name != "" {
 				return []string{name}
 			}
 			return nil
@@ -182,7 +182,7 @@ func TransformFinding(object any) (any, error) {
 }
 
 func placeholderFor(entries []candorv1alpha1.Entry) []candorv1alpha1.Entry {
-	return []candorv1alpha1.Entry{{ID: placeholderPrefix + signals.HashTopEntries(entries)}}
+	return []candorv1alpha1.Entry{{ID: placeholderPrefix + findings.HashTopEntries(entries)}}
 }
 
 func isPlaceholder(entries []candorv1alpha1.Entry) bool {

@@ -24,8 +24,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/reader"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // +kubebuilder:rbac:groups=apps,resources=statefulsets;daemonsets,verbs=get
@@ -76,7 +76,7 @@ func (c *Cluster) PodController(ctx context.Context, namespace, name string) (re
 		return cached.(podController).Ref, cached.(podController).exists, nil
 	}
 	pod := &metav1.PartialObjectMetadata{}
-	pod.SetGroupVersionKind(signals.WorkloadKinds[reader.PodKind])
+	pod.SetGroupVersionKind(findings.WorkloadKinds[reader.PodKind])
 	err := c.live.Get(ctx, key, pod)
 	if client.IgnoreNotFound(err) != nil {
 		return reader.Ref{}, false, fmt.Errorf("reading pod %s: %w", key, err)
@@ -101,7 +101,7 @@ const (
 )
 
 // ReadState returns the state of a workload. sourceKind is the provider's SourceKind. It is needed only for Pipelines and scans, which
-// are the subjects of their Findings and are not listed in signals.WorkloadKinds.
+// are the subjects of their Findings and are not listed in findings.WorkloadKinds.
 func (c *Cluster) ReadState(
 	ctx context.Context, namespace string, workload reader.Ref, sourceKind schema.GroupVersionKind,
 ) (WorkloadState, error) {
@@ -110,7 +110,7 @@ func (c *Cluster) ReadState(
 			return WorkloadExists, err
 		}
 	}
-	kind := signals.WorkloadKinds[workload.Kind]
+	kind := findings.WorkloadKinds[workload.Kind]
 	if workload.Kind == sourceKind.Kind {
 		kind = sourceKind
 	}
@@ -118,7 +118,7 @@ func (c *Cluster) ReadState(
 }
 
 // IsScanRunning reports whether a scan is known to be running.
-func (c *Cluster) IsScanRunning(ctx context.Context, scanType *signals.ScanType, namespace, name string) (bool, error) {
+func (c *Cluster) IsScanRunning(ctx context.Context, scanType *findings.ScanType, namespace, name string) (bool, error) {
 	var scan unstructured.Unstructured
 	state, err := c.get(ctx, namespace, reader.Ref{Kind: scanType.Kind.Kind, Name: name}, scanType.Kind, &scan)
 	return state == WorkloadExists && scanType.IsRunning(&scan), err
@@ -126,7 +126,7 @@ func (c *Cluster) IsScanRunning(ctx context.Context, scanType *signals.ScanType,
 
 // get reads a workload from the API server into object.
 func (c *Cluster) get(ctx context.Context, namespace string, workload reader.Ref, kind schema.GroupVersionKind, object client.Object) (WorkloadState, error) {
-	if kind.Empty() || !signals.ValidObject(workload.Kind, workload.Name) {
+	if kind.Empty() || !findings.ValidObject(workload.Kind, workload.Name) {
 		return WorkloadUnknown, nil
 	}
 	object.GetObjectKind().SetGroupVersionKind(kind)
@@ -163,7 +163,7 @@ func (c *Cluster) Exists(ctx context.Context, namespace string, workload reader.
 // VisitPods reads the pods that may belong to a workload from the API server, and passes them to visit page by page.
 func (c *Cluster) VisitPods(ctx context.Context, namespace string, workload reader.Ref, visit func([]corev1.Pod)) error {
 	var object unstructured.Unstructured
-	if state, err := c.get(ctx, namespace, workload, signals.WorkloadKinds[workload.Kind], &object); err != nil || state == WorkloadGone {
+	if state, err := c.get(ctx, namespace, workload, findings.WorkloadKinds[workload.Kind], &object); err != nil || state == WorkloadGone {
 		return err
 	}
 	labels, _, _ := unstructured.NestedStringMap(object.Object, "spec", "selector", "matchLabels")

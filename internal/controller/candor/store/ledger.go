@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/explanation"
+	"github.com/candor-dev/candor/internal/findings/explanation"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=ledgers,resourceNames=default,verbs=get

@@ -13,14 +13,14 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
+	"github.com/candor-dev/candor/internal/findings"
 )
 
 // CountDelay is how long a controller batches changes before it updates the counts in a resource's status.
 const CountDelay = 5 * time.Second
 
 // GetFinding returns the Finding for an identity, or nil if there is none.
-func GetFinding(ctx context.Context, reader client.Reader, id signals.Identity) (*candorv1alpha1.Finding, error) {
+func GetFinding(ctx context.Context, reader client.Reader, id findings.Identity) (*candorv1alpha1.Finding, error) {
 	finding, err := GetFindingByName(ctx, reader, id.Namespace, id.FindingName())
 	if finding != nil || err != nil {
 		return finding, err

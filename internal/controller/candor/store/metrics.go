@@ -12,13 +12,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/history"
-	"github.com/candor-dev/candor/internal/signals/notify"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/provider"
-	"github.com/candor-dev/candor/internal/signals/verify"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
 // Values of the "result" label of candor_reports_ingested_total.
@@ -102,7 +102,7 @@ func NewMetrics(c cache.Cache) *Metrics {
 		},
 	}
 	// IDs change in bursts, and increase() misses the first burst unless the series already exists.
-	for rank := signals.Low; rank <= signals.Critical; rank++ {
+	for rank := findings.Low; rank <= findings.Critical; rank++ {
 		severity := string(rank.Severity())
 		m.entriesNew.WithLabelValues(severity)
 		m.entriesFixed.WithLabelValues(severity)
@@ -269,7 +269,7 @@ func (c *findingsCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	findings, err := ListCachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
+	list, err := ListCachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
 	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.byOutcome, err)
 		return
@@ -278,7 +278,7 @@ func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 	counts, suppressed := map[labels]int{}, 0
 	exploited, overdue := map[candorv1alpha1.Severity]int{}, map[candorv1alpha1.Severity]int{}
 	entries := map[candorv1alpha1.Severity]int32{}
-	for _, f := range findings {
+	for _, f := range list {
 		status := &f.Status
 		if meta.IsStatusConditionTrue(status.Conditions, candorv1alpha1.ConditionSuppressed) {
 			suppressed++
@@ -297,7 +297,7 @@ func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 			}
 		}
 	}
-	for rank := signals.Low; rank <= signals.Critical; rank++ {
+	for rank := findings.Low; rank <= findings.Critical; rank++ {
 		severity := rank.Severity()
 		ch <- prometheus.MustNewConstMetric(c.exploited, prometheus.GaugeValue, float64(exploited[severity]), string(severity))
 		ch <- prometheus.MustNewConstMetric(c.overdue, prometheus.GaugeValue, float64(overdue[severity]), string(severity))

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/llm"
+	"github.com/candor-dev/candor/internal/findings/llm"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=operatingpolicies,verbs=get;list;watch

@@ -19,9 +19,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/listwatch"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/reader"
 )
 
 // +kubebuilder:rbac:groups=apps,resources=deployments;replicasets,verbs=get;list;watch
@@ -66,13 +66,13 @@ func (o *CachedObject) DeepCopyObject() runtime.Object {
 // CachedObjects, so it cannot be read through a client.
 func ObjectType(kind string) client.Object {
 	object := &metav1.PartialObjectMetadata{}
-	object.SetGroupVersionKind(signals.WorkloadKinds[kind])
+	object.SetGroupVersionKind(findings.WorkloadKinds[kind])
 	return object
 }
 
 // NewObjectInformer returns a function that creates the informer for one of the reader.ObjectKinds.
 func NewObjectInformer(cfg *rest.Config, httpClient *http.Client, kind string) (func(time.Duration, toolscache.Indexers) toolscache.SharedIndexInformer, error) {
-	gvk := signals.WorkloadKinds[kind]
+	gvk := findings.WorkloadKinds[kind]
 	resource, _ := meta.UnsafeGuessKindToResource(gvk)
 	decodeFields := listwatch.Unstructured(gvk, reader.ObjectFields)
 	decode := func(d *jsontext.Decoder) (client.Object, error) {

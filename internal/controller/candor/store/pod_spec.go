@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/reader"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // ReadPodSpec reads a pod's spec or a workload's pod template from the API server. The boolean is false if the resource does not exist or
@@ -20,7 +20,7 @@ import (
 func (c *Cluster) ReadPodSpec(ctx context.Context, namespace string, resource reader.Ref) (corev1.PodSpec, bool, error) {
 	var object unstructured.Unstructured
 	var spec corev1.PodSpec
-	if state, err := c.get(ctx, namespace, resource, signals.WorkloadKinds[resource.Kind], &object); state != WorkloadExists {
+	if state, err := c.get(ctx, namespace, resource, findings.WorkloadKinds[resource.Kind], &object); state != WorkloadExists {
 		return spec, false, err
 	}
 	fields := object.Object

@@ -13,8 +13,8 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies;clustersignalpolicies,verbs=get;list;watch
@@ -54,7 +54,7 @@ func LoadCachedPolicies(ctx context.Context, cache client.Reader, namespace stri
 }
 
 // ListPolicies returns the policies that govern id's resource. The caller must not modify cached policies.
-func ListPolicies(ctx context.Context, reader client.Reader, id signals.Identity) ([]candorv1alpha1.SignalPolicy, error) {
+func ListPolicies(ctx context.Context, reader client.Reader, id findings.Identity) ([]candorv1alpha1.SignalPolicy, error) {
 	set, err := LoadPolicies(ctx, reader, id.Namespace)
 	return set.For(id), err
 }

@@ -17,8 +17,8 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/candor-dev/candor/internal/crdgate"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/pool"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
 const (
@@ -31,9 +31,9 @@ const (
 // Poller fetches and caches reports that are not Kubernetes resources. It replaces the reports only after a complete response. Its phases
 // are those of a gate, with Absent for a provider that is not configured.
 type Poller struct {
-	ReportType signals.ReportType
+	ReportType findings.ReportType
 	// Connect returns the connection for one attempt. The boolean is false if the provider is not configured.
-	Connect func() (signals.Connection, bool, error)
+	Connect func() (findings.Connection, bool, error)
 	// OnChange is called for each report that has changed.
 	OnChange func(context.Context, ReportChange)
 	Pool     *pool.Pool
@@ -135,7 +135,7 @@ func (p *Poller) poll(ctx context.Context) (time.Duration, error) {
 	return p.Interval, p.replace(ctx, reports, crdgate.State{Phase: crdgate.Serving})
 }
 
-func (p *Poller) fetch(ctx context.Context, connection signals.Connection) (map[types.NamespacedName]*pool.Report, error) {
+func (p *Poller) fetch(ctx context.Context, connection findings.Connection) (map[types.NamespacedName]*pool.Report, error) {
 	reports := make(map[types.NamespacedName]*pool.Report, len(p.reports))
 	var addErr error
 	err := p.ReportType.Fetch(ctx, connection, func(full *unstructured.Unstructured) {

@@ -14,9 +14,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 
 	"github.com/candor-dev/candor/internal/crdgate"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/reader"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // Gate provides the cache of one provider's reports. A *crdgate.Gate implements it.
@@ -28,7 +28,7 @@ type Gate interface {
 
 // Providers holds the report types that Candor can read, and the gates and pollers that cache their reports.
 type Providers struct {
-	ReportTypes signals.ReportTypes
+	ReportTypes findings.ReportTypes
 	// ClusterNamespace stores the Findings about cluster-scoped resources. It can be empty if the manager runs outside a cluster.
 	ClusterNamespace string
 	// Gates maps each provider's name to the gate that watches its CRD. It is empty if the report controller is disabled.
@@ -41,7 +41,7 @@ type Providers struct {
 	Rejections Rejections
 
 	mu             sync.RWMutex
-	reportHandlers []func(signals.ReportType, *pool.Report)
+	reportHandlers []func(findings.ReportType, *pool.Report)
 }
 
 // ReportChange describes a report that was added, replaced or deleted.
@@ -53,14 +53,14 @@ type ReportChange struct {
 }
 
 // AddReportHandler registers a function to call with each version of a report that is added, replaced or deleted after the initial list.
-func (p *Providers) AddReportHandler(handler func(signals.ReportType, *pool.Report)) {
+func (p *Providers) AddReportHandler(handler func(findings.ReportType, *pool.Report)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.reportHandlers = append(p.reportHandlers, handler)
 }
 
 // CallReportHandlers calls the functions registered with AddReportHandler.
-func (p *Providers) CallReportHandlers(reportType signals.ReportType, report *pool.Report) {
+func (p *Providers) CallReportHandlers(reportType findings.ReportType, report *pool.Report) {
 	p.mu.RLock()
 	defer p.mu.RUnlock()
 	for _, handler := range p.reportHandlers {
@@ -130,7 +130,7 @@ func subjectKeys(report *pool.Report) []string {
 }
 
 // List returns the cached reports that have the given key in an index. The result is empty if the provider's CRD is not installed.
-func (p *Providers) List(ctx context.Context, reportType signals.ReportType, index, key string) ([]*pool.Report, error) {
+func (p *Providers) List(ctx context.Context, reportType findings.ReportType, index, key string) ([]*pool.Report, error) {
 	if poller, isPolled := p.Pollers[reportType.Provider]; isPolled {
 		return poller.List(index, key)
 	}
@@ -146,7 +146,7 @@ func (p *Providers) List(ctx context.Context, reportType signals.ReportType, ind
 }
 
 // ListAll is like List, but returns all of a provider's reports.
-func (p *Providers) ListAll(ctx context.Context, reportType signals.ReportType) ([]*pool.Report, error) {
+func (p *Providers) ListAll(ctx context.Context, reportType findings.ReportType) ([]*pool.Report, error) {
 	if poller, isPolled := p.Pollers[reportType.Provider]; isPolled {
 		return poller.ListAll(), nil
 	}
@@ -170,9 +170,9 @@ func (p *Providers) IsStarting(provider string) bool {
 }
 
 // Reports implements reader.Cluster.
-func (p *Providers) Reports(ctx context.Context, reportType signals.ReportType, namespace string, resource reader.Ref) ([]signals.Report, error) {
+func (p *Providers) Reports(ctx context.Context, reportType findings.ReportType, namespace string, resource reader.Ref) ([]findings.Report, error) {
 	objects, err := p.ListAbout(ctx, reportType, namespace, resource)
-	var reports []signals.Report
+	var reports []findings.Report
 	for _, o := range objects {
 		reports = append(reports, o.Read(resource.Kind, resource.Name)...)
 	}
@@ -180,7 +180,7 @@ func (p *Providers) Reports(ctx context.Context, reportType signals.ReportType, 
 }
 
 // ListAbout returns the reports that may be about a resource.
-func (p *Providers) ListAbout(ctx context.Context, reportType signals.ReportType, namespace string, resource reader.Ref) ([]*pool.Report, error) {
+func (p *Providers) ListAbout(ctx context.Context, reportType findings.ReportType, namespace string, resource reader.Ref) ([]*pool.Report, error) {
 	key := IndexKey(namespace, anyPod)
 	if resource != anyPod {
 		key = bucketKey(namespace, resource.Name)
@@ -201,7 +201,7 @@ func (p *Providers) ListAbout(ctx context.Context, reportType signals.ReportType
 
 // EmptyReportObject returns the value that selects the informer for a type of report. The informer holds pool.Reports, so it cannot be
 // read through a client.
-func EmptyReportObject(reportType signals.ReportType) *unstructured.Unstructured {
+func EmptyReportObject(reportType findings.ReportType) *unstructured.Unstructured {
 	report := &unstructured.Unstructured{}
 	report.SetGroupVersionKind(reportType.Kind)
 	return report

@@ -9,15 +9,15 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/policy"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 // Rejections holds the Findings whose last write the API server rejected. They are not persisted, because the report controller repeats
 // each write after a restart. The zero value is ready for concurrent use.
 type Rejections struct {
 	mu         sync.Mutex
-	byIdentity map[signals.Identity]policy.Rejection
+	byIdentity map[findings.Identity]policy.Rejection
 	handlers   []func(namespace string)
 }
 
@@ -30,12 +30,12 @@ func (r *Rejections) AddHandler(handler func(namespace string)) {
 
 // Record stores the result of writing f. Errors that do not depend on the Finding, such as timeouts, change nothing.
 func (r *Rejections) Record(f *candorv1alpha1.Finding, err error) {
-	id := signals.IdentityOf(f)
+	id := findings.IdentityOf(f)
 	switch {
 	case err == nil:
 		r.Forget(id)
 	case apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err) || apierrors.IsRequestEntityTooLargeError(err):
-		rejection := policy.Rejection{Provider: id.Provider, Finding: f.Name, Message: signals.Clean(err.Error(), 512)}
+		rejection := policy.Rejection{Provider: id.Provider, Finding: f.Name, Message: findings.Clean(err.Error(), 512)}
 		if f.Spec.Evidence != nil {
 			rejection.Entries = int(f.Spec.Evidence.Total)
 		}
@@ -44,13 +44,13 @@ func (r *Rejections) Record(f *candorv1alpha1.Finding, err error) {
 }
 
 // Forget removes the rejection for id, if there is one.
-func (r *Rejections) Forget(id signals.Identity) { r.set(id, policy.Rejection{}) }
+func (r *Rejections) Forget(id findings.Identity) { r.set(id, policy.Rejection{}) }
 
-func (r *Rejections) set(id signals.Identity, rejection policy.Rejection) {
+func (r *Rejections) set(id findings.Identity, rejection policy.Rejection) {
 	r.mu.Lock()
 	previous, handlers := r.byIdentity[id], r.handlers
 	if r.byIdentity == nil {
-		r.byIdentity = map[signals.Identity]policy.Rejection{}
+		r.byIdentity = map[findings.Identity]policy.Rejection{}
 	}
 	if rejection == (policy.Rejection{}) {
 		delete(r.byIdentity, id)

@@ -11,9 +11,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/reader"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // podIndex indexes the pods in one provider's reports and one namespace by the names of their owners. It only grows, and is replaced after
@@ -42,7 +42,7 @@ func (c *Cluster) IndexPods(report *pool.Report) {
 }
 
 // ReportedPods implements reader.Cluster.
-func (c *Cluster) ReportedPods(ctx context.Context, reportType signals.ReportType, namespace string, owners iter.Seq[reader.Ref]) ([]string, error) {
+func (c *Cluster) ReportedPods(ctx context.Context, reportType findings.ReportType, namespace string, owners iter.Seq[reader.Ref]) ([]string, error) {
 	if c.IsStarting(reportType.Provider) {
 		return nil, nil
 	}
@@ -78,7 +78,7 @@ func (c *Cluster) getPodIndex(key podIndexKey) *podIndex {
 	return index.(*podIndex)
 }
 
-func (c *Cluster) updatePodIndex(ctx context.Context, reportType signals.ReportType, namespace string, index *podIndex) error {
+func (c *Cluster) updatePodIndex(ctx context.Context, reportType findings.ReportType, namespace string, index *podIndex) error {
 	if !index.isListed {
 		reports, err := c.ListAbout(ctx, reportType, namespace, anyPod)
 		if err != nil {

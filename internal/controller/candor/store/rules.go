@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/suppression"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=clustersuppressions;vexsources,verbs=get;list;watch

@@ -20,13 +20,13 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/pool"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/imageupdate"
-	"github.com/candor-dev/candor/internal/signals/policy"
-	"github.com/candor-dev/candor/internal/signals/pool"
-	"github.com/candor-dev/candor/internal/signals/reader"
-	"github.com/candor-dev/candor/internal/signals/suppression"
 )
 
 const (
@@ -38,20 +38,20 @@ const (
 
 // reportedImage is an image that a container in the namespace had when it was scanned.
 type reportedImage struct {
-	subject signals.Subject
+	subject findings.Subject
 	image   candorv1alpha1.Artifact
 }
 
-func (r *Reconciler) reportType() signals.ReportType {
+func (r *Reconciler) reportType() findings.ReportType {
 	reportType, _ := r.Cluster.ReportTypes.ByProvider(imageupdate.Provider)
 	return reportType
 }
 
 // readScanReports returns the reports about the scan's Job, keyed by container. It skips a report that names another digest, for example
 // because an admission webhook replaced the image.
-func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.ImageUpdate) (map[string]*signals.Report, error) {
+func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.ImageUpdate) (map[string]*findings.Report, error) {
 	reports, err := r.Cluster.Reports(ctx, r.reportType(), u.Namespace, reader.Ref{Kind: jobKind, Name: u.Status.Scan.Job})
-	images, byContainer := imageupdate.Containers(u), map[string]*signals.Report{}
+	images, byContainer := imageupdate.Containers(u), map[string]*findings.Report{}
 	for _, report := range reports {
 		image, isRequested := images[report.Subject.Container]
 		if isRequested && (report.IsPartial || image.Digest == "" || image.Digest == report.Artifact.Digest) {
@@ -64,8 +64,8 @@ func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.Imag
 // readRunningReport returns the report about a workload's container if a revision that counts has the image. Otherwise, it returns nil.
 func (r *Reconciler) readRunningReport(
 	ctx context.Context, namespace string, container candorv1alpha1.AffectedContainer, image candorv1alpha1.Artifact,
-) (*signals.Report, error) {
-	view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(), signals.Identity{
+) (*findings.Report, error) {
+	view, err := reader.Reader{Cluster: r.Cluster}.Read(ctx, r.reportType(), findings.Identity{
 		Provider: imageupdate.Provider, Namespace: namespace, Kind: container.Kind, Name: container.Name, Container: container.Container,
 	})
 	for _, report := range view.Reports() {
@@ -76,7 +76,7 @@ func (r *Reconciler) readRunningReport(
 	return nil, err
 }
 
-func (r *Reconciler) annotate(report signals.Report) *signals.Report {
+func (r *Reconciler) annotate(report findings.Report) *findings.Report {
 	report.Entries = slices.Clone(report.Entries)
 	r.Exploits.Get().AnnotateEntries(report.Entries, nil)
 	return &report
@@ -84,9 +84,9 @@ func (r *Reconciler) annotate(report signals.Report) *signals.Report {
 
 // newBaseline applies the policies and Suppressions to the report about the running image, which may be nil. An ID is wanted if any of the
 // image's Findings leaves it unsuppressed.
-func (r *Reconciler) newBaseline(ctx context.Context, u *candorv1alpha1.ImageUpdate, report *signals.Report) (imageupdate.Baseline, error) {
+func (r *Reconciler) newBaseline(ctx context.Context, u *candorv1alpha1.ImageUpdate, report *findings.Report) (imageupdate.Baseline, error) {
 	baseline := imageupdate.Baseline{Report: report, Wanted: sets.New[string]()}
-	policies, policiesErr := store.ListPolicies(ctx, r.Client, signals.Identity{Provider: imageupdate.Provider, Namespace: u.Namespace})
+	policies, policiesErr := store.ListPolicies(ctx, r.Client, findings.Identity{Provider: imageupdate.Provider, Namespace: u.Namespace})
 	rules, rulesErr := store.ListRules(ctx, r.Client, u.Namespace)
 	if err := errors.Join(policiesErr, rulesErr); err != nil || report == nil {
 		return baseline, err
@@ -121,7 +121,7 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 			tags, byTag[tag] = append(tags, tag), append(byTag[tag], other)
 		}
 	}
-	var current *signals.Report
+	var current *findings.Report
 	for i := 0; i < len(u.Spec.Containers) && current == nil && err == nil; i++ {
 		current, err = r.readRunningReport(ctx, u.Namespace, u.Spec.Containers[i], u.Spec.Image)
 	}
@@ -150,7 +150,7 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 }
 
 // readWorkloadReport returns the workload that runs an image, and the image's report. The report is nil if the image no longer runs.
-func (r *Reconciler) readWorkloadReport(ctx context.Context, other reportedImage) (reader.Ref, *signals.Report, error) {
+func (r *Reconciler) readWorkloadReport(ctx context.Context, other reportedImage) (reader.Ref, *findings.Report, error) {
 	subject := other.subject
 	workload, exists, err := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, subject.Namespace, reader.Ref{Kind: subject.Kind, Name: subject.Name})
 	if !exists {
@@ -189,7 +189,7 @@ func (r *Reconciler) watchScanReports(ctx context.Context, queue workqueue.Typed
 			queue.Add(request)
 		}
 	}
-	r.Cluster.AddReportHandler(func(reportType signals.ReportType, report *pool.Report) {
+	r.Cluster.AddReportHandler(func(reportType findings.ReportType, report *pool.Report) {
 		if reportType.Provider != imageupdate.Provider {
 			return
 		}

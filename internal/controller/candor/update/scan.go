@@ -19,10 +19,10 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/imageupdate"
-	"github.com/candor-dev/candor/internal/signals/reader"
 )
 
 const (
@@ -167,7 +167,7 @@ func (r *Reconciler) deleteJob(ctx context.Context, u *candorv1alpha1.ImageUpdat
 func (r *Reconciler) buildJob(ctx context.Context, u *candorv1alpha1.ImageUpdate, name string) (*batchv1.Job, error) {
 	for _, container := range u.Spec.Containers {
 		resource := reader.Ref{Kind: container.Kind, Name: container.Name}
-		if _, hasTemplate := signals.WorkloadKinds[resource.Kind]; !hasTemplate {
+		if _, hasTemplate := findings.WorkloadKinds[resource.Kind]; !hasTemplate {
 			report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image)
 			if err != nil {
 				return nil, err

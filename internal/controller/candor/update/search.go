@@ -22,10 +22,10 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/signals"
-	"github.com/candor-dev/candor/internal/signals/imageupdate"
-	"github.com/candor-dev/candor/internal/signals/registry"
 )
 
 const (
@@ -76,7 +76,7 @@ func (r *Reconciler) updateCandidates(
 	image := u.Spec.Image
 	newer := imageupdate.NewerTags(image.Tag, tags, scope)
 	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
-		signals.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
+		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
 	if len(imageupdate.NewerTags(image.Tag, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
 		message += " To include newer minor versions, set spec.fixes.scope to Minor in the SignalPolicy."
 	}
@@ -144,7 +144,7 @@ func resolveCandidates(
 			return nil, err
 		}
 		c := candorv1alpha1.Candidate{Tag: tag, Digest: digest}
-		if c.MissingPlatforms = signals.Clean(strings.Join(sets.List(required.Difference(offered)), ", "), 256); c.MissingPlatforms != "" {
+		if c.MissingPlatforms = findings.Clean(strings.Join(sets.List(required.Difference(offered)), ", "), 256); c.MissingPlatforms != "" {
 			c = imageupdate.Baseline{}.Judge(c, nil)
 		}
 		candidates = append(candidates, c)

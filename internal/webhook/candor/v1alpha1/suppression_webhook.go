@@ -17,8 +17,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/signals/suppression"
-	"github.com/candor-dev/candor/internal/signals/validation"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/validation"
 )
 
 // +kubebuilder:webhook:path=/validate-candor-dev-v1alpha1-suppression,mutating=false,failurePolicy=ignore,sideEffects=None,timeoutSeconds=5,groups=candor.dev,resources=suppressions,verbs=create;update,versions=v1alpha1,name=vsuppression-v1alpha1.candor.dev,admissionReviewVersions=v1

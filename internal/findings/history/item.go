@@ -1,0 +1,133 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package history records when each ID in a Finding appeared, changed and was fixed.
+package history
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Item is one ID with its history.
+type Item struct {
+	ID string
+	candorv1alpha1.EntryDates
+}
+
+// Rank returns the rank of the item's severity.
+func (i Item) Rank() findings.Rank { return findings.RankOf(string(i.Severity)) }
+
+// IsFixed reports whether a scan proved that the item is gone.
+func (i Item) IsFixed() bool { return i.Outcome == candorv1alpha1.OutcomeResolved }
+
+// DeadlineStart returns the time from which the item's deadline is calculated.
+func (i Item) DeadlineStart() time.Time {
+	if !i.DeadlineStartTime.IsZero() {
+		return i.DeadlineStartTime.Time
+	}
+	return i.FirstSeenTime.Time
+}
+
+// FixDeadlineStart is like DeadlineStart for a deadline that starts when a fix is available. It returns the zero time if there is no fix.
+func (i Item) FixDeadlineStart() time.Time {
+	if i.NoFix {
+		return time.Time{}
+	}
+	return latest(i.DeadlineStart(), i.FixAvailableTime.Time, i.FixDeadlineStartTime.Time)
+}
+
+// ExploitedStart is like DeadlineStart for the deadline of a known exploit. The end of a suppression restarts that deadline. The result is
+// the zero time if the item is not among the exploited vulnerabilities.
+func (i Item) ExploitedStart(exploited []candorv1alpha1.ExploitedVulnerability) time.Time {
+	for _, v := range exploited {
+		if v.ID == i.ID {
+			added, _ := time.Parse(time.DateOnly, v.DateAdded)
+			return latest(i.DeadlineStart(), i.SuppressionTime.Time, added)
+		}
+	}
+	return time.Time{}
+}
+
+// TimeToFix returns how long a closed item was open. Time spent suppressed does not count.
+func (i Item) TimeToFix() time.Duration {
+	end := i.ClosedTime
+	if i.Suppressed {
+		end = i.SuppressionTime
+	}
+	return max(end.Sub(i.DeadlineStart()), 0)
+}
+
+// ChangeSince returns the most important change to the item after the given time, and when it happened. The result is empty if there is
+// none. Only changes for which isWanted returns true are considered.
+func (i Item) ChangeSince(since time.Time, isWanted func(candorv1alpha1.Change) bool) (candorv1alpha1.Change, time.Time) {
+	switch isOpen := i.Outcome == ""; {
+	case i.IsFixed() && i.ClosedTime.After(since) && isWanted(candorv1alpha1.ChangeFixed):
+		return candorv1alpha1.ChangeFixed, i.ClosedTime.Time
+	case isOpen && i.Change == candorv1alpha1.ChangeEscalated && i.FirstSeenTime.After(since) && isWanted(candorv1alpha1.ChangeNew):
+		return candorv1alpha1.ChangeNew, i.ChangeTime.Time
+	case isOpen && i.Change != "" && i.ChangeTime.After(since) && isWanted(i.Change):
+		return i.Change, i.ChangeTime.Time
+	case isOpen && i.FixAvailableTime.After(since) && isWanted(candorv1alpha1.ChangeFixAvailable):
+		return candorv1alpha1.ChangeFixAvailable, i.FixAvailableTime.Time
+	default:
+		return "", time.Time{}
+	}
+}
+
+// OpenEntries returns the open items of h, which may be nil. The manager's cache omits them.
+func OpenEntries(h *candorv1alpha1.History) []Item {
+	if h == nil {
+		return nil
+	}
+	return ungroup(h.Open)
+}
+
+// ClosedEntries is like OpenEntries for the closed items. An ID can occur more than once.
+func ClosedEntries(h *candorv1alpha1.History) []Item {
+	if h == nil {
+		return nil
+	}
+	return ungroup(h.Closed)
+}
+
+var (
+	escapeID   = strings.NewReplacer("%", "%25", " ", "%20")
+	unescapeID = strings.NewReplacer("%25", "%", "%20", " ")
+)
+
+func ungroup(groups []candorv1alpha1.EntryGroup) []Item {
+	var items []Item
+	for _, g := range groups {
+		for _, id := range SplitIDs(g.IDs) {
+			items = append(items, Item{id, g.EntryDates})
+		}
+	}
+	return items
+}
+
+// SplitIDs returns the IDs in the ids field of an EntryGroup.
+func SplitIDs(text string) []string {
+	ids := strings.Split(text, " ")
+	if strings.Contains(text, "%") {
+		for i, id := range ids {
+			ids[i] = unescapeID.Replace(id)
+		}
+	}
+	return ids
+}
+
+// latest returns the latest of the given times.
+func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
+
+// earliest returns the earlier of two times, ignoring a zero time.
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}

@@ -1,0 +1,118 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package history
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"maps"
+	"slices"
+	"strconv"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+)
+
+// maxIDBytes is the maximum length of a recorded ID.
+const maxIDBytes = 256
+
+// Scan is what the reports show about a Finding.
+type Scan struct {
+	// Entries are the selected entries, and Unsuppressed are those of them that no Suppression matches.
+	Entries, Unsuppressed []findings.Entry
+	// Reported holds all entries in the reports, whether or not they are selected.
+	Reported []findings.Entry
+	// Filter selected the entries. PreviousFilter selected those that the history has, and is nil if no SignalPolicy selected the Finding.
+	Filter         policy.Filter
+	PreviousFilter *policy.Filter
+	// HasVersions is true if an entry with a package and without a fixed version has no fix.
+	HasVersions bool
+	// Exploited is the Finding's evidence.exploited.
+	Exploited []candorv1alpha1.ExploitedVulnerability
+	// Missing is the outcome of open IDs that are no longer reported. If Missing is empty, all IDs stay open.
+	Missing candorv1alpha1.Outcome
+	// IsPresent is true if the problem is known to be present. Without any open ID or entry, the IDs that were closed last then return.
+	IsPresent bool
+	// IsSuppressed is true if a Suppression matches the whole Finding. HasSuppressedEntries is true if one matches individual entries.
+	IsSuppressed, HasSuppressedEntries bool
+}
+
+// Key returns the form of an ID under which a history finds it.
+func Key(id string) string { return findings.NormalizeID(recordedID(id)) }
+
+func recordedID(id string) string { return cmp.Or(findings.Truncate(id, maxIDBytes), "-") }
+
+// items returns the selected IDs by Key, with their current state and without any times.
+func (s Scan) items() map[string]Item {
+	items := s.merge(s.Entries, s.Filter)
+	if !s.IsSuppressed && len(s.Unsuppressed) == len(s.Entries) {
+		return items
+	}
+	// A package that is suppressed must not determine the severity or the deadline of another package.
+	unsuppressed := s.merge(s.Unsuppressed, s.Filter)
+	for key, item := range items {
+		remaining, remains := unsuppressed[key]
+		if remains {
+			item = remaining
+		}
+		item.Suppressed = s.IsSuppressed || !remains
+		items[key] = item
+	}
+	return items
+}
+
+// merge returns one item for each ID that filter selects.
+func (s Scan) merge(entries []findings.Entry, filter policy.Filter) map[string]Item {
+	items := make(map[string]Item, len(entries))
+	for _, e := range entries {
+		if !filter.Matches(e) {
+			continue
+		}
+		key := Key(e.ID)
+		item, isKnown := items[key]
+		item.ID, item.Severity = cmp.Or(item.ID, recordedID(e.ID)), max(item.Rank(), filter.Rank(e)).Severity()
+		item.NoFix = s.HasVersions && e.Package != "" && e.Fixed == "" && (!isKnown || item.NoFix)
+		items[key] = item
+	}
+	return items
+}
+
+// keepsSuppressed reports whether an item that the scan has no entry for counts as suppressed.
+func (s Scan) keepsSuppressed(item Item) bool {
+	return s.IsSuppressed || item.Suppressed && s.HasSuppressedEntries
+}
+
+// IsRecorded reports whether h, which may be nil, already has the result of s. It does not need the open and closed fields. The result can
+// be false even though Update would change nothing.
+func (s Scan) IsRecorded(h *candorv1alpha1.History) bool {
+	switch {
+	case h == nil || s.IsPresent && h.Digest == "":
+		return false
+	case s.Missing == "" && len(s.Entries) == 0: // only the suppression of the whole Finding can change
+		hasUnsuppressed := slices.ContainsFunc(h.BySeverity, func(s candorv1alpha1.SeverityHistory) bool { return s.Open > 0 })
+		return h.Digest == "" || hasUnsuppressed != s.IsSuppressed
+	default:
+		return h.Digest == digest(s.items(), s.Exploited)
+	}
+}
+
+// digest hashes the state of the open items. The result is empty if there are none.
+func digest(open map[string]Item, exploited []candorv1alpha1.ExploitedVulnerability) string {
+	if len(open) == 0 {
+		return ""
+	}
+	var data []byte
+	for _, key := range slices.Sorted(maps.Keys(open)) {
+		item := open[key]
+		data = append(append(append(data, key...), 0), item.Severity...)
+		data = strconv.AppendBool(strconv.AppendBool(data, item.NoFix), item.Suppressed)
+	}
+	for _, v := range exploited {
+		data = append(append(append(data, 0), v.ID...), v.DateAdded...)
+	}
+	sum := sha256.Sum256(data)
+	return hex.EncodeToString(sum[:8])
+}

@@ -1,0 +1,105 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package history
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+const (
+	// MaxBytes is the maximum size of a history's JSON encoding.
+	MaxBytes = 192 << 10
+	// summaryBytes is the part of MaxBytes that is reserved for the fields other than open and closed.
+	summaryBytes = 2 << 10
+)
+
+// store writes items to h, and summarizes them. If they exceed MaxBytes, it drops the oldest closed items and then the least important
+// open items.
+func store(h *candorv1alpha1.History, open, closed []Item, exploited []candorv1alpha1.ExploitedVulnerability) {
+	slices.SortFunc(open, compareImportance)
+	slices.SortFunc(closed, func(a, b Item) int { return cmp.Or(b.ClosedTime.Compare(a.ClosedTime.Time), compareImportance(a, b)) })
+	remaining := MaxBytes - summaryBytes
+	var listed int
+	h.Open, listed = group(open, &remaining)
+	h.Total, h.Omitted = int32(len(open)), int32(len(open)-listed)
+	h.Closed, listed = group(closed, &remaining)
+	summarize(h, slices.Concat(open, closed[:listed]), exploited)
+}
+
+// compareImportance orders items by descending severity and then by descending ID, so that the CVEs of recent years come first.
+func compareImportance(a, b Item) int {
+	return cmp.Or(cmp.Compare(b.Rank(), a.Rank()), cmp.Compare(b.ID, a.ID))
+}
+
+// group combines items that have the same dates, until it has used up the remaining bytes. It returns the number of grouped items.
+func group(items []Item, remaining *int) ([]candorv1alpha1.EntryGroup, int) {
+	var groups []candorv1alpha1.EntryGroup
+	ids, listed := map[candorv1alpha1.EntryDates][]string{}, 0
+	for _, item := range items {
+		id, dates := escapeID.Replace(item.ID), inUTC(item.EntryDates)
+		if *remaining -= jsonBytes(id) - len(`"`); ids[dates] == nil {
+			*remaining -= jsonBytes(dates) + len(`"ids":"",`)
+		}
+		if *remaining < 0 {
+			break
+		}
+		if ids[dates] == nil {
+			groups = append(groups, candorv1alpha1.EntryGroup{EntryDates: dates})
+		}
+		ids[dates] = append(ids[dates], id)
+		listed++
+	}
+	for i := range groups {
+		groups[i].IDs = strings.Join(slices.Sorted(slices.Values(ids[groups[i].EntryDates])), " ")
+	}
+	return groups, listed
+}
+
+// inUTC makes dates comparable with ==.
+func inUTC(d candorv1alpha1.EntryDates) candorv1alpha1.EntryDates {
+	for _, t := range []*metav1.Time{
+		&d.FirstSeenTime, &d.DeadlineStartTime, &d.ChangeTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime, &d.ClosedTime,
+	} {
+		t.Time = t.UTC()
+	}
+	return d
+}
+
+func jsonBytes(value any) int {
+	text, _ := json.Marshal(value)
+	return len(text)
+}
+
+// summarize sets the fields of h that deadlines and notifications read from the manager's cache.
+func summarize(h *candorv1alpha1.History, items []Item, exploited []candorv1alpha1.ExploitedVulnerability) {
+	var byRank [findings.Critical + 1]candorv1alpha1.SeverityHistory
+	for _, item := range items {
+		s := &byRank[item.Rank()]
+		switch {
+		case item.Suppressed:
+		case item.IsFixed():
+			s.Severity, s.FixedTime.Time = item.Severity, latest(s.FixedTime.Time, item.ClosedTime.Time)
+		case item.Outcome == "":
+			s.Severity, s.Open = item.Severity, s.Open+1
+			s.DeadlineStartTime.Time = earliest(s.DeadlineStartTime.Time, item.DeadlineStart())
+			s.FixDeadlineStartTime.Time = earliest(s.FixDeadlineStartTime.Time, item.FixDeadlineStart())
+			s.ChangeTime.Time = latest(s.ChangeTime.Time, item.ChangeTime.Time)
+			s.FixAvailableTime.Time = latest(s.FixAvailableTime.Time, item.FixAvailableTime.Time)
+			h.ExploitedStartTime.Time = earliest(h.ExploitedStartTime.Time, item.ExploitedStart(exploited))
+		}
+	}
+	for _, s := range slices.Backward(byRank[findings.Low:]) {
+		if s.Severity != "" {
+			h.BySeverity = append(h.BySeverity, s)
+		}
+	}
+}

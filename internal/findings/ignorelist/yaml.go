@@ -1,0 +1,162 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package ignorelist
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/package-url/packageurl-go"
+	"go.yaml.in/yaml/v3"
+
+	"github.com/candor-dev/candor/internal/findings/vex"
+)
+
+var trivySections = []string{"vulnerabilities", "misconfigurations", "secrets", "licenses"}
+
+func parseYAML(text []byte) (List, error) {
+	var root yaml.Node
+	decoder := yaml.NewDecoder(bytes.NewReader(text))
+	if err := decoder.Decode(&root); errors.Is(err, io.EOF) {
+		return List{}, errors.New("the file contains only comments")
+	} else if err != nil {
+		return List{}, err
+	}
+	for {
+		var extra any
+		if err := decoder.Decode(&extra); errors.Is(err, io.EOF) {
+			break
+		} else if err != nil || extra != nil {
+			return List{}, errors.New("the file contains several YAML documents; split it into one file for each")
+		}
+	}
+	var sections map[string]yaml.Node
+	if root.Content[0].Kind == yaml.MappingNode {
+		if err := root.Decode(&sections); err != nil {
+			return List{}, err
+		}
+	}
+	list, names, parseRule := List{Format: FormatTrivyYAML}, trivySections, parseTrivyRule
+	if _, isGrype := sections["ignore"]; isGrype {
+		list.Format, names, parseRule = FormatGrype, []string{"ignore"}, parseGrypeRule
+	} else if !slices.ContainsFunc(names, func(name string) bool { return sections[name].Kind != 0 }) {
+		return List{}, fmt.Errorf("found no rules: %s needs the key ignore, and %s needs one of the keys %s",
+			FormatGrype, FormatTrivyYAML, strings.Join(trivySections, ", "))
+	}
+	for name, section := range sections {
+		if !slices.Contains(names, name) {
+			if list.Format == FormatTrivyYAML { // Grype's file also holds its other settings
+				list.Rules = append(list.Rules, Rule{Line: section.Line, Unsupported: fmt.Sprintf("the key %.40q is unknown", name)})
+			}
+			continue
+		}
+		var items []yaml.Node
+		if section.Decode(&items) != nil {
+			return List{}, fmt.Errorf("line %d: %s must be a list", section.Line, name)
+		}
+		for _, item := range items {
+			rule := Rule{Line: item.Line}
+			if err := parseRule(name, item, &rule); err != nil {
+				rule.Unsupported = err.Error()
+			}
+			list.Rules = append(list.Rules, rule)
+		}
+	}
+	slices.SortStableFunc(list.Rules, func(a, b Rule) int { return cmp.Compare(a.Line, b.Line) })
+	return list, nil
+}
+
+// decodeFields decodes a mapping into the targets. Any other field with a value is an error, because the field may restrict the rule.
+func decodeFields(node yaml.Node, prefix string, targets map[string]any) error {
+	var fields map[string]yaml.Node
+	if node.Decode(&fields) != nil {
+		return fmt.Errorf("%s must be a mapping without duplicate keys", cmp.Or(strings.TrimSuffix(prefix, "."), "the rule"))
+	}
+	var first error
+	for _, name := range slices.Sorted(maps.Keys(fields)) {
+		field := fields[name]
+		target, isKnown := targets[name]
+		switch {
+		case field.ShortTag() == "!!null" || field.Value == "" && len(field.Content) == 0:
+		case !isKnown:
+			first = cmp.Or(first, fmt.Errorf("a Suppression has no equivalent of %s%.40s", prefix, name))
+		case field.Decode(target) != nil:
+			first = cmp.Or(first, fmt.Errorf("%s%s has the wrong type", prefix, name))
+		}
+	}
+	return first
+}
+
+func parseTrivyRule(section string, node yaml.Node, rule *Rule) error {
+	var purls []string
+	var expiry string
+	err := decodeFields(node, "", map[string]any{"id": &rule.ID, "statement": &rule.Reason, "purls": &purls, "expired_at": &expiry})
+	rule.ID, rule.IsCheck = strings.TrimSpace(rule.ID), section == "misconfigurations"
+	switch {
+	case section == "licenses":
+		return errors.New(licensesUnsupported)
+	case err != nil:
+		return err
+	case rule.ID == "":
+		return errors.New("id is missing")
+	}
+	if expiry != "" {
+		// Decode the value as if it had no quotes, so that all of YAML's date formats are accepted.
+		var at time.Time
+		if (&yaml.Node{Kind: yaml.ScalarNode, Value: strings.TrimSpace(expiry)}).Decode(&at) != nil || at.IsZero() {
+			return fmt.Errorf("expired_at is %.40q, but must have the form YYYY-MM-DD", expiry)
+		}
+		rule.ExpiresAt = at.UTC()
+	}
+	for _, text := range purls {
+		purl, err := packageurl.FromString(strings.TrimSpace(text))
+		if err != nil {
+			return fmt.Errorf("%.80q is not a package URL", text)
+		}
+		if purl.Type == packageurl.TypeOCI || purl.Type == packageurl.TypeDocker {
+			return fmt.Errorf("%.80q names an image instead of a package", text)
+		}
+		if len(purl.Qualifiers) > 0 || purl.Subpath != "" {
+			return fmt.Errorf("a Suppression has no equivalent of the qualifiers or subpath in %.80q", text)
+		}
+		p := vex.PackageOf(purl)
+		rule.Packages = append(rule.Packages, formatPackage(p.Name, p.Version))
+	}
+	return nil
+}
+
+func parseGrypeRule(_ string, node yaml.Node, rule *Rule) error {
+	var pkg yaml.Node
+	var name, version string
+	// Ignoring include-aliases makes the rule narrower.
+	err := decodeFields(node, "", map[string]any{
+		"vulnerability": &rule.ID, "reason": &rule.Reason, "package": &pkg, "include-aliases": new(string),
+	})
+	if pkg.Kind != 0 {
+		err = cmp.Or(err, decodeFields(pkg, "package.", map[string]any{"name": &name, "version": &version}))
+	}
+	rule.ID, name, version = strings.TrimSpace(rule.ID), strings.TrimSpace(name), strings.TrimSpace(version)
+	switch {
+	case err != nil:
+		return err
+	case strings.ContainsAny(name, `^$*+?[]{}()|\`):
+		return errors.New("package.name is a regular expression")
+	case name == "" && version != "":
+		return errors.New("a Suppression cannot select package.version without package.name")
+	case name == "" && rule.ID == "":
+		return errors.New("the rule has neither vulnerability nor package.name")
+	case name != "":
+		rule.Packages = []string{formatPackage(name, version)}
+	}
+	return nil
+}
+
+func formatPackage(name, version string) string { return strings.TrimSuffix(name+"@"+version, "@") }

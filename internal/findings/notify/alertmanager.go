@@ -1,0 +1,161 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+const (
+	// alertInterval is the interval at which all alerts are resent.
+	alertInterval = 5 * time.Minute
+	// alertLifetime is the time after which Alertmanager resolves an alert that has not been resent.
+	alertLifetime = 30 * time.Minute
+	// maxClockSkew is how far Alertmanager's clock may lag behind the manager's. Resolved alerts are backdated by up to this amount,
+	// because an alert keeps firing until its end time.
+	maxClockSkew = time.Minute
+	// staleAlertPeriod is how long the alert of a Stale Finding keeps firing, so that a short scanner outage does not resolve it.
+	staleAlertPeriod = 24 * time.Hour
+	// maxAlerts is the maximum number of alerts in a request.
+	maxAlerts = 200
+)
+
+// Alert is an alert in the Alertmanager API v2 format. Alertmanager identifies alerts by their labels.
+type Alert struct {
+	Labels      map[string]string `json:"labels"`
+	Annotations map[string]string `json:"annotations,omitempty"`
+	StartsAt    *time.Time        `json:"startsAt,omitempty"`
+	EndsAt      time.Time         `json:"endsAt"`
+}
+
+// alertMessages returns the messages for an Alertmanager sink. They contain the firing alerts and any alerts resolved within the last
+// alertLifetime. Alerts resolved before then have already expired in Alertmanager.
+func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time) []Message {
+	var alerts []Alert
+	for _, f := range findings {
+		if !t.selects(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
+			continue
+		}
+		var severity candorv1alpha1.Severity
+		if outcome := f.Status.VerificationOutcome; t.isRelevant(f) && (verify.IsOpen(outcome) || outcome == candorv1alpha1.OutcomeStale) {
+			severity = parseSeverity(StateOf(&f.Status))
+		}
+		changed := f.Status.LastChangeTime.Time
+		switch end := changed.Add(staleAlertPeriod); {
+		case severity == "":
+		case f.Status.VerificationOutcome != candorv1alpha1.OutcomeStale || now.Before(end):
+			alerts = append(alerts, firingAlert(t.findingLabels(f, severity), findingAnnotations(f), changed, now))
+		case timeRemaining(end, alertLifetime, now) > 0:
+			alerts = append(alerts, resolvedAlert(t.findingLabels(f, severity), findingAnnotations(f), end, now))
+		}
+		// The severity is a label, so a change in severity creates a new alert. The alert with the previous severity must be resolved.
+		previous := parseSeverity(f.Status.PreviousState)
+		if previous != "" && previous != severity && timeRemaining(changed, alertLifetime, now) > 0 {
+			alerts = append(alerts, resolvedAlert(t.findingLabels(f, previous), findingAnnotations(f), changed, now))
+		}
+	}
+	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
+	if exhausted != nil && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) {
+		labels := t.addCommonLabels("CandorBudgetExhausted", map[string]string{
+			"namespace": t.Policy.Namespace, "policy": t.Policy.Name, "severity": "warning",
+		})
+		annotations := map[string]string{"summary": "The LLM budget for namespace " + t.Policy.Namespace + " is exhausted."}
+		changed := exhausted.LastTransitionTime.Time
+		if exhausted.Status == metav1.ConditionTrue {
+			alerts = append(alerts, firingAlert(labels, annotations, changed, now))
+		} else if timeRemaining(changed, alertLifetime, now) > 0 {
+			alerts = append(alerts, resolvedAlert(labels, annotations, changed, now))
+		}
+	}
+
+	var messages []Message
+	for batch := range slices.Chunk(alerts, maxAlerts) {
+		m := t.newMessage(KindAlerts, now, formatTime(now), fmt.Sprint(len(messages)))
+		m.Alerts = batch
+		messages = append(messages, m)
+	}
+	return messages
+}
+
+// entriesAlert returns a short-lived alert for the changed entries in m. A changed annotation on a Finding's own alert would notify no one.
+// The key label makes each message a new alert.
+func (m Message) entriesAlert() Alert {
+	var ids []string
+	var severity findings.Rank
+	for _, c := range groupEntries(m.Events).Entries {
+		ids, severity = append(ids, c.ID), max(severity, findings.RankOf(string(c.Severity)))
+	}
+	labels := map[string]string{
+		"alertname": "CandorEntriesChanged", "cluster": m.Cluster, "namespace": m.Namespace, "severity": strings.ToLower(severity.String()), "key": m.Key,
+	}
+	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
+	wording := m.describe(maxChatItems)
+	annotations := map[string]string{
+		"summary": wording.title, "description": wording.text(), "ids": strings.Join(ids[:min(len(ids), maxEventEntries)], ", "),
+	}
+	return firingAlert(labels, annotations, m.Time, m.Time)
+}
+
+func firingAlert(labels, annotations map[string]string, since, now time.Time) Alert {
+	if since.After(now) {
+		since = now // Alertmanager rejects alerts that end before they start
+	}
+	since = since.UTC()
+	return Alert{Labels: labels, Annotations: annotations, StartsAt: &since, EndsAt: now.Add(alertLifetime).UTC()}
+}
+
+func resolvedAlert(labels, annotations map[string]string, end, now time.Time) Alert {
+	if latest := now.Add(-maxClockSkew); end.After(latest) {
+		end = latest
+	}
+	return Alert{Labels: labels, Annotations: annotations, EndsAt: end.UTC()}
+}
+
+func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) map[string]string {
+	source := f.Spec.Source
+	return t.addCommonLabels("CandorFinding", map[string]string{
+		"namespace": f.Namespace, "finding": f.Name, "severity": strings.ToLower(string(severity)), "provider": source.Provider,
+		"resource_kind": source.Kind, "resource_name": source.Name, "container": source.Container,
+	})
+}
+
+func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
+	annotations := map[string]string{
+		"summary": findings.Clean(f.Spec.Summary, maxSummary), "outcome": string(f.Status.VerificationOutcome), "fingerprint": f.Status.Fingerprint,
+	}
+	if evidence := f.Spec.Evidence; evidence != nil && len(evidence.Exploited) > 0 {
+		var ids []string
+		for _, v := range evidence.Exploited {
+			ids = append(ids, v.ID)
+		}
+		annotations["exploited"] = strings.Join(ids, ", ")
+		if evidence.ExploitedTotal > 0 {
+			annotations["exploited_total"] = strconv.Itoa(int(evidence.ExploitedTotal))
+		}
+	}
+	if !f.Status.DueTime.IsZero() {
+		annotations["due"] = formatTime(f.Status.DueTime.Time)
+	}
+	addDeprecatedAnnotations(annotations, f)
+	return annotations
+}
+
+// addCommonLabels adds the alertname and cluster labels, and drops any label with an empty value.
+func (t Target) addCommonLabels(name string, labels map[string]string) map[string]string {
+	labels["alertname"], labels["cluster"] = name, t.Cluster
+	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
+	return labels
+}

@@ -1,0 +1,290 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// These values keep every section within Slack's limit of 3000 characters.
+const (
+	// maxChatItems is the maximum number of items in each list of a message.
+	maxChatItems = 20
+	// maxChatWorkloads is the maximum number of workloads to list per vulnerability.
+	maxChatWorkloads = 5
+	// maxChatName and maxChatSummary are lengths in bytes.
+	maxChatName    = 260
+	maxChatSummary = 1200
+)
+
+// chatMessage is the wording of a message for a chat service. It contains no markup: Slack and Teams each format and escape it.
+type chatMessage struct {
+	title    string
+	sections []section
+}
+
+// section is a paragraph.
+type section []line
+
+type line []span
+
+// span is a piece of text with one style.
+type span struct {
+	style style
+	text  string
+	// limit is the length in bytes at which a bold or code span is truncated.
+	limit int
+}
+
+type style int
+
+const (
+	stylePlain style = iota
+	styleBold
+	styleCode
+)
+
+// plain returns a span for Candor's own wording. For third-party text, use code.
+func plain(format string, values ...any) span { return span{text: fmt.Sprintf(format, values...)} }
+
+func bold(text string) span { return span{styleBold, text, maxChatName} }
+
+func code(text string, limit int) span { return span{styleCode, text, limit} }
+
+// renderChat formats m for a chat service. If the result is too large for the service, renderChat lists fewer items and counts the rest.
+func renderChat[Body interface{ fits() bool }](m Message, render func(chatMessage) Body) Body {
+	for maxItems := maxChatItems; ; maxItems-- {
+		if body := render(m.describe(maxItems)); body.fits() || maxItems == 0 {
+			return body
+		}
+	}
+}
+
+// describe returns the wording of m, with at most maxItems items in each list.
+func (m Message) describe(maxItems int) chatMessage {
+	var title string
+	var sections []section
+	switch m.Kind {
+	case KindSummary:
+		title = "Findings"
+		sections = []section{{{plain("%s. From now on, this channel will be notified of changes.", m.Summary.describe())}}}
+	case KindDigest:
+		title, sections = "Digest", []section{m.Digest.describe()}
+	case KindBudgetExhausted:
+		title, sections = "LLM budget exhausted", []section{m.Budget.describe()}
+	case KindUpdates:
+		title, sections = m.describeUpdates(maxItems)
+	default:
+		title, sections = m.describeChanges(maxItems)
+	}
+	title += " in " + cmp.Or(m.Namespace, "the cluster")
+	if m.Cluster != "" {
+		title = m.Cluster + ": " + title // the cluster comes first because long titles are truncated
+	}
+	return chatMessage{title, sections}
+}
+
+// describeChanges returns the title and the sections for m's events. Known exploits come first, then the changes by ID, and then the
+// Findings that need more than that.
+func (m Message) describeChanges(maxItems int) (string, []section) {
+	var covered, others []Event
+	counts := map[candorv1alpha1.EventType]int{}
+	for _, event := range m.Events {
+		if event.isCoveredByEntries() {
+			covered = append(covered, event)
+		} else {
+			others = append(others, event)
+			counts[event.Type]++
+		}
+	}
+	sections := slices.Concat(describeExploited(others, maxItems), describeEntries(m.Events, maxItems, m.namespaceFlag()),
+		describeUpgrades(covered, maxItems))
+	others = slices.DeleteFunc(others, func(e Event) bool { return e.Type == candorv1alpha1.EventExploited })
+	for _, event := range others[:min(len(others), maxItems)] {
+		sections = append(sections, event.describe(m.Namespace))
+	}
+	if more := len(others) - maxItems; more > 0 {
+		sections = append(sections, section{{plain("%d more: ", more), code("kubectl get findings "+m.namespaceFlag(), maxChatName)}})
+	}
+	titles := []string{groupEntries(m.Events).title(), describeEvents(counts)}
+	return strings.Join(slices.DeleteFunc(titles, func(title string) bool { return title == "" }), "; "), sections
+}
+
+// namespaceFlag returns the kubectl flag that selects m's namespaces.
+func (m Message) namespaceFlag() string {
+	if m.Namespace == "" {
+		return "-A"
+	}
+	return "-n " + m.Namespace
+}
+
+// eventNames holds the display name of each event type, in the order in which the types appear in a message title.
+var eventNames = []struct {
+	event candorv1alpha1.EventType
+	name  string
+}{
+	{candorv1alpha1.EventCreated, "new"},
+	{candorv1alpha1.EventEscalated, "more severe"},
+	{candorv1alpha1.EventRecurred, "recurred"},
+	{candorv1alpha1.EventSuppressionEnded, "no longer suppressed"},
+	{candorv1alpha1.EventExploited, "exploited"},
+	{candorv1alpha1.EventOverdue, "overdue"},
+	{candorv1alpha1.EventDueSoon, "due soon"},
+	{candorv1alpha1.EventResolved, "resolved"},
+}
+
+// describeEvents returns the number of events of each type, such as "2 new, 1 resolved".
+func describeEvents(counts map[candorv1alpha1.EventType]int) string {
+	var parts []string
+	for _, e := range eventNames {
+		if n := counts[e.event]; n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, e.name))
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// describeExploited returns one section per vulnerability in the Exploited events. Each section lists the affected workloads.
+func describeExploited(events []Event, maxItems int) []section {
+	workloads := map[string][]span{}
+	var ids []string
+	var mostExploited Event
+	for _, e := range events {
+		if e.Type != candorv1alpha1.EventExploited {
+			continue
+		}
+		if e.ExploitedTotal > mostExploited.ExploitedTotal {
+			mostExploited = e
+		}
+		for _, id := range e.Exploited {
+			if workloads[id] == nil {
+				ids = append(ids, id)
+			}
+			if name := e.Resource.describe(); !slices.Contains(workloads[id], name) {
+				workloads[id] = append(workloads[id], name)
+			}
+		}
+	}
+	var sections []section
+	for _, id := range ids[:min(len(ids), maxItems)] {
+		names := workloads[id]
+		text := line{bold(id), plain(" has known exploits and affects %s: ", findings.FormatCount(len(names), "workload"))}
+		sections = append(sections, section{append(text, listWorkloads(names)...)})
+	}
+	if more := len(ids) - maxItems; more > 0 {
+		sections = append(sections, section{{plain("%d more exploited vulnerabilities", more)}})
+	}
+	if e := mostExploited; e.ExploitedTotal > 0 {
+		sections = append(sections, section{{
+			plain("This list may be incomplete: "), e.Resource.describe(), plain(" has %d vulnerabilities with known exploits.", e.ExploitedTotal),
+		}})
+	}
+	return sections
+}
+
+// listWorkloads separates the first maxChatWorkloads names with commas and counts the rest.
+func listWorkloads(names []span) line {
+	var list line
+	for i, name := range names[:min(len(names), maxChatWorkloads)] {
+		if i > 0 {
+			list = append(list, plain(", "))
+		}
+		list = append(list, name)
+	}
+	if more := len(names) - maxChatWorkloads; more > 0 {
+		list = append(list, plain(" and %d more", more))
+	}
+	return list
+}
+
+func (r Resource) describe() span {
+	return code(strings.TrimPrefix(r.Namespace+"/", "/")+r.Kind+"/"+r.Name, 2*maxChatName)
+}
+
+// describe returns the section for e in a message about the given namespace.
+func (e Event) describe(namespace string) section {
+	name := ""
+	for _, n := range eventNames {
+		if n.event == e.Type {
+			name = n.name
+		}
+	}
+	severity := string(e.Severity)
+	if e.PreviousSeverity != "" && e.PreviousSeverity != e.Severity {
+		severity = fmt.Sprintf("%s → %s", e.PreviousSeverity, e.Severity)
+	}
+	resource := line{e.Resource.describe()}
+	if e.Resource.Container != "" {
+		resource = append(resource, plain(", container "), code(e.Resource.Container, maxChatName))
+	}
+	if e.Outcome == candorv1alpha1.OutcomeWorkloadGone {
+		name += " because the workload was deleted"
+	}
+	lines := section{{bold(severity), plain(" %s", name)}, resource, {code(e.Summary, maxChatSummary)}}
+	if e.Upgrade != "" {
+		lines = append(lines, line{plain("First step: "), code(e.Upgrade, 2*maxChatName)})
+	}
+	finding := line{plain("Finding "), code(e.Finding, maxChatName)}
+	if e.Namespace != namespace {
+		finding = append(finding, plain(" in namespace "), code(e.Namespace, maxChatName))
+	}
+	return append(lines, finding)
+}
+
+func (s Summary) describe() string {
+	text := fmt.Sprintf("%d open", s.Open)
+	var parts []string
+	for rank := findings.Critical; rank > findings.Unknown; rank-- {
+		if n := s.BySeverity[rank.Severity()]; n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, strings.ToLower(rank.String())))
+		}
+	}
+	if len(parts) > 0 {
+		text += " (" + strings.Join(parts, ", ") + ")"
+	}
+	text += fmt.Sprintf(", %d suppressed", s.Suppressed)
+	if s.Exploited > 0 {
+		text += fmt.Sprintf(", %d with known exploits", s.Exploited)
+	}
+	if s.Overdue > 0 {
+		text += fmt.Sprintf(", %d overdue", s.Overdue)
+	}
+	return text
+}
+
+func (d *Digest) describe() section {
+	lines := section{{bold("Findings"), plain(": %s, %d stale", d.Summary.describe(), d.Stale)}}
+	if len(d.Changes) > 0 {
+		lines = append(lines, line{bold(fmt.Sprintf("Last %d hours", (d.WindowSeconds+1800)/3600)), plain(": %s", describeEvents(d.Changes))})
+	}
+	if e := d.Entries; e != (EntryCounts{}) {
+		lines = append(lines, line{bold("Vulnerabilities and checks"), plain(": %d new, %d fixed, %d overdue", e.New, e.Fixed, e.Overdue)})
+	}
+	if d.LLMUsage != nil {
+		lines = append(lines, line{bold("LLM usage"), plain(": %s", describeUsage(*d.LLMUsage))})
+	}
+	return lines
+}
+
+func (b *ExhaustedBudget) describe() section {
+	text := "Findings will not be explained until the budget resets"
+	if b.ResetTime != nil {
+		text += " at " + formatTime(b.ResetTime.Time)
+	}
+	return section{{plain("%s. Usage in this namespace: %s.", text, describeUsage(b.BudgetStatus))}}
+}
+
+func describeUsage(b candorv1alpha1.BudgetStatus) string {
+	text := fmt.Sprintf("%s, %d tokens", findings.FormatCount(b.Calls, "request"), b.Tokens)
+	if b.Cost != "" {
+		text += fmt.Sprintf(", cost %s", b.Cost)
+	}
+	return text
+}

@@ -1,0 +1,170 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+const (
+	// maxChatPackages is the maximum number of packages to list for an ID.
+	maxChatPackages = 2
+	// maxChatUpgrades is the maximum number of upgrades to list after the IDs.
+	maxChatUpgrades = 3
+	// maxChatVersion is a length in bytes.
+	maxChatVersion = 80
+)
+
+// changeNames holds each change's wording in a title and in a sentence.
+var changeNames = map[candorv1alpha1.Change]struct{ title, verb string }{
+	candorv1alpha1.ChangeNew:          {"new", "is new in"},
+	candorv1alpha1.ChangeReturned:     {"back", "is back in"},
+	candorv1alpha1.ChangeEscalated:    {"more severe", "became more severe in"},
+	candorv1alpha1.ChangeFixAvailable: {"now fixable", "can now be fixed in"},
+	candorv1alpha1.ChangeFixed:        {"fixed", "was fixed in"},
+}
+
+// isCoveredByEntries reports whether the lines about e's entries say everything about e.
+func (e Event) isCoveredByEntries() bool {
+	switch e.Type {
+	case candorv1alpha1.EventCreated, candorv1alpha1.EventRecurred, candorv1alpha1.EventEscalated:
+		return slices.ContainsFunc(e.entries, func(c EntryChange) bool { return c.Severity == e.Severity && c.Change != candorv1alpha1.ChangeFixed })
+	case candorv1alpha1.EventExploited:
+		return len(e.Exploited) > 0 && !slices.ContainsFunc(e.Exploited, func(id string) bool {
+			return !slices.ContainsFunc(e.entries, func(c EntryChange) bool { return c.ID == id })
+		})
+	default:
+		return e.isAboutEntries()
+	}
+}
+
+// title returns a text such as "CVE-2026-1234 new" or "3 IDs new, 1 ID now fixable".
+func (m messageEntries) title() string {
+	var parts []string
+	for _, change := range changeOrder {
+		ids := sets.New[string]()
+		for _, c := range m.Entries {
+			if c.Change == change {
+				ids.Insert(c.ID)
+			}
+		}
+		if subject := findings.FormatCount(len(ids), "ID"); len(ids) > 0 {
+			if id := ids.UnsortedList()[0]; len(ids) == 1 && simpleID.MatchString(id) {
+				subject = id
+			}
+			parts = append(parts, subject+" "+changeNames[change].title)
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+// simpleID matches the IDs that cannot contain markup or links.
+var simpleID = regexp.MustCompile(`^[A-Za-z0-9-]{1,32}$`)
+
+// describeEntries returns one section for each of the first maxItems changes in events, and one that counts the rest.
+func describeEntries(events []Event, maxItems int, namespaceFlag string) []section {
+	grouped := groupEntries(slices.DeleteFunc(slices.Clone(events), func(e Event) bool { return len(e.entries) == 0 }))
+	var sections []section
+	more := grouped.OmittedEntries
+	for i, c := range grouped.Entries {
+		if i < maxItems {
+			sections = append(sections, section{c.describe()})
+		} else {
+			more++
+		}
+	}
+	if more > 0 {
+		sections = append(sections, section{{plain("%d more: ", more), code("kubectl candor new "+namespaceFlag, maxChatName)}})
+	}
+	return sections
+}
+
+// describe returns a line such as "CVE-2026-1234 (CRITICAL, zlib 1.3.0, fixed in 1.3.1) is new in 2 workloads: web, api".
+func (c EntryChange) describe() line {
+	text := line{code(c.ID, maxChatName), plain(" ("), bold(string(c.Severity))}
+	if simpleID.MatchString(c.ID) {
+		text = line{bold(c.ID), plain(" (%s", c.Severity)}
+	}
+	if c.Exploited {
+		text = append(text, plain(", "), bold("known exploits"))
+	} else if c.EPSSPercentile > 0 {
+		text = append(text, plain(", EPSS top %d%%", 100-c.EPSSPercentile))
+	}
+	for _, p := range c.Packages[:min(len(c.Packages), maxChatPackages)] {
+		text = append(text, plain(", "), code(strings.TrimSpace(p.Name+" "+p.InstalledVersion), maxChatName))
+		if p.FixedVersion != "" {
+			text = append(text, plain(" fixed in "), code(p.FixedVersion, maxChatVersion))
+		} else if p.InstalledVersion != "" {
+			text = append(text, plain(" without a fix"))
+		}
+	}
+	if len(c.Packages) > maxChatPackages {
+		text = append(text, plain(" and other packages"))
+	}
+	names := workloadNames(c.Findings)
+	count, namespaces := findings.FormatCount(len(names), "workload"), sets.New[string]()
+	for _, f := range c.Findings {
+		namespaces.Insert(f.Resource.Namespace)
+	}
+	if namespaces.Delete(""); len(namespaces) > 1 {
+		count += " in " + findings.FormatCount(len(namespaces), "namespace")
+	}
+	text = append(text, plain(") %s %s: ", changeNames[c.Change].verb, count))
+	return append(text, listWorkloads(names)...)
+}
+
+// workloadNames returns the sorted names of the workloads that the Findings are about.
+func workloadNames(findings []EntryFinding) []span {
+	names := make([]span, len(findings))
+	for i, f := range findings {
+		names[i] = f.Resource.describe()
+		names[i].limit = maxChatName
+	}
+	slices.SortFunc(names, func(a, b span) int { return cmp.Compare(a.text, b.text) })
+	return slices.Compact(names)
+}
+
+// describeUpgrades returns one section for each of the upgrades that help most of the events.
+func describeUpgrades(events []Event, maxItems int) []section {
+	findings := map[string][]EntryFinding{}
+	for _, e := range events {
+		if e.entriesUpgrade != "" && len(e.entries) > 0 {
+			findings[e.entriesUpgrade] = append(findings[e.entriesUpgrade], EntryFinding{Resource: e.Resource})
+		}
+	}
+	upgrades := slices.SortedFunc(maps.Keys(findings), func(a, b string) int {
+		return cmp.Or(cmp.Compare(len(findings[b]), len(findings[a])), cmp.Compare(a, b))
+	})
+	var sections []section
+	for _, text := range upgrades[:min(len(upgrades), maxChatUpgrades, maxItems)] {
+		names := workloadNames(findings[text])
+		subject := plain("%d workloads", len(names))
+		if len(names) == 1 {
+			subject = names[0]
+		}
+		sections = append(sections, section{{plain("First step for "), subject, plain(": "), code(text, maxChatSummary)}})
+	}
+	return sections
+}
+
+// text returns the sections without any formatting.
+func (c chatMessage) text() string {
+	var b strings.Builder
+	for _, line := range slices.Concat(c.sections...) {
+		for _, span := range line {
+			b.WriteString(span.text)
+		}
+		b.WriteByte('\n')
+	}
+	return strings.TrimSpace(b.String())
+}

@@ -1,0 +1,287 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+const (
+	// maxEventEntries is the maximum number of IDs that one message names for a Finding.
+	maxEventEntries = 100
+	// maxInitialEntries is the maximum number of IDs that a Created or Recurred event names. With more, the Finding is announced as a whole.
+	maxInitialEntries = 10
+	// maxPackages is the maximum number of packages to list for an ID.
+	maxPackages = 5
+)
+
+// Details holds the data about a Finding that the manager's cache omits.
+type Details struct {
+	// Finding has all IDs in its history, and the steps of its upgrade plan.
+	Finding *candorv1alpha1.Finding
+	// Entries are the entries of the current reports, with exploit data.
+	Entries []findings.Entry
+}
+
+// EntryChange is a change to one ID, such as a CVE, in one or more Findings. Its JSON encoding is part of the Webhook and CloudEvents
+// formats.
+type EntryChange struct {
+	ID       string                  `json:"id"`
+	Change   candorv1alpha1.Change   `json:"change"`
+	Severity candorv1alpha1.Severity `json:"severity"`
+	// Exploited is true if the vulnerability is in the KEV catalog.
+	Exploited      bool           `json:"exploited,omitempty"`
+	EPSSPercentile uint8          `json:"epssPercentile,omitempty"`
+	Packages       []Package      `json:"packages,omitempty"`
+	Findings       []EntryFinding `json:"findings"`
+}
+
+// Package is a package that has a vulnerability, or a file that has a secret.
+type Package struct {
+	Name             string `json:"name"`
+	InstalledVersion string `json:"installedVersion,omitempty"`
+	FixedVersion     string `json:"fixedVersion,omitempty"`
+}
+
+// EntryFinding is a Finding in which an ID has changed.
+type EntryFinding struct {
+	Namespace string   `json:"namespace"`
+	Finding   string   `json:"finding"`
+	Resource  Resource `json:"resource"`
+	// Key is the idempotency key of this change in this Finding. It stays the same if the change is sent again, even in another message.
+	Key string `json:"key"`
+}
+
+// eventFor returns the type of event that a sink must subscribe to in order to receive a change.
+func eventFor(change candorv1alpha1.Change) candorv1alpha1.EventType {
+	switch change {
+	case candorv1alpha1.ChangeFixAvailable:
+		return candorv1alpha1.EventFixAvailable
+	case candorv1alpha1.ChangeFixed:
+		return candorv1alpha1.EventEntriesFixed
+	default:
+		return candorv1alpha1.EventNewEntries
+	}
+}
+
+// isAboutEntries reports whether only the Finding's entries have changed.
+func (e Event) isAboutEntries() bool {
+	return e.Type == candorv1alpha1.EventNewEntries || e.Type == candorv1alpha1.EventFixAvailable || e.Type == candorv1alpha1.EventEntriesFixed
+}
+
+// entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries.
+func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.Time) time.Time {
+	if _, until, _ := t.storedState(f); !until.IsZero() {
+		return until
+	}
+	// A summary stands for the first scans, but names no ID. After a restore, the changes during the downtime are recorded just before it.
+	if waitStart := summarized.Add(-maxSummaryDelay); f.Spec.History != nil && f.Spec.History.StartTime.Time.Before(waitStart) {
+		summarized = waitStart
+	}
+	h, hasOwnAlert := f.Spec.History, t.Sink.Type == candorv1alpha1.SinkAlertmanager && t.subscribesTo(candorv1alpha1.EventCreated)
+	if h != nil && hasOwnAlert && h.StartTime.After(summarized) {
+		return h.StartTime.Time // the Finding's own alert announces its first entries
+	}
+	return summarized
+}
+
+// pendingEntryEvent returns the most important type of change to f's entries after since, and its time. The result is empty if there is no
+// change for the sink. It does not need the IDs in f's history.
+func (t Target) pendingEntryEvent(f *candorv1alpha1.Finding, since time.Time) (candorv1alpha1.EventType, time.Time) {
+	h := f.Spec.History
+	if h == nil || !h.ChangeTime.After(since) || isSuppressed(f) {
+		return "", time.Time{}
+	}
+	for _, event := range []candorv1alpha1.EventType{candorv1alpha1.EventNewEntries, candorv1alpha1.EventFixAvailable, candorv1alpha1.EventEntriesFixed} {
+		for _, s := range h.BySeverity {
+			changed := s.ChangeTime
+			switch event {
+			case candorv1alpha1.EventFixAvailable:
+				changed = s.FixAvailableTime
+			case candorv1alpha1.EventEntriesFixed:
+				changed = s.FixedTime
+			}
+			if changed.After(since) && t.subscribesTo(event) && findings.RankOf(string(s.Severity)) >= t.minRank(f) {
+				return event, changed.Time
+			}
+		}
+	}
+	return "", time.Time{}
+}
+
+// addDetails completes e with the changed entries and the best upgrade. It returns false if e has to wait, because the Finding is changing
+// or cannot be read.
+func (t Target) addDetails(e *Event) bool {
+	f := e.source
+	if !e.needsDetails() {
+		return true
+	}
+	if isStatusBehind(f) {
+		return false
+	}
+	details, isRead := t.Read(f)
+	if !isRead || !EntriesTime(details.Finding).Equal(EntriesTime(f)) {
+		return false
+	}
+	plan := details.Finding.Spec.UpgradePlan
+	if plan != nil && len(plan.Steps) > 0 && verify.IsOpen(e.Outcome) {
+		e.Upgrade = describeStep(plan, 0)
+	}
+	if e.entriesSince.IsZero() {
+		return true
+	}
+	changes, limit := t.changedEntries(details, e), maxEventEntries
+	if isInitial := e.Type == candorv1alpha1.EventCreated || e.Type == candorv1alpha1.EventRecurred; isInitial && len(changes) > maxInitialEntries {
+		limit = 0
+	}
+	e.entries = slices.Clone(changes[:min(len(changes), limit)])
+	e.omittedEntries = len(changes) - len(e.entries)
+	if e.Upgrade != "" {
+		e.entriesUpgrade = describeStepFor(plan, e.entries)
+	}
+	return true
+}
+
+func (e Event) needsDetails() bool {
+	return !e.entriesSince.IsZero() || e.Type != candorv1alpha1.EventResolved && e.source.Spec.UpgradePlan != nil
+}
+
+// isStatusBehind reports whether f's status lags behind the spec. The next status may result in an event that belongs in the same message.
+func isStatusBehind(f *candorv1alpha1.Finding) bool {
+	return f.Status.Fingerprint != findings.Fingerprint(findings.Of(f)) ||
+		verify.HasEnded(f.Spec.Observed) != verify.HasEnded(f.Status.VerificationOutcome)
+}
+
+func describeStep(plan *candorv1alpha1.UpgradePlan, i int) string {
+	return findings.Clean(upgrade.DescribeEndOfLife(plan.EndOfLifeOS)+" "+upgrade.Describe(plan.Steps[i]), maxSummary)
+}
+
+// describeStepFor describes the first step that upgrades a package with a fix for one of the changes. A reader would take any other step
+// for the remedy, so without such a step, the result only names a base image that is past its end of life.
+func describeStepFor(plan *candorv1alpha1.UpgradePlan, changes []EntryChange) string {
+	for i, step := range plan.Steps {
+		isUpgraded := func(p Package) bool {
+			return p.FixedVersion != "" && p.InstalledVersion == step.InstalledVersion && slices.Contains(step.Packages, p.Name)
+		}
+		if slices.ContainsFunc(changes, func(c EntryChange) bool { return slices.ContainsFunc(c.Packages, isUpgraded) }) {
+			return describeStep(plan, i)
+		}
+	}
+	return findings.Clean(upgrade.DescribeEndOfLife(plan.EndOfLifeOS), maxSummary)
+}
+
+// changedEntries returns the changes that the sink has not been notified about, most important first.
+func (t Target) changedEntries(details Details, e *Event) []EntryChange {
+	f, reported := details.Finding, map[string][]findings.Entry{}
+	for _, entry := range details.Entries {
+		reported[history.Key(entry.ID)] = append(reported[history.Key(entry.ID)], entry)
+	}
+	var changes []EntryChange
+	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
+		change, changed := item.ChangeSince(e.entriesSince, func(c candorv1alpha1.Change) bool { return t.subscribesTo(eventFor(c)) })
+		if change == "" {
+			continue
+		}
+		c := EntryChange{
+			ID: findings.Clean(item.ID, findings.MaxName), Change: change, Severity: item.Severity,
+			Findings: []EntryFinding{
+				{e.Namespace, e.Finding, e.Resource, hash(string(f.UID), t.policyID(), t.Sink.Name, item.ID, formatTime(changed))},
+			},
+		}
+		for _, entry := range reported[history.Key(item.ID)] {
+			c.Exploited, c.EPSSPercentile = c.Exploited || entry.Exploit != nil, max(c.EPSSPercentile, entry.EPSSPercentile)
+			if short := findings.TruncateEntry(entry); short.Package != "" {
+				c.addPackages(Package{short.Package, short.InstalledVersion, short.FixedVersion})
+			}
+		}
+		if t.selectsItem(f, item, c.Exploited) {
+			changes = append(changes, c)
+		}
+	}
+	slices.SortFunc(changes, compareChanges)
+	return changes
+}
+
+// selectsItem reports whether an unsuppressed ID meets the sink's minimum severity and is selected by the sink's own SignalPolicy. Another
+// policy in the namespace may select more.
+func (t Target) selectsItem(f *candorv1alpha1.Finding, item history.Item, isExploited bool) bool {
+	minRank := cmp.Or(findings.RankOf(string(t.Sink.MinSeverity)), policy.MinRank(t.Policy))
+	if isExploited {
+		minRank = t.minRank(f)
+	}
+	return !item.Suppressed && item.Rank() >= minRank && (!item.NoFix || !t.Policy.Spec.IgnoreUnfixed)
+}
+
+func (c *EntryChange) addPackages(packages ...Package) {
+	for _, p := range packages {
+		if len(c.Packages) < maxPackages && !slices.Contains(c.Packages, p) {
+			c.Packages = append(c.Packages, p)
+		}
+	}
+}
+
+// changeOrder lists the changes by importance.
+var changeOrder = []candorv1alpha1.Change{
+	candorv1alpha1.ChangeNew, candorv1alpha1.ChangeReturned, candorv1alpha1.ChangeEscalated, candorv1alpha1.ChangeFixAvailable, candorv1alpha1.ChangeFixed,
+}
+
+// compareChanges puts exploited vulnerabilities first and fixed entries last.
+func compareChanges(a, b EntryChange) int {
+	class := func(c EntryChange) int {
+		switch {
+		case c.Change == candorv1alpha1.ChangeFixed:
+			return 2
+		case c.Exploited:
+			return 0
+		default:
+			return 1
+		}
+	}
+	return cmp.Or(cmp.Compare(class(a), class(b)), cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity))),
+		cmp.Compare(slices.Index(changeOrder, a.Change), slices.Index(changeOrder, b.Change)),
+		cmp.Compare(b.EPSSPercentile, a.EPSSPercentile), cmp.Compare(b.ID, a.ID))
+}
+
+// messageEntries is the part of a message that is organized by ID.
+type messageEntries struct {
+	Entries []EntryChange `json:"entries,omitempty"`
+	// OmittedEntries is the number of changes that Entries does not list. An ID counts once for each Finding.
+	OmittedEntries int `json:"omittedEntries,omitempty"`
+}
+
+// groupEntries combines the changes to the same ID in all events.
+func groupEntries(events []Event) messageEntries {
+	type key struct {
+		id       string
+		change   candorv1alpha1.Change
+		severity candorv1alpha1.Severity
+	}
+	var result messageEntries
+	index := map[key]int{}
+	for _, e := range events {
+		result.OmittedEntries += e.omittedEntries
+		for _, c := range e.entries {
+			k := key{c.ID, c.Change, c.Severity}
+			if _, isKnown := index[k]; !isKnown {
+				index[k] = len(result.Entries)
+				result.Entries = append(result.Entries, EntryChange{ID: c.ID, Change: c.Change, Severity: c.Severity})
+			}
+			group := &result.Entries[index[k]]
+			group.Exploited, group.EPSSPercentile = group.Exploited || c.Exploited, max(group.EPSSPercentile, c.EPSSPercentile)
+			group.Findings = append(group.Findings, c.Findings...)
+			group.addPackages(c.Packages...)
+		}
+	}
+	slices.SortFunc(result.Entries, compareChanges)
+	return result
+}

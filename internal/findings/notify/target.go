@@ -1,0 +1,357 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+const (
+	// quietPeriod is how long Findings must stay unchanged before the first scan of a namespace is considered complete.
+	quietPeriod = 30 * time.Second
+	// maxSummaryDelay is the maximum time to wait before sending the first summary, even if Findings are still changing.
+	maxSummaryDelay = 10 * time.Minute
+	// budgetInterval is the minimum time between notifications about an exhausted budget. Budgets use a sliding window, so a budget can be
+	// exhausted many times a day.
+	budgetInterval = 24 * time.Hour
+	// changingRecheck is the time to wait for a Finding that is changing while a message is built.
+	changingRecheck = 5 * time.Second
+	// stormSize is the number of pending events from which a message waits until the Findings have stopped changing.
+	stormSize = 25
+	// minStormPause is the shortest pause that ends a storm, because the times of changes are rounded down to seconds.
+	minStormPause = 5 * time.Second
+	// maxStormDelay is the maximum time for which a storm delays an event.
+	maxStormDelay = 5 * time.Minute
+	// maxWait is the maximum time to wait before checking again whether any messages are due.
+	maxWait = 24 * time.Hour
+)
+
+// Target holds one of a policy's sinks and the settings needed to build messages for that sink. Pass its methods only the Findings that the
+// policy governs.
+type Target struct {
+	// Cluster is the cluster name shown in messages. It may be empty.
+	Cluster string
+	Policy  *candorv1alpha1.SignalPolicy
+	Sink    candorv1alpha1.Sink
+	// GroupingDelay is how long to collect changes before sending them in one message.
+	GroupingDelay time.Duration
+	// DigestInterval is the time between digests. Zero disables digests.
+	DigestInterval time.Duration
+	// Policies holds all policies that govern the Findings. They determine the deadlines.
+	Policies policy.Set
+	// Read is called only for the Findings in a message that is due. If it returns false, those changes are postponed.
+	Read func(*candorv1alpha1.Finding) (Details, bool)
+}
+
+// DueMessages returns the messages to send now and the time to wait before checking again. A new sink first receives a summary of the open
+// Findings. From then on, the sink is notified of changes.
+func (t Target) DueMessages(findings []*candorv1alpha1.Finding, now time.Time) ([]Message, time.Duration) {
+	status := StatusOf(t.Policy, t.Sink.Name)
+	if t.Sink.Type == candorv1alpha1.SinkAlertmanager {
+		if status.SummaryTime.IsZero() { // an empty summary is not sent, but it sets the time after which entries are new
+			return append([]Message{t.summaryMessage(nil, now)}, t.alertMessages(findings, now)...), alertInterval
+		}
+		messages, wait := t.dueEventMessages(findings, status, now)
+		return append(t.alertMessages(findings, now), messages...), min(wait, alertInterval)
+	}
+	if status.SummaryTime.IsZero() || status.SummaryTime.After(now) { // a time in the future means that the clock was wrong
+		ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady)
+		isOverdue := ready != nil && now.Sub(ready.LastTransitionTime.Time) > maxSummaryDelay
+		if wait := t.summaryDelay(findings, now); wait > quietPeriod || wait > 0 && !isOverdue {
+			return nil, wait
+		}
+		return []Message{t.summaryMessage(findings, now)}, quietPeriod
+	}
+
+	messages, wait := t.dueEventMessages(findings, status, now)
+	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
+	if exhausted != nil && exhausted.Status == metav1.ConditionTrue && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) &&
+		exhausted.LastTransitionTime.Sub(status.BudgetExhaustedTime.Time) >= budgetInterval {
+		messages = append(messages, t.budgetMessage(exhausted.LastTransitionTime.Time, now))
+	}
+	if t.DigestInterval > 0 && t.subscribesTo(candorv1alpha1.EventDigest) {
+		if delay := timeRemaining(status.LastDigestTime.Time, t.DigestInterval, now); delay > 0 {
+			wait = min(wait, delay)
+		} else if ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady); len(messages) > 0 && ready != nil && ready.Status == metav1.ConditionFalse {
+			messages[0].replacesDigest = true // deliveries have been failing, and this message already covers the changes
+		} else if digest, isComplete := t.digestMessage(findings, status.LastDigestTime.Time, now); isComplete {
+			messages = append(messages, digest)
+		} else {
+			wait = min(wait, quietPeriod)
+		}
+	}
+	if len(messages) > 0 {
+		wait = min(wait, quietPeriod) // Findings can change during delivery
+	}
+	return messages, wait
+}
+
+// dueEventMessages is like DueMessages for the changes to Findings.
+func (t Target) dueEventMessages(
+	findings []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus, now time.Time,
+) ([]Message, time.Duration) {
+	pending := t.pendingEvents(findings, status)
+	if delay := t.remainingGroupingDelay(pending, now); delay > 0 {
+		return nil, delay
+	}
+	var events []Event
+	wait := maxWait
+	for _, e := range pending {
+		if t.addDetails(&e) {
+			events = append(events, e)
+		} else {
+			wait = changingRecheck
+		}
+	}
+	return t.eventMessages(events, now), wait
+}
+
+// summaryDelay returns the time to wait for the first scan of the namespace to finish.
+func (t Target) summaryDelay(findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
+	available := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
+	if available == nil || available.Status == metav1.ConditionUnknown || available.Status == metav1.ConditionFalse && len(findings) == 0 {
+		return maxWait // a condition change or the first Finding triggers the next check
+	}
+	lastChange := available.LastTransitionTime
+	for _, f := range findings {
+		if !t.selects(f) {
+			continue
+		}
+		changed := f.Status.LastChangeTime
+		if changed.IsZero() {
+			return quietPeriod
+		}
+		if lastChange.Before(&changed) {
+			lastChange = changed
+		}
+	}
+	return timeRemaining(lastChange.Time, quietPeriod, now)
+}
+
+// pendingEvents returns the events that the sink has not been notified about yet, most severe first. A Finding has at most one event, which
+// also covers the changes to its entries.
+func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alpha1.SinkStatus) []Event {
+	// The summary is sent after a quiet period and might not include changes made since that period began.
+	summarized := status.SummaryTime.Add(-quietPeriod)
+	var events []Event
+	for _, f := range list {
+		outcome := f.Status.VerificationOutcome
+		if !t.selects(f) || !verify.IsOpen(outcome) && !verify.HasEnded(outcome) {
+			continue
+		}
+		since := t.entriesNotifiedUntil(f, summarized)
+		entryEvent, changed := t.pendingEntryEvent(f, since)
+		event, known := t.pendingFindingEvent(f, summarized)
+		if event == "" && entryEvent == "" {
+			continue
+		}
+		e := t.newEvent(f, cmp.Or(event, entryEvent), known, StateOf(&f.Status))
+		if entryEvent != "" {
+			e.entriesSince = since
+		}
+		if event == "" {
+			e.Time = changed.UTC()
+		}
+		events = append(events, e)
+	}
+	slices.SortStableFunc(events, func(a, b Event) int {
+		return cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity)))
+	})
+	return events
+}
+
+// pendingFindingEvent returns the event about f as a whole that the sink has not been notified about yet, if any. It also returns the last
+// state that the sink was notified about.
+func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.EventType, candorv1alpha1.NotifiedState) {
+	// A stored state can be older than the summary if the policy was recreated. The summary does not replace the events since that state.
+	known, isRecorded := t.lastNotifiedState(f, summarized)
+	if !isRecorded && !f.Status.LastChangeTime.After(summarized) || t.Sink.Type == candorv1alpha1.SinkAlertmanager {
+		return "", ""
+	}
+	event, severity := eventSince(known, f, t.subscribesTo), f.Status.Severity
+	if event == "" && !isRecorded { // the sink does not subscribe to Created events
+		known = f.Status.PreviousState
+		event = eventSince(known, f, t.subscribesTo)
+	}
+	if event == candorv1alpha1.EventResolved {
+		severity = cmp.Or(parseSeverity(known), severity)
+	}
+	// A sink that was notified about a problem must also be notified when the problem is resolved, even if the severity has since
+	// decreased.
+	isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && (parseSeverity(known) != "" || known == statusResolved)
+	if !isFollowUp && findings.RankOf(string(severity)) < t.minRank(f) {
+		return "", known
+	}
+	return event, known
+}
+
+// lastNotifiedState returns the last state of f that the sink is assumed to have received. The boolean reports whether f's status has an
+// entry for the sink. The sink's summary is assumed to include all changes up to the time given by the summarized parameter.
+func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
+	known, _, isRecorded := t.storedState(f)
+	switch {
+	case isRecorded && (known == "" || known == statusSuppressed) && verify.HasEnded(f.Status.VerificationOutcome):
+		// The sink may have received the Created or SuppressionEnded event even though the delivery was never confirmed.
+		return candorv1alpha1.NotifiedState(f.Status.Severity), true
+	case isRecorded:
+		return known, true
+	case f.Status.FirstSeenTime.After(summarized) && parseSeverity(StateOf(&f.Status)) != "":
+		return "", false // the Finding is new to the sink
+	default:
+		return f.Status.PreviousState, false // no notification was sent, but the summary may have included the Finding
+	}
+}
+
+// StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event, unless that state is already stored.
+func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []FindingState {
+	status := StatusOf(t.Policy, t.Sink.Name)
+	if t.Sink.Type == candorv1alpha1.SinkAlertmanager || status.SummaryTime.IsZero() {
+		return nil
+	}
+	isFailing, stateKey := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady), StateKey(t.Policy, t.Sink.Name)
+	var states []FindingState
+	for _, e := range t.pendingEvents(findings, status) {
+		stored, until, isRecorded := t.storedState(e.source)
+		state, since := e.NotifiedState, until
+		if isFailing && until.IsZero() { // otherwise, the time would be lost with the sink's status if the policy is recreated
+			since = e.entriesSince
+		}
+		switch {
+		case e.isAboutEntries() && since.Equal(until): // the history itself keeps the times of these changes
+			continue
+		case e.isAboutEntries() && isRecorded:
+			state = stored
+		case e.isAboutEntries():
+			state = e.State
+		case parseState(state).status == statusResolved && e.Type != candorv1alpha1.EventResolved:
+			state = statusResolved // omit the recurrence count to record that the sink may have been notified of the recurrence
+		}
+		if _, hasCurrentKey := e.source.Status.NotifiedStates[stateKey]; !hasCurrentKey || state != stored || !since.Equal(until) {
+			states = append(states, FindingState{e.Namespace, e.Finding, e.UID, withEntriesTime(state, since)})
+		}
+	}
+	return states
+}
+
+// KeepNotifiedStates stores the StatesBeforeDelivery of all sinks of the policies in f's status. Doing so as part of the change to f saves
+// one write for each sink. If f's state is unchanged, only failing sinks are considered, because their next attempt can be an hour away.
+func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, isStateChanged bool) {
+	for i := range policies {
+		for _, sink := range SinksOf(&policies[i]) {
+			if !isStateChanged && !meta.IsStatusConditionFalse(StatusOf(&policies[i], sink.Name).Conditions, candorv1alpha1.ConditionReady) {
+				continue
+			}
+			states := Target{Policy: &policies[i], Sink: sink}.StatesBeforeDelivery([]*candorv1alpha1.Finding{f})
+			if len(states) == 0 || len(f.Status.NotifiedStates) >= maxNotifiedStates {
+				continue
+			}
+			if f.Status.NotifiedStates == nil {
+				f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
+			}
+			f.Status.NotifiedStates[StateKey(&policies[i], sink.Name)] = states[0].State
+		}
+	}
+}
+
+// SeverityDecreases returns the state of each Finding that has become less severe since the sink was last notified. It skips Findings that
+// appear in the delivered messages. Sinks are never notified of a decrease, but the caller stores the returned states so that a later
+// increase counts as an escalation.
+func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Message) []FindingState {
+	if t.Sink.Type == candorv1alpha1.SinkAlertmanager {
+		return nil
+	}
+	var states []FindingState
+	for _, f := range list {
+		stored, until, _ := t.storedState(f)
+		known := parseState(stored)
+		if findings.RankOf(string(f.Status.Severity)) < findings.RankOf(known.status) && parseSeverity(StateOf(&f.Status)) != "" {
+			known.status, known.lastDecrease = string(f.Status.Severity), formatTime(f.Status.LastChangeTime.Time)
+			states = append(states, FindingState{f.Namespace, f.Name, f.UID, withEntriesTime(candorv1alpha1.NotifiedState(known.String()), until)})
+		}
+	}
+	sent := sets.New[types.UID]()
+	for _, message := range delivered {
+		for _, e := range message.Events {
+			sent.Insert(e.UID)
+		}
+	}
+	return slices.DeleteFunc(states, func(s FindingState) bool { return sent.Has(s.UID) })
+}
+
+// remainingGroupingDelay returns how much longer to wait for more events before sending a message.
+func (t Target) remainingGroupingDelay(events []Event, now time.Time) time.Duration {
+	if len(events) == 0 {
+		return 0
+	}
+	oldest := slices.MinFunc(events, func(a, b Event) int { return a.Time.Compare(b.Time) })
+	if ahead := oldest.Time.Sub(now); ahead > 0 && ahead < quietPeriod { // the times in a history can be a few seconds ahead
+		return t.GroupingDelay
+	}
+	if delay := timeRemaining(oldest.Time, t.GroupingDelay, now); delay > 0 || len(events) < stormSize || t.GroupingDelay == 0 {
+		return delay
+	}
+	newest := slices.MaxFunc(events, func(a, b Event) int { return a.Time.Compare(b.Time) })
+	delay := timeRemaining(newest.Time, max(t.GroupingDelay, minStormPause), now)
+	isChanging := func(e Event) bool { return e.needsDetails() && isStatusBehind(e.source) }
+	if delay == 0 && (newest.Time.After(now) || slices.ContainsFunc(events, isChanging)) {
+		delay = changingRecheck
+	}
+	return min(delay, timeRemaining(oldest.Time, maxStormDelay, now))
+}
+
+// selects reports whether the SignalPolicy selects f's provider. It returns false if f is being deleted or is not managed.
+func (t Target) selects(f *candorv1alpha1.Finding) bool {
+	verified := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified)
+	isManaged := verified == nil || verified.Reason != candorv1alpha1.ReasonNotManaged
+	return isManaged && f.DeletionTimestamp.IsZero() && slices.Contains(t.Policy.Spec.Providers, f.Spec.Source.Provider)
+}
+
+// policyID distinguishes a ClusterSignalPolicy from a SignalPolicy of the same name in idempotency keys.
+func (t Target) policyID() string {
+	if policy.IsCluster(t.Policy) {
+		return "cluster/" + t.Policy.Name
+	}
+	return t.Policy.Name
+}
+
+// resourceNamespace returns the namespace to show with f's resource. It is empty if the message as a whole is about that namespace, or if
+// the resource has none.
+func (t Target) resourceNamespace(f *candorv1alpha1.Finding) string {
+	if !policy.IsCluster(t.Policy) || provider.IsClusterScoped(f.Spec.Source.Provider) {
+		return ""
+	}
+	return f.Namespace
+}
+
+func (t Target) subscribesTo(event candorv1alpha1.EventType) bool {
+	return len(t.Sink.Events) == 0 && event != candorv1alpha1.EventEntriesFixed || slices.Contains(t.Sink.Events, event)
+}
+
+// minRank returns the minimum severity at which the sink is notified about f. If the sink sets no minimum, the SignalPolicy's minimum
+// applies.
+func (t Target) minRank(f *candorv1alpha1.Finding) findings.Rank {
+	return cmp.Or(findings.RankOf(string(t.Sink.MinSeverity)), policy.MinRankFor(t.Policy, f))
+}
+
+// timeRemaining returns the time left in a period that began at start. If start is in the future, the clock must have been wrong, so the
+// period is treated as elapsed.
+func timeRemaining(start time.Time, period time.Duration, now time.Time) time.Duration {
+	if start.After(now) {
+		return 0
+	}
+	return max(start.Add(period).Sub(now), 0)
+}

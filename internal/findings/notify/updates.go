@@ -1,0 +1,140 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+const (
+	// maxUpdates is the maximum number of image updates in one message.
+	maxUpdates = 100
+	// maxScanDelay is the maximum time for which other scans delay a message about an image update.
+	maxScanDelay = 10 * time.Minute
+)
+
+// Update is a proposed image update. Its JSON encoding is part of the Webhook and CloudEvents formats.
+type Update struct {
+	Namespace string `json:"namespace"`
+	// Name is the name of the ImageUpdate.
+	Name        string                             `json:"name"`
+	UID         types.UID                          `json:"uid"`
+	Summary     string                             `json:"summary"`
+	Image       candorv1alpha1.Artifact            `json:"image"`
+	Proposal    *candorv1alpha1.Candidate          `json:"proposal"`
+	Containers  []candorv1alpha1.AffectedContainer `json:"containers"`
+	PullRequest string                             `json:"pullRequest,omitempty"`
+}
+
+// UpdateMessages returns the messages about the proposals that the sink has not received, and the time until postponed ones are due. The
+// caller passes the ImageUpdates in the policy's namespaces.
+func (t Target) UpdateMessages(updates []candorv1alpha1.ImageUpdate, now time.Time) ([]Message, time.Duration) {
+	isSelected := t.subscribesTo(candorv1alpha1.EventUpdateProposed) && slices.Contains(t.Policy.Spec.Providers, imageupdate.Provider)
+	if status := StatusOf(t.Policy, t.Sink.Name); !isSelected || status.SummaryTime.IsZero() {
+		return nil, maxWait
+	}
+	var pending []Update
+	oldest, delay, stateKey := now, t.GroupingDelay, StateKey(t.Policy, t.Sink.Name)
+	for i := range updates {
+		u := &updates[i]
+		if u.Status.State == candorv1alpha1.UpdateScanning {
+			delay = maxScanDelay
+		}
+		if p := u.Status.Proposal; p == nil || u.Status.NotifiedDigests[stateKey] == p.Digest || !t.selectsProposal(p) {
+			continue
+		}
+		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
+			oldest = ready.LastTransitionTime.Time
+		}
+		pending = append(pending, newUpdate(u))
+	}
+	if len(pending) == 0 {
+		return nil, maxWait
+	} else if wait := timeRemaining(oldest, delay, now); wait > 0 {
+		return nil, min(wait, max(t.GroupingDelay, changingRecheck))
+	}
+	slices.SortFunc(pending, func(a, b Update) int {
+		x, y := a.Proposal.Removed, b.Proposal.Removed
+		return cmp.Or(cmp.Compare(y.Exploited, x.Exploited), cmp.Compare(y.Total, x.Total), cmp.Compare(a.UID, b.UID))
+	})
+	var messages []Message
+	for batch := range slices.Chunk(pending, maxUpdates) {
+		var key []string
+		for _, u := range batch {
+			key = append(key, string(u.UID), u.Proposal.Digest)
+		}
+		m := t.newMessage(KindUpdates, now, key...)
+		m.Updates = batch
+		messages = append(messages, m)
+	}
+	return messages, maxWait
+}
+
+func (t Target) selectsProposal(p *candorv1alpha1.Candidate) bool {
+	return p.Removed != nil && (t.Sink.MinSeverity == "" || highestRank(p.Removed.BySeverity) >= findings.RankOf(string(t.Sink.MinSeverity)))
+}
+
+func highestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
+	highest := findings.Unknown
+	for rank, count := range []int32{counts.Unknown, counts.Low, counts.Medium, counts.High, counts.Critical} {
+		if count > 0 {
+			highest = findings.Rank(rank)
+		}
+	}
+	return highest
+}
+
+func newUpdate(u *candorv1alpha1.ImageUpdate) Update {
+	update := Update{
+		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(imageupdate.Describe(u), maxSummary),
+		Image: u.Spec.Image, Proposal: u.Status.Proposal, Containers: u.Spec.Containers,
+	}
+	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Digest == u.Status.Proposal.Digest {
+		update.PullRequest = pr.URL
+	}
+	return update
+}
+
+// describeUpdates returns the title and the sections for m's image updates.
+func (m Message) describeUpdates(maxItems int) (string, []section) {
+	var sections []section
+	for _, u := range m.Updates[:min(len(m.Updates), maxItems)] {
+		s := section{
+			{code(u.Summary, maxChatSummary)},
+			{
+				plain("Runs in %s. Details: ", findings.FormatCount(len(u.Containers), "container")),
+				code(fmt.Sprintf("kubectl -n %s describe imageupdate %s", u.Namespace, u.Name), maxChatSummary),
+			},
+		}
+		if u.PullRequest != "" {
+			s = append(s, line{plain("Pull request: "), code(u.PullRequest, maxChatSummary)})
+		}
+		sections = append(sections, s)
+	}
+	if omitted := len(m.Updates) - maxItems; omitted > 0 {
+		sections = append(sections, section{{plain("And %d more.", omitted)}})
+	}
+	return findings.FormatCount(len(m.Updates), "image update"), sections
+}
+
+// updatesAlert returns a short-lived alert. Its severity is info, so that a proposal pages no one.
+func (m Message) updatesAlert() Alert {
+	labels := map[string]string{
+		"alertname": "CandorUpdateProposed", "cluster": m.Cluster, "namespace": m.Namespace, "severity": "info", "key": m.Key,
+	}
+	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
+	wording := m.describe(maxChatItems)
+	return firingAlert(labels, map[string]string{"summary": wording.title, "description": wording.text()}, m.Time, m.Time)
+}

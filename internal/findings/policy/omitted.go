@@ -1,0 +1,120 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package policy
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/pool"
+)
+
+// The keys in omissionKinds for entries without a severity.
+const (
+	unrated      = "unrated"
+	notEvaluated = "not_evaluated"
+)
+
+const moreMemory = "Ask an administrator to increase GOMEMLIMIT and the manager's memory limit."
+
+// omissionKinds holds the reason and the remedy for each cause of an omission. Drops that are routine, such as reports about a scanner's
+// own Jobs, are not listed.
+var omissionKinds = map[string]candorv1alpha1.Omission{
+	unrated:                       {Reason: "Unrated", Remedy: "Set spec.unknownSeverity to include entries without a severity."},
+	notEvaluated:                  {Reason: "NotEvaluated", Remedy: "Correct the policy that could not be evaluated. The report's message has the cause."},
+	findings.DropMalformed:        {Reason: "Malformed", Remedy: "Upgrade or reconfigure the tool that writes the report."},
+	findings.DropNoResourceName:   {Reason: "NoResourceName", Remedy: "Configure the tool to name the affected resource."},
+	findings.DropOtherNamespace:   {Reason: "OtherNamespace", Remedy: "Configure the tool to write each report to the namespace of the affected resource."},
+	findings.DropTooManyResources: {Reason: "TooManyResources", Remedy: "Configure the tool to write one report for each resource."},
+	findings.DropNamespaceLimit:   {Reason: candorv1alpha1.ReasonNamespaceLimit, Remedy: moreMemory},
+	findings.DropClusterLimit:     {Reason: candorv1alpha1.ReasonClusterLimit, Remedy: moreMemory},
+	findings.DropNotScanned:       {Reason: "NotScanned", Remedy: "Check that the scanner can pull the image and supports it."},
+	findings.DropRejected: {
+		Reason: "Rejected",
+		Remedy: "Ask an administrator to upgrade Candor's CRDs, or to change the quota or admission policy that the example names.",
+	},
+}
+
+// Omissions counts the reported problems that cannot be in a Finding, keyed by reason.
+type Omissions map[string]candorv1alpha1.Omission
+
+// AddReport counts the parts of a report that cannot be read, and the entries that the filter excludes because they have no severity. The
+// annotate function adds exploit data to entries.
+func (o Omissions) AddReport(reportType findings.ReportType, object *pool.Report, filter Filter, annotate func([]findings.Entry)) {
+	for _, drop := range []*findings.Drop{object.Drop(), object.Omitted()} {
+		if drop != nil {
+			o.add(drop.Reason, max(drop.Count, 1), fmt.Sprintf("%s %s: %s", reportType.Kind.Kind, object.GetName(), drop.Detail))
+		}
+	}
+	if filter.UnknownRank != findings.Unknown {
+		return
+	}
+	inclusive := filter
+	inclusive.UnknownRank = findings.Critical
+	for _, entries := range object.ReadUnrated() {
+		annotate(entries)
+		entries = slices.DeleteFunc(entries, func(e findings.Entry) bool { return filter.Matches(e) || !inclusive.Matches(e) })
+		failures := slices.DeleteFunc(slices.Clone(entries), func(e findings.Entry) bool { return !e.IsError })
+		entries = slices.DeleteFunc(entries, func(e findings.Entry) bool { return e.IsError })
+		for cause, omitted := range map[string][]findings.Entry{unrated: entries, notEvaluated: failures} {
+			if len(omitted) > 0 {
+				o.add(cause, len(omitted), fmt.Sprintf("%s in %s %s", omitted[0].ID, reportType.Kind.Kind, object.GetName()))
+			}
+		}
+	}
+}
+
+// Rejection describes a Finding that the API server refused to create or update.
+type Rejection struct {
+	Provider, Finding, Message string
+	// Entries is the number of entries in the rejected version of the Finding.
+	Entries int
+}
+
+// AddRejection counts the entries of a rejected Finding.
+func (o Omissions) AddRejection(r Rejection) {
+	o.add(findings.DropRejected, max(r.Entries, 1), fmt.Sprintf("Finding %s: %s", r.Finding, r.Message))
+}
+
+func (o Omissions) add(cause string, count int, example string) {
+	kind, isListed := omissionKinds[cause]
+	if !isListed {
+		return
+	}
+	kind.Count = int32(count)
+	o.merge(kind, example)
+}
+
+// Add adds other omissions in the same namespace.
+func (o Omissions) Add(other Omissions) {
+	for _, omission := range other {
+		o.merge(omission, omission.Example)
+	}
+}
+
+// AddNamespace adds the omissions of one namespace to those of the cluster.
+func (o Omissions) AddNamespace(namespace string, other Omissions) {
+	for _, omission := range other {
+		o.merge(omission, "Namespace "+namespace+": "+omission.Example)
+	}
+}
+
+// merge keeps the example that sorts first, so that the result does not depend on the order of the reports.
+func (o Omissions) merge(kind candorv1alpha1.Omission, example string) {
+	omission := o[kind.Reason]
+	omission.Reason, omission.Remedy, omission.Count = kind.Reason, kind.Remedy, omission.Count+kind.Count
+	if example = findings.Clean(example, 1024); omission.Example == "" || example < omission.Example {
+		omission.Example = example
+	}
+	o[kind.Reason] = omission
+}
+
+// Sorted returns the omissions in the order of their reasons.
+func (o Omissions) Sorted() []candorv1alpha1.Omission {
+	return slices.SortedFunc(maps.Values(o), func(a, b candorv1alpha1.Omission) int { return cmp.Compare(a.Reason, b.Reason) })
+}

@@ -1,0 +1,107 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package fleet
+
+import (
+	"bytes"
+	"encoding/json"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/sparse"
+	"github.com/candor-dev/candor/test/reports"
+)
+
+const noComponent = `2:1: cannot find the definition of component name "prometheus.scrap"`
+
+func newPipeline(status map[string]any) *unstructured.Unstructured {
+	return &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "fleetmanagement.grafana.com/v1alpha1", "kind": "Pipeline",
+		"metadata": map[string]any{"namespace": "team-a", "name": "web", "creationTimestamp": "2030-01-01T00:00:00Z"},
+		"status":   status,
+	}}
+}
+
+func withErrors(messages ...string) map[string]any {
+	var errors []any
+	for i, message := range messages {
+		errors = append(errors, map[string]any{"message": message, "collectors": int64(i + 1), "exampleCollectorID": "edge"})
+	}
+	return map[string]any{"collectors": map[string]any{"errors": errors}}
+}
+
+func withApplied(status, reason string) map[string]any {
+	return map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": status, "reason": reason}}}
+}
+
+// readCached returns the reports for a Pipeline with the given status. It first decodes and compacts the Pipeline, as the cache does.
+func readCached(t *testing.T, status map[string]any) ([]findings.Report, error) {
+	t.Helper()
+	g, reportType := NewWithT(t), Pipelines()
+	text, err := json.Marshal(newPipeline(status).Object)
+	g.Expect(err).NotTo(HaveOccurred())
+	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...)
+	decoded, err := fields.Decode(sparse.NewDecoder(bytes.NewReader(text)))
+	g.Expect(err).NotTo(HaveOccurred())
+	compacted, err := reportType.Compact(&unstructured.Unstructured{Object: decoded.(map[string]any)})
+	g.Expect(err).NotTo(HaveOccurred())
+	return reports.Read(reportType, compacted.(*unstructured.Unstructured))
+}
+
+func TestCollectorErrorsBecomeEntries(t *testing.T) {
+	g := NewWithT(t)
+	reports, err := readCached(t, withErrors(noComponent))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(reports).To(HaveLen(1))
+	g.Expect(reports[0].Subject).To(Equal(findings.Subject{Namespace: "team-a", Kind: "Pipeline", Name: "web"}))
+	g.Expect(reports[0].Summary).To(HaveSuffix(noComponent))
+	g.Expect(reports[0].Entries).To(HaveLen(1))
+	g.Expect(reports[0].Entries[0].Rank).To(Equal(findings.High))
+	g.Expect(reports[0].Entries[0].Message).To(Equal(noComponent))
+}
+
+func TestTheOrderOfErrorsDoesNotMatter(t *testing.T) {
+	g := NewWithT(t)
+	reports, err := readCached(t, withErrors("a", "b"))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(reports[0].Summary).To(HaveSuffix("(and 1 more)"))
+	g.Expect(readCached(t, withErrors("b", "a"))).To(Equal(reports))
+}
+
+func TestErrorsAreResolvedWhenTheCollectorsRunThePipeline(t *testing.T) {
+	partlyReported := withApplied("Unknown", "StateNotReported")
+	partlyReported["collectors"] = map[string]any{"matched": int64(3000), "applied": int64(1)}
+	for name, test := range map[string]struct {
+		status   map[string]any
+		resolved bool
+	}{
+		"applied":             {withApplied("True", "Applied"), true},
+		"no collector":        {withApplied("False", "NoMatch"), true},
+		"a disabled Pipeline": {map[string]any{}, true},
+		"applied by the collectors that report a state": {partlyReported, true},
+		"no collector reports a state":                  {withApplied("Unknown", "StateNotReported"), false},
+		"still applying":                                {withApplied("False", "Applying"), false},
+		"unattributed":                                  {withApplied("Unknown", "ErrorsUnattributed"), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			reports, err := readCached(t, test.status)
+			g.Expect(err).NotTo(HaveOccurred())
+			if test.resolved {
+				g.Expect(reports).To(HaveLen(1))
+				g.Expect(reports[0].Entries).To(BeEmpty())
+			} else {
+				g.Expect(reports).To(BeEmpty())
+			}
+		})
+	}
+}
+
+func TestAnInvalidStatusIsDropped(t *testing.T) {
+	_, err := readCached(t, map[string]any{"collectors": map[string]any{"errors": "none"}})
+	NewWithT(t).Expect(err).To(BeAssignableToTypeOf(&findings.Drop{}))
+}

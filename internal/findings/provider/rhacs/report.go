@@ -1,0 +1,230 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package rhacs reads image vulnerabilities from the export API of Red Hat Advanced Cluster Security for Kubernetes (RHACS, or StackRox).
+// It decodes only the fields that Candor uses. The export also has environment variables and annotations, which can contain secrets.
+package rhacs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/packed"
+)
+
+var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}
+
+// Vulnerabilities returns the report type for the "rhacs" provider. Each entry is a vulnerability in a package. Each container in a
+// workload has its own report.
+func Vulnerabilities() findings.ReportType {
+	return findings.ReportType{
+		Provider: "rhacs", Class: findings.ClassVulnerability, Kind: kind, Fetch: fetch, One: "vulnerability", Many: "vulnerabilities",
+		Install: "create the candor-rhacs Secret in the manager's namespace with the keys url, token and cluster",
+		Compact: packed.Transform(kind, compact), Subjects: subjects, Translate: translate,
+	}
+}
+
+// NewReports splits one result of the export into a report for each container.
+func NewReports(result map[string]any) []*unstructured.Unstructured {
+	deployment, images := object(result, "deployment"), objects(result, "images")
+	var reports []*unstructured.Unstructured
+	for _, container := range objects(deployment, "containers") {
+		workloadKind, name := text(deployment, "type"), text(deployment, "name")
+		report := &unstructured.Unstructured{Object: map[string]any{
+			"workload": map[string]any{"type": workloadKind, "name": name}, "container": container,
+			"image": findImage(images, object(container, "image")),
+		}}
+		report.SetGroupVersionKind(kind)
+		report.SetNamespace(text(deployment, "namespace"))
+		report.SetName(packed.Clean(workloadKind + "/" + name + "/" + text(container, "name")))
+		reports = append(reports, report)
+	}
+	return reports
+}
+
+// findImage returns the image that a container refers to, or nil. A container has no digest until one of its pods has started.
+func findImage(images []map[string]any, reference map[string]any) map[string]any {
+	digest, name := text(reference, "id"), text(object(reference, "name"), "fullName")
+	for _, image := range images {
+		if digest != "" && text(image, "id") == digest || digest == "" && name != "" && text(object(image, "name"), "fullName") == name {
+			return image
+		}
+	}
+	return nil
+}
+
+// The fields in the header of a compacted report. The time of the scan is omitted, so that a rescan with the same result changes nothing.
+const (
+	headerKind = iota
+	headerName
+	headerContainer
+	headerRegistry
+	headerRepository
+	headerTag
+	headerDigest
+	headerDrop
+	headerDetail
+	headerFields
+)
+
+func compact(report *unstructured.Unstructured) string {
+	workload, container, image := object(report.Object, "workload"), object(report.Object, "container"), object(report.Object, "image")
+	header, name := make([]string, headerFields), object(object(container, "image"), "name")
+	if !findings.ValidObject(text(workload, "type"), text(workload, "name")) || !findings.ValidObject("Container", text(container, "name")) {
+		header[headerDrop], header[headerDetail] = findings.DropNoResourceName, "the workload's type or name, or the container's name, is invalid"
+		return packed.Header(header...)
+	}
+	header[headerKind], header[headerName], header[headerContainer] = text(workload, "type"), text(workload, "name"), text(container, "name")
+	header[headerRegistry], header[headerRepository], header[headerTag] = text(name, "registry"), text(name, "remote"), text(name, "tag")
+	header[headerDigest] = text(image, "id")
+	entries, problem := readEntries(object(image, "scan"))
+	if gap := describeMissingScanData(image); gap != "" {
+		header[headerDrop], header[headerDetail] = findings.DropNotScanned, gap
+	} else if problem != "" {
+		header[headerDrop], header[headerDetail] = findings.DropMalformed, problem
+	}
+	return packed.Header(header...) + packed.Lines(entries)
+}
+
+// describeMissingScanData returns the reason why an image's scan cannot prove that a vulnerability is gone, or an empty string.
+func describeMissingScanData(image map[string]any) string {
+	scan := object(image, "scan")
+	hasNote := func(o map[string]any, note string) bool {
+		notes, _ := o["notes"].([]any)
+		return slices.Contains(notes, any(note))
+	}
+	if len(scan) == 0 || hasNote(image, "MISSING_SCAN_DATA") {
+		return "RHACS has not scanned the image"
+	}
+	for _, note := range []string{"OS_CVES_UNAVAILABLE", "LANGUAGE_CVES_UNAVAILABLE", "PARTIAL_SCAN_DATA"} {
+		// RHACS also calls the scan of an image without an operating system partial, although such an image has nothing more to scan.
+		if hasNote(scan, note) && (note != "PARTIAL_SCAN_DATA" || !hasNote(scan, "OS_UNAVAILABLE")) {
+			return "the scan is incomplete (" + note + ")"
+		}
+	}
+	return ""
+}
+
+var (
+	ranks = map[string]findings.Rank{
+		"LOW_VULNERABILITY_SEVERITY": findings.Low, "MODERATE_VULNERABILITY_SEVERITY": findings.Medium,
+		"IMPORTANT_VULNERABILITY_SEVERITY": findings.High, "CRITICAL_VULNERABILITY_SEVERITY": findings.Critical,
+	}
+	languages = map[string]findings.Ecosystem{
+		"PYTHON": findings.EcosystemPyPI, "JAVA": findings.EcosystemMaven, "RUBY": findings.EcosystemGem, "NODEJS": findings.EcosystemNPM,
+		"GO": findings.EcosystemGo,
+	}
+	distributions = map[string]findings.Ecosystem{
+		"alpine": findings.EcosystemAPK, "debian": findings.EcosystemDeb, "ubuntu": findings.EcosystemDeb,
+		"rhel": findings.EcosystemRPM, "centos": findings.EcosystemRPM, "amzn": findings.EcosystemRPM,
+	}
+)
+
+// readEntries returns the valid vulnerabilities in a scan and describes the first invalid field. It includes vulnerabilities that are
+// deferred in RHACS, because they would otherwise appear to be fixed.
+func readEntries(scan map[string]any) (entries []findings.Entry, problem string) {
+	distribution, _, _ := strings.Cut(text(scan, "operatingSystem"), ":")
+	eachItem := func(parent packed.Item, path, key string, read func(item packed.Item, path string)) {
+		list := parent.List(key)
+		if parent.Problem() != "" {
+			problem = cmp.Or(problem, path+"."+parent.Problem())
+		}
+		for i, value := range list {
+			if fields, isObject := value.(map[string]any); isObject {
+				read(packed.NewItem(fields), fmt.Sprintf("%s.%s[%d]", path, key, i))
+			} else {
+				problem = cmp.Or(problem, fmt.Sprintf("%s.%s[%d] is not an object", path, key, i))
+			}
+		}
+	}
+	eachItem(packed.NewItem(scan), "scan", "components", func(component packed.Item, path string) {
+		entry := findings.Entry{Package: component.Text("name"), Installed: component.Text("version"), Ecosystem: distributions[distribution]}
+		if source := component.Hint("source"); source != "" && source != "OS" {
+			entry.Ecosystem = languages[source]
+		}
+		eachItem(component, path, "vulns", func(vulnerability packed.Item, path string) {
+			entry.ID, entry.Fixed = vulnerability.Required("cve"), vulnerability.Text("fixedBy")
+			if entry.Rank = ranks[vulnerability.Text("severity")]; vulnerability.Problem() == "" {
+				entries = append(entries, entry)
+			} else {
+				problem = cmp.Or(problem, path+"."+vulnerability.Problem())
+			}
+		})
+	})
+	return entries, problem
+}
+
+// read returns the header and the entry lines of a full or compacted report. The header is nil if the report is invalid.
+func read(report *unstructured.Unstructured) (header []string, lines string) {
+	content, isCompacted := packed.Text(report)
+	if !isCompacted && report.GroupVersionKind() == kind {
+		content = compact(report)
+	}
+	header, lines, _ = packed.ReadHeader(content, headerFields)
+	return header, lines
+}
+
+func malformedError() error {
+	return &findings.Drop{Reason: findings.DropMalformed, Count: 1, Detail: "the report is not an " + kind.Kind}
+}
+
+func subjects(report *unstructured.Unstructured) ([]findings.Subject, error) {
+	header, _ := read(report)
+	if header == nil {
+		return nil, malformedError()
+	}
+	var found []findings.Subject
+	if header[headerName] != "" {
+		found = []findings.Subject{{
+			Namespace: report.GetNamespace(), Kind: header[headerKind], Name: header[headerName], Container: header[headerContainer],
+		}}
+	}
+	if header[headerDrop] != "" {
+		return found, &findings.Drop{Reason: header[headerDrop], Count: 1, Detail: header[headerDetail]}
+	}
+	return found, nil
+}
+
+func translate(report *unstructured.Unstructured, subject findings.Subject) (findings.Report, error) {
+	header, lines := read(report)
+	entries, isComplete := packed.Entries(lines)
+	if header == nil || !isComplete {
+		return findings.Report{}, malformedError()
+	}
+	return findings.Report{
+		Subject: subject, Name: findings.Truncate(report.GetName(), findings.MaxName), Entries: entries, IsPartial: header[headerDrop] != "",
+		Artifact: candorv1alpha1.Artifact{
+			Registry: findings.Truncate(header[headerRegistry], 256), Repository: findings.Truncate(header[headerRepository], 256),
+			Tag: findings.Truncate(header[headerTag], 128), Digest: findings.Truncate(header[headerDigest], 160),
+		},
+	}, nil
+}
+
+// The following functions return a zero value if a field is missing or has another type. Protobuf JSON can omit empty fields.
+
+func text(parent map[string]any, key string) string {
+	value, _ := parent[key].(string)
+	return value
+}
+
+func object(parent map[string]any, key string) map[string]any {
+	value, _ := parent[key].(map[string]any)
+	return value
+}
+
+func objects(parent map[string]any, key string) []map[string]any {
+	list, _ := parent[key].([]any)
+	var values []map[string]any
+	for _, item := range list {
+		value, _ := item.(map[string]any)
+		values = append(values, value)
+	}
+	return values
+}

@@ -1,0 +1,57 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package trivy_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/yaml"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+func TestEveryReportIsReadOrDroppedWithAReason(t *testing.T) {
+	files, err := filepath.Glob("testdata/reports/*.yaml")
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	NewWithT(t).Expect(files).NotTo(BeEmpty())
+	seen := map[string]int{}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			g := NewWithT(t)
+			object := readYAML(t, file)
+			reportType := findReportType(object)
+			report, err := readReport(reportType, object)
+			var drop *findings.Drop
+			if errors.As(err, &drop) {
+				g.Expect(drop.Reason).NotTo(BeEmpty())
+				g.Expect(drop.Detail).NotTo(BeEmpty())
+				t.Logf("dropped: %s", drop)
+				return
+			}
+			g.Expect(err).NotTo(HaveOccurred())
+			seen[reportType.Provider]++
+			again, err := readReport(reportType, compactReport(t, reportType, object).(*unstructured.Unstructured))
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(again).To(BeComparableTo(report), "compacted")
+			expectValidReport(t, report)
+			t.Logf("read as %s: %s %s/%s[%s], %d entries", reportType.Provider, report.Subject.Kind, report.Subject.Namespace,
+				report.Subject.Name, report.Subject.Container, len(report.Entries))
+		})
+	}
+	NewWithT(t).Expect(seen).To(And(HaveKey("trivy"), HaveKey("trivy/config"), HaveKey("trivy/rbac"), HaveKey("trivy/secrets")))
+}
+
+func readYAML(t *testing.T, file string) *unstructured.Unstructured {
+	t.Helper()
+	content, err := os.ReadFile(file)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	object := &unstructured.Unstructured{}
+	NewWithT(t).Expect(yaml.Unmarshal(content, &object.Object)).To(Succeed())
+	return object
+}

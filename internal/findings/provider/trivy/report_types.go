@@ -1,0 +1,97 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package trivy reads Trivy Operator reports without importing the operator's Go types. It decodes only the fields that Candor uses.
+package trivy
+
+import (
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider/packed"
+)
+
+// installHint names the vendor because OpenShift's catalog contains a different product with a similar name.
+const installHint = "install Aqua Security's Trivy Operator from https://github.com/aquasecurity/trivy-operator " +
+	"(community-trivy-operator in the OpenShift catalog is a separate project)"
+
+// The sources of the results that trivy-operator-polr-adapter copies from each type of report to a PolicyReport or Report.
+const (
+	sourceVulnerability   = "Trivy Vulnerability"
+	sourceConfigAudit     = "Trivy ConfigAudit"
+	sourceRBACAssessment  = "Trivy RbacAssessment"
+	sourceExposedSecrets  = "Trivy ExposedSecrets"
+	sourceInfraAssessment = "Trivy InfraAssessment"
+)
+
+// Vulnerabilities returns the report type for the "trivy" provider. Each entry is a vulnerability in a package. Each container in a
+// workload has its own report.
+func Vulnerabilities() findings.ReportType {
+	return newReportType("trivy", findings.ClassVulnerability, "VulnerabilityReport", "vulnerabilityreports", sourceVulnerability,
+		"vulnerability", "vulnerabilities", vulnerability)
+}
+
+// ConfigAudits returns the report type for the "trivy/config" provider. Each entry is a failed configuration check on a workload or another
+// resource.
+func ConfigAudits() findings.ReportType {
+	return newReportType("trivy/config", findings.ClassCheck, "ConfigAuditReport", "configauditreports", sourceConfigAudit,
+		"failed check", "failed checks", failedCheck)
+}
+
+// RBACAssessments returns the report type for the "trivy/rbac" provider. Each entry is a failed check on a Role.
+func RBACAssessments() findings.ReportType {
+	return newReportType("trivy/rbac", findings.ClassCheck, "RbacAssessmentReport", "rbacassessmentreports", sourceRBACAssessment,
+		"failed check", "failed checks", failedCheck)
+}
+
+// ExposedSecrets returns the report type for the "trivy/secrets" provider. Each entry is a secret found in a container image. Candor reads
+// a secret's location and type, but never its value.
+func ExposedSecrets() findings.ReportType {
+	return newReportType("trivy/secrets", findings.ClassSecret, "ExposedSecretReport", "exposedsecretreports", sourceExposedSecrets,
+		"exposed secret", "exposed secrets", exposedSecret)
+}
+
+// InfraAssessments returns the report type for the "trivy/infra" provider. Each entry is a failed check on a pod of the control plane.
+func InfraAssessments() findings.ReportType {
+	return newReportType("trivy/infra", findings.ClassCheck, "InfraAssessmentReport", "infraassessmentreports", sourceInfraAssessment,
+		"failed check", "failed checks", failedCheck)
+}
+
+// ClusterVulnerabilities returns the report type for the vulnerabilities in the components of Kubernetes.
+func ClusterVulnerabilities() findings.ReportType {
+	return newClusterReportType("trivy/cluster", Vulnerabilities(), vulnerability)
+}
+
+// ClusterConfigAudits returns the report type for the failed checks on cluster-scoped resources, such as PersistentVolumes.
+func ClusterConfigAudits() findings.ReportType {
+	return newClusterReportType("trivy/cluster-config", ConfigAudits(), failedCheck)
+}
+
+// ClusterRBACAssessments returns the report type for the failed checks on ClusterRoles and ClusterRoleBindings.
+func ClusterRBACAssessments() findings.ReportType {
+	return newClusterReportType("trivy/cluster-rbac", RBACAssessments(), failedCheck)
+}
+
+// ClusterInfraAssessments returns the report type for the failed checks on Nodes.
+func ClusterInfraAssessments() findings.ReportType {
+	return newClusterReportType("trivy/cluster-infra", InfraAssessments(), failedCheck)
+}
+
+func newClusterReportType(provider string, parent findings.ReportType, entry entryReader) findings.ReportType {
+	kind := "Cluster" + parent.Kind.Kind
+	reportType := newReportType(provider, parent.Class, kind, strings.ToLower(kind)+"s", "", parent.One, parent.Many, entry)
+	reportType.Parent = parent.Provider
+	return reportType
+}
+
+func newReportType(provider string, class findings.Class, kind, plural, copySource, one, many string, entry entryReader) findings.ReportType {
+	gvk := schema.GroupVersionKind{Group: "aquasecurity.github.io", Version: "v1alpha1", Kind: kind}
+	compact := compactor{kind: gvk, entry: entry}
+	return findings.ReportType{
+		Provider: provider, Class: class, Kind: gvk, CRD: plural + "." + gvk.Group, Install: installHint, One: one, Many: many,
+		CopySource: copySource,
+		Fields:     compact.fields(), Compact: packed.Transform(gvk, compact.compact), Subjects: compact.subjects, Translate: compact.translate,
+	}
+}

@@ -1,0 +1,165 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package reader
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// CheckPods returns a Gap if one of the workload's pods runs an image that the reports do not describe. Pods of other workloads are
+// ignored. previous is the image in the existing Finding, and earlier lists the digests of its other images.
+//
+// A pod with a scanned tag and an unknown digest is a Gap only if needsProof is true. Otherwise, a runtime that reports other digests than
+// the scanner would keep fixed entries in the Finding forever.
+func (v View) CheckPods(
+	reportType findings.ReportType, pods []corev1.Pod, previous candorv1alpha1.Artifact, needsProof bool, earlier ...string,
+) *Gap {
+	var gap *Gap
+	isTagMoved := v.isTagMoved(previous)
+	for i := range pods {
+		pod := &pods[i]
+		image, hasContainer := containerImage(pod, v.id.Container)
+		isTerminating := pod.DeletionTimestamp != nil
+		if !v.isActive(pod) || isTerminating && !isTagMoved || v.id.Container != "" && !hasContainer {
+			continue
+		}
+		ref, status := Ref{PodKind, pod.Name}, containerStatus(pod, v.id.Container)
+		_, digest, _ := strings.Cut(status.ImageID, "@") // an ID without a repository is the digest of the image's configuration
+		switch {
+		case v.IsContainerRemoved:
+			return &Gap{IsStillRunning: true, Message: fmt.Sprintf("%s still has the container. Complete the rollout.", ref)}
+		case v.HasScanned(digest) || v.HasScanned(pinnedDigest(image)):
+		case isTagMoved && (isTerminating || status.ImageID == ""): // the next container can start from the node's copy of the tag
+			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
+				"%s is starting or terminating, and nodes can still have the tag's previous image. Check that the pods start.", ref)})
+		case digest != "" && (digest == previous.Digest || slices.Contains(earlier, digest)) && v.hasDigests():
+			return &Gap{IsStillRunning: true, Message: fmt.Sprintf(
+				"%s still runs the image %s, but the scanner reported on another image. Complete the rollout, or deploy the image by digest.",
+				ref, digest)}
+		case v.HasPodRevisions && !slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Subject.Name == pod.Name }):
+			gap = cmp.Or(gap, missingReport(reportType, ref))
+		case v.lacksTag(tagOf(image)): // a different tag is evidence even without digests, but an equal tag is not
+			unscanned := &Gap{IsStillRunning: !needsProof || tagOf(image) == previous.Tag, Message: fmt.Sprintf(
+				"%s runs the tag %s, but the scanner reported on another tag. Restart the pod, or complete the rollout.", ref, tagOf(image))}
+			if unscanned.IsStillRunning {
+				return unscanned
+			}
+			gap = cmp.Or(gap, unscanned)
+		case needsProof && digest != "" && v.hasDigests() && !v.isNewTagOnCRIO(status, image, previous):
+			gap = cmp.Or(gap, &Gap{Message: fmt.Sprintf(
+				"%s runs the image %s, which the scanner has not reported on. Restart the pod, or deploy the image by digest.", ref, digest)})
+		}
+	}
+	return gap
+}
+
+// AddRunningPods maps each digest that the workload's container runs to the name of one of its pods. Pods without a known digest have the
+// empty key.
+func (v View) AddRunningPods(byDigest map[string]string, pods []corev1.Pod) {
+	for i := range pods {
+		pod := &pods[i]
+		if _, hasContainer := containerImage(pod, v.id.Container); !v.isActive(pod) || v.id.Container != "" && !hasContainer {
+			continue
+		}
+		digest := RunningDigest(pod, v.id.Container)
+		byDigest[digest] = cmp.Or(byDigest[digest], pod.Name)
+	}
+}
+
+// RunningDigest returns the digest of the image that a container runs. The result is empty if the digest is unknown, or if the pod has
+// finished or is terminating. A resolution does not wait for terminating pods, so they must not undo it.
+func RunningDigest(pod *corev1.Pod, container string) string {
+	if pod.DeletionTimestamp != nil || hasFinished(pod) {
+		return ""
+	}
+	_, digest, _ := strings.Cut(containerStatus(pod, container).ImageID, "@")
+	return digest
+}
+
+func hasFinished(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+}
+
+// isActive reports whether pod belongs to the workload and has not finished.
+func (v View) isActive(pod *corev1.Pod) bool {
+	_, belongs := v.controllers[ControllerOf(pod)]
+	belongs = belongs || v.id.Kind == PodKind && v.id.Name == pod.Name
+	return belongs && !hasFinished(pod)
+}
+
+// isTagMoved reports whether the scanner found another digest under the tag of the previous image.
+func (v View) isTagMoved(previous candorv1alpha1.Artifact) bool {
+	return previous.Tag != "" && previous.Digest != "" && slices.ContainsFunc(v.parts, func(r findings.Report) bool {
+		return r.Artifact.Tag == previous.Tag && r.Artifact.Digest != "" && r.Artifact.Digest != previous.Digest
+	})
+}
+
+// HasImages reports whether the reports identify the images that were scanned.
+func (v View) HasImages() bool { return v.hasDigests() || v.hasTags() }
+
+func (v View) hasTags() bool {
+	return slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag != "" })
+}
+
+func (v View) lacksTag(tag string) bool {
+	return tag != "" && v.hasTags() && !slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Tag == tag })
+}
+
+func (v View) hasDigests() bool {
+	return slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Digest != "" })
+}
+
+// HasScanned reports whether one of the reports is about the image with the given digest.
+func (v View) HasScanned(digest string) bool {
+	return digest != "" && slices.ContainsFunc(v.parts, func(r findings.Report) bool { return r.Artifact.Digest == digest })
+}
+
+// isNewTagOnCRIO reports whether a container runs on CRI-O, with a scanned tag that replaces the previous one. For a multi-platform image,
+// CRI-O can report the platform's digest instead of the digest that scanners report, so the tag is the only evidence.
+func (v View) isNewTagOnCRIO(status corev1.ContainerStatus, image string, previous candorv1alpha1.Artifact) bool {
+	return strings.HasPrefix(status.ContainerID, "cri-o://") && tagOf(image) != previous.Tag && slices.ContainsFunc(v.parts, func(r findings.Report) bool {
+		return r.Artifact.Tag != "" && r.Artifact.Tag == tagOf(image)
+	})
+}
+
+// tagOf returns the tag in an image reference. The result is empty if the reference has only a digest.
+func tagOf(image string) string {
+	name, _, isPinned := strings.Cut(image, "@")
+	if _, tag, hasTag := strings.Cut(path.Base(name), ":"); hasTag || isPinned {
+		return tag
+	}
+	return "latest"
+}
+
+func pinnedDigest(image string) string {
+	_, digest, _ := strings.Cut(image, "@")
+	return digest
+}
+
+func containerImage(pod *corev1.Pod, name string) (string, bool) {
+	for _, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+		if c.Name == name {
+			return c.Image, true
+		}
+	}
+	return "", false
+}
+
+func containerStatus(pod *corev1.Pod, name string) corev1.ContainerStatus {
+	for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
+		if status.Name == name {
+			return status
+		}
+	}
+	return corev1.ContainerStatus{}
+}

@@ -1,0 +1,196 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package findings
+
+import (
+	"context"
+	"io/fs"
+	"net/http"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+// ReportType describes how to read one type of third-party report.
+type ReportType struct {
+	// Provider is the name that selects this report type in a SignalPolicy's spec.providers field.
+	Provider string
+	// Parent is set if the reports are cluster-scoped. It names the provider that selects this report type in a ClusterSignalPolicy with
+	// spec.clusterResources. Provider then appears only in Findings and metrics.
+	Parent string
+	// Class is the type of problem in the reports.
+	Class Class
+	// Kind identifies the Kubernetes resource type of the reports.
+	Kind schema.GroupVersionKind
+	// CRD is the name of the CustomResourceDefinition for Kind. The CRD might not be installed.
+	CRD string
+	// Fetch is set instead of CRD if the reports are not Kubernetes resources. Kind then only names them in messages.
+	Fetch FetchFunc
+	// Install describes how to install a tool that writes these reports.
+	Install string
+	// One and Many are the singular and plural nouns for an entry, such as "vulnerability" and "vulnerabilities".
+	One, Many string
+	// IsCombined controls whether Candor merges all reports about a workload and its pods. Set it if several tools can report on the same
+	// workload. If IsCombined is false, Candor uses one report per workload or container.
+	IsCombined bool
+	// Scan is set if the tool writes a separate report for each check in a scan, including the checks that pass. It requires IsCombined.
+	Scan *ScanType
+	// CopySource is the value of Entry.Source in copies of these reports, which an adapter writes in a format shared by several tools. It
+	// is empty if there are no such copies.
+	CopySource string
+	// Fields lists the paths that Compact reads, such as "report.artifact". Only these fields and the metadata are decoded.
+	Fields []string
+	// Compact reduces a report to the data that Subjects and Translate need. It must also accept a report that has already been compacted.
+	Compact func(object any) (any, error)
+	// Subjects returns the resources that a compacted report refers to. If all or part of the report is unusable, Subjects returns a *Drop
+	// along with any subjects that it could identify.
+	Subjects func(*unstructured.Unstructured) ([]Subject, error)
+	// Translate returns the results for one subject of a compacted report. It omits invalid items and then sets Report.IsPartial. If no
+	// part of the report is usable, Translate returns a *Drop.
+	Translate func(*unstructured.Unstructured, Subject) (Report, error)
+}
+
+// FetchFunc reads all reports from a tool's API and passes each one to visit. A report has a namespace and a name that identify it across
+// calls. If a FetchFunc returns an error, the reports are incomplete and must be discarded. The error is shown to tenants and contains no
+// credentials.
+type FetchFunc func(ctx context.Context, connection Connection, visit func(*unstructured.Unstructured)) error
+
+// Connection gives a FetchFunc access to a tool's API.
+type Connection struct {
+	// Secret has a file for each key in the provider's Secret.
+	Secret fs.FS
+	// Client trusts the CA in the Secret's ca.crt key. It has no timeout.
+	Client *http.Client
+}
+
+// ScanType describes the resource that represents a scan. That resource is the subject of the scan's reports. Candor waits for the scan to
+// finish, so that one scan changes a Finding once.
+type ScanType struct {
+	Kind schema.GroupVersionKind
+	// IsRunning reports whether the scan may have written only some of its reports.
+	IsRunning func(scan *unstructured.Unstructured) bool
+}
+
+// CanContainCVEs reports whether exploit data applies to the entries. Reports that several tools share can contain anything.
+func (t ReportType) CanContainCVEs() bool {
+	return t.Class == ClassVulnerability || t.IsCombined && t.Scan == nil
+}
+
+// SourceKind returns the kind that a Finding names as its source.
+func (t ReportType) SourceKind() schema.GroupVersionKind {
+	if t.Scan != nil {
+		return t.Scan.Kind
+	}
+	return t.Kind
+}
+
+// IsClusterScoped reports whether the reports and their subjects have no namespace.
+func (t ReportType) IsClusterScoped() bool { return t.Parent != "" }
+
+// WithClusterNamespace returns a copy of t that places the subjects of cluster-scoped reports in the namespace that stores their Findings.
+func (t ReportType) WithClusterNamespace(namespace string) ReportType {
+	if readSubjects := t.Subjects; t.IsClusterScoped() {
+		t.Subjects = func(report *unstructured.Unstructured) ([]Subject, error) {
+			subjects, err := readSubjects(report)
+			for i := range subjects {
+				subjects[i].Namespace = namespace
+			}
+			return subjects, err
+		}
+	}
+	return t
+}
+
+// Subject is a resource that a report refers to, such as a Deployment's ReplicaSet.
+type Subject struct {
+	Namespace, Kind, Name, Container string
+}
+
+// Report holds a report's results for one subject.
+type Report struct {
+	Subject Subject
+	// Name is the name of the report itself.
+	Name string
+	// Updated is the time of the scan, or zero if unknown.
+	Updated time.Time
+	// Summary is optional. If it is empty, Candor generates a summary from the entries.
+	Summary string
+	// Artifact is the image that was scanned.
+	Artifact candorv1alpha1.Artifact
+	// OSFamily is the operating system that the scanner detected in the image, such as "debian".
+	OSFamily string
+	// EndOfLifeOS is the image's operating system if it no longer receives security updates, such as "debian 9.13".
+	EndOfLifeOS string
+	// Entries are deduplicated and sorted by descending severity.
+	Entries []Entry
+	// Passed lists the IDs of the checks that passed or do not apply. It is set only if the ReportType has a Scan.
+	Passed []string
+	// IsPartial is true if the report has an invalid item that may be a problem. A partial report cannot prove that a problem is gone.
+	IsPartial bool
+}
+
+// Entry is one vulnerability in one package, one secret in one file, or one failed check.
+type Entry struct {
+	Rank Rank
+	ID   string
+	// Package, Installed and Fixed are empty for a check. For a secret, Package is the file that contains the secret.
+	Package, Installed, Fixed string
+	// Source is the tool that reported the entry. It is set only for report types shared by several tools.
+	Source string
+	// Message is excluded from all hashes because it can contain names that change with each rollout.
+	Message string
+	// Exploit is set if the vulnerability is in the KEV catalog. EPSSPercentile is 0 if the percentile is unknown or below 90. Hashes do
+	// not include exploit data, which can change every day.
+	Exploit        *candorv1alpha1.ExploitedVulnerability
+	EPSSPercentile uint8
+	// IsEvent is true if the entry describes something that happened, such as a Falco event. The absence of an event proves nothing.
+	IsEvent bool
+	// IsError is true if the rule could not be evaluated. Rank is then Unknown.
+	IsError bool
+	// Ecosystem determines how the package's versions are compared. It is excluded from the digest of the evidence.
+	Ecosystem Ecosystem
+	// OmittedExploits is set only while the KEV catalog is unavailable. It preserves the number of exploited vulnerabilities that the
+	// entry's Finding counts but does not list.
+	OmittedExploits uint16
+}
+
+// Reasons why all or part of a report is unusable.
+const (
+	// DropMalformed means that a field is missing or has an invalid value.
+	DropMalformed = "malformed"
+	// DropNoResourceName means that the report does not specify a resource name.
+	DropNoResourceName = "no_resource_name"
+	// DropScanJob means that the report refers to one of the scanner's own Jobs.
+	DropScanJob = "scan_job"
+	// DropOtherNamespace means that the report refers to a resource in another namespace.
+	DropOtherNamespace = "other_namespace"
+	// DropTooManyResources means that the report refers to more than 1,000 resources.
+	DropTooManyResources = "too_many_resources"
+	// DropNamespaceLimit means that the namespace's reports exceed the per-namespace memory limit.
+	DropNamespaceLimit = "namespace_limit"
+	// DropClusterLimit means that the reports of all namespaces together exceed the manager's memory limit.
+	DropClusterLimit = "cluster_limit"
+	// DropOwnReport means that the report contains results that Candor itself published.
+	DropOwnReport = "own_report"
+	// DropNotScanned means that the scanner has no scan of the image, or only an incomplete one.
+	DropNotScanned = "not_scanned"
+	// DropRejected means that the API server rejected the Finding.
+	DropRejected = "rejected"
+)
+
+// Drop is the error returned when all or part of a report is unusable.
+type Drop struct {
+	// Reason is one of the Drop constants. It is also the value of the reason label on candor_reports_dropped_total.
+	Reason string
+	// Detail describes the problem. If several items were skipped, it describes the first one.
+	Detail string
+	// Count is the number of skipped items, which is at least 1. A report that is unusable as a whole counts as one item.
+	Count int
+}
+
+// Error returns the reason and the detail, such as "malformed: results is not a list".
+func (d *Drop) Error() string { return d.Reason + ": " + d.Detail }

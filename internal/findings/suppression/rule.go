@@ -1,0 +1,211 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package suppression
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Kinds of resources that define rules.
+const (
+	KindSuppression        = "Suppression"
+	KindClusterSuppression = "ClusterSuppression"
+	KindVEXSource          = "VEXSource"
+)
+
+// Rule is a Suppression, a ClusterSuppression or a VEXSource. It shares memory with the resource.
+type Rule struct {
+	Kind, Namespace, Name string
+	// Spec holds the selectors and the reason. For a VEXSource, only ImageRepositories is set.
+	Spec *candorv1alpha1.SuppressionSpec
+	// NamespaceSelector is nil unless a ClusterSuppression has one. An invalid selector matches nothing.
+	NamespaceSelector labels.Selector
+	// Source is set only for a VEXSource.
+	Source *candorv1alpha1.VEXSource
+	// Expiration is zero if the rule never expires.
+	Expiration time.Time
+
+	isDeleted bool
+}
+
+// MaxAge returns the maximum age that the OperatingPolicy allows for a Suppression. It returns zero if the policy is nil or sets no limit.
+func MaxAge(operating *candorv1alpha1.OperatingPolicy) time.Duration {
+	if operating == nil || operating.Spec.Suppression == nil {
+		return 0
+	}
+	return time.Duration(operating.Spec.Suppression.MaxDays) * 24 * time.Hour
+}
+
+// CreationTime returns the time when a Suppression or ClusterSuppression was first created. The annotation can only make it older.
+func CreationTime(resource metav1.Object) time.Time {
+	created := resource.GetCreationTimestamp().Time
+	if text := resource.GetAnnotations()[candorv1alpha1.AnnotationCreationTime]; text != "" {
+		recorded, _ := time.Parse(time.RFC3339, text)
+		return earliest(created, recorded)
+	}
+	return created
+}
+
+// RuleOf returns the rule that a *Suppression, *ClusterSuppression or *VEXSource defines. maxAge does not apply to a VEXSource, whose
+// publisher keeps it up to date.
+func RuleOf(resource metav1.Object, maxAge time.Duration) Rule {
+	r := Rule{Namespace: resource.GetNamespace(), Name: resource.GetName(), isDeleted: !resource.GetDeletionTimestamp().IsZero()}
+	switch o := resource.(type) {
+	case *candorv1alpha1.Suppression:
+		r.Kind, r.Spec = KindSuppression, &o.Spec
+	case *candorv1alpha1.ClusterSuppression:
+		r.Kind, r.Spec = KindClusterSuppression, &o.Spec.SuppressionSpec
+		if o.Spec.NamespaceSelector != nil {
+			var err error
+			if r.NamespaceSelector, err = metav1.LabelSelectorAsSelector(o.Spec.NamespaceSelector); err != nil {
+				r.NamespaceSelector = labels.Nothing()
+			}
+		}
+	case *candorv1alpha1.VEXSource:
+		r.Kind, r.Source, maxAge = KindVEXSource, o, 0
+		r.Spec = &candorv1alpha1.SuppressionSpec{ImageRepositories: o.Spec.ImageRepositories, ExpiresAt: o.Status.ExpirationTime}
+	}
+	if r.Spec.ExpiresAt != nil {
+		if r.Expiration = r.Spec.ExpiresAt.Time; r.Expiration.IsZero() {
+			r.Expiration = r.Expiration.Add(time.Second) // an expiresAt of 0001-01-01 must not be mistaken for "never"
+		}
+	}
+	if maxAge != 0 {
+		r.Expiration = earliest(r.Expiration, CreationTime(resource).Add(maxAge))
+	}
+	return r
+}
+
+// Reference returns the rule's name in a Finding: NAME for a Suppression, and KIND/NAME otherwise.
+func (r *Rule) Reference() string {
+	if r.Kind == KindSuppression {
+		return r.Name
+	}
+	return r.Kind + "/" + r.Name
+}
+
+// ParseReference is the inverse of Reference.
+func ParseReference(reference string) (kind, name string) {
+	if kind, name, hasKind := strings.Cut(reference, "/"); hasKind {
+		return kind, name
+	}
+	return KindSuppression, reference
+}
+
+// IsActive reports whether the rule has neither expired nor been deleted.
+func (r *Rule) IsActive(now time.Time) bool {
+	return !r.isDeleted && (r.Expiration.IsZero() || r.Expiration.After(now))
+}
+
+// IsLimitedByMaxAge reports whether the rule expires because of its age instead of spec.expiresAt.
+func (r *Rule) IsLimitedByMaxAge() bool {
+	return !r.Expiration.IsZero() && (r.Spec.ExpiresAt == nil || r.Spec.ExpiresAt.After(r.Expiration))
+}
+
+// SelectsWholeFindings reports whether the rule selects whole Findings instead of individual entries.
+func (r *Rule) SelectsWholeFindings() bool {
+	return len(r.Spec.VulnerabilityIDs) == 0 && len(r.Spec.Packages) == 0 && len(r.Spec.ImageRepositories) == 0 && !r.Spec.UntilFixAvailable
+}
+
+// Selects reports whether f matches the rule's fingerprint, workload and image selectors. It checks neither the namespace nor the entries.
+func (r *Rule) Selects(f *candorv1alpha1.Finding) bool { return (&Subject{Finding: f}).IsSelectedBy(r) }
+
+// Subject is a Finding that is compared with many rules. It computes the Finding's fingerprints only once.
+type Subject struct {
+	Finding      *candorv1alpha1.Finding
+	fingerprints []string
+}
+
+func (s *Subject) hasFingerprint(fingerprint string) bool {
+	if s.fingerprints == nil {
+		s.fingerprints = findings.Fingerprints(s.Finding)
+	}
+	return slices.Contains(s.fingerprints, fingerprint)
+}
+
+// IsSelectedBy is like Rule.Selects.
+func (s *Subject) IsSelectedBy(r *Rule) bool {
+	f := s.Finding
+	if r.NamespaceSelector != nil && f.Spec.Source.ClusterScoped { // the resource is not in the namespace that stores f
+		return false
+	}
+	if r.Spec.Fingerprint != "" && !s.hasFingerprint(strings.ToLower(strings.TrimSpace(r.Spec.Fingerprint))) {
+		return false
+	}
+	if w := r.Spec.Workload; w != nil && !slices.ContainsFunc(findings.WorkloadsOf(f), func(workload candorv1alpha1.WorkloadReference) bool {
+		return strings.EqualFold(strings.TrimSpace(w.Kind), workload.Kind) && strings.TrimSpace(w.Name) == workload.Name
+	}) {
+		return false
+	}
+	return len(r.Spec.ImageRepositories) == 0 || f.Spec.Evidence != nil && matchesImage(r.Spec.ImageRepositories, f.Spec.Evidence.Artifact)
+}
+
+// AppliesIn reports whether the rule applies in a namespace with the given labels.
+func (r *Rule) AppliesIn(namespace string, namespaceLabels labels.Set) bool {
+	return (r.Namespace == "" || r.Namespace == namespace) && (r.NamespaceSelector == nil || r.NamespaceSelector.Matches(namespaceLabels))
+}
+
+// Resources holds the resources that define rules.
+type Resources struct {
+	Suppressions        []candorv1alpha1.Suppression
+	ClusterSuppressions []candorv1alpha1.ClusterSuppression
+	VEXSources          []candorv1alpha1.VEXSource
+}
+
+// Rules is a list of rules in the order in which a Finding names them: Suppressions come first, then the other kinds.
+type Rules []Rule
+
+// NewRules returns the rules that the resources define, including expired ones.
+func NewRules(resources Resources, maxAge time.Duration) Rules {
+	rules := make(Rules, 0, len(resources.Suppressions)+len(resources.ClusterSuppressions)+len(resources.VEXSources))
+	rules = appendRules(rules, resources.Suppressions, maxAge)
+	rules = appendRules(rules, resources.ClusterSuppressions, maxAge)
+	return appendRules(rules, resources.VEXSources, maxAge)
+}
+
+func appendRules[T any, P interface {
+	*T
+	metav1.Object
+}](rules Rules, resources []T, maxAge time.Duration) Rules {
+	start := len(rules)
+	for i := range resources {
+		rules = append(rules, RuleOf(P(&resources[i]), maxAge))
+	}
+	slices.SortFunc(rules[start:], func(a, b Rule) int { return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name)) })
+	return rules
+}
+
+// NeedLabels reports whether the result of In depends on the labels.
+func (rules Rules) NeedLabels() bool {
+	return slices.ContainsFunc(rules, func(r Rule) bool { return r.NamespaceSelector != nil })
+}
+
+// In returns the rules that apply in a namespace with the given labels.
+func (rules Rules) In(namespace string, namespaceLabels labels.Set) Rules {
+	var selected Rules
+	for i := range rules {
+		if rules[i].AppliesIn(namespace, namespaceLabels) {
+			selected = append(selected, rules[i])
+		}
+	}
+	return selected
+}
+
+// Find returns the rule with the given Reference, or nil. The rules must belong to one namespace.
+func (rules Rules) Find(reference string) *Rule {
+	kind, name := ParseReference(reference)
+	if i := slices.IndexFunc(rules, func(r Rule) bool { return r.Kind == kind && r.Name == name }); i >= 0 {
+		return &rules[i]
+	}
+	return nil
+}

@@ -1,0 +1,142 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package suppression
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// matchStatements applies VEXSources to the entries of an image. Only a source's newest statements about an entry count. The entry is
+// suppressed if those statements agree, in all sources.
+func matchStatements(sources []*Rule, image candorv1alpha1.Artifact, entries []findings.Entry) []Match {
+	byID := make(map[string][]int, len(entries))
+	for i := range entries {
+		if entries[i].Installed != "" { // secrets and checks are not vulnerabilities
+			id := findings.NormalizeID(entries[i].ID)
+			byID[id] = append(byID[id], i)
+		}
+	}
+	var matches []Match
+	isDisputed := make([]bool, len(entries))
+	for _, source := range sources {
+		for i, verdicts := range findNewestVerdicts(source.Source, image, entries, byID) {
+			for _, v := range verdicts {
+				isDisputed[i] = isDisputed[i] || !v.suppresses
+				if entries[i].Exploit == nil || source.Source.Spec.AllowExploited {
+					matches = append(matches, Match{Entry: i, Rule: source, Statement: v.statement})
+				}
+			}
+		}
+	}
+	return slices.DeleteFunc(matches, func(m Match) bool { return isDisputed[m.Entry] })
+}
+
+// verdict is the effect of a statement on one entry.
+type verdict struct {
+	statement  *candorv1alpha1.VEXStatement
+	suppresses bool
+}
+
+// findNewestVerdicts returns the verdicts of the newest statements for each entry.
+func findNewestVerdicts(
+	source *candorv1alpha1.VEXSource, image candorv1alpha1.Artifact, entries []findings.Entry, byID map[string][]int,
+) [][]verdict {
+	newest, names := make([][]verdict, len(entries)), originalNames(image, source.Spec.Mirrors)
+	for s := range source.Status.Statements {
+		statement := &source.Status.Statements[s]
+		for _, id := range statement.VulnerabilityIDs {
+			for _, i := range byID[findings.NormalizeID(id)] {
+				isMatch, isVersioned := matchProducts(statement.Products, image, names, entries[i])
+				if !isMatch || len(newest[i]) > 0 && statement.Time.Before(&newest[i][0].statement.Time) {
+					continue
+				}
+				if len(newest[i]) > 0 && newest[i][0].statement.Time.Before(&statement.Time) {
+					newest[i] = nil
+				}
+				// "fixed" without a version would also cover the images that were built before the fix.
+				suppresses := statement.Status == candorv1alpha1.VEXNotAffected || statement.Status == candorv1alpha1.VEXFixed && isVersioned
+				newest[i] = append(newest[i], verdict{statement, suppresses})
+			}
+		}
+	}
+	return newest
+}
+
+// matchProducts reports whether a product covers the entry, and whether such a product names a digest or a package version.
+func matchProducts(
+	products []candorv1alpha1.VEXProduct, image candorv1alpha1.Artifact, names []string, entry findings.Entry,
+) (isMatch, isVersioned bool) {
+	for _, p := range products {
+		if p.Digest != "" && !strings.EqualFold(p.Digest, image.Digest) || p.Tag != "" && p.Tag != image.Tag {
+			continue
+		}
+		if p.Image != "" && !slices.ContainsFunc(names, func(name string) bool { return matchesProductName(p, name) }) {
+			continue
+		}
+		if len(p.Packages) == 0 {
+			isMatch, isVersioned = true, isVersioned || p.Digest != ""
+		}
+		for _, pkg := range p.Packages {
+			if matchesVEXPackage(pkg, entry) {
+				isMatch, isVersioned = true, isVersioned || p.Digest != "" || pkg.Version != ""
+			}
+		}
+	}
+	return isMatch, isVersioned
+}
+
+// originalNames returns the image's name as REGISTRY/REPOSITORY, and the names of the images that it is a copy of.
+func originalNames(image candorv1alpha1.Artifact, mirrors []candorv1alpha1.ImageMirror) []string {
+	name := normalizeRegistry(image.Registry + "/" + image.Repository)
+	names := []string{name}
+	for _, mirror := range mirrors {
+		if rest, isCopy := strings.CutPrefix(name, normalizeRegistry(mirror.Prefix)); isCopy && (rest == "" || rest[0] == '/') {
+			names = append(names, normalizeRegistry(mirror.Original+rest))
+		}
+	}
+	return names
+}
+
+// normalizeRegistry converts a name to lowercase, and gives Docker Hub one host name.
+func normalizeRegistry(name string) string {
+	name = strings.ToLower(name)
+	if host, _, _ := strings.Cut(name, "/"); slices.Contains(dockerHubNames, host) {
+		return "docker.io" + name[len(host):]
+	}
+	return name
+}
+
+func matchesProductName(p candorv1alpha1.VEXProduct, name string) bool {
+	_, repository, _ := strings.Cut(name, "/")
+	if p.Image != repository && p.Image != path.Base(repository) && normalizeRegistry(p.Image) != name {
+		return false
+	}
+	// Trivy expects repository_url to include the image's name, and Grype expects it not to.
+	url, short := normalizeRegistry(p.RepositoryURL), strings.Replace(name, "docker.io/library/", "docker.io/", 1)
+	return url == "" || url == name || url == short || url+"/"+p.Image == name || url+"/"+p.Image == short
+}
+
+var pythonSeparators = strings.NewReplacer("_", "-", ".", "-")
+
+// matchesVEXPackage ignores the package type if the entry has none. Entries lose their type when they are read from a Finding, and a
+// suppression must not end because a report is temporarily missing.
+func matchesVEXPackage(p candorv1alpha1.VEXPackage, entry findings.Entry) bool {
+	if entry.Ecosystem != findings.EcosystemUnknown && entry.Ecosystem.String() != p.Type {
+		return false
+	}
+	name, installed := entry.Package, entry.Installed
+	if p.Type == findings.EcosystemPyPI.String() {
+		p.Name, name = pythonSeparators.Replace(p.Name), pythonSeparators.Replace(name)
+	}
+	if _, withoutEpoch, hasEpoch := strings.Cut(installed, ":"); hasEpoch && !strings.Contains(p.Version, ":") {
+		installed = withoutEpoch
+	}
+	return strings.EqualFold(p.Name, name) &&
+		(p.Version == "" || strings.EqualFold(trimV(strings.TrimPrefix(p.Version, "0:")), trimV(strings.TrimPrefix(installed, "0:"))))
+}

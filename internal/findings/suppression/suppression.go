@@ -1,0 +1,136 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package suppression matches Suppressions, ClusterSuppressions and VEX statements against Findings and their entries. Functions that take
+// Rules expect only those that apply in the Finding's namespace.
+package suppression
+
+import (
+	"slices"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// maxNames and maxNameBytes limit the number and the total length of the names in evidence.suppressedBy.
+const maxNames, maxNameBytes = 32, 5 * 253
+
+// ForFinding returns the rule that applies to f as a whole, or nil if there is none. If several apply, it returns the first of those that
+// expire last.
+func ForFinding(rules Rules, f *candorv1alpha1.Finding, now time.Time) *Rule {
+	var last *Rule
+	subject := Subject{Finding: f}
+	for i := range rules {
+		r := &rules[i]
+		if !r.IsActive(now) || !r.SelectsWholeFindings() || !subject.IsSelectedBy(r) {
+			continue
+		}
+		if last == nil || !last.Expiration.IsZero() && (r.Expiration.IsZero() || r.Expiration.After(last.Expiration)) {
+			last = r
+		}
+	}
+	return last
+}
+
+// Match connects an entry to a rule that suppresses it.
+type Match struct {
+	// Entry is an index into the entries.
+	Entry int
+	Rule  *Rule
+	// Statement is set only for a VEXSource. It points into the source's status.
+	Statement *candorv1alpha1.VEXStatement
+}
+
+// MatchEntries returns each pair of an entry and an entry-level rule that suppresses it, in the order of the rules.
+func MatchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, now time.Time) []Match {
+	var matches []Match
+	var sources []*Rule
+	subject := Subject{Finding: f}
+	for i := range rules {
+		switch r := &rules[i]; {
+		case !r.IsActive(now) || r.SelectsWholeFindings() || !subject.IsSelectedBy(r):
+		case r.Source != nil:
+			sources = append(sources, r)
+		default:
+			selector := newEntrySelector(r.Spec)
+			for j := range entries {
+				if selector.matches(entries[j]) {
+					matches = append(matches, Match{Entry: j, Rule: r})
+				}
+			}
+		}
+	}
+	if len(sources) == 0 {
+		return matches
+	}
+	return append(matches, matchStatements(sources, f.Spec.Evidence.Artifact, entries)...)
+}
+
+// EntryResult is the result of ForEntries.
+type EntryResult struct {
+	// Suppressed is the number of suppressed entries. Remaining contains the entries that are not suppressed.
+	Suppressed int
+	Remaining  []findings.Entry
+	// Names holds the references of as many matching rules as fit in a Finding.
+	Names []string
+	// NextExpiration is the earliest expiration time among the matching rules. It is zero if none of them expires.
+	NextExpiration time.Time
+}
+
+// ForEntries applies entry-level rules to a Finding's entries.
+func ForEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Entry, now time.Time) EntryResult {
+	matches := MatchEntries(rules, f, entries, now)
+	if len(matches) == 0 {
+		return EntryResult{Remaining: entries}
+	}
+	result, isSuppressed, nameBytes := EntryResult{Remaining: []findings.Entry{}}, make([]bool, len(entries)), 0
+	for i, m := range matches {
+		isSuppressed[m.Entry] = true
+		if i > 0 && m.Rule == matches[i-1].Rule {
+			continue
+		}
+		result.NextExpiration = earliest(result.NextExpiration, m.Rule.Expiration)
+		if nameBytes += len(m.Rule.Reference()); nameBytes <= maxNameBytes && len(result.Names) < maxNames {
+			result.Names = append(result.Names, m.Rule.Reference())
+		}
+	}
+	result.Remaining = slices.Grow(result.Remaining, len(entries))
+	for i := range entries {
+		if !isSuppressed[i] {
+			result.Remaining = append(result.Remaining, entries[i])
+		}
+	}
+	result.Suppressed = len(entries) - len(result.Remaining)
+	return result
+}
+
+// StillApply reports whether all rules that f's evidence names are still active and select f. It also returns the earliest expiration time
+// among them, which is zero if none of them expires.
+func StillApply(rules Rules, f *candorv1alpha1.Finding, now time.Time) (bool, time.Time) {
+	var next time.Time
+	subject := Subject{Finding: f}
+	for _, reference := range f.Spec.Evidence.SuppressedBy {
+		r := rules.Find(reference)
+		if r == nil || !r.IsActive(now) || !subject.IsSelectedBy(r) {
+			return false, time.Time{}
+		}
+		next = earliest(next, r.Expiration)
+	}
+	return true, next
+}
+
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
+
+// FormatUntil returns " until TIME", or an empty string if t is zero.
+func FormatUntil(t time.Time) string {
+	if t.IsZero() {
+		return ""
+	}
+	return " until " + t.UTC().Format(time.RFC3339)
+}

@@ -1,0 +1,100 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package vex
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"golang.org/x/text/encoding/unicode"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/textfile"
+)
+
+func document(statements ...string) string {
+	return fmt.Sprintf(`{"@context": "https://openvex.dev/ns/v0.2.0", "author": "Vendor", "timestamp": "2026-05-01T10:00:00.5+02:00",
+		"statements": [%s]}`, strings.Join(statements, ","))
+}
+
+func statement(status, products string) string {
+	return fmt.Sprintf(`{"vulnerability": {"name": "CVE-2030-0001", "aliases": ["GO-2030-1"]}, "status": %q, "products": [%s],
+		"justification": "component_not_present", "impact_statement": "Not\nused."}`, status, products)
+}
+
+func TestParse_ReadsCommonEncodings(t *testing.T) {
+	g := NewWithT(t)
+	text := document(statement("not_affected", `{"@id": "pkg:oci/app"}`))
+	utf16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(text)
+	g.Expect(err).NotTo(HaveOccurred())
+	for _, content := range []string{text, "\ufeff" + text, strings.ReplaceAll(text, "\n", "\r\n"), utf16} {
+		g.Expect(Parse([]byte(content))).To(Equal(&Document{Author: "Vendor", Statements: []candorv1alpha1.VEXStatement{{
+			VulnerabilityIDs: []string{"CVE-2030-0001", "GO-2030-1"}, Products: []candorv1alpha1.VEXProduct{{Image: "app"}},
+			Status: candorv1alpha1.VEXNotAffected, Justification: "component_not_present", Reason: "Not used.",
+			Time: metav1.NewTime(time.Date(2026, 5, 1, 8, 0, 0, 0, time.UTC)),
+		}}}))
+	}
+}
+
+func TestParse_KeepsTheSubcomponentsOfOldDocuments(t *testing.T) {
+	g := NewWithT(t)
+	parsed, err := Parse([]byte(document(
+		`{"vulnerability": "CVE-2030-0001", "status": "fixed", "products": ["pkg:oci/app"], "subcomponents": ["pkg:apk/alpine/curl@8"]}`)))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(parsed.Statements[0].Products).To(Equal([]candorv1alpha1.VEXProduct{
+		{Image: "app", Packages: []candorv1alpha1.VEXPackage{{Type: "apk", Name: "curl", Version: "8"}}},
+	}))
+}
+
+func TestParse_CountsUnsupportedStatements(t *testing.T) {
+	notAffected := func(product string) string { return statement("not_affected", product) }
+	for text, cause := range map[string]string{
+		notAffected(`{"@id": "pkg:golang/example.com/tool", "subcomponents": [{"@id": "pkg:golang/example.com/lib"}]}`): "subcomponents",
+		notAffected(`{"@id": "pkg:oci/app?arch=arm64"}`):                                                                "arch",
+		notAffected(`{"@id": "pkg:deb/debian/curl?distro=debian-11"}`):                                                  "distro",
+		notAffected(`{"@id": "pkg:oci/app", "subcomponents": [{"@id": "curl"}]}`):                                       "not a package URL",
+		notAffected(`{"identifiers": {"cpe23": "cpe:2.3:a:vendor:app"}}`):                                               "not a package URL",
+		notAffected(""): "no products",
+		`{"vulnerability": "CVE-2030-0001", "status": "not_affected", "products": ["pkg:oci/app"]}`: "justification",
+	} {
+		g := NewWithT(t)
+		parsed, err := Parse([]byte(document(notAffected(`"pkg:oci/app"`), text)))
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(parsed.Statements).To(HaveLen(1), text)
+		g.Expect(parsed.Unsupported).To(Equal(1))
+		g.Expect(parsed.FirstUnsupported).To(And(HavePrefix("statements[1]: "), ContainSubstring(cause)))
+	}
+}
+
+func TestParse_RejectsInvalidDocuments(t *testing.T) {
+	valid := statement("fixed", `"pkg:oci/app"`)
+	repeat := func(n int, text string) string { return strings.Repeat(text+",", n) + text }
+	for content, cause := range map[string]string{
+		`{"document": {"csaf_version": "2.0"}}`:                    "CSAF",
+		`{"bomFormat": "CycloneDX"}`:                               "CycloneDX",
+		`<bom xmlns="http://cyclonedx.org/schema/bom/1.4"/>`:       "CycloneDX",
+		`{"spdxVersion": "SPDX-2.3"}`:                              "SPDX",
+		`{"predicateType": "https://openvex.dev/ns"}`:              "attestation",
+		"<html>Sign in</html>":                                     "not a JSON object",
+		`{"statements": []}`:                                       "@context",
+		`{"@context": "https://openvex.dev/ns"}`:                   "statements field",
+		" \n":                                                      "empty",
+		"\x1f\x8b\x08\x00":                                         "decompress",
+		strings.TrimSuffix(document(), "]}"):                       "line 2",
+		document(valid, statement("afected", `"pkg:oci/app"`)):     `statements[1]: status is "afected"`,
+		document(`{"status": "fixed"}`):                            "vulnerability.name",
+		document(`{"status": "fixed", "timestamp": "01/02/2026"}`): "timestamp",
+		document(`{"products": {}}`):                               "products must not be a JSON object",
+		document() + strings.Repeat(" ", textfile.MaxBytes):        "2 MiB",
+		document(repeat(maxItems, "{}")):                           "5000 statements",
+		document(repeat(maxItems-1, valid)):                        "768 KiB",
+	} {
+		_, err := Parse([]byte(content))
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(cause)))
+	}
+}

@@ -1,0 +1,41 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package findings
+
+import (
+	"strconv"
+
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// WorkloadKinds lists the built-in workload kinds. The manager has the "get" permission for each of these kinds.
+var WorkloadKinds = map[string]schema.GroupVersionKind{
+	"Deployment":            appsv1.SchemeGroupVersion.WithKind("Deployment"),
+	"StatefulSet":           appsv1.SchemeGroupVersion.WithKind("StatefulSet"),
+	"DaemonSet":             appsv1.SchemeGroupVersion.WithKind("DaemonSet"),
+	"ReplicaSet":            appsv1.SchemeGroupVersion.WithKind("ReplicaSet"),
+	"CronJob":               batchv1.SchemeGroupVersion.WithKind("CronJob"),
+	"Job":                   batchv1.SchemeGroupVersion.WithKind("Job"),
+	"ReplicationController": corev1.SchemeGroupVersion.WithKind("ReplicationController"),
+	"Pod":                   corev1.SchemeGroupVersion.WithKind("Pod"),
+}
+
+// revisionAnnotations lists the annotations that hold the revision number of a ReplicaSet or ReplicationController.
+var revisionAnnotations = []string{
+	"deployment.kubernetes.io/revision", "rollout.argoproj.io/revision", "openshift.io/deployment-config.latest-version",
+}
+
+// RevisionNumber returns the revision number of a ReplicaSet or ReplicationController, or zero if there is none.
+func RevisionNumber(object metav1.Object) int {
+	for _, key := range revisionAnnotations {
+		if number, err := strconv.Atoi(object.GetAnnotations()[key]); err == nil {
+			return number
+		}
+	}
+	return 0
+}

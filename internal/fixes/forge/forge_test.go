@@ -1,0 +1,257 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package forge_test
+
+import (
+	"crypto/rand"
+	"crypto/rsa"
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/utils/clock"
+	clocktesting "k8s.io/utils/clock/testing"
+
+	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/test/fakes/gitserver"
+	"github.com/candor-dev/candor/test/gitea"
+)
+
+const (
+	valuesPath = "apps/web shop/values.yaml"
+	oldValues  = "\ufeff# größe\r\ntag: 1.27.1\r\n"
+	newValues  = "\ufeff# größe\r\ntag: 1.27.5\r\n"
+)
+
+// user performs a user's actions on a Git server.
+type user interface {
+	Commit(branch string, files map[string]string)
+	CreateBranch(name string)
+	File(branch, name string) string
+	Protect(pattern string)
+	Close(number int64)
+	Merge(number int64)
+}
+
+func newFiles() map[string]string {
+	files := map[string]string{valuesPath: oldValues, "apps/web shop.yaml": "other"}
+	for i := range 150 { // more than one page
+		files[fmt.Sprintf("many/%d/app.yaml", i%3)+fmt.Sprint(i)] = "same"
+	}
+	return files
+}
+
+func connect(t *testing.T, o forge.Options) forge.Repository {
+	g := NewWithT(t)
+	guard, err := netguard.New(netguard.Administrator, netguard.Options{})
+	g.Expect(err).NotTo(HaveOccurred())
+	o.HTTP, err = egress.NewClient(egress.Options{Guard: guard, MaxBody: forge.MaxResponse})
+	g.Expect(err).NotTo(HaveOccurred())
+	if o.Owner = "shop"; o.Name == "" {
+		o.Name = "deploy"
+	}
+	if o.Clock == nil {
+		o.Clock = clock.RealClock{}
+	}
+	repository, err := forge.New(o)
+	g.Expect(err).NotTo(HaveOccurred())
+	return repository
+}
+
+func TestContractWithGitea(t *testing.T) {
+	s := gitea.Start(t, "127.0.0.1:0")
+	u := s.CreateRepository(t, "deploy", newFiles())
+	checkContract(t, forge.Options{Provider: forge.Gitea, Host: s.URL, Token: s.Token}, u)
+	g := NewWithT(t)
+	g.Expect(u.PullRequests()).To(HaveLen(2))
+	g.Expect(u.Diff(1)).To(ContainSubstring("\n-tag: 1.27.1\r\n+tag: 1.27.5\r\n"))
+	g.Expect(s.Writes()).To(Equal(10))
+}
+
+func TestContractWithGitHub(t *testing.T) {
+	s := gitserver.StartGitHub(t, newFiles())
+	s.OpenFromFork("candor/merged")
+	checkContract(t, forge.Options{Provider: forge.GitHub, Host: s.URL, Token: gitserver.Token}, s)
+}
+
+func TestContractWithGitHubApp(t *testing.T) {
+	g := NewWithT(t)
+	key, err := rsa.GenerateKey(rand.Reader, 2048)
+	g.Expect(err).NotTo(HaveOccurred())
+	app, err := forge.NewApp(gitserver.AppID, string(pem.EncodeToMemory(&pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)})))
+	g.Expect(err).NotTo(HaveOccurred())
+	s := gitserver.StartGitHub(t, newFiles())
+	s.AppKey = &key.PublicKey
+	checkContract(t, forge.Options{Provider: forge.GitHub, Host: s.URL, App: app}, s)
+}
+
+func TestContractWithGitLab(t *testing.T) {
+	s := gitserver.StartGitLab(t, newFiles())
+	s.OpenFromFork("candor/merged")
+	checkContract(t, forge.Options{Provider: forge.GitLab, Host: s.URL + "/api/v4", Token: gitserver.Token}, s)
+}
+
+func statusOf(err error) int {
+	if e := (*forge.Error)(nil); errors.As(err, &e) {
+		return e.Status
+	}
+	return 0
+}
+
+func checkContract(t *testing.T, o forge.Options, u user) {
+	g, ctx, r := NewWithT(t), t.Context(), connect(t, o)
+	const base = "release/1"
+	u.CreateBranch(base)
+	head, err := r.GetBranch(ctx, base)
+	g.Expect(err).NotTo(HaveOccurred())
+
+	t.Log("lists and reads files")
+	g.Expect(r.ListFiles(ctx, head.ID, "many")).To(HaveLen(150))
+	g.Expect(r.ListFiles(ctx, head.ID, "")).To(ContainElement(HaveField("Path", valuesPath)))
+	g.Expect(r.ListFiles(ctx, head.ID, "apps/web shop")).To(ConsistOf(HaveField("Path", valuesPath)))
+	g.Expect(r.ListFiles(ctx, head.ID, "apps/missing")).To(BeEmpty())
+	g.Expect(r.ListFiles(ctx, head.ID, valuesPath+"/below")).To(BeEmpty())
+	files, err := r.ListFiles(ctx, head.ID, valuesPath)
+	g.Expect(files, err).To(HaveLen(1))
+	g.Expect(r.ReadFile(ctx, files[0])).To(BeEquivalentTo(oldValues))
+
+	t.Log("creates a branch only once, and keeps all other bytes")
+	change := forge.Change{Base: base, BaseCommit: head.ID, Branch: "candor/merged", Message: "Update", File: files[0], Content: []byte(newValues)}
+	commit, err := r.CreateBranch(ctx, change)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(r.GetBranch(ctx, change.Branch)).To(And(HaveField("ID", commit), HaveField("Message", HavePrefix("Update"))))
+	g.Expect(u.File(change.Branch, valuesPath)).To(Equal(newValues))
+	g.Expect(u.File(change.Branch, "apps/web shop.yaml")).To(Equal("other"))
+	g.Expect(u.File(base, valuesPath)).To(Equal(oldValues))
+	_, err = r.CreateBranch(ctx, change)
+	g.Expect(statusOf(err)).To(BeElementOf(400, 422))
+
+	t.Log("opens, closes and reopens a pull request")
+	g.Expect(r.FindPullRequest(ctx, "main", change.Branch)).To(BeNil())
+	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(BeNil())
+	p, err := r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(p.URL).To(HaveSuffix(fmt.Sprint("/", p.Number)))
+	open := &forge.PullRequest{Number: p.Number, URL: p.URL, Title: "Title", Body: "Body", State: forge.Open}
+	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(Equal(open))
+	_, err = r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
+	g.Expect(statusOf(err)).To(BeElementOf(409, 422))
+	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Closed, "Obsolete")).To(HaveField("State", forge.Closed))
+	g.Expect(r.FindPullRequest(ctx, base, change.Branch)).To(And(HaveField("State", forge.Closed), HaveField("Body", "Obsolete")))
+	g.Expect(r.UpdatePullRequest(ctx, p.Number, forge.Open, "Body")).To(Equal(open))
+
+	t.Log("sees a user's commit, and a pull request that a user closed")
+	change.Branch = "candor/declined"
+	commit, err = r.CreateBranch(ctx, change)
+	g.Expect(err).NotTo(HaveOccurred())
+	declined, err := r.CreatePullRequest(ctx, base, change.Branch, "Title", "Body")
+	g.Expect(err).NotTo(HaveOccurred())
+	u.Commit(change.Branch, map[string]string{"notes.txt": "tested"})
+	g.Expect(r.GetBranch(ctx, change.Branch)).NotTo(HaveField("ID", commit))
+	u.Close(declined.Number)
+	g.Expect(r.GetPullRequest(ctx, declined.Number)).To(HaveField("State", forge.Closed))
+
+	t.Log("finds a merged pull request whose branch was deleted")
+	u.Merge(p.Number)
+	g.Expect(r.GetPullRequest(ctx, p.Number)).To(HaveField("State", forge.Merged))
+	g.Expect(r.FindPullRequest(ctx, base, "candor/merged")).To(HaveField("State", forge.Merged))
+	_, err = r.GetBranch(ctx, "candor/merged")
+	g.Expect(forge.IsNotFound(err)).To(BeTrue())
+
+	t.Log("works with a protected base branch, and reports a protected new branch")
+	u.Protect("main")
+	change.Base, change.Branch = "main", "candor/allowed"
+	g.Expect(r.CreateBranch(ctx, change)).NotTo(BeEmpty())
+	u.Protect("candor/*")
+	change.Branch = "candor/protected"
+	_, err = r.CreateBranch(ctx, change)
+	g.Expect(statusOf(err)).To(Equal(map[forge.Provider]int{forge.GitHub: 422, forge.GitLab: 403, forge.Gitea: 500}[o.Provider]), "%v", err)
+
+	t.Log("reports a missing repository and a wrong token")
+	o.Name = "missing"
+	_, err = connect(t, o).GetBranch(ctx, "main")
+	g.Expect(statusOf(err)).To(Equal(404))
+	o.Name, o.App, o.Token = "", nil, "wrong-token"
+	_, err = connect(t, o).GetBranch(ctx, "main")
+	g.Expect(statusOf(err)).To(Equal(401))
+	g.Expect(err.Error()).NotTo(ContainSubstring(o.Token))
+}
+
+func TestErrorsAreReportedAfterOneRequest(t *testing.T) {
+	now := time.Unix(1_800_000_000, 0)
+	for _, provider := range []forge.Provider{forge.GitHub, forge.GitLab, forge.Gitea} {
+		for name, c := range map[string]struct {
+			header http.Header
+			body   string
+			want   forge.Error
+		}{
+			"a repeated token": {nil, `{"message": "bad\ntoken s3cret"}`, forge.Error{Status: 401, Message: "bad token REDACTED"}},
+			"a missing scope":  {nil, `{"error_description": "needs api"}`, forge.Error{Status: 403, Message: "needs api"}},
+			"a rate limit":     {http.Header{"Retry-After": {"90"}}, "", forge.Error{Status: 429, IsRateLimit: true, RetryAfter: 90 * time.Second}},
+			"an exhausted quota": {
+				http.Header{"X-Ratelimit-Remaining": {"0"}, "X-Ratelimit-Reset": {"1800000060"}},
+				"",
+				forge.Error{Status: 403, IsRateLimit: true, RetryAfter: time.Minute},
+			},
+			"a proxy's page": {nil, "<html>", forge.Error{Status: 500}},
+		} {
+			t.Run(fmt.Sprint(provider, " ", name), func(t *testing.T) {
+				s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+					for key, values := range c.header {
+						w.Header().Set(key, values[0])
+					}
+					http.Error(w, c.body, c.want.Status)
+				}))
+				defer s.Close()
+				var statuses []int
+				_, err := connect(t, forge.Options{
+					Provider: provider, Host: s.URL, Token: "s3cret", Clock: clocktesting.NewFakePassiveClock(now),
+					Observe: func(_ string, status int) { statuses = append(statuses, status) },
+				}).CreatePullRequest(t.Context(), "main", "new", "Title", "Body")
+				g, got := NewWithT(t), (*forge.Error)(nil)
+				g.Expect(errors.As(err, &got)).To(BeTrue(), "%v", err)
+				g.Expect(*got).To(Equal(c.want))
+				g.Expect(statuses).To(Equal([]int{c.want.Status}))
+			})
+		}
+	}
+}
+
+func TestAPIURL(t *testing.T) {
+	for input, want := range map[string]string{
+		"github ":                                "https://api.github.com/",
+		"github https://GitHub.com:443/":         "https://api.github.com/",
+		"github https://acme.ghe.com":            "https://api.acme.ghe.com/",
+		"github https://git.example.com/api/v3/": "https://git.example.com/api/v3/",
+		"gitlab ":                                "https://gitlab.com/api/v4/",
+		"gitlab https://example.com/gitlab":      "https://example.com/gitlab/api/v4/",
+		"gitea http://git.example.com:3000/":     "http://git.example.com:3000/api/v1/",
+	} {
+		provider, host, _ := strings.Cut(input, " ")
+		NewWithT(t).Expect(forge.APIURL(forge.Provider(provider), host)).To(HaveField("String()", want), input)
+	}
+}
+
+func TestInvalidOptionsAreNamed(t *testing.T) {
+	for field, all := range map[string][]forge.Options{
+		"host":     {{Provider: forge.Gitea}, {Provider: forge.GitHub, Host: "https://me:s3cret@example.com"}},
+		"owner":    {{Provider: forge.GitHub, Owner: "a/b"}, {Provider: forge.GitLab, Owner: "a/.."}},
+		"repo":     {{Provider: forge.GitHub, Owner: "a", Name: "a/b"}, {Provider: forge.GitLab, Owner: "a/b", Name: ""}},
+		"provider": {{Provider: "svn"}, {Provider: forge.GitLab, Owner: "a", Name: "b", App: &forge.App{}}},
+	} {
+		for _, o := range all {
+			_, err := forge.New(o)
+			NewWithT(t).Expect(err).To(MatchError(And(HavePrefix(field), Not(ContainSubstring("s3cret")))))
+		}
+	}
+}

@@ -1,0 +1,113 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package imageupdate decides which images can replace a running image, and whether a scan shows that they are better.
+package imageupdate
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Provider is the provider whose scanner can scan an image that is not running.
+const Provider = "trivy"
+
+// maxContainers is the maximum length of an ImageUpdate's spec.containers.
+const maxContainers = 100
+
+var invalidNameCharacters = regexp.MustCompile(`[^a-z0-9]+`)
+
+// Name returns the name of the ImageUpdate for an image. The tag counts only if the scanner did not report a digest.
+func Name(image candorv1alpha1.Artifact) string {
+	base := invalidNameCharacters.ReplaceAllString(strings.ToLower(path.Base(image.Repository)), "-")
+	base = cmp.Or(strings.Trim(base[:min(len(base), 40)], "-"), "image")
+	return base + "-" + Hash(image.Registry, image.Repository, cmp.Or(image.Digest, image.Tag))[:8]
+}
+
+// Hash returns a short hash of fields.
+func Hash(fields ...string) string {
+	sum := sha256.Sum256([]byte(strings.Join(fields, "\x00")))
+	return hex.EncodeToString(sum[:8])
+}
+
+// Reference returns the name under which a scanner can pull image. It prefers the digest, because the tag may have been pushed again.
+func Reference(image candorv1alpha1.Artifact) string {
+	repository := path.Join(image.Registry, image.Repository)
+	if image.Digest == "" {
+		return repository + ":" + image.Tag
+	}
+	return repository + "@" + image.Digest
+}
+
+// TagOf returns image's tag. For a reference such as nginx:1.27@sha256:..., Trivy Operator reports the tag as "nginx:1.27".
+func TagOf(image candorv1alpha1.Artifact) string {
+	return image.Tag[strings.LastIndex(image.Tag, ":")+1:]
+}
+
+// PolicyFor returns the SignalPolicy whose spec.fixes applies to a namespace, or nil. If several policies enable fixes, PullRequest takes
+// precedence over Suggest, and the first name over later ones.
+func PolicyFor(policies []candorv1alpha1.SignalPolicy) *candorv1alpha1.SignalPolicy {
+	for _, mode := range []candorv1alpha1.FixMode{candorv1alpha1.FixModePullRequest, candorv1alpha1.FixModeSuggest} {
+		var first *candorv1alpha1.SignalPolicy
+		for i := range policies {
+			p := &policies[i]
+			isEnabled := p.Spec.Fixes != nil && p.Spec.Fixes.Mode == mode && slices.Contains(p.Spec.Providers, Provider)
+			if isEnabled && p.DeletionTimestamp.IsZero() && (first == nil || p.Name < first.Name) {
+				first = p
+			}
+		}
+		if first != nil {
+			return first
+		}
+	}
+	return nil
+}
+
+// Specs returns the specs of the ImageUpdates for a namespace's Findings, keyed by name.
+func Specs(policy string, findings []*candorv1alpha1.Finding) map[string]candorv1alpha1.ImageUpdateSpec {
+	byImage := map[string][]*candorv1alpha1.Finding{}
+	for _, f := range findings {
+		if needsUpdate(f) {
+			name := Name(f.Spec.Evidence.Artifact)
+			byImage[name] = append(byImage[name], f)
+		}
+	}
+	specs := make(map[string]candorv1alpha1.ImageUpdateSpec, len(byImage))
+	for name, group := range byImage {
+		slices.SortFunc(group, func(a, b *candorv1alpha1.Finding) int { return cmp.Compare(a.Name, b.Name) })
+		spec, contents := candorv1alpha1.ImageUpdateSpec{Policy: policy}, sets.New[string]()
+		for i, f := range group[:min(len(group), maxContainers)] {
+			source, evidence := f.Spec.Source, f.Spec.Evidence
+			// One digest can have the tags 1.27, 1.27.1 and latest. The most specific one has the most candidates.
+			if tag := TagOf(evidence.Artifact); i == 0 || countParts(tag) > countParts(spec.Image.Tag) {
+				spec.Image = evidence.Artifact
+				spec.Image.Tag = tag
+			}
+			spec.Containers = append(spec.Containers,
+				candorv1alpha1.AffectedContainer{Kind: source.Kind, Name: source.Name, Container: source.Container, Finding: f.Name})
+			contents.Insert(fmt.Sprint(evidence.Digest, evidence.Suppressed, evidence.SuppressedBy, evidence.Exploited, evidence.ExploitedTotal))
+		}
+		spec.EntriesHash = Hash(sets.List(contents)...)
+		specs[name] = spec
+	}
+	return specs
+}
+
+// needsUpdate includes stale Findings, so that a scanner outage does not close pull requests.
+func needsUpdate(f *candorv1alpha1.Finding) bool {
+	isPresent := f.Spec.Observed == candorv1alpha1.OutcomeStillPresent || f.Spec.Observed == candorv1alpha1.OutcomeStale && !f.Spec.WasResolved
+	return isPresent && f.Spec.Source.Provider == Provider && f.Spec.Evidence != nil && f.Spec.Evidence.Artifact.Repository != "" &&
+		findings.IsManaged(f) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
+}

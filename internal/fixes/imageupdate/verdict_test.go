@@ -1,0 +1,94 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/policy"
+)
+
+// newReport parses entries of the form ID/SEVERITY/PACKAGE. IDs that start with KEV are exploited.
+func newReport(os, entries string) *findings.Report {
+	report := &findings.Report{OSFamily: os}
+	for entry := range strings.FieldsSeq(entries) {
+		fields := strings.Split(entry, "/")
+		e := findings.Entry{ID: fields[0], Rank: findings.RankOf(fields[1]), Package: fields[2]}
+		if strings.HasPrefix(e.ID, "KEV") {
+			e.Exploit = &candorv1alpha1.ExploitedVulnerability{ID: e.ID}
+		}
+		report.Entries = append(report.Entries, e)
+	}
+	return report
+}
+
+func newBaseline(os string) Baseline {
+	return Baseline{
+		Report: newReport(os, "A/CRITICAL/ssl A/CRITICAL/crypto KEV1/HIGH/curl B/HIGH/zlib SUPPRESSED/HIGH/xml C/LOW/bash"),
+		Wanted: sets.New("A", "KEV1", "B"), Filter: policy.Filter{MinRank: findings.High},
+	}
+}
+
+func TestVerdictsCompareIDs(t *testing.T) {
+	const unchanged = "A/CRITICAL/ssl KEV1/HIGH/curl "
+	for entries, want := range map[string]string{
+		"":                                    "Better: 2 removes 3 vulnerabilities, 1 of them exploited, and adds none.",
+		"A/CRITICAL/renamed B/HIGH/zlib":      "Better: 2 removes 1 exploited vulnerability and adds none.",
+		unchanged + "N/MEDIUM/x M/LOW/x":      "Better: 2 removes 1 vulnerability and adds 2 (1 medium, 1 low).",
+		"N/HIGH/x":                            "Better: 2 removes 3 vulnerabilities, 1 of them exploited, and adds 1 (1 high).",
+		unchanged + "B/HIGH/zlib":             "Rejected: 2 removes no vulnerabilities.",
+		unchanged + "N/HIGH/x":                "Rejected: 2 adds N (HIGH).",
+		"N/CRITICAL/x":                        "Rejected: 2 adds N (CRITICAL).",
+		"KEV2/LOW/x":                          "Rejected: 2 adds KEV2 (LOW, exploited).",
+		unchanged + "C/LOW/bash C/HIGH/other": "Rejected: 2 adds C (HIGH).",
+	} {
+		c := newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: "2"}, newReport("alpine", entries))
+		NewWithT(t).Expect(string(c.Verdict)+": "+c.Message).To(Equal(want), entries)
+	}
+}
+
+func TestAnUnreadableOrUnscannedImageIsUnknown(t *testing.T) {
+	partial := newReport("alpine", "")
+	partial.IsPartial = true
+	for name, test := range map[string]struct {
+		baseline Baseline
+		report   *findings.Report
+	}{
+		"no report":                {newBaseline("alpine"), nil},
+		"a partial report":         {newBaseline("alpine"), partial},
+		"no operating system":      {newBaseline("alpine"), newReport("", "")},
+		"another operating system": {newBaseline("alpine"), newReport("debian", "")},
+		"nothing detected":         {newBaseline(""), newReport("", "")},
+		"no baseline":              {Baseline{}, newReport("alpine", "")},
+	} {
+		c := test.baseline.Judge(candorv1alpha1.Candidate{Tag: "2", Removed: &candorv1alpha1.VulnerabilitySet{Total: 3}}, test.report)
+		NewWithT(t).Expect(c).To(And(HaveField("Verdict", candorv1alpha1.VerdictUnknown), HaveField("Removed", BeNil())), name)
+	}
+}
+
+func TestAnOpenPullRequestKeepsItsProposalUntilAScanRejectsIt(t *testing.T) {
+	g := NewWithT(t)
+	judge := func(tag string, report *findings.Report) candorv1alpha1.Candidate {
+		return newBaseline("alpine").Judge(candorv1alpha1.Candidate{Tag: tag}, report)
+	}
+	good, best := judge("good", newReport("alpine", "B/HIGH/zlib")), judge("best", newReport("alpine", ""))
+	status := &candorv1alpha1.ImageUpdateStatus{Proposal: &good, Candidates: []candorv1alpha1.Candidate{good, best}}
+	g.Expect(Choose(status).Tag).To(Equal("best"))
+	status.PullRequest = &candorv1alpha1.PullRequestStatus{DeclinedTags: []string{"best"}}
+	g.Expect(Choose(status).Tag).To(Equal("good"))
+	status.PullRequest = &candorv1alpha1.PullRequestStatus{State: candorv1alpha1.PullRequestOpen}
+	g.Expect(Choose(status).Tag).To(Equal("good"))
+	status.Candidates[0] = judge("good", nil)
+	g.Expect(Choose(status)).To(Equal(&good))
+	status.Candidates[0].Digest = "sha256:pushed-again"
+	g.Expect(Choose(status).Tag).To(Equal("best"))
+	status.Candidates[0] = judge("good", newReport("alpine", "N/CRITICAL/x"))
+	g.Expect(Choose(status).Tag).To(Equal("best"))
+}

@@ -1,0 +1,207 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/findings/vex"
+)
+
+// Decision is a rule's effect on one vulnerability in one package.
+type Decision struct {
+	ID        string `json:"id"`
+	Package   string `json:"package"`
+	Installed string `json:"installedVersion"`
+	// Source is KIND/NAME. Author is set only for a VEXSource.
+	Source         string    `json:"source"`
+	Author         string    `json:"author,omitempty"`
+	ExpirationTime time.Time `json:"expirationTime,omitzero"`
+	Justification  string    `json:"justification,omitempty"`
+	Reason         string    `json:"reason,omitempty"`
+}
+
+// ListDecisions returns the rules that suppress each of a Finding's vulnerabilities, and the reasons why the result may be incomplete.
+func (p *Planner) ListDecisions(ctx context.Context, f *candorv1alpha1.Finding) ([]Decision, []string, error) {
+	if f.Spec.Source.Provider != p.ReportType.Provider || f.Spec.Evidence == nil {
+		return nil, nil, fmt.Errorf(
+			"the Finding %[1]s has no vulnerabilities in packages; to see its Suppressions, run: kubectl candor why %[1]s", f.Name)
+	}
+	view, warnings, err := p.read(ctx, f)
+	decisions := []Decision{}
+	if err != nil || view.Report == nil {
+		return decisions, warnings, err
+	}
+	entries, matches := p.matchRules(f, *view.Report)
+	for i, e := range entries {
+		for _, m := range matches[i] {
+			decisions = append(decisions, newDecision(e, m))
+		}
+	}
+	return slices.Compact(decisions), warnings, nil
+}
+
+func newDecision(e findings.Entry, m suppression.Match) Decision {
+	d := Decision{
+		ID: e.ID, Package: e.Package, Installed: e.Installed, Source: m.Rule.Kind + "/" + m.Rule.Name,
+		ExpirationTime: m.Rule.Expiration.UTC(), Justification: string(m.Rule.Spec.Justification), Reason: m.Rule.Spec.Reason,
+	}
+	if m.Statement != nil {
+		d.Author, d.Justification, d.Reason = m.Rule.Source.Status.Author, m.Statement.Justification, m.Statement.Reason
+	}
+	return d
+}
+
+// matchRules returns the selected entries of a report, and the rules that suppress each entry individually or with its Finding.
+func (p *Planner) matchRules(f *candorv1alpha1.Finding, report findings.Report) ([]findings.Entry, [][]suppression.Match) {
+	scanned, entries := p.applyPolicies(f, report)
+	return entries, p.matchEntries(f, scanned, entries)
+}
+
+// matchEntries returns the rules that suppress each entry. scanned is f with the image that has the entries.
+func (p *Planner) matchEntries(f, scanned *candorv1alpha1.Finding, entries []findings.Entry) [][]suppression.Match {
+	rules := p.rules.In(f.Namespace)
+	matches := make([][]suppression.Match, len(entries))
+	for _, m := range suppression.MatchEntries(rules, scanned, entries, p.now) {
+		matches[m.Entry] = append(matches[m.Entry], m)
+	}
+	for i := range rules {
+		if rule := suppression.ForFinding(rules[i:i+1], f, p.now); rule != nil {
+			for entry := range matches {
+				matches[entry] = append(matches[entry], suppression.Match{Entry: entry, Rule: rule})
+			}
+		}
+	}
+	return matches
+}
+
+// installedPackage identifies a package in an image.
+type installedPackage struct {
+	digest, name, version string
+	ecosystem             findings.Ecosystem
+}
+
+func (p *Planner) addPackageURLs(report *unstructured.Unstructured) {
+	digest, _, _ := unstructured.NestedString(report.Object, "report", "artifact", "digest")
+	value, _, _ := unstructured.NestedFieldNoCopy(report.Object, "report", "vulnerabilities")
+	items, _ := value.([]any)
+	for _, item := range items {
+		fields, _ := item.(map[string]any)
+		name, _ := fields["resource"].(string)
+		version, _ := fields["installedVersion"].(string)
+		if purl, _ := fields["packagePURL"].(string); purl != "" {
+			p.packageURLs[installedPackage{digest, name, version, findings.EcosystemOf(purl)}] = purl
+		}
+	}
+}
+
+// assessed is a vulnerability in a package of an image.
+type assessed struct {
+	installedPackage
+	repository, id string
+}
+
+// assessment combines the decisions of all workloads that run an image.
+type assessment struct {
+	// rule is the most cautious of the workloads' Suppressions. It is nil if there are none.
+	rule *suppression.Rule
+	// isOpen is true if no rule suppresses the vulnerability in one of the workloads.
+	isOpen bool
+}
+
+// Assess converts the Suppressions and ClusterSuppressions of the open Findings to VEX. It also returns the reasons why the result may be
+// incomplete. A statement is about an image wherever it runs, so not_affected requires that all of the findings agree.
+func (p *Planner) Assess(ctx context.Context, findings []candorv1alpha1.Finding) ([]vex.Assessment, []string, error) {
+	combined, warnings := map[assessed]assessment{}, []string{}
+	for i := range findings {
+		f := &findings[i]
+		if f.Spec.Source.Provider != p.ReportType.Provider || f.Spec.Evidence == nil || !verify.IsOpen(outcomeOf(f)) {
+			continue
+		}
+		view, gaps, err := p.read(ctx, f)
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, gap := range gaps {
+			warnings = append(warnings, fmt.Sprintf("Finding %s/%s: %s", f.Namespace, f.Name, gap))
+		}
+		for _, report := range view.Reports() {
+			entries, matches := p.matchRules(f, report)
+			for i, e := range entries {
+				// A statement names only the last part of the repository.
+				repository := report.Artifact.Repository[strings.LastIndex(report.Artifact.Repository, "/")+1:]
+				key := assessed{installedPackage{report.Artifact.Digest, e.Package, e.Installed, e.Ecosystem}, repository, e.ID}
+				a := combined[key]
+				combined[key] = assessment{moreCautious(a.rule, chooseRule(matches[i])), a.isOpen || len(matches[i]) == 0}
+			}
+		}
+	}
+	var assessments []vex.Assessment
+	for key, a := range combined {
+		if a.rule == nil {
+			continue
+		}
+		result := vex.Assessment{
+			Image: candorv1alpha1.Artifact{Repository: key.repository, Digest: key.digest}, VulnerabilityID: key.id,
+			PackageURL: vex.TrimPackageURL(p.packageURLs[key.installedPackage]), Status: statusOf(a.rule),
+			Justification: string(a.rule.Spec.Justification), Reason: a.rule.Spec.Reason,
+		}
+		subject := fmt.Sprintf("%s in package %s of image %s", key.id, key.name, key.repository)
+		switch {
+		case key.digest == "" || key.repository == "" || result.PackageURL == "":
+			warnings = append(warnings, subject+" is omitted because the report has no image digest or package URL.")
+		case a.isOpen && result.Status == candorv1alpha1.VEXNotAffected:
+			warnings = append(warnings, subject+" is omitted because it is not suppressed in every workload that runs the image.")
+		default:
+			assessments = append(assessments, result)
+		}
+	}
+	slices.Sort(warnings)
+	if warnings = slices.Compact(warnings); len(warnings) > maxGaps {
+		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s omitted.", formatCount(len(warnings)-maxGaps, "more warning")))
+	}
+	return assessments, warnings, nil
+}
+
+// chooseRule returns the Suppression or ClusterSuppression that determines an entry's status in one workload, or nil. A rule that gives a
+// result of triage takes precedence over one that does not.
+func chooseRule(matches []suppression.Match) *suppression.Rule {
+	var triaged, other *suppression.Rule
+	for _, m := range matches {
+		switch {
+		case m.Statement != nil:
+		case m.Rule.Spec.Category != "" || m.Rule.Spec.Justification != "":
+			triaged = moreCautious(triaged, m.Rule)
+		default:
+			other = cmp.Or(other, m.Rule)
+		}
+	}
+	return cmp.Or(triaged, other)
+}
+
+// moreCautious prefers a rule that is exported as affected, and otherwise a. Either rule may be nil.
+func moreCautious(a, b *suppression.Rule) *suppression.Rule {
+	if a == nil || b != nil && statusOf(a) == candorv1alpha1.VEXNotAffected && statusOf(b) == candorv1alpha1.VEXAffected {
+		return b
+	}
+	return a
+}
+
+func statusOf(r *suppression.Rule) candorv1alpha1.VEXStatus {
+	if r.Spec.Category == candorv1alpha1.CategoryAcceptedRisk || r.Spec.Category == "" && r.Spec.Justification == "" {
+		return candorv1alpha1.VEXAffected
+	}
+	return candorv1alpha1.VEXNotAffected
+}

@@ -1,0 +1,160 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+)
+
+// RuleSet holds the rules that a user can read.
+type RuleSet struct {
+	Rules suppression.Rules
+	// Labels holds the labels of the namespaces. A rule with a namespace selector does not apply in a namespace that is missing.
+	Labels map[string]labels.Set
+}
+
+// NewRuleSet returns a RuleSet without labels. It takes expiration times from the status of the resources, because the status reflects the
+// maximum age in the OperatingPolicy, which most users cannot read.
+func NewRuleSet(resources suppression.Resources) RuleSet {
+	useStatus := func(generation int64, spec *candorv1alpha1.SuppressionSpec, status candorv1alpha1.SuppressionStatus) {
+		if status.ExpirationTime != nil && status.ObservedGeneration == generation {
+			spec.ExpiresAt = status.ExpirationTime
+		}
+	}
+	for i := range resources.Suppressions {
+		s := &resources.Suppressions[i]
+		s.TranslateDeprecated()
+		useStatus(s.Generation, &s.Spec, s.Status)
+	}
+	for i := range resources.ClusterSuppressions {
+		s := &resources.ClusterSuppressions[i]
+		useStatus(s.Generation, &s.Spec.SuppressionSpec, s.Status)
+	}
+	return RuleSet{Rules: suppression.NewRules(resources, 0), Labels: map[string]labels.Set{}}
+}
+
+// In returns the rules that are known to apply in a namespace.
+func (s RuleSet) In(namespace string) suppression.Rules {
+	namespaceLabels, isKnown := s.Labels[namespace]
+	return slices.DeleteFunc(s.Rules.In(namespace, namespaceLabels), func(r suppression.Rule) bool {
+		return r.NamespaceSelector != nil && !isKnown
+	})
+}
+
+// Exception is a row in the output of `kubectl candor suppressions`.
+type Exception struct {
+	Kind      string `json:"kind"`
+	Namespace string `json:"namespace,omitempty"`
+	Name      string `json:"name"`
+	// Covers describes the selectors. It is empty if the user cannot read the resource.
+	Covers []string `json:"covers"`
+	// Findings counts only the Findings that were passed to ListExceptions.
+	Findings       int                                `json:"findings"`
+	ExpirationTime time.Time                          `json:"expirationTime,omitzero"`
+	Category       candorv1alpha1.SuppressionCategory `json:"category,omitempty"`
+	Justification  candorv1alpha1.Justification       `json:"justification,omitempty"`
+	Reason         string                             `json:"reason,omitempty"`
+}
+
+// suppressedMessage matches the message of the Suppressed condition if a ClusterSuppression covers the whole Finding.
+var suppressedMessage = regexp.MustCompile(`^Suppressed by ClusterSuppression/([-.a-z0-9]+)(?: until (\S+))?: (.*)$`)
+
+// listUnreadable returns what f shows about the cluster-scoped rules that suppress it but are missing from rules.
+func listUnreadable(rules suppression.Rules, f *candorv1alpha1.Finding) (unreadable []Exception, coversWholeFinding bool) {
+	for _, reference := range cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).SuppressedBy {
+		if kind, name := suppression.ParseReference(reference); kind != suppression.KindSuppression && rules.Find(reference) == nil {
+			unreadable = append(unreadable, Exception{Kind: kind, Name: name, Covers: []string{}})
+		}
+	}
+	condition := cmp.Or(meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionSuppressed), &metav1.Condition{})
+	parts := suppressedMessage.FindStringSubmatch(condition.Message)
+	if parts == nil || rules.Find(suppression.KindClusterSuppression+"/"+parts[1]) != nil {
+		return unreadable, false
+	}
+	e := Exception{Kind: suppression.KindClusterSuppression, Name: parts[1], Covers: []string{}, Reason: parts[3]}
+	e.ExpirationTime, _ = time.Parse(time.RFC3339, parts[2])
+	return append(unreadable, e), true
+}
+
+// ListExceptions returns the active rules in a namespace, or in all namespaces if namespace is empty. It adds the rules that the user
+// cannot read but that the findings name.
+func (s RuleSet) ListExceptions(namespace string, findings []candorv1alpha1.Finding, now time.Time) []Exception {
+	rules := s.Rules
+	if namespace != "" {
+		rules = s.In(namespace)
+	}
+	exceptions, positions := []Exception{}, map[[3]string]int{}
+	add := func(e Exception, findings int) {
+		key := [3]string{e.Kind, e.Namespace, e.Name}
+		if _, isListed := positions[key]; !isListed {
+			positions[key], exceptions = len(exceptions), append(exceptions, e)
+		}
+		exceptions[positions[key]].Findings += findings
+	}
+	for i := range rules {
+		if rules[i].IsActive(now) {
+			add(describeRule(&rules[i]), 0)
+		}
+	}
+	byNamespace := map[string]suppression.Rules{}
+	for i := range findings {
+		f := &findings[i]
+		if _, isKnown := byNamespace[f.Namespace]; !isKnown {
+			byNamespace[f.Namespace] = s.In(f.Namespace)
+		}
+		named := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).SuppressedBy
+		for _, r := range byNamespace[f.Namespace] {
+			if r.IsActive(now) && (slices.Contains(named, r.Reference()) || r.SelectsWholeFindings() && r.Selects(f)) {
+				add(Exception{Kind: r.Kind, Namespace: r.Namespace, Name: r.Name}, 1)
+			}
+		}
+		unreadable, _ := listUnreadable(byNamespace[f.Namespace], f)
+		for _, e := range unreadable {
+			add(e, 1)
+		}
+	}
+	return exceptions
+}
+
+func describeRule(r *suppression.Rule) Exception {
+	e := Exception{
+		Kind: r.Kind, Namespace: r.Namespace, Name: r.Name, ExpirationTime: r.Expiration.UTC(),
+		Category: r.Spec.Category, Justification: r.Spec.Justification, Reason: r.Spec.Reason,
+	}
+	if r.Source != nil {
+		e.Covers = append(e.Covers, formatCount(len(r.Source.Status.Statements), "statement"))
+		e.Reason = "OpenVEX document by " + cmp.Or(r.Source.Status.Author, "an unknown author")
+	}
+	add := func(prefix string, values ...string) {
+		if text := strings.Join(values, ","); text != "" {
+			e.Covers = append(e.Covers, prefix+text)
+		}
+	}
+	add("", r.Spec.VulnerabilityIDs...)
+	add("packages ", r.Spec.Packages...)
+	add("images ", r.Spec.ImageRepositories...)
+	add("fingerprint ", fmt.Sprintf("%.12s", r.Spec.Fingerprint))
+	if w := r.Spec.Workload; w != nil {
+		add("", w.Kind+"/"+w.Name)
+	}
+	if r.NamespaceSelector != nil {
+		add("namespaces ", r.NamespaceSelector.String())
+	}
+	if r.Spec.UntilFixAvailable {
+		add("", "until a fix is available")
+	}
+	return e
+}

@@ -1,0 +1,68 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// RankFindings returns a Problem for every Finding, in the order of CompareUrgency. Unlike RankProblems, it neither groups nor omits any.
+func RankFindings(findings []candorv1alpha1.Finding, now time.Time) []*Problem {
+	problems := make([]*Problem, len(findings))
+	for i := range findings {
+		p := newProblem(&findings[i], now)
+		if p.Reason = p.finding.Spec.Summary; p.State() == candorv1alpha1.FindingOpen {
+			p.Reason = describeUrgency(p, now)
+		}
+		problems[i] = &p
+	}
+	slices.SortFunc(problems, CompareUrgency)
+	return problems
+}
+
+// CompareUrgency sorts open Problems like RankProblems. The others follow, starting with the one that changed last.
+func CompareUrgency(a, b *Problem) int {
+	isOpenA, isOpenB := a.State() == candorv1alpha1.FindingOpen, b.State() == candorv1alpha1.FindingOpen
+	if isOpenA && isOpenB {
+		return compareProblems(*a, *b)
+	}
+	return cmp.Or(
+		trueFirst(isOpenA, isOpenB), b.finding.Status.LastChangeTime.Compare(a.finding.Status.LastChangeTime.Time),
+		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Finding, b.Finding),
+	)
+}
+
+// Resource returns the Finding that represents the Problem.
+func (p *Problem) Resource() *candorv1alpha1.Finding { return p.finding }
+
+// State returns the state of the Problem's Finding, even if Candor has not written the status yet.
+func (p *Problem) State() candorv1alpha1.FindingState {
+	switch outcome := outcomeOf(p.finding); {
+	case !verify.IsOpen(outcome):
+		return candorv1alpha1.FindingState(outcome)
+	case isSuppressed(p.finding):
+		return candorv1alpha1.FindingSuppressed
+	default:
+		return candorv1alpha1.FindingOpen
+	}
+}
+
+// ImageOf returns the name of a Finding's image, or an empty string.
+func ImageOf(f *candorv1alpha1.Finding) string {
+	if f.Spec.Evidence == nil {
+		return ""
+	}
+	return formatImage(f.Spec.Evidence.Artifact)
+}
+
+func isSuppressed(f *candorv1alpha1.Finding) bool {
+	return meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed)
+}

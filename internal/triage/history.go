@@ -1,0 +1,295 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+const (
+	// maxEvents is the maximum number of events that `kubectl candor why` prints.
+	maxEvents = 10
+	// maxTextBytes is the maximum length of an event message or a hypothesis in the output, in bytes.
+	maxTextBytes = 300
+)
+
+// History holds a Finding and the resources that explain its state. Resources that the user cannot read are omitted.
+type History struct {
+	Finding         *candorv1alpha1.Finding
+	Policies        []candorv1alpha1.SignalPolicy
+	OperatingPolicy *candorv1alpha1.OperatingPolicy
+	Rules           suppression.Rules
+	Explanation     *candorv1alpha1.Explanation
+	Events          []corev1.Event
+	// Others holds the Findings in the same namespace. It is needed only if Finding was replaced.
+	Others []candorv1alpha1.Finding
+}
+
+// Step is a row in the output of `kubectl candor why`.
+type Step struct {
+	Name string `json:"name"`
+	// Result is "yes", "no", "unknown" or a relative time, such as "3d ago".
+	Result string `json:"result"`
+	Reason string `json:"reason"`
+}
+
+const (
+	yes     = "yes"
+	no      = "no"
+	unknown = "unknown"
+)
+
+// Steps returns the Finding's history as a list of steps, each with a reason.
+func (h *History) Steps(now time.Time) []Step {
+	if h.Finding.Spec.Observed == candorv1alpha1.OutcomeReplaced { // the other steps continue in the new Finding
+		return append([]Step{h.seenStep(now), h.replacedStep()}, h.eventSteps(now)...)
+	}
+	return slices.Concat(
+		[]Step{h.seenStep(now), h.exploitedStep()}, h.notifiedSteps(), []Step{h.explainedStep(), h.suppressedStep(now), h.dueStep(now)}, h.eventSteps(now),
+	)
+}
+
+func (h *History) seenStep(now time.Time) Step {
+	status := h.Finding.Status
+	if status.FirstSeenTime.IsZero() {
+		return Step{"Seen", unknown, "Candor has not processed the Finding yet. Check that Candor is running."}
+	}
+	reason := fmt.Sprintf("First detected at %s.", formatTime(status.FirstSeenTime))
+	if verified := h.findCondition(candorv1alpha1.ConditionVerified); verified != nil {
+		reason += " " + verified.Message
+	}
+	if observed := h.Finding.Spec.ObservedReason; !strings.Contains(reason, observed) { // the condition usually repeats it
+		reason += " " + observed
+	}
+	return Step{"Seen", FormatAge(status.FirstSeenTime.Time, now), reason}
+}
+
+func (h *History) replacedStep() Step {
+	old := h.Finding.Spec.Source
+	for i := range h.Others {
+		f := &h.Others[i]
+		source, isSuccessor := f.Spec.Source, slices.Contains(findings.WorkloadsOf(f), findings.WorkloadsOf(h.Finding)[0])
+		if isSuccessor && source.Provider == old.Provider && source.Container == old.Container && f.Spec.Observed != candorv1alpha1.OutcomeReplaced {
+			return Step{"Replaced", yes, fmt.Sprintf(
+				"The history continues in the Finding for %s/%s: kubectl candor why %s -n %s", source.Kind, source.Name, f.Name, f.Namespace)}
+		}
+	}
+	return Step{"Replaced", yes, "This does not mean that the problem was fixed. To list the current Findings, run: kubectl get findings -n " +
+		h.Finding.Namespace}
+}
+
+func (h *History) exploitedStep() Step {
+	var known []string
+	if evidence := h.Finding.Spec.Evidence; evidence != nil {
+		for _, v := range evidence.Exploited {
+			text := fmt.Sprintf("%s has been in the KEV catalog since %s", v.ID, v.DateAdded)
+			if v.Ransomware {
+				text += " and is used in ransomware attacks"
+			}
+			known = append(known, text)
+		}
+	}
+	if omitted := h.Finding.Spec.Evidence.CountOmittedExploits(); omitted > 0 {
+		known = append(known, fmt.Sprintf("and %d more", omitted))
+	}
+	if len(known) > 0 {
+		return Step{"Exploited", yes, strings.Join(known, "; ") + "."}
+	}
+	if reason := DescribeMissingExploitData(h.OperatingPolicy); reason != "" {
+		return Step{"Exploited", unknown, reason}
+	}
+	if !verify.IsOpen(h.Finding.Status.VerificationOutcome) || provider.ClassOf(h.Finding.Spec.Source.Provider) != findings.ClassVulnerability {
+		return Step{"Exploited", unknown, "Only open Findings from the trivy provider are checked against each new KEV catalog."}
+	}
+	if evidence := h.Finding.Spec.Evidence; evidence != nil && evidence.Suppressed > 0 {
+		return Step{"Exploited", unknown, "None of the unsuppressed entries have known exploits."}
+	}
+	if evidence := h.Finding.Spec.Evidence; evidence != nil {
+		// Trivy reports the vulnerabilities of some distributions, such as SUSE, by advisory ID.
+		for _, entry := range evidence.Top {
+			if !strings.HasPrefix(entry.ID, "CVE-") {
+				reason := fmt.Sprintf("The KEV catalog lists only CVE IDs, so it does not cover entries such as %s.", entry.ID)
+				return Step{"Exploited", unknown, reason}
+			}
+		}
+	}
+	return Step{"Exploited", no, "No known exploits."}
+}
+
+// DescribeMissingExploitData explains why Findings may lack exploit data. It returns an empty string if the data is up to date.
+func DescribeMissingExploitData(operatingPolicy *candorv1alpha1.OperatingPolicy) string {
+	if operatingPolicy == nil {
+		return "The OperatingPolicy does not exist or could not be read."
+	}
+	available := meta.FindStatusCondition(operatingPolicy.Status.Conditions, candorv1alpha1.ConditionExploitDataAvailable)
+	switch {
+	case operatingPolicy.Spec.ExploitData == nil || operatingPolicy.Spec.ExploitData.KEV == nil:
+		return "The OperatingPolicy does not set spec.exploitData.kev."
+	case available == nil:
+		return "Candor has not read the exploit data yet."
+	case available.Status != metav1.ConditionTrue:
+		return available.Message
+	default:
+		return ""
+	}
+}
+
+func (h *History) notifiedSteps() []Step {
+	var steps []Step
+	for i := range h.Policies {
+		for _, sink := range notify.SinksOf(&h.Policies[i]) {
+			isNotified, reason := notify.Target{Policy: &h.Policies[i], Sink: sink}.DescribeDelivery(h.Finding)
+			result := no
+			if isNotified {
+				result = yes
+			}
+			name := h.Policies[i].Name
+			if policy.IsCluster(&h.Policies[i]) {
+				name = policy.Describe(&h.Policies[i])
+			}
+			steps = append(steps, Step{"Notified", result, fmt.Sprintf("%s/%s: %s", name, sink.Name, reason)})
+		}
+	}
+	for _, name := range policy.UnreadClusterNames(h.Policies, h.Finding) {
+		reason := fmt.Sprintf("ClusterSignalPolicy %s selects this Finding. You do not have permission to read the policy.", name)
+		steps = append(steps, Step{"Notified", unknown, reason})
+	}
+	if len(steps) == 0 && h.Policies == nil {
+		return []Step{{"Notified", unknown, "There are no SignalPolicies in this namespace, or you do not have permission to list them."}}
+	}
+	if len(steps) == 0 {
+		return []Step{{"Notified", no, "No policy for this namespace defines a notification sink."}}
+	}
+	return steps
+}
+
+func (h *History) explainedStep() Step {
+	explained := h.findCondition(candorv1alpha1.ConditionExplained)
+	if explained == nil {
+		return Step{"Explained", no, "No model is configured. Set spec.model in the OperatingPolicy."}
+	}
+	if explained.Status == metav1.ConditionTrue {
+		reason := explained.Message
+		if len(h.Finding.Status.Hypotheses) > 0 {
+			reason += " " + findings.Clean(h.Finding.Status.Hypotheses[0].Cause, maxTextBytes)
+		}
+		return Step{"Explained", yes, reason}
+	}
+	reason := explained.Message
+	if explained.Reason == candorv1alpha1.ReasonPending {
+		for _, c := range h.delayConditions() {
+			reason += " " + c.Message
+		}
+	}
+	return Step{"Explained", no, reason}
+}
+
+// delayConditions returns the conditions that describe why an explanation is delayed.
+func (h *History) delayConditions() []metav1.Condition {
+	var all, delays []metav1.Condition
+	for i := range h.Policies {
+		all = append(all, h.Policies[i].Status.Conditions...)
+	}
+	if h.OperatingPolicy != nil {
+		all = append(all, h.OperatingPolicy.Status.Conditions...)
+	}
+	for _, c := range all {
+		if (c.Type == candorv1alpha1.ConditionBudgetExhausted || c.Type == candorv1alpha1.ConditionLLMPaused) && c.Status == metav1.ConditionTrue {
+			delays = append(delays, c)
+		}
+	}
+	if h.Explanation != nil {
+		if ready := meta.FindStatusCondition(h.Explanation.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil {
+			delays = append(delays, *ready)
+		}
+	}
+	return delays
+}
+
+func (h *History) suppressedStep(now time.Time) Step {
+	step := Step{"Suppressed", no, "No Suppression matches the whole Finding."}
+	if suppressed := h.findCondition(candorv1alpha1.ConditionSuppressed); suppressed != nil {
+		step.Reason = suppressed.Message
+		if suppressed.Status == metav1.ConditionTrue {
+			step.Result = yes
+			return step
+		}
+	}
+	if e := h.Finding.Spec.Evidence; e != nil && e.Suppressed > 0 {
+		step.Reason += fmt.Sprintf(" %d of %d entries are suppressed by: %s.", e.Suppressed, e.Total, strings.Join(e.SuppressedBy, ", "))
+	}
+	for _, r := range h.Rules {
+		if r.Selects(h.Finding) && !r.Expiration.IsZero() && r.Expiration.Before(now) {
+			step.Reason += fmt.Sprintf(" %s %s expired at %s.", r.Kind, r.Name, formatTime(metav1.NewTime(r.Expiration)))
+		}
+	}
+	return step
+}
+
+func (h *History) dueStep(now time.Time) Step {
+	due := h.Finding.Status.DueTime
+	switch {
+	case !due.IsZero():
+		reason := fmt.Sprintf("The deadline is %s.", formatTime(due))
+		if overdue := h.findCondition(candorv1alpha1.ConditionOverdue); overdue != nil {
+			reason = overdue.Message
+		}
+		if ids := h.DueFirst(); len(ids) > 0 {
+			reason += fmt.Sprintf(" Due first: %s.", FormatNames(ids))
+		}
+		if due.Time.Before(now) {
+			return Step{"Due", FormatAge(due.Time, now), reason}
+		}
+		return Step{"Due", "in " + duration.HumanDuration(due.Sub(now)), reason}
+	case !verify.IsOpen(h.Finding.Status.VerificationOutcome):
+		return Step{"Due", no, "Only open Findings have a deadline."}
+	case meta.IsStatusConditionTrue(h.Finding.Status.Conditions, candorv1alpha1.ConditionSuppressed):
+		return Step{"Due", no, "Suppressed Findings have no deadline."}
+	default:
+		return Step{"Due", no, fmt.Sprintf("No SignalPolicy that selects this Finding sets a deadline for severity %s in spec.deadlines.", h.Finding.Status.Severity)}
+	}
+}
+
+// eventSteps returns the Finding's most recent events in chronological order.
+func (h *History) eventSteps(now time.Time) []Step {
+	sorted := slices.SortedFunc(slices.Values(h.Events), func(a, b corev1.Event) int { return eventTime(a).Compare(eventTime(b)) })
+	var steps []Step
+	for _, e := range sorted[max(0, len(sorted)-maxEvents):] {
+		steps = append(steps, Step{"Event", FormatAge(eventTime(e), now), e.Reason + ": " + findings.Clean(e.Message, maxTextBytes)})
+	}
+	return steps
+}
+
+func eventTime(e corev1.Event) time.Time {
+	if e.Series != nil {
+		return e.Series.LastObservedTime.Time
+	}
+	return cmp.Or(e.EventTime.Time, e.LastTimestamp.Time)
+}
+
+func (h *History) findCondition(name string) *metav1.Condition {
+	return meta.FindStatusCondition(h.Finding.Status.Conditions, name)
+}
+
+// FormatAge returns a text such as "3d ago". A time in the future, which clock skew can cause, counts as now.
+func FormatAge(t, now time.Time) string { return duration.HumanDuration(max(now.Sub(t), 0)) + " ago" }
+
+func formatTime(t metav1.Time) string { return t.UTC().Format("2006-01-02 15:04 UTC") }

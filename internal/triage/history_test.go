@@ -1,0 +1,120 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
+)
+
+func withCondition(condition string, status metav1.ConditionStatus, reason, message string) findingOption {
+	return func(f *candorv1alpha1.Finding) {
+		f.Status.Conditions = append(f.Status.Conditions, metav1.Condition{Type: condition, Status: status, Reason: reason, Message: message})
+	}
+}
+
+func TestEachStepHasAReason(t *testing.T) {
+	pending := withCondition(candorv1alpha1.ConditionExplained, metav1.ConditionFalse, candorv1alpha1.ReasonPending, "The LLM has not responded yet.")
+	exhausted := builder.Policy("team-a", "default", []string{"trivy"}, func(p *candorv1alpha1.SignalPolicy) {
+		p.Status.Conditions = []metav1.Condition{{Type: candorv1alpha1.ConditionBudgetExhausted, Status: metav1.ConditionTrue, Message: "The budget resets at 13:00."}}
+	})
+	operatingPolicy := func(conditions ...metav1.Condition) *candorv1alpha1.OperatingPolicy {
+		p := &candorv1alpha1.OperatingPolicy{Status: candorv1alpha1.OperatingPolicyStatus{Conditions: conditions}}
+		p.Spec.ExploitData = &candorv1alpha1.ExploitData{KEV: &candorv1alpha1.DataSource{File: "kev.json"}}
+		return p
+	}
+	expired := builder.Suppression("team-a", "old", "", func(s *candorv1alpha1.Suppression) {
+		s.Spec.Workload = &candorv1alpha1.WorkloadReference{Kind: "Deployment", Name: "web"}
+		s.Spec.ExpiresAt = new(daysFromNoon(-3))
+	})
+	for name, test := range map[string]struct {
+		changes      []findingOption
+		history      History
+		step, result string
+	}{
+		"seen": {
+			changes: []findingOption{withCondition(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", "Present in the latest VulnerabilityReport.")},
+			step:    "Seen", result: "24h ago",
+		},
+		"exploited": {changes: []findingOption{withExploits(xz)}, step: "Exploited", result: yes},
+		"without exploit data": {
+			history: History{OperatingPolicy: &candorv1alpha1.OperatingPolicy{}},
+			step:    "Exploited", result: unknown,
+		},
+		"before the first download": {
+			history: History{OperatingPolicy: operatingPolicy()}, step: "Exploited", result: unknown,
+		},
+		"with outdated exploit data": {
+			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionFalse, Message: "The data is 9 days old."})},
+			step:    "Exploited", result: unknown,
+		},
+		"not exploited": {
+			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
+			step:    "Exploited", result: no,
+		},
+		"with an advisory ID instead of a CVE ID": {
+			changes: []findingOption{func(f *candorv1alpha1.Finding) {
+				f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: "SUSE-SU-2023:3794-1"}}
+			}},
+			history: History{OperatingPolicy: operatingPolicy(metav1.Condition{Type: candorv1alpha1.ConditionExploitDataAvailable, Status: metav1.ConditionTrue})},
+			step:    "Exploited", result: unknown,
+		},
+		"without a readable policy": {step: "Notified", result: unknown},
+		"without a sink":            {history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}}, step: "Notified", result: no},
+		"without a model":           {step: "Explained", result: no},
+		"with an exhausted budget": {
+			changes: []findingOption{pending}, history: History{Policies: []candorv1alpha1.SignalPolicy{*exhausted}},
+			step: "Explained", result: no,
+		},
+		"suppressed": {changes: []findingOption{markSuppressed}, step: "Suppressed", result: yes},
+		"after a Suppression expired": {
+			history: History{Rules: suppression.Rules{suppression.RuleOf(expired, 0)}},
+			step:    "Suppressed", result: no,
+		},
+		"due":                 {changes: []findingOption{withDeadlineInDays(3)}, step: "Due", result: "in 3d"},
+		"overdue":             {changes: []findingOption{withDeadlineInDays(-3)}, step: "Due", result: "3d ago"},
+		"without a deadline":  {step: "Due", result: no},
+		"with a recent event": {history: History{Events: []corev1.Event{{Reason: "Recurred", Message: "Detected\nagain", LastTimestamp: daysFromNoon(-1)}}}, step: "Event", result: "24h ago"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFinding("web", "HIGH", test.changes...)
+			test.history.Finding = &f
+			NewWithT(t).Expect(test.history.Steps(noon)).To(ContainElement(And(
+				HaveField("Name", test.step), HaveField("Result", test.result), HaveField("Reason", golden.Message(t)),
+			)))
+		})
+	}
+}
+
+func TestTheObservedReasonIsShownOnce(t *testing.T) {
+	const reason = "Pod web-a still runs the old image."
+	for _, message := range []string{reason, "Present in the latest VulnerabilityReport."} {
+		f := newFinding("web", "HIGH", withCondition(candorv1alpha1.ConditionVerified, metav1.ConditionTrue, "StillPresent", message))
+		f.Spec.ObservedReason = reason
+		NewWithT(t).Expect(strings.Count((&History{Finding: &f}).Steps(noon)[0].Reason, reason)).To(Equal(1))
+	}
+}
+
+func TestAReplacedFindingRefersToItsSuccessor(t *testing.T) {
+	g, old, successor := NewWithT(t), newFinding("shop-1", "HIGH"), newFinding("shop", "HIGH")
+	old.Spec.Observed, successor.Spec.Replaces = candorv1alpha1.OutcomeReplaced, findings.WorkloadsOf(&old)
+	sidecar := *successor.DeepCopy()
+	sidecar.Name, sidecar.Spec.Source.Container = "shop-sidecar", "sidecar"
+	h := History{Finding: &old, Others: []candorv1alpha1.Finding{old, sidecar, successor}}
+	g.Expect(h.Steps(noon)).To(HaveExactElements(HaveField("Name", "Seen"), Step{
+		"Replaced", yes, "The history continues in the Finding for Deployment/shop: kubectl candor why shop -n team-a",
+	}))
+	h.Others = nil
+	g.Expect(h.Steps(noon)[1].Reason).To(HaveSuffix("kubectl get findings -n team-a"))
+}

@@ -1,0 +1,181 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// Planner computes upgrade plans from the reports, because a Finding holds only some of its entries. Add the workloads and the reports
+// in any order before calling Plan or RankImages.
+type Planner struct {
+	// Workloads takes the workloads and pods. Do not add reports to it.
+	Workloads *Search
+	// ReportType is the type of the reports that name packages and versions.
+	ReportType findings.ReportType
+
+	policies policy.Set
+	rules    RuleSet
+	// packageURLs holds the package URLs in the reports, which entries omit.
+	packageURLs map[installedPackage]string
+	now         time.Time
+}
+
+// NewPlanner returns a Planner for Findings in the namespaces of the policies.
+func NewPlanner(policies policy.Set, rules RuleSet, now time.Time) *Planner {
+	p := &Planner{
+		Workloads: NewSearch(""), ReportType: trivy.Vulnerabilities(), now: now,
+		policies: policies, rules: rules, packageURLs: map[installedPackage]string{},
+	}
+	return p
+}
+
+// AddReport adds a report of p.ReportType.
+func (p *Planner) AddReport(object *unstructured.Unstructured) {
+	p.addPackageURLs(object)
+	if compacted, err := p.ReportType.Compact(object); err == nil {
+		object = compacted.(*unstructured.Unstructured)
+	}
+	subjects, _ := p.ReportType.Subjects(object) // the reader returns a Gap for an invalid report
+	for _, subject := range subjects {
+		p.Workloads.inventory.addReport(p.ReportType.Provider, reader.Translate(p.ReportType, object, subject))
+	}
+}
+
+// FindingPlan is the complete upgrade plan for a Finding.
+type FindingPlan struct {
+	Namespace   string `json:"namespace"`
+	Finding     string `json:"finding"`
+	Workload    string `json:"workload"`
+	Image       string `json:"image,omitempty"`
+	EndOfLifeOS string `json:"endOfLifeOS,omitempty"`
+	// Update is set if Candor searches for a better version of the image.
+	Update *Update `json:"update,omitempty"`
+	upgrade.Plan
+	// StoredSteps holds the steps in the Finding. It is set in place of Plan if there is no report.
+	StoredSteps []candorv1alpha1.UpgradeStep `json:"storedSteps,omitempty"`
+	// Suppressed is the number of entries that the plan omits because they are suppressed.
+	Suppressed int `json:"suppressed"`
+	// Warnings lists the reasons why the plan may be incomplete.
+	Warnings []string `json:"warnings"`
+}
+
+// Plan returns the plan for an open or stale Finding with vulnerabilities in packages. It returns an error for other Findings.
+func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingPlan, error) {
+	if f.Spec.Source.Provider != p.ReportType.Provider || f.Spec.Evidence == nil {
+		return FindingPlan{}, fmt.Errorf("the Finding %s has no package versions; only Findings from the %s provider have an upgrade plan",
+			f.Name, p.ReportType.Provider)
+	}
+	if outcome := outcomeOf(f); !verify.IsOpen(outcome) && outcome != candorv1alpha1.OutcomeStale {
+		return FindingPlan{}, fmt.Errorf(
+			"the Finding %s is %s and has no upgrade plan; to list the open Findings, run: kubectl candor top", f.Name, outcome)
+	}
+	plan := FindingPlan{
+		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name,
+		Image: formatImage(f.Spec.Evidence.Artifact), Plan: upgrade.Compute(nil), Warnings: []string{},
+	}
+	if p.isSuppressed(f) {
+		plan.Suppressed = int(f.Spec.Evidence.Total)
+		return plan, nil
+	}
+	view, warnings, err := p.read(ctx, f)
+	if err != nil {
+		return FindingPlan{}, err
+	}
+	plan.Warnings = append(plan.Warnings, warnings...)
+	if view.Report != nil {
+		selected := p.selectEntries(f, *view.Report)
+		plan.Plan, plan.Suppressed, plan.EndOfLifeOS = upgrade.Compute(selected.Remaining), selected.Suppressed, view.Report.EndOfLifeOS
+		plan.Image = formatImage(view.Report.Artifact)
+	} else if stored := f.Spec.UpgradePlan; stored != nil {
+		plan.StoredSteps, plan.Suppressed, plan.EndOfLifeOS = stored.Steps, int(f.Spec.Evidence.Suppressed), stored.EndOfLifeOS
+		plan.Warnings = append(plan.Warnings, fmt.Sprintf(
+			"The Finding stores %d of %s.", len(stored.Steps), formatCount(int(stored.TotalSteps), "upgrade")))
+	}
+	return plan, nil
+}
+
+func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {
+	rules := p.rules.In(f.Namespace)
+	_, isSuppressed := listUnreadable(rules, f)
+	return isSuppressed || suppression.ForFinding(rules, f, p.now) != nil
+}
+
+// read returns the reports for f, and the reasons why they may lack some of its entries.
+func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view reader.View, warnings []string, err error) {
+	if view, err = (reader.Reader{Cluster: p.Workloads.inventory}).Read(ctx, p.ReportType, findings.IdentityOf(f)); err != nil {
+		return view, nil, err
+	}
+	switch {
+	case view.Report == nil:
+		warnings = append(warnings, fmt.Sprintf("No usable %s was found.", p.ReportType.Kind.Kind))
+	case view.Gap != nil:
+		warnings = append(warnings, view.Gap.Message)
+	case f.Spec.ObservedReason != "":
+		warnings = append(warnings, f.Spec.ObservedReason)
+	}
+	if omitted := f.Spec.Evidence.CountOmittedExploits(); omitted > 0 && view.Report != nil {
+		warnings = append(warnings, fmt.Sprintf(
+			"The counts of exploited vulnerabilities omit %s that the Finding does not name.", formatCount(omitted, "known exploit")))
+	}
+	unreadable, _ := listUnreadable(p.rules.In(f.Namespace), f)
+	for _, e := range unreadable {
+		warnings = append(warnings, fmt.Sprintf("You cannot read %s %s, so its entries count as not suppressed.", e.Kind, e.Name))
+	}
+	return view, warnings, nil
+}
+
+// selectEntries applies the SignalPolicies and Suppressions to a report about f's container.
+func (p *Planner) selectEntries(f *candorv1alpha1.Finding, report findings.Report) suppression.EntryResult {
+	scanned, entries := p.applyPolicies(f, report)
+	return suppression.ForEntries(p.rules.In(f.Namespace), scanned, entries, p.now)
+}
+
+// applyPolicies returns a copy of f that names the report's image, and the report's selected entries.
+func (p *Planner) applyPolicies(f *candorv1alpha1.Finding, report findings.Report) (*candorv1alpha1.Finding, []findings.Entry) {
+	entries := slices.Clone(report.Entries)
+	exploits.Data{}.AnnotateEntries(entries, f.Spec.Evidence)
+	policies := p.policies.For(findings.IdentityOf(f))
+	filter, isSelected := policy.FilterFor(policies, p.ReportType.Provider)
+	if stored := policy.ParseSelection(f.Spec.Selection); stored != nil && len(policy.UnreadClusterNames(policies, f)) > 0 {
+		filter, isSelected = *stored, true
+	}
+	if !isSelected {
+		return f, nil
+	}
+	scanned := *f // during a rollout, the Finding can name another image
+	scanned.Spec.Evidence = new(*f.Spec.Evidence)
+	scanned.Spec.Evidence.Artifact = report.Artifact
+	return &scanned, filter.Select(entries).Entries
+}
+
+// formatImage returns an image's name with its tag, or with its digest if it has no tag.
+func formatImage(a candorv1alpha1.Artifact) string {
+	name := strings.TrimPrefix(a.Registry+"/"+a.Repository, "/")
+	switch {
+	case a.Repository == "" || cmp.Or(a.Tag, a.Digest) == "":
+		return strings.TrimSuffix(name, "/")
+	case a.Tag == "":
+		return name + "@" + a.Digest
+	default:
+		return name + ":" + a.Tag
+	}
+}

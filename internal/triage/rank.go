@@ -1,0 +1,159 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package triage answers questions about Findings and reports: what to fix first, where a vulnerability is, and what happened to a
+// Finding. It does not access the cluster.
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// Problem is a group of open Findings with the same provider and entries. The most urgent Finding represents the group. A single fix
+// usually resolves the whole group.
+type Problem struct {
+	Namespace string                  `json:"namespace"`
+	Finding   string                  `json:"finding"`
+	Workload  string                  `json:"workload"`
+	Severity  candorv1alpha1.Severity `json:"severity"`
+	// Reason explains the Problem's position in the ranking.
+	Reason string `json:"reason"`
+	// Exploited lists the IDs of vulnerabilities with known exploits. If the list omits some of them, ExploitedTotal is their full number.
+	Exploited      []string    `json:"exploited,omitempty"`
+	ExploitedTotal int32       `json:"exploitedTotal,omitempty"`
+	EPSSPercentile int32       `json:"epssPercentile,omitempty"`
+	IsOverdue      bool        `json:"overdue"`
+	DueTime        metav1.Time `json:"dueTime,omitzero"`
+	// Fixable is the number of entries for which a fix is available.
+	Fixable int32 `json:"fixable"`
+	// OtherWorkloads lists the remaining workloads in the group as NAMESPACE/KIND/NAME.
+	OtherWorkloads []string `json:"otherWorkloads,omitempty"`
+	// Update is set if a better image is known.
+	Update *Update `json:"update,omitempty"`
+
+	finding *candorv1alpha1.Finding
+}
+
+// RankProblems groups the open, unsuppressed Findings by content. It returns one Problem per group, most urgent first.
+func RankProblems(findings []candorv1alpha1.Finding, now time.Time) []Problem {
+	groups := map[string][]Problem{}
+	for i := range findings {
+		f := &findings[i]
+		if verify.IsOpen(f.Status.VerificationOutcome) && !meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionSuppressed) {
+			key := contentKey(f)
+			groups[key] = append(groups[key], newProblem(f, now))
+		}
+	}
+	problems := make([]Problem, 0, len(groups))
+	for _, group := range groups {
+		slices.SortFunc(group, compareProblems)
+		first := group[0]
+		for _, other := range group[1:] {
+			if other.Namespace != first.Namespace || other.Workload != first.Workload {
+				first.OtherWorkloads = append(first.OtherWorkloads, other.Namespace+"/"+other.Workload)
+			}
+		}
+		slices.Sort(first.OtherWorkloads)
+		first.OtherWorkloads = slices.Compact(first.OtherWorkloads)
+		first.Reason = describeUrgency(first, now)
+		problems = append(problems, first)
+	}
+	slices.SortFunc(problems, compareProblems)
+	return problems
+}
+
+// contentKey returns the grouping key for f. Findings with the same provider and entries share a key.
+func contentKey(f *candorv1alpha1.Finding) string {
+	if f.Spec.Evidence == nil || f.Spec.Evidence.Digest == "" {
+		return f.Namespace + "/" + f.Name
+	}
+	return f.Spec.Source.Provider + " " + cmp.Or(f.Spec.Evidence.VersionlessDigest, f.Spec.Evidence.Digest)
+}
+
+func newProblem(f *candorv1alpha1.Finding, now time.Time) Problem {
+	p := Problem{
+		Namespace: f.Namespace, Finding: f.Name, Workload: f.Spec.Source.Kind + "/" + f.Spec.Source.Name, Severity: f.Status.Severity,
+		DueTime: f.Status.DueTime, IsOverdue: !f.Status.DueTime.IsZero() && f.Status.DueTime.Time.Before(now), finding: f,
+	}
+	if e := f.Spec.Evidence; e != nil {
+		p.Fixable, p.EPSSPercentile, p.ExploitedTotal = e.Fixable, e.EPSSPercentile, e.ExploitedTotal
+		for _, vulnerability := range e.Exploited {
+			p.Exploited = append(p.Exploited, vulnerability.ID)
+		}
+	}
+	return p
+}
+
+func trueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	default:
+		return 1
+	}
+}
+
+func compareProblems(a, b Problem) int {
+	deadline := func(p Problem) int64 {
+		if p.DueTime.IsZero() {
+			return 1<<63 - 1
+		}
+		return p.DueTime.Unix()
+	}
+	return cmp.Or(
+		trueFirst(len(a.Exploited) > 0, len(b.Exploited) > 0),
+		trueFirst(a.IsOverdue, b.IsOverdue),
+		cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity))),
+		cmp.Compare(b.EPSSPercentile, a.EPSSPercentile),
+		trueFirst(a.Fixable > 0, b.Fixable > 0),
+		cmp.Compare(len(b.OtherWorkloads), len(a.OtherWorkloads)),
+		cmp.Compare(deadline(a), deadline(b)),
+		a.finding.Status.FirstSeenTime.Compare(b.finding.Status.FirstSeenTime.Time),
+		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Finding, b.Finding),
+	)
+}
+
+// describeUrgency returns the value of Problem.Reason, such as "overdue by 5d; 1 high; 1 fixable".
+func describeUrgency(p Problem, now time.Time) string {
+	var parts []string
+	if len(p.Exploited) > 0 {
+		parts = append(parts, "exploited: "+p.Exploited[0]+formatOmitted(len(p.Exploited)-1+p.finding.Spec.Evidence.CountOmittedExploits()))
+	}
+	if p.IsOverdue {
+		parts = append(parts, "overdue by "+duration.HumanDuration(now.Sub(p.DueTime.Time)))
+	} else if !p.DueTime.IsZero() {
+		parts = append(parts, "due in "+duration.HumanDuration(p.DueTime.Sub(now)))
+	}
+	if p.EPSSPercentile > 0 && len(p.Exploited) == 0 {
+		parts = append(parts, fmt.Sprintf("EPSS percentile %d", p.EPSSPercentile))
+	}
+	if entries := findings.Brief(p.finding.Spec.Evidence); entries != "" {
+		parts = append(parts, entries)
+	} else {
+		parts = append(parts, findings.Clean(p.finding.Spec.Summary, 80))
+	}
+	if p.Fixable > 0 {
+		parts = append(parts, fmt.Sprintf("%d fixable", p.Fixable))
+	}
+	if others := len(p.OtherWorkloads); others > 0 {
+		parts = append(parts, fmt.Sprintf("also in %s", formatCount(others, "other workload")))
+	}
+	if times := p.finding.Status.TimesRecurred; times > 0 {
+		parts = append(parts, "recurred "+formatCount(int(times), "time"))
+	}
+	return strings.Join(parts, "; ")
+}

@@ -1,0 +1,175 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// Record holds IDs of one Finding that have the same history and the same deadline. An ID that was closed and has returned is in several
+// Records.
+type Record struct {
+	Finding *candorv1alpha1.Finding
+	IDs     []string
+	candorv1alpha1.EntryDates
+	Rank findings.Rank
+	// Deadline follows the current policies, also for closed IDs.
+	Deadline        deadline.Period
+	IsExploited     bool
+	IsVulnerability bool
+
+	// due is Deadline.Due. Suppressed IDs have no Deadline, but keep the due time that they had before the suppression.
+	due time.Time
+}
+
+// RecordState is the state of a Record in one word. IDs that were closed without a fix have the name of their outcome.
+type RecordState string
+
+// States of a Record.
+const (
+	RecordOpen       RecordState = "Open"
+	RecordOverdue    RecordState = "Overdue"
+	RecordSuppressed RecordState = "Suppressed"
+	RecordFixed      RecordState = "Fixed"
+)
+
+// ListRecords returns the open and the closed IDs of a Finding. The policies are those that govern the Finding. A replaced Finding has no
+// Records, because its history continues in its successor.
+func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy) []*Record {
+	outcome, h := outcomeOf(f), f.Spec.History
+	if outcome == candorv1alpha1.OutcomeReplaced {
+		return nil
+	}
+	exploited, isScanner := exploitedIDs(f), provider.ClassOf(f.Spec.Source.Provider) == findings.ClassVulnerability
+	var records []*Record
+	add := func(ids []string, dates candorv1alpha1.EntryDates) {
+		if dates.Outcome == "" && !verify.IsOpen(outcome) {
+			dates.Outcome, dates.ClosedTime = outcome, cmp.Or(f.Status.LastChangeTime, dates.FirstSeenTime)
+		}
+		// In the user's time zone, a day can have 23 or 25 hours.
+		for _, t := range []*metav1.Time{
+			&dates.FirstSeenTime, &dates.DeadlineStartTime, &dates.FixAvailableTime, &dates.FixDeadlineStartTime, &dates.SuppressionTime,
+		} {
+			t.Time = t.UTC()
+		}
+		var last *Record
+		for i, id := range ids {
+			isExploited, isVulnerability := exploited.Has(id), isScanner || strings.HasPrefix(id, "CVE-")
+			if last != nil && !last.IsExploited && !isExploited && last.IsVulnerability == isVulnerability {
+				last.IDs = ids[i-len(last.IDs) : i+1]
+				continue
+			}
+			item := history.Item{ID: id, EntryDates: dates}
+			period := deadline.PeriodForItem(policies, f, item)
+			last = &Record{f, ids[i : i+1], dates, item.Rank(), period, isExploited, isVulnerability, period.Due}
+			if item.Suppressed {
+				item.Suppressed, item.SuppressionTime = false, metav1.Time{}
+				last.due = deadline.PeriodForItem(policies, f, item).Due
+			}
+			records = append(records, last)
+		}
+	}
+	if h == nil {
+		for _, item := range listStoredItems(f) {
+			add([]string{item.ID}, item.EntryDates)
+		}
+		return records
+	}
+	for _, groups := range [][]candorv1alpha1.EntryGroup{h.Open, h.Closed} {
+		for i := range groups {
+			add(history.SplitIDs(groups[i].IDs), groups[i].EntryDates)
+		}
+	}
+	return records
+}
+
+// listStoredItems returns the IDs in the evidence of a Finding that has no history, with the dates of the Finding.
+func listStoredItems(f *candorv1alpha1.Finding) []history.Item {
+	var items []history.Item
+	for _, e := range cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Top {
+		if !slices.ContainsFunc(items, func(item history.Item) bool { return item.ID == e.ID }) {
+			items = append(items, history.Item{ID: e.ID, EntryDates: candorv1alpha1.EntryDates{
+				Severity: candorv1alpha1.Severity(e.Severity), FirstSeenTime: cmp.Or(f.Status.FirstSeenTime, f.CreationTimestamp),
+				DeadlineStartTime: f.Status.DeadlineStartTime, NoFix: e.InstalledVersion != "" && e.FixedVersion == "",
+				Suppressed: isSuppressed(f),
+			}})
+		}
+	}
+	return items
+}
+
+// State returns the current state of the IDs.
+func (r *Record) State(now time.Time) RecordState {
+	switch {
+	case r.IsFixed():
+		return RecordFixed
+	case r.Outcome != "":
+		return RecordState(r.Outcome)
+	case r.Suppressed:
+		return RecordSuppressed
+	case r.IsOverdueAt(now):
+		return RecordOverdue
+	default:
+		return RecordOpen
+	}
+}
+
+// IsFixed reports whether a scan proved that the IDs are gone.
+func (r *Record) IsFixed() bool { return r.Outcome == candorv1alpha1.OutcomeResolved }
+
+// TimeToFix returns how long closed IDs were open. Time spent suppressed does not count.
+func (r *Record) TimeToFix() time.Duration { return history.Item{EntryDates: r.EntryDates}.TimeToFix() }
+
+// IsPresentDuring reports whether the IDs were reported at any time from start to end, whether or not they were suppressed.
+func (r *Record) IsPresentDuring(start, end time.Time) bool {
+	return !r.FirstSeenTime.After(end) && (r.Outcome == "" || !r.ClosedTime.Time.Before(start))
+}
+
+func (r *Record) isPresentAt(t time.Time) bool {
+	return !r.FirstSeenTime.After(t) && (r.Outcome == "" || r.ClosedTime.After(t))
+}
+
+func (r *Record) isSuppressedAt(t time.Time) bool { return r.Suppressed && !r.SuppressionTime.After(t) }
+
+// IsOpenAt reports whether the IDs were present and unsuppressed at a time. The history does not record suppressions that have ended.
+func (r *Record) IsOpenAt(t time.Time) bool {
+	return r.isPresentAt(t) && !r.isSuppressedAt(t)
+}
+
+// IsOverdueAt reports whether the IDs were open and past their deadline at a time.
+func (r *Record) IsOverdueAt(t time.Time) bool {
+	return !r.due.IsZero() && r.due.Before(t) && r.IsOpenAt(t)
+}
+
+// IsNewDuring reports whether unsuppressed IDs appeared from start to end. IDs that a wider policy brought in are not new.
+func (r *Record) IsNewDuring(start, end time.Time) bool {
+	return r.Change != "" && !r.isSuppressedAt(end) && isWithin(r.FirstSeenTime.Time, start, end)
+}
+
+// IsFixedDuring reports whether the IDs were fixed from start to end. As in the manager's metrics, suppressed IDs do not count.
+func (r *Record) IsFixedDuring(start, end time.Time) bool {
+	return r.IsFixed() && !r.Suppressed && isWithin(r.ClosedTime.Time, start, end)
+}
+
+func isWithin(t, start, end time.Time) bool { return !t.Before(start) && !t.After(end) }
+
+// CompareRecords sorts open IDs first, then suppressed and closed ones. Within each, it sorts by known exploits, severity and age.
+func CompareRecords(a, b *Record) int {
+	return cmp.Or(
+		trueFirst(a.Outcome == "", b.Outcome == ""), b.ClosedTime.Compare(a.ClosedTime.Time), trueFirst(!a.Suppressed, !b.Suppressed),
+		trueFirst(a.IsExploited, b.IsExploited), cmp.Compare(b.Rank, a.Rank), a.FirstSeenTime.Compare(b.FirstSeenTime.Time),
+	)
+}

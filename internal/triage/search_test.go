@@ -1,0 +1,218 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/golden"
+)
+
+const xz = "CVE-2024-3094"
+
+func newReport(kind, name string, ids ...string) *unstructured.Unstructured {
+	entries := []any{}
+	for _, id := range ids {
+		entries = append(entries, builder.Vulnerability(id, "xz", "CRITICAL"))
+	}
+	return builder.VulnerabilityReport("team-a", kind, name, "app", entries)
+}
+
+// newCopy returns a PolicyReport as trivy-operator-polr-adapter writes it.
+func newCopy(kind, name, id string) *unstructured.Unstructured {
+	results := []any{builder.Result("Trivy Vulnerability", id, "", "fail", "critical")}
+	return builder.PolicyReport("team-a", name, results, builder.Scope(kind, name))
+}
+
+func controlledBy(owner string) []metav1.OwnerReference {
+	kind, name, _ := strings.Cut(owner, "/")
+	return []metav1.OwnerReference{{APIVersion: "serving.knative.dev/v1", Kind: kind, Name: name, Controller: new(true)}}
+}
+
+// newRevision returns a resource with the container "app". owner has the form KIND/NAME.
+func newRevision(kind, name, owner string, replicas int64) *unstructured.Unstructured {
+	o := &unstructured.Unstructured{Object: map[string]any{"kind": kind, "spec": map[string]any{
+		"replicas": replicas, "template": map[string]any{"spec": map[string]any{"containers": []any{map[string]any{"name": "app"}}}},
+	}}}
+	o.SetNamespace("team-a")
+	o.SetName(name)
+	o.SetOwnerReferences(controlledBy(owner))
+	return o
+}
+
+// newPod returns a pod whose container "app" runs an image with a digest that repeats digit. Reports use the digit "a".
+func newPod(name, owner, digit string) *corev1.Pod {
+	return &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: name, OwnerReferences: controlledBy(owner)},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "nginx:1.27"}}},
+		Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{
+			{Name: "app", ImageID: "nginx@sha256:" + strings.Repeat(digit, 64)},
+		}},
+	}
+}
+
+// newFindingWithEntry returns a Finding for the "web" Deployment that lists one of its total entries.
+func newFindingWithEntry(provider string, total int32, id string, changes ...findingOption) candorv1alpha1.Finding {
+	return newFinding("web", "CRITICAL", append(changes, func(f *candorv1alpha1.Finding) {
+		f.Spec.Source.Provider, f.Spec.Evidence.Total = provider, total
+		f.Spec.Evidence.Top = []candorv1alpha1.Entry{{ID: id, Severity: "CRITICAL", Package: "xz", InstalledVersion: "5.6.0"}}
+	})...)
+}
+
+// unlisted is a kind that the user cannot list.
+type unlisted string
+
+func search(t *testing.T, id string, resources ...any) (found, warnings []string) {
+	t.Helper()
+	s := NewSearch(id)
+	var list []candorv1alpha1.Finding
+	for _, resource := range resources {
+		switch r := resource.(type) {
+		case unlisted:
+			s.MarkUnlisted(string(r))
+		case candorv1alpha1.Finding:
+			list = append(list, r)
+		case *corev1.Pod:
+			s.AddPod(r)
+		case *unstructured.Unstructured:
+			types := SearchedReportTypes()
+			if i := slices.IndexFunc(types, func(t findings.ReportType) bool { return t.Kind == r.GroupVersionKind() }); i >= 0 {
+				s.AddReport(types[i], r)
+			} else {
+				s.AddObject(r)
+			}
+		}
+	}
+	occurrences, warnings, err := s.Run(t.Context(), list)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	for _, o := range occurrences {
+		found = append(found, strings.TrimSpace(strings.Join([]string{o.Workload, o.Container, o.Package, o.Installed}, " ")))
+	}
+	return found, warnings
+}
+
+func TestSearch(t *testing.T) {
+	const inReport, inFinding, other = "Deployment/web app xz 1.0.0", "Deployment/web app xz 5.6.0", "CVE-2020-0001"
+	rs := func(name string, replicas int64) any {
+		return newRevision("ReplicaSet", name, "Deployment/web", replicas)
+	}
+	withReason := func(f *candorv1alpha1.Finding) { f.Spec.ObservedReason = "Pod web-a still runs the old image." }
+	markStale := func(f *candorv1alpha1.Finding) { f.Spec.Observed = candorv1alpha1.OutcomeStale }
+	invalid, anonymous := newReport("StatefulSet", "db", xz), newReport("StatefulSet", "db", xz)
+	invalid.Object["report"] = "invalid"
+	anonymous.SetLabels(nil)
+	anonymous.SetAnnotations(nil)
+	anonymous.SetOwnerReferences(nil)
+	clean := newReport("Deployment", "web", other)
+	for name, test := range map[string]struct {
+		resources []any
+		want      []string
+		warns     bool
+	}{
+		"the newest revision": {
+			[]any{rs("web-1", 0), rs("web-2", 1), newReport("ReplicaSet", "web-1", other), newReport("ReplicaSet", "web-2", xz)},
+			[]string{inReport},
+			false,
+		},
+		"an old revision with replicas": {
+			[]any{rs("web-1", 3), rs("web-2", 1), newReport("ReplicaSet", "web-1", xz), newReport("ReplicaSet", "web-2")}, []string{inReport}, false,
+		},
+		"an old revision without replicas": {
+			[]any{rs("web-1", 0), rs("web-2", 1), newReport("ReplicaSet", "web-1", xz), newReport("ReplicaSet", "web-2")}, nil, false,
+		},
+		"a deleted revision":                    {[]any{newReport("ReplicaSet", "web-1", xz)}, nil, false},
+		"a running revision without a report":   {[]any{rs("web-1", 3), rs("web-2", 1), newReport("ReplicaSet", "web-2")}, nil, true},
+		"a report about an old revision only":   {[]any{rs("web-1", 0), rs("web-2", 1), newReport("ReplicaSet", "web-1", xz)}, nil, true},
+		"a workload that was never scanned":     {[]any{newPod("db-0", "StatefulSet/db", "a")}, nil, true},
+		"a pod with an image that is unscanned": {[]any{newPod("db-0", "StatefulSet/db", "b"), newReport("StatefulSet", "db")}, nil, true},
+		"a pod of a custom resource": {
+			[]any{newPod("kafka-0", "StrimziPodSet/kafka", "a"), newReport("Pod", "kafka-0", xz)},
+			[]string{"StrimziPodSet/kafka app xz 1.0.0"},
+			false,
+		},
+		"a DeploymentConfig": {
+			[]any{newRevision("ReplicationController", "shop-1", "DeploymentConfig/shop", 1), newReport("ReplicationController", "shop-1", xz)},
+			[]string{"DeploymentConfig/shop app xz 1.0.0"},
+			false,
+		},
+		"a Knative Service": {
+			[]any{
+				newRevision("Deployment", "hello-00001-deployment", "Revision/hello-00001", 1),
+				newRevision("ReplicaSet", "hello-a", "Deployment/hello-00001-deployment", 1), newReport("ReplicaSet", "hello-a", xz),
+			},
+			[]string{"Service/hello app xz 1.0.0"},
+			false,
+		},
+		"an adapter's copy": {[]any{newCopy("StatefulSet", "db", xz)}, []string{"StatefulSet/db"}, false},
+		"an adapter's copy and its original": {
+			[]any{newCopy("Deployment", "web", xz), newReport("Deployment", "web", xz)}, []string{inReport}, false,
+		},
+		"an invalid copy":                 {[]any{newCopy("StatefulSet", "db", "")}, nil, true},
+		"a partial report":                {[]any{newReport("Deployment", "web", "", xz)}, []string{inReport}, true},
+		"a partial report without the ID": {[]any{newReport("Deployment", "web", "", other)}, nil, true},
+		"an invalid report":               {[]any{invalid}, nil, true},
+		"a report without a resource":     {[]any{anonymous}, nil, true},
+		"a report about a scan Job":       {[]any{newReport("Job", "scan-vulnerabilityreport-abc", xz)}, nil, false},
+		"unlisted owners": {
+			[]any{unlisted("ReplicaSet"), unlisted("Pod"), newReport("ReplicaSet", "web-1", xz), newReport("Pod", "kafka-0", xz)},
+			[]string{"Pod/kafka-0 app xz 1.0.0", "ReplicaSet/web-1 app xz 1.0.0"},
+			false,
+		},
+		"a Finding without a report": {[]any{newFindingWithEntry("trivy", 1, xz)}, []string{inFinding}, true},
+		"a Finding and its report": {
+			[]any{newReport("Deployment", "web", xz), newFindingWithEntry("trivy", 1, xz)}, []string{inReport}, false,
+		},
+		"an outdated Finding":             {[]any{clean, newFindingWithEntry("trivy", 1, xz)}, nil, false},
+		"a Finding from another provider": {[]any{clean, newFindingWithEntry("webhook", 1, xz)}, []string{inFinding}, false},
+		"a Finding with a reason":         {[]any{clean, newFindingWithEntry("trivy", 1, xz, withReason)}, []string{inFinding}, true},
+		"a Finding with a reason only":    {[]any{clean, newFindingWithEntry("trivy", 1, other, withReason)}, nil, true},
+		"a Finding during a rollout": {
+			[]any{rs("web-1", 3), rs("web-2", 1), newReport("ReplicaSet", "web-2"), newFindingWithEntry("trivy", 1, xz)}, []string{inFinding}, true,
+		},
+		"a stale Finding":                   {[]any{newFindingWithEntry("trivy", 1, xz, markStale)}, nil, true},
+		"a truncated Finding":               {[]any{newFindingWithEntry("policyreport", 30, other)}, nil, true},
+		"a truncated Finding with a report": {[]any{clean, newFindingWithEntry("trivy", 30, other)}, nil, false},
+		"an exploit in a truncated Finding": {
+			[]any{newFindingWithEntry("policyreport", 30, other, withExploits(xz))}, []string{"Deployment/web app"}, false,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			found, warnings := search(t, xz, test.resources...)
+			g.Expect(found).To(Equal(test.want))
+			if test.warns {
+				g.Expect(warnings).To(ConsistOf(golden.Message(t)))
+			} else {
+				g.Expect(warnings).To(BeEmpty())
+			}
+		})
+	}
+}
+
+func TestSearchAcceptsIDsAsTheyAreTyped(t *testing.T) {
+	for _, id := range []string{"cve-2024-3094", " CVE-2024-3094 ", "2024-3094"} {
+		found, _ := search(t, id, newReport("StatefulSet", "db", xz, "CVE-2024-30940"))
+		NewWithT(t).Expect(found).To(Equal([]string{"StatefulSet/db app xz 1.0.0"}), id)
+	}
+}
+
+func TestTheNumberOfWarningsIsLimited(t *testing.T) {
+	var pods []any
+	for i := range maxGaps + 2 {
+		pods = append(pods, newPod(fmt.Sprint("db-", i), fmt.Sprint("StatefulSet/db-", i), "a"))
+	}
+	_, warnings := search(t, xz, pods...)
+	NewWithT(t).Expect(warnings[maxGaps:]).To(Equal([]string{"2 more containers could not be fully searched."}))
+}

@@ -1,0 +1,156 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/deadline"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// maxListedNames is the maximum number of IDs or workloads that a row of a table names.
+const maxListedNames = 3
+
+// Changes that only a timeline shows.
+const (
+	changeDetected         candorv1alpha1.Change = "Detected"
+	changeSuppressed       candorv1alpha1.Change = "Suppressed"
+	changeSuppressionEnded candorv1alpha1.Change = "SuppressionEnded"
+)
+
+// TimelineEntry lists the IDs of a Finding that had the same change at the same time.
+type TimelineEntry struct {
+	Time metav1.Time `json:"time"`
+	// Change is the outcome for IDs that were closed without being fixed.
+	Change candorv1alpha1.Change `json:"change"`
+	// IDs starts with the exploited IDs, followed by the most severe.
+	IDs []string `json:"ids"`
+}
+
+// Timeline returns the recorded changes to f's IDs, oldest first.
+func Timeline(f *candorv1alpha1.Finding) []TimelineEntry {
+	type moment struct {
+		time   int64
+		change candorv1alpha1.Change
+	}
+	changed := map[moment][]history.Item{}
+	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
+		for change, t := range changesOf(item) {
+			if !t.IsZero() {
+				changed[moment{t.Unix(), change}] = append(changed[moment{t.Unix(), change}], item)
+			}
+		}
+	}
+	timeline := make([]TimelineEntry, 0, len(changed))
+	for m, items := range changed {
+		timeline = append(timeline, TimelineEntry{metav1.Unix(m.time, 0), m.change, sortIDs(f, items)})
+	}
+	slices.SortFunc(timeline, func(a, b TimelineEntry) int {
+		return cmp.Or(a.Time.Compare(b.Time.Time), cmp.Compare(a.Change, b.Change))
+	})
+	return timeline
+}
+
+// changesOf returns the time of each change to an item. The time is zero for a change that has not happened.
+func changesOf(item history.Item) map[candorv1alpha1.Change]metav1.Time {
+	changes := map[candorv1alpha1.Change]metav1.Time{candorv1alpha1.ChangeFixAvailable: item.FixAvailableTime}
+	if item.Change != candorv1alpha1.ChangeReturned || item.FirstSeenTime.Before(&item.ChangeTime) {
+		changes[changeDetected] = item.FirstSeenTime
+	}
+	if item.Change != candorv1alpha1.ChangeNew {
+		changes[item.Change] = item.ChangeTime
+	}
+	if item.Suppressed {
+		changes[changeSuppressed] = item.SuppressionTime
+	} else {
+		changes[changeSuppressionEnded] = item.SuppressionTime
+	}
+	if item.IsFixed() {
+		changes[candorv1alpha1.ChangeFixed] = item.ClosedTime
+	} else {
+		changes[candorv1alpha1.Change(item.Outcome)] = item.ClosedTime
+	}
+	return changes
+}
+
+// sortIDs returns the IDs of f's items: exploited first, then by severity, and then the CVEs of recent years.
+func sortIDs(f *candorv1alpha1.Finding, items []history.Item) []string {
+	exploited := exploitedIDs(f)
+	slices.SortFunc(items, func(a, b history.Item) int {
+		return cmp.Or(trueFirst(exploited.Has(a.ID), exploited.Has(b.ID)), cmp.Compare(b.Rank(), a.Rank()), cmp.Compare(b.ID, a.ID))
+	})
+	ids := make([]string, len(items))
+	for i, item := range items {
+		ids[i] = item.ID
+	}
+	return ids
+}
+
+func exploitedIDs(f *candorv1alpha1.Finding) sets.Set[string] {
+	ids := sets.New[string]()
+	if f.Spec.Evidence != nil {
+		for _, v := range f.Spec.Evidence.Exploited {
+			ids.Insert(v.ID)
+		}
+	}
+	return ids
+}
+
+// DueFirst returns the open IDs whose deadline is the Finding's due time, most urgent first. The result is empty if the history omits
+// those IDs, or if the SignalPolicy that sets the deadline is not among h.Policies.
+func (h *History) DueFirst() []string {
+	f := h.Finding
+	if f.Status.DueTime.IsZero() || !verify.IsOpen(f.Status.VerificationOutcome) {
+		return []string{}
+	}
+	return sortIDs(f, slices.DeleteFunc(history.OpenEntries(f.Spec.History), func(item history.Item) bool {
+		// In the user's time zone, a day can have 23 or 25 hours.
+		for _, t := range []*metav1.Time{&item.FirstSeenTime, &item.DeadlineStartTime, &item.FixAvailableTime, &item.SuppressionTime} {
+			t.Time = t.UTC()
+		}
+		return !deadline.PeriodForItem(h.Policies, f, item).Due.Equal(f.Status.DueTime.Time)
+	}))
+}
+
+// DescribeHistoryGaps returns warnings about the Findings whose history omits IDs, and about open Findings that have no history.
+func DescribeHistoryGaps(findings ...candorv1alpha1.Finding) []string {
+	var truncated, missing []string
+	omitted := 0
+	for i := range findings {
+		f := &findings[i]
+		switch h, name := f.Spec.History, f.Namespace+"/"+f.Name; {
+		case h == nil && f.Spec.Evidence != nil && verify.IsOpen(outcomeOf(f)):
+			missing = append(missing, name)
+		case h != nil && h.Omitted > 0:
+			truncated, omitted = append(truncated, name), omitted+int(h.Omitted)
+		}
+	}
+	warnings := []string{}
+	if n := len(truncated); n > 0 {
+		warnings = append(warnings, fmt.Sprintf(
+			"The history of Finding %s%s is at its size limit, and omits %s as well as fixed IDs. To reduce its size, raise minSeverity.",
+			slices.Min(truncated), formatOmitted(n-1), formatCount(omitted, "open ID")))
+	}
+	if n := len(missing); n > 0 {
+		warnings = append(warnings, fmt.Sprintf(
+			"Candor has not recorded a history for Finding %s%s. Check that the manager and its CRDs are up to date.",
+			slices.Min(missing), formatOmitted(n-1)))
+	}
+	return warnings
+}
+
+// FormatNames returns a text such as "a, b, c and 2 more".
+func FormatNames(names []string) string {
+	listed := min(len(names), maxListedNames)
+	return strings.Join(names[:listed], ", ") + formatOmitted(len(names)-listed)
+}

@@ -1,0 +1,60 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+)
+
+// Update is the state of the search for a better version of a Finding's image.
+type Update struct {
+	// Name is the name of the ImageUpdate.
+	Name  string                          `json:"name"`
+	State candorv1alpha1.ImageUpdateState `json:"state,omitempty"`
+	// Message describes the proposal, or the reason why there is none.
+	Message     string                    `json:"message,omitempty"`
+	Proposal    *candorv1alpha1.Candidate `json:"proposal,omitempty"`
+	PullRequest string                    `json:"pullRequest,omitempty"`
+}
+
+// Updates maps the namespace and name of each Finding to the Update for its image.
+type Updates map[types.NamespacedName]*Update
+
+// IndexUpdates returns the Updates for the Findings that the ImageUpdates list.
+func IndexUpdates(updates []candorv1alpha1.ImageUpdate) Updates {
+	index := Updates{}
+	for i := range updates {
+		u := &updates[i]
+		update := &Update{Name: u.Name, State: u.Status.State, Proposal: u.Status.Proposal}
+		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); u.Status.Proposal != nil {
+			update.Message = imageupdate.Describe(u)
+		} else if ready != nil {
+			update.Message = ready.Message
+		}
+		if u.Status.PullRequest.IsOpen() {
+			update.PullRequest = u.Status.PullRequest.URL
+		}
+		for _, container := range u.Spec.Containers {
+			index[types.NamespacedName{Namespace: u.Namespace, Name: container.Finding}] = update
+		}
+	}
+	return index
+}
+
+// AddTo sets the Update of each Problem whose image has a proposal, and mentions it in the reason.
+func (u Updates) AddTo(problems []Problem) {
+	for i := range problems {
+		p := &problems[i]
+		if update := u[types.NamespacedName{Namespace: p.Namespace, Name: p.Finding}]; update != nil && update.Proposal != nil {
+			p.Update = update
+			p.Reason += fmt.Sprintf("; image %s %s", update.Proposal.Tag, imageupdate.DescribeEffect(update.Proposal))
+		}
+	}
+}
