@@ -44,10 +44,9 @@ linters:
           - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/fleet, desc: lower layers must not import higher layers}
-        findings-below-fixes:
-          files: ["${base-path}/internal/findings/**"]
+        findings-below-triage:
+          files: ["${base-path}/internal/{findings,fixes}/**"]
           deny:
-          - {pkg: github.com/candor-dev/candor/internal/fixes, desc: lower layers must not import higher layers}
           - {pkg: github.com/candor-dev/candor/internal/triage, desc: lower layers must not import higher layers}
         findings:
           files: ["${base-path}/internal/{findings,fixes,triage}/**"]

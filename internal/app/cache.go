@@ -16,12 +16,13 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -60,19 +61,19 @@ var cachedMetadata = sets.New(
 )
 
 // cacheOptions returns the options for the manager's cache. To save memory, the cache drops fields that the controllers do not read.
-func cacheOptions() cache.Options {
-	options := cache.Options{DefaultTransform: transformCached, ByObject: map[client.Object]cache.ByObject{}}
+func cacheOptions() ctrlcache.Options {
+	options := ctrlcache.Options{DefaultTransform: transformCached, ByObject: map[client.Object]ctrlcache.ByObject{}}
 	for _, kind := range reader.ObjectKinds {
-		options.ByObject[store.ObjectType(kind)] = cache.ByObject{Transform: func(o any) (any, error) { return o, nil }} // already minimal
+		options.ByObject[reports.ObjectType(kind)] = ctrlcache.ByObject{Transform: func(o any) (any, error) { return o, nil }} // already minimal
 	}
-	options.ByObject[&candorv1alpha1.Explanation{}] = cache.ByObject{Transform: store.TransformExplanation}
-	options.ByObject[&corev1.Namespace{}] = cache.ByObject{Transform: fleetcontroller.CompactNamespace}
+	options.ByObject[&candorv1alpha1.Explanation{}] = ctrlcache.ByObject{Transform: cache.TransformExplanation}
+	options.ByObject[&corev1.Namespace{}] = ctrlcache.ByObject{Transform: fleetcontroller.CompactNamespace}
 	return options
 }
 
 // newCache returns the manager's cache. The cache watches Candor's kinds with the listwatch package, which uses less memory than the
 // default informer and continues after an object that cannot be decoded.
-func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
+func newCache(cfg *rest.Config, options ctrlcache.Options) (ctrlcache.Cache, error) {
 	guard, sources := &policyGuard{}, map[reflect.Type]*listwatch.Source{}
 	for _, version := range []schema.GroupVersion{candorv1alpha1.GroupVersion, fleetmanagementv1alpha1.GroupVersion} {
 		for kind, goType := range options.Scheme.KnownTypes(version) {
@@ -82,7 +83,7 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 			}
 			// Findings are numerous, so shrink each one while the list is still being read. TransformFinding ignores other kinds.
 			resource, _ := meta.UnsafeGuessKindToResource(version.WithKind(kind))
-			source, err := listwatch.New(cfg, options.HTTPClient, resource, listwatch.Typed(object), store.TransformFinding)
+			source, err := listwatch.New(cfg, options.HTTPClient, resource, listwatch.Typed(object), cache.TransformFinding)
 			if err != nil {
 				return nil, err
 			}
@@ -96,7 +97,7 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 	}
 	objectInformers := map[schema.GroupVersionKind]func(time.Duration, toolscache.Indexers) toolscache.SharedIndexInformer{}
 	for _, kind := range reader.ObjectKinds {
-		newInformer, err := store.NewObjectInformer(cfg, options.HTTPClient, kind)
+		newInformer, err := reports.NewObjectInformer(cfg, options.HTTPClient, kind)
 		if err != nil {
 			return nil, err
 		}
@@ -114,8 +115,8 @@ func newCache(cfg *rest.Config, options cache.Options) (cache.Cache, error) {
 		return toolscache.NewSharedIndexInformer(from, object, resync, indexers)
 	}
 	var err error
-	guard.Cache, err = cache.New(cfg, options)
-	return store.SharingCache{Cache: guard}, err
+	guard.Cache, err = ctrlcache.New(cfg, options)
+	return cache.SharingCache{Cache: guard}, err
 }
 
 // transformCached translates deprecated fields, so that controllers see only the current names, and drops unread metadata.

@@ -8,11 +8,11 @@ import (
 	"flag"
 	"net/http"
 
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/netguard"
 )
 
 // FixesOptions contains the options for image updates.
@@ -49,7 +49,7 @@ func addImageUpdates(b *builder, workers int) error {
 	c, clock, metrics := b.mgr.GetClient(), b.deps.Clock, update.NewMetrics()
 	r := &update.Reconciler{
 		Client: c, Cluster: b.cluster, Registry: registry.NewClient(httpClient.Transport, clock, metrics.CountRequest),
-		Secrets: store.NewSecrets(b.mgr.GetAPIReader(), clock), Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
+		Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), clock), Exploits: b.exploits, Recorder: b.mgr.GetEventRecorder("candor"),
 		Clock: clock, Metrics: metrics,
 	}
 	return errors.Join(registerMetrics(b.deps.Registry, metrics.Collectors()), r.SetupWithManager(b.mgr, b.controllerOptions(workers)),

@@ -19,15 +19,15 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/internal/secrettext"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
 	"github.com/candor-dev/candor/internal/findings/llm/openai"
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/secrettext"
 )
 
 // ModelOptions contains the options for LLMs.
@@ -106,7 +106,7 @@ func (o *ModelOptions) outbound() outbound {
 	return outbound{prefix: "llm", profile: netguard.Administrator, allow: o.AllowCIDRs, deny: o.DenyCIDRs, bundle: o.CABundle}
 }
 
-func (o *ModelOptions) newModels(shared ...*egress.CAFile) (*store.Models, error) {
+func (o *ModelOptions) newModels(shared ...*egress.CAFile) (*model.Models, error) {
 	defaultModel, err := o.defaultModel()
 	if err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (o *ModelOptions) newModels(shared ...*egress.CAFile) (*store.Models, error
 	if err != nil {
 		return nil, err
 	}
-	return &store.Models{
+	return &model.Models{
 		Default:  defaultModel,
 		APIKey:   o.readKey,
 		CheckURL: func(baseURL string) error { return checkBaseURL(guard, baseURL) },

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -55,7 +55,7 @@ func (o *Options) validatePollers() error {
 	return errors.Join(errs...)
 }
 
-// connect implements store.Poller.Connect.
+// connect implements reports.Poller.Connect.
 func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, bool, error) {
 	files, err := os.ReadDir(o.CredentialsDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -85,13 +85,13 @@ func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, 
 
 // addPollers adds a Poller for each provider whose reports are not Kubernetes resources.
 func (b *builder) addPollers(r *report.Reconciler) error {
-	b.providers.Pollers = map[string]*store.Poller{}
+	b.providers.Pollers = map[string]*reports.Poller{}
 	for _, reportType := range b.providers.ReportTypes.Polled() {
 		options := b.options.Pollers[reportType.Provider]
-		poller := &store.Poller{
+		poller := &reports.Poller{
 			ReportType: reportType, Interval: options.Interval, Clock: b.deps.Clock, Pool: b.providers.Pool,
 			Connect:  func() (findings.Connection, bool, error) { return options.connect(b.caFiles) },
-			OnChange: func(ctx context.Context, change store.ReportChange) { r.HandleReportChange(ctx, reportType, change) },
+			OnChange: func(ctx context.Context, change reports.ReportChange) { r.HandleReportChange(ctx, reportType, change) },
 			Log:      b.mgr.GetLogger().WithName("poller").WithValues("provider", reportType.Provider),
 		}
 		b.providers.Pollers[reportType.Provider] = poller

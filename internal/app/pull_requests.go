@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/netguard"
 )
 
 // PullRequestOptions contains the options for pull requests.
@@ -44,7 +44,7 @@ func addPullRequests(b *builder, workers int) error {
 		return err
 	}
 	r := &pullrequest.Reconciler{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), HTTP: client, Secrets: store.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), HTTP: client, Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
 		Recorder: b.mgr.GetEventRecorder("candor"), Clock: b.deps.Clock, Metrics: pullrequest.NewMetrics(), Watchdog: b.watchdog,
 		Cluster: b.options.Notify.ClusterName, PollInterval: b.options.PullRequests.PollInterval,
 	}

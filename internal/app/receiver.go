@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/clock"
 
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings/receiver"
 	"github.com/candor-dev/candor/internal/webhookcert"
 )
@@ -90,7 +90,7 @@ func (b *builder) addReceiver(certificate *webhookcert.Certificate) error {
 		}
 	}
 	b.receiver = &report.SignalReceiver{
-		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Secrets: store.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
+		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Secrets: secrets.NewSecrets(b.mgr.GetAPIReader(), b.deps.Clock),
 		Cluster: b.cluster, Clock: b.deps.Clock, Metrics: b.metrics,
 	}
 	server := newReceiverServer(port)

@@ -12,19 +12,22 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/metadata"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/publish"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/controller/candor/status"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings"
@@ -114,11 +117,11 @@ type builder struct {
 	mgr       manager.Manager
 	options   Options
 	deps      Dependencies
-	providers *store.Providers
-	cluster   *store.Cluster
-	metrics   *store.Metrics
-	models    *store.Models
-	ledger    *store.Ledger
+	providers *reports.Providers
+	cluster   *reports.Cluster
+	metrics   *metrics.Metrics
+	models    *model.Models
+	ledger    *model.Ledger
 	exploits  *exploits.Store
 	fleet     *fleet
 	// caFiles holds the CA bundles that all HTTP clients trust.
@@ -140,19 +143,19 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 	if err != nil {
 		return nil, err
 	}
-	reports, reportTypes := pool.New(cmp.Or(deps.ReportMemory, reportMemoryLimit())), provider.ReportTypes()
+	list, reportTypes := pool.New(cmp.Or(deps.ReportMemory, reportMemoryLimit())), provider.ReportTypes()
 	clusterNamespace := cmp.Or(options.ClusterResourceNamespace, options.podNamespace())
 	for i := range reportTypes {
 		reportTypes[i] = reportTypes[i].WithClusterNamespace(clusterNamespace)
 	}
 	b := &builder{
 		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles,
-		providers: &store.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Gates: map[string]store.Gate{}, Pool: reports},
-		metrics:   store.NewMetrics(mgr.GetCache()).WithPool(reports),
+		providers: &reports.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Gates: map[string]reports.Gate{}, Pool: list},
+		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list),
 		exploits:  &exploits.Store{},
-		ledger:    &store.Ledger{APIReader: mgr.GetAPIReader()},
+		ledger:    &model.Ledger{APIReader: mgr.GetAPIReader()},
 	}
-	b.cluster = store.NewCluster(b.providers, mgr.GetCache(), mgr.GetAPIReader(), deps.Clock)
+	b.cluster = reports.NewCluster(b.providers, mgr.GetCache(), mgr.GetAPIReader(), deps.Clock)
 	// Start with empty exploit data. The operatingpolicy controller loads the data, but that controller might be disabled.
 	b.exploits.Set(exploits.Data{KEV: &exploits.Dataset{}, EPSS: &exploits.Dataset{}, ReadAttempted: true})
 	return b, b.setUpModels(caFiles)
@@ -170,7 +173,10 @@ func (b *builder) setUp(ctx context.Context) error {
 	if err := registerMetrics(b.deps.Registry, slices.Concat(b.metrics.Collectors(), b.fleet.metrics.Collectors(), b.fleet.clientMetrics.Collectors())); err != nil {
 		return err
 	}
-	if err := store.AddIndexes(ctx, b.mgr.GetCache()); err != nil {
+	if err := cache.AddIndexes(ctx, b.mgr.GetCache()); err != nil {
+		return fmt.Errorf("adding indexes: %w", err)
+	}
+	if err := reports.AddObjectIndexes(ctx, b.mgr.GetCache()); err != nil {
 		return fmt.Errorf("adding indexes: %w", err)
 	}
 	for _, s := range setups() {
@@ -254,11 +260,11 @@ func addReports(b *builder, workers int) error {
 func (b *builder) newGate(reportType findings.ReportType, r *report.Reconciler, metadataClient metadata.Interface) *crdgate.Gate {
 	return &crdgate.Gate{
 		CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
-		NewCache: func(failed func(error)) (cache.Cache, error) {
+		NewCache: func(failed func(error)) (ctrlcache.Cache, error) {
 			add := func(o any) (any, error) { return b.providers.Pool.Add(reportType, o.(*unstructured.Unstructured)) }
 			return crdgate.NewCache(b.mgr, reportType.Kind, reportType.Fields, add, failed)
 		},
-		Activate:   func(ctx context.Context, c cache.Cache) error { return r.WatchReports(ctx, reportType, c) },
+		Activate:   func(ctx context.Context, c ctrlcache.Cache) error { return r.WatchReports(ctx, reportType, c) },
 		Deactivate: func() { b.providers.Pool.ReleaseAll(reportType.Provider) },
 	}
 }

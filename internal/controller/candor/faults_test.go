@@ -18,7 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 )
@@ -76,9 +76,9 @@ var _ = Describe("Under load", func() {
 		t := newTeam(ctx)
 		t.scan(ctx, "web", builder.Vulnerabilities(1, "HIGH"))
 		settle(ctx)
-		own, err := store.ListFindings(ctx, manager.Client(), t.name)
+		own, err := cache.ListFindings(ctx, manager.Client(), t.name)
 		Expect(own, err).To(HaveLen(1))
-		Expect(store.ListFindings(ctx, manager.Client(), metav1.NamespaceAll)).To(ContainElement(BeIdenticalTo(own[0])))
+		Expect(cache.ListFindings(ctx, manager.Client(), metav1.NamespaceAll)).To(ContainElement(BeIdenticalTo(own[0])))
 	})
 
 	It("a namespace keeps only its newest closed Findings", func(ctx SpecContext) {

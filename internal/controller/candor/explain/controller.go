@@ -27,7 +27,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/llm"
@@ -58,8 +59,8 @@ type Reconciler struct {
 	Client client.Client
 	// APIReader reads from the API server instead of the cache.
 	APIReader client.Reader
-	Models    *store.Models
-	Ledger    *store.Ledger
+	Models    *model.Models
+	Ledger    *model.Ledger
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	Metrics   *llm.Metrics
@@ -70,7 +71,7 @@ type Reconciler struct {
 	pause      llm.Pause
 	rejections explanation.Rejections
 	// pausedModel is the model that pause and rejections apply to.
-	pausedModel store.ModelID
+	pausedModel model.ModelID
 }
 
 // Reconcile sends at most one request to the LLM, and then updates the LLMPaused condition.
@@ -83,7 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, slot CallSlot) (ctrl.Result,
 }
 
 func (r *Reconciler) sendNextRequest(ctx context.Context, slot CallSlot) (ctrl.Result, error) {
-	operatingPolicy, err := store.GetOperatingPolicy(ctx, r.Client)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
@@ -115,27 +116,27 @@ func (r *Reconciler) sendNextRequest(ctx context.Context, slot CallSlot) (ctrl.R
 
 // reserveRequest selects the next request and reserves its maximum cost by recording an attempt. If no request can be sent, it returns nil
 // and the time until the next check.
-func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, model *candorv1alpha1.Model) (*explanation.PendingRequest, time.Duration, error) {
+func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatingPolicy *candorv1alpha1.OperatingPolicy, m *candorv1alpha1.Model) (*explanation.PendingRequest, time.Duration, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if id := r.Models.ComputeID(model); id != r.pausedModel {
+	if id := r.Models.ComputeID(m); id != r.pausedModel {
 		r.pause, r.rejections, r.pausedModel = llm.Pause{}, explanation.Rejections{}, id
 	}
-	if reason, _ := r.Models.CheckModel(model); reason != "" {
-		return nil, store.KeyCheckInterval, nil
+	if reason, _ := r.Models.CheckModel(m); reason != "" {
+		return nil, model.KeyCheckInterval, nil
 	}
 	now := r.Clock.Now()
 	if r.pause.Err != nil && slot > 0 {
-		return nil, store.KeyCheckInterval, nil // after the pause, slot 0 probes the LLM provider with a single request
+		return nil, model.KeyCheckInterval, nil // after the pause, slot 0 probes the LLM provider with a single request
 	} else if now.Before(r.pause.Until) {
-		return nil, lifecycle.Earliest(store.KeyCheckInterval, lifecycle.UntilTime(r.pause.Until, now)), nil
+		return nil, lifecycle.Earliest(model.KeyCheckInterval, lifecycle.UntilTime(r.pause.Until, now)), nil
 	}
 
 	var explanations candorv1alpha1.ExplanationList
 	if err := r.Client.List(ctx, &explanations, client.UnsafeDisableDeepCopy); err != nil {
 		return nil, 0, fmt.Errorf("listing Explanations: %w", err)
 	}
-	policies, err := store.LoadPolicies(ctx, r.Client, metav1.NamespaceAll)
+	policies, err := cache.LoadPolicies(ctx, r.Client, metav1.NamespaceAll)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -146,23 +147,23 @@ func (r *Reconciler) reserveRequest(ctx context.Context, slot CallSlot, operatin
 	budgets := explanation.NewBudgets(operatingPolicy, policies, explanations.Items, now, earlier...)
 	r.rejections = r.rejections.Pending(explanations.Items)
 	var request *explanation.PendingRequest
-	canSend, recheck := explanation.CanSendAny(explanations.Items, budgets, model)
+	canSend, recheck := explanation.CanSendAny(explanations.Items, budgets, m)
 	if canSend {
-		findings, err := store.ListFindings(ctx, r.Client, metav1.NamespaceAll)
+		findings, err := cache.ListFindings(ctx, r.Client, metav1.NamespaceAll)
 		if err != nil {
 			return nil, 0, err
 		}
-		request, recheck = explanation.Next(explanations.Items, findings, budgets, model, r.rejections)
+		request, recheck = explanation.Next(explanations.Items, findings, budgets, m, r.rejections)
 	}
 	if request == nil {
 		r.pause.End() // any pause has elapsed, and there is no request to probe the LLM provider with
 		if slot == 0 && len(r.rejections) > 0 {
-			return nil, lifecycle.Earliest(store.KeyCheckInterval, lifecycle.UntilTime(recheck, now)), nil
+			return nil, lifecycle.Earliest(model.KeyCheckInterval, lifecycle.UntilTime(recheck, now)), nil
 		}
 		return nil, lifecycle.UntilTime(recheck, now), nil
 	}
 	request.Explanation = request.Explanation.DeepCopy()
-	explanation.StartAttempt(request.Explanation, request.Finding.Namespace, request.MaxCost, now, now.Add(maxAttemptAge+time.Duration(model.TimeoutSeconds)*time.Second+storeTimeout))
+	explanation.StartAttempt(request.Explanation, request.Finding.Namespace, request.MaxCost, now, now.Add(maxAttemptAge+time.Duration(m.TimeoutSeconds)*time.Second+storeTimeout))
 	if err := r.Client.Status().Update(ctx, request.Explanation); err != nil {
 		return nil, 0, fmt.Errorf("recording an attempt in Explanation %s: %w", request.Explanation.Name, err)
 	}
@@ -195,7 +196,7 @@ func (r *Reconciler) sendRequest(ctx context.Context, request *explanation.Pendi
 // confirmRequest checks that the request is still needed and allowed, and returns the current model. It bypasses the cache, which may be
 // stale.
 func (r *Reconciler) confirmRequest(ctx context.Context, request *explanation.PendingRequest, startTime time.Time) (*candorv1alpha1.Model, error) {
-	operatingPolicy, err := store.GetOperatingPolicy(ctx, r.APIReader)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.APIReader)
 	if err != nil {
 		return nil, err
 	}
@@ -203,7 +204,7 @@ func (r *Reconciler) confirmRequest(ctx context.Context, request *explanation.Pe
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(request.Finding), &f); err != nil {
 		return nil, fmt.Errorf("reading the Finding: %w", err)
 	}
-	policies, err := store.ListPolicies(ctx, r.APIReader, findings.IdentityOf(&f))
+	policies, err := cache.ListPolicies(ctx, r.APIReader, findings.IdentityOf(&f))
 	if err != nil {
 		return nil, err
 	}
@@ -245,7 +246,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, e *candorv1alpha1.Explana
 }
 
 // updatePause starts, extends or ends the pause on LLM requests, depending on the result of e's request.
-func (r *Reconciler) updatePause(id store.ModelID, e *candorv1alpha1.Explanation, requestErr *llm.Error) {
+func (r *Reconciler) updatePause(id model.ModelID, e *candorv1alpha1.Explanation, requestErr *llm.Error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if id != r.pausedModel { // the model or its API key has changed since the request was sent
@@ -267,12 +268,12 @@ func (r *Reconciler) updatePauseCondition(ctx context.Context) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		operatingPolicy, err := store.GetOperatingPolicy(ctx, r.Client)
+		operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.Client)
 		if err != nil || operatingPolicy == nil {
 			return err
 		}
 		updated, becamePaused := operatingPolicy.DeepCopy(), false
-		if model := r.Models.Get(updated); r.pause.Err == nil || model == nil || store.IsAuditMode(updated) {
+		if m := r.Models.Get(updated); r.pause.Err == nil || m == nil || model.IsAuditMode(updated) {
 			lifecycle.RemoveCondition(updated, candorv1alpha1.ConditionLLMPaused)
 		} else {
 			becamePaused = lifecycle.SetCondition(updated, r.Clock.Now(), metav1.Condition{
@@ -299,7 +300,7 @@ func (r *Reconciler) updatePauseCondition(ctx context.Context) error {
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.TypedOptions[CallSlot]) error {
 	enqueueSlots := lifecycle.EnqueueAfter(batchDelay, func(ctx context.Context, _ client.Object) []CallSlot {
 		slots := []CallSlot{0}                                        // even without a model, so that the LLMPaused condition is removed
-		operatingPolicy, _ := store.GetOperatingPolicy(ctx, r.Client) // Reconcile reports any error
+		operatingPolicy, _ := cache.GetOperatingPolicy(ctx, r.Client) // Reconcile reports any error
 		if model := r.Models.Get(operatingPolicy); model != nil {
 			for slot := CallSlot(1); slot < CallSlot(model.MaxConcurrent); slot++ {
 				slots = append(slots, slot)
@@ -313,7 +314,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 		Watches(&candorv1alpha1.Finding{}, enqueueSlots, builder.WithPredicates(explanationReferenceChanged)).
 		Watches(&candorv1alpha1.SignalPolicy{}, enqueueSlots, specChanged).
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, enqueueSlots, specChanged).
-		Watches(store.NamespaceType(), enqueueSlots, builder.WithPredicates(store.NamespaceRelabeled)).
+		Watches(cache.NamespaceType(), enqueueSlots, builder.WithPredicates(cache.NamespaceRelabeled)).
 		Watches(&candorv1alpha1.OperatingPolicy{}, enqueueSlots, specChanged).
 		Complete(r)
 	if err != nil {

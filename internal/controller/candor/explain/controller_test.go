@@ -31,7 +31,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/llm/anthropic"
@@ -65,7 +66,7 @@ func newExplanationTest(t *testing.T) *explanationTest {
 	e.Expect(candorv1alpha1.AddToScheme(scheme)).To(Succeed())
 	c := fake.NewClientBuilder().WithScheme(scheme).
 		WithStatusSubresource(&candorv1alpha1.Finding{}, &candorv1alpha1.Explanation{}, &candorv1alpha1.OperatingPolicy{}).
-		WithIndex(&candorv1alpha1.Finding{}, store.IndexExplanation, func(o client.Object) []string { return []string{explanationName(o.(*candorv1alpha1.Finding))} }).
+		WithIndex(&candorv1alpha1.Finding{}, cache.IndexExplanation, func(o client.Object) []string { return []string{explanationName(o.(*candorv1alpha1.Finding))} }).
 		WithInterceptorFuncs(interceptor.Funcs{
 			SubResourceUpdate: func(ctx context.Context, c client.Client, name string, o client.Object, options ...client.SubResourceUpdateOption) error {
 				explanation, ok := o.(*candorv1alpha1.Explanation)
@@ -81,7 +82,7 @@ func newExplanationTest(t *testing.T) *explanationTest {
 				return err
 			},
 		}).Build()
-	models := &store.Models{
+	models := &model.Models{
 		APIKey:   func(candorv1alpha1.ModelProvider) (string, error) { return e.apiKey, nil },
 		CheckURL: func(string) error { return nil },
 		NewBackend: func(_ candorv1alpha1.ModelProvider, baseURL string) llm.Backend {
@@ -183,7 +184,7 @@ func (e *explanationTest) explanations() []candorv1alpha1.Explanation {
 
 func (e *explanationTest) pauseReason() string {
 	e.Helper()
-	p, err := store.GetOperatingPolicy(e.Context(), e.Client)
+	p, err := cache.GetOperatingPolicy(e.Context(), e.Client)
 	e.Expect(err).NotTo(HaveOccurred())
 	if c := meta.FindStatusCondition(p.Status.Conditions, candorv1alpha1.ConditionLLMPaused); c != nil {
 		return c.Reason
@@ -339,7 +340,7 @@ func TestSuspendedLeaderDoesNotOverwriteTheNewLeadersResponse(t *testing.T) {
 func TestInterruptedRequestIsRetriedAfterItsDeadline(t *testing.T) {
 	e := newExplanationTest(t)
 	e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
-	operatingPolicy, err := store.GetOperatingPolicy(t.Context(), e.Client)
+	operatingPolicy, err := cache.GetOperatingPolicy(t.Context(), e.Client)
 	e.Expect(err).NotTo(HaveOccurred())
 	request, _, err := e.reserveRequest(t.Context(), 0, operatingPolicy, e.Models.Get(operatingPolicy)) // the process dies here
 	e.Expect(err).NotTo(HaveOccurred())
@@ -356,7 +357,7 @@ func TestInterruptedRequestIsRetriedAfterItsDeadline(t *testing.T) {
 func TestRequestRejectedAfterACrashIsDelayed(t *testing.T) {
 	e := newExplanationTest(t)
 	f := e.addFinding("a", "web", candorv1alpha1.SeverityHigh, "CVE-1")
-	operatingPolicy, err := store.GetOperatingPolicy(t.Context(), e.Client)
+	operatingPolicy, err := cache.GetOperatingPolicy(t.Context(), e.Client)
 	e.Expect(err).NotTo(HaveOccurred())
 	_, _, err = e.reserveRequest(t.Context(), 0, operatingPolicy, e.Models.Get(operatingPolicy)) // the process dies here
 	e.Expect(err).NotTo(HaveOccurred())
@@ -580,7 +581,7 @@ func TestLLMPausedIsRemovedWhenRequestsAreDisabled(t *testing.T) {
 			e.reconcile(0, 1)
 			e.Expect(e.pauseReason()).To(Equal(candorv1alpha1.ReasonRateLimited))
 
-			p, err := store.GetOperatingPolicy(t.Context(), e.Client)
+			p, err := cache.GetOperatingPolicy(t.Context(), e.Client)
 			e.Expect(err).NotTo(HaveOccurred())
 			change(&p.Spec)
 			e.apiKey = ""

@@ -21,7 +21,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/llm"
@@ -37,7 +38,7 @@ type Requester struct {
 	Client client.Client
 	// APIReader is used to read a Finding's entries, because the cache omits them.
 	APIReader client.Reader
-	Models    *store.Models
+	Models    *model.Models
 	Clock     clock.PassiveClock
 }
 
@@ -45,7 +46,7 @@ type Requester struct {
 // suppressed, it also ensures that an Explanation exists for f's current content. If f is waiting for its Explanation to be
 // restored from a backup, Update returns the time at which to call it again.
 func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time.Time, error) {
-	operatingPolicy, err := store.GetOperatingPolicy(ctx, r.Client)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -54,7 +55,7 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 		lifecycle.RemoveCondition(f, candorv1alpha1.ConditionExplained)
 		return time.Time{}, nil
 	}
-	policies, err := store.ListPolicies(ctx, r.Client, findings.IdentityOf(f))
+	policies, err := cache.ListPolicies(ctx, r.Client, findings.IdentityOf(f))
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -65,7 +66,7 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 	var restoreDeadline time.Time
 	isCurrent := f.Status.Explanation != nil && f.Status.Explanation.InputsHash == inputsHash
 	if isCurrent || explanation.HasUnmarkedInputs(f, sharing, model) {
-		if e, err = store.GetExplanation(ctx, r.Client, f.Status.Explanation.Name); err != nil {
+		if e, err = cache.GetExplanation(ctx, r.Client, f.Status.Explanation.Name); err != nil {
 			return time.Time{}, err
 		}
 		if isCurrent = isCurrent || e != nil && meta.IsStatusConditionTrue(e.Status.Conditions, candorv1alpha1.ConditionReady); !isCurrent {
@@ -89,7 +90,7 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 		if err != nil {
 			return time.Time{}, err
 		}
-		if e, err = store.GetExplanation(ctx, r.Client, earlier.Name); err != nil {
+		if e, err = cache.GetExplanation(ctx, r.Client, earlier.Name); err != nil {
 			return time.Time{}, err
 		}
 		f.Status.Explanation = nil
@@ -174,7 +175,7 @@ func (r *Requester) createExplanation(
 	if err != nil {
 		return nil, time.Time{}, err
 	}
-	if existing, err := store.GetExplanation(ctx, r.Client, e.Name); existing != nil || err != nil {
+	if existing, err := cache.GetExplanation(ctx, r.Client, e.Name); existing != nil || err != nil {
 		return existing, time.Time{}, err
 	}
 	if r.Clock.Now().Before(restoreDeadline) {
@@ -201,7 +202,7 @@ func (r *Requester) AddWatches(b *builder.Builder) *builder.Builder {
 	return b.
 		Watches(&candorv1alpha1.Finding{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(explanationReferenceChanged)).
 		Watches(&candorv1alpha1.Explanation{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{}, client.MatchingFields{store.IndexExplanation: o.GetName()})
+			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.FindingList{}, client.MatchingFields{cache.IndexExplanation: o.GetName()})
 		}), builder.WithPredicates(responseChanged))
 }
 

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 )
 
 // reconcileRetention runs the explanation-retention controller for all Explanations, in the form in which they are cached.
@@ -22,7 +22,7 @@ func (e *explanationTest) reconcileRetention() {
 	e.Helper()
 	for _, explanation := range e.explanations() {
 		request := explanation.Spec.Request
-		_, _ = store.TransformExplanation(&explanation)
+		_, _ = cache.TransformExplanation(&explanation)
 		explanation.Spec.Request = request
 		_, err := (&RetentionReconciler{Client: e.Client, Clock: e.clock}).Reconcile(e.Context(), &explanation)
 		e.Expect(err).NotTo(HaveOccurred())

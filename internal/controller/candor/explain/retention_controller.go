@@ -21,9 +21,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings/explanation"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=delete;patch
@@ -39,7 +39,7 @@ type RetentionReconciler struct {
 // Reconcile implements reconcile.ObjectReconciler.
 func (r *RetentionReconciler) Reconcile(ctx context.Context, e *candorv1alpha1.Explanation) (ctrl.Result, error) {
 	var findings candorv1alpha1.FindingList
-	if err := r.Client.List(ctx, &findings, client.MatchingFields{store.IndexExplanation: e.Name}, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.List(ctx, &findings, client.MatchingFields{cache.IndexExplanation: e.Name}, client.UnsafeDisableDeepCopy); err != nil {
 		return ctrl.Result{}, fmt.Errorf("listing the Findings that use the Explanation: %w", err)
 	}
 	now, previous, count := r.Clock.Now(), e.Status.DeepCopy(), int32(len(findings.Items))
@@ -88,7 +88,7 @@ func (r *RetentionReconciler) SetupWithManager(mgr manager.Manager, options cont
 	}
 	err := ctrl.NewControllerManagedBy(mgr).Named("explanation-retention").WithOptions(options).
 		For(&candorv1alpha1.Explanation{}).
-		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(store.CountDelay, requestsForFinding), builder.WithPredicates(explanationReferenceChanged)).
+		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(cache.CountDelay, requestsForFinding), builder.WithPredicates(explanationReferenceChanged)).
 		Complete(reconcile.AsReconciler(r.Client, r))
 	if err != nil {
 		return fmt.Errorf("setting up the explanation-retention controller: %w", err)

@@ -28,8 +28,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/exploits"
@@ -56,7 +57,7 @@ type Reconciler struct {
 	Clock    clock.PassiveClock
 	// Retention is how long Findings are kept once they are no longer open. Zero keeps them forever.
 	Retention    time.Duration
-	Metrics      *store.Metrics
+	Metrics      *metrics.Metrics
 	Explanations *explain.Requester
 }
 
@@ -101,7 +102,7 @@ func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifec
 		}
 	}
 	f.Status.ExploitedDate = exploits.LatestDate(f)
-	policies, err := store.ListPolicies(ctx, r.Client, findings.IdentityOf(f))
+	policies, err := cache.ListPolicies(ctx, r.Client, findings.IdentityOf(f))
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -180,7 +181,7 @@ func (r *Reconciler) inheritStatus(ctx context.Context, f *candorv1alpha1.Findin
 	for _, workload := range f.Spec.Replaces {
 		id := findings.IdentityOf(f)
 		id.Kind, id.Name = workload.Kind, workload.Name
-		former, err := store.GetFinding(ctx, r.Client, id)
+		former, err := cache.GetFinding(ctx, r.Client, id)
 		if err != nil {
 			return err
 		}
@@ -235,7 +236,7 @@ func (r *Reconciler) updateDeadline(
 // updateSuppressed sets the Suppressed condition. It returns the expiration time of the matching Suppression, if any, and reports whether
 // suppression has just started or ended.
 func (r *Reconciler) updateSuppressed(ctx context.Context, f *candorv1alpha1.Finding) (time.Time, bool, error) {
-	rules, err := store.ListRules(ctx, r.Client, f.Namespace)
+	rules, err := cache.ListRules(ctx, r.Client, f.Namespace)
 	if err != nil {
 		return time.Time{}, false, err
 	}
@@ -335,7 +336,7 @@ func describeOutcome(f *candorv1alpha1.Finding) string {
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	ruleChanged := builder.WithPredicates(predicate.Funcs{
-		UpdateFunc: func(e event.UpdateEvent) bool { return store.RuleChanged(e.ObjectOld, e.ObjectNew) },
+		UpdateFunc: func(e event.UpdateEvent) bool { return cache.RuleChanged(e.ObjectOld, e.ObjectNew) },
 	})
 	allFindings := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
 		return r.requestsIn(ctx, metav1.NamespaceAll)
@@ -343,9 +344,9 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Op
 	b := lifecycle.BuilderFor(mgr, options, "finding", &candorv1alpha1.Finding{}, predicate.AnnotationChangedPredicate{}).
 		Watches(&candorv1alpha1.Suppression{}, handler.EnqueueRequestsFromMapFunc(r.requestsForSuppression), ruleChanged).
 		Watches(&candorv1alpha1.ClusterSuppression{}, handler.EnqueueRequestsFromMapFunc(r.requestsForSuppression), ruleChanged).
-		Watches(store.NamespaceType(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+		Watches(cache.NamespaceType(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 			return r.requestsIn(ctx, o.GetName())
-		}), builder.WithPredicates(store.NamespaceRelabeled)).
+		}), builder.WithPredicates(cache.NamespaceRelabeled)).
 		Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
 			return r.requestsIn(ctx, o.GetNamespace())
 		}), specChanged).
@@ -369,11 +370,11 @@ func (r *Reconciler) requestsForSuppression(ctx context.Context, o client.Object
 	if !rule.SelectsWholeFindings() {
 		return nil
 	}
-	return requestsFor(store.ListSelectedFindings(ctx, r.Client, rule))
+	return requestsFor(cache.ListSelectedFindings(ctx, r.Client, rule))
 }
 
 func (r *Reconciler) requestsIn(ctx context.Context, namespace string) []reconcile.Request {
-	return requestsFor(store.ListCachedFindings(ctx, r.Client, namespace))
+	return requestsFor(cache.ListCachedFindings(ctx, r.Client, namespace))
 }
 
 func requestsFor(findings []*candorv1alpha1.Finding) []reconcile.Request {

@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/verify"
@@ -47,7 +47,7 @@ type LimitReconciler struct {
 
 // Reconcile enforces the limit in the request's namespace.
 func (r *LimitReconciler) Reconcile(ctx context.Context, request reconcile.Request) (ctrl.Result, error) {
-	findings, err := store.ListFindings(ctx, r.Client, request.Namespace)
+	findings, err := cache.ListFindings(ctx, r.Client, request.Namespace)
 	if err != nil {
 		return ctrl.Result{}, err
 	}

@@ -30,11 +30,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=patch
@@ -68,11 +70,11 @@ type Reconciler struct {
 	APIReader client.Reader
 	Sinks     *SinkClient
 	// Reports and Exploits provide the details about changed entries.
-	Reports  *store.Cluster
+	Reports  *reports.Cluster
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock
-	Metrics  *store.Metrics
+	Metrics  *metrics.Metrics
 	Watchdog *lifecycle.Watchdog
 	// Cluster is the cluster name shown in messages.
 	Cluster string
@@ -146,11 +148,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 
 // listFindings returns the Findings that p governs, and all policies that govern them. The caller must not modify the Findings.
 func (r *Reconciler) listFindings(ctx context.Context, p *storedPolicy) (policy.Set, []*candorv1alpha1.Finding, error) {
-	policies, err := store.LoadPolicies(ctx, r.Client, p.Namespace)
+	policies, err := cache.LoadPolicies(ctx, r.Client, p.Namespace)
 	if err != nil {
 		return policies, nil, err
 	}
-	findings, err := store.ListFindings(ctx, r.Client, p.Namespace)
+	findings, err := cache.ListFindings(ctx, r.Client, p.Namespace)
 	if p.cluster != nil {
 		findings = slices.DeleteFunc(findings, policies.Excludes(p.cluster))
 	}
@@ -261,7 +263,7 @@ func (r *Reconciler) storeNotifiedState(
 	states := map[string]any{stateKey: update.State}
 	if len(notify.StateKeysToRemove(policies[f.Namespace], &f, stateKey)) > 0 {
 		// Read the current policies, because a sink may have been added during a slow delivery. On an error, a later delivery prunes.
-		if current, err := store.LoadPolicies(ctx, r.Client, f.Namespace); err == nil {
+		if current, err := cache.LoadPolicies(ctx, r.Client, f.Namespace); err == nil {
 			policies[f.Namespace] = current.All()
 			for _, removed := range notify.StateKeysToRemove(policies[f.Namespace], &f, stateKey) {
 				states[removed] = nil

@@ -24,11 +24,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
+	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/match"
@@ -83,9 +84,9 @@ func newNotificationTest(t *testing.T, findings int) *notificationTest {
 	http, err := egress.NewClient(egress.Options{Guard: guard, CABundle: n.server.CA(), MaxBody: MaxSinkResponse})
 	n.Expect(err).NotTo(HaveOccurred())
 	n.Reconciler = &Reconciler{
-		Client: c, APIReader: c, Recorder: events.NewFakeRecorder(100), Clock: n.clock, Metrics: store.NewMetrics(nil), Cluster: "prod",
+		Client: c, APIReader: c, Recorder: events.NewFakeRecorder(100), Clock: n.clock, Metrics: metrics.NewMetrics(nil), Cluster: "prod",
 		GroupingDelay: 30 * time.Second, DigestInterval: 24 * time.Hour,
-		Sinks: &SinkClient{HTTP: http, Guard: guard, AllowSetting: "ALLOW", Secrets: store.NewSecrets(c, n.clock), Clock: n.clock, Timeout: 10 * time.Second},
+		Sinks: &SinkClient{HTTP: http, Guard: guard, AllowSetting: "ALLOW", Secrets: secrets.NewSecrets(c, n.clock), Clock: n.clock, Timeout: 10 * time.Second},
 	}
 
 	policy := &candorv1alpha1.SignalPolicy{

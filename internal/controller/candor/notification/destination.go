@@ -17,9 +17,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/secrettext"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/secrettext"
 )
 
 // reservedHeaders lists the headers that a sink's Secret cannot set, because they describe the message or control the connection.
@@ -86,7 +86,7 @@ func (c *SinkClient) Resolve(ctx context.Context, namespace string, sink candorv
 func (c *SinkClient) readSecret(ctx context.Context, namespace, field, name string, keys ...string) (map[string][]byte, error) {
 	keys = slices.DeleteFunc(keys, func(key string) bool { return key == "" })
 	values, err := c.Secrets.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, keys...)
-	if unusable, ok := errors.AsType[*store.SecretError](err); ok {
+	if unusable, ok := errors.AsType[*secrets.SecretError](err); ok {
 		return nil, newMisconfiguredError("%s: %s", field, unusable.Message)
 	}
 	return values, err

@@ -9,7 +9,7 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -18,7 +18,7 @@ import (
 
 // readDetails returns the parts of a cached Finding that a message needs. It logs errors, because they must not delay the other Findings.
 func (r *Reconciler) readDetails(ctx context.Context, cached *candorv1alpha1.Finding) (notify.Details, bool) {
-	f, err := store.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name)
+	f, err := cache.GetFindingByName(ctx, r.APIReader, cached.Namespace, cached.Name)
 	var entries []findings.Entry
 	if f != nil {
 		entries, err = r.readEntries(ctx, f)

@@ -22,11 +22,11 @@ import (
 	"k8s.io/utils/clock"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/netguard"
 )
 
 const (
@@ -45,7 +45,7 @@ type SinkClient struct {
 	Guard *netguard.Guard
 	// AllowSetting is the name of the environment variable that lists additional allowed networks. Error messages include this name.
 	AllowSetting string
-	Secrets      *store.Secrets
+	Secrets      *secrets.Secrets
 	Clock        clock.PassiveClock
 	Timeout      time.Duration
 	// Replicas holds the Alertmanagers whose replicas are not at the host and port in the sink's URL.
@@ -71,7 +71,7 @@ func (e *SinkError) Error() string { return e.Message }
 // the delay doubles with each attempt, up to maxRetryDelay. Misconfigured sinks are retried at a fixed interval.
 func (e *SinkError) retryDelay(failingFor time.Duration) time.Duration {
 	if e.Reason == candorv1alpha1.ReasonSinkMisconfigured {
-		return store.SecretRecheck
+		return secrets.SecretRecheck
 	}
 	return min(max(failingFor, e.RetryAfter, minRetryDelay), maxRetryDelay)
 }

@@ -27,14 +27,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/findings/notify"
+	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/golden"
 )
 
-func newSinkClient(t *testing.T, options netguard.Options, secrets client.Reader) *SinkClient {
+func newSinkClient(t *testing.T, options netguard.Options, secretReader client.Reader) *SinkClient {
 	t.Helper()
 	g := NewWithT(t)
 	guard, err := netguard.New(netguard.Tenant, options)
@@ -43,7 +43,7 @@ func newSinkClient(t *testing.T, options netguard.Options, secrets client.Reader
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(client.CloseIdleConnections)
 	clock := clocktesting.NewFakeClock(time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC))
-	return &SinkClient{HTTP: client, Guard: guard, AllowSetting: "ALLOW", Secrets: store.NewSecrets(secrets, clock), Clock: clock, Timeout: 300 * time.Millisecond}
+	return &SinkClient{HTTP: client, Guard: guard, AllowSetting: "ALLOW", Secrets: secrets.NewSecrets(secretReader, clock), Clock: clock, Timeout: 300 * time.Millisecond}
 }
 
 func TestOnly2xxResponsesCountAsDelivered(t *testing.T) {

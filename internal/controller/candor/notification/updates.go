@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -79,7 +79,7 @@ func (r *Reconciler) watchUpdates(mgr manager.Manager, isCluster bool) source.Ty
 				return
 			}
 			id := findings.Identity{Provider: imageupdate.Provider, Namespace: e.ObjectNew.Namespace}
-			for _, p := range store.LoadCachedPolicies(ctx, r.Client, id.Namespace).For(id) {
+			for _, p := range cache.LoadCachedPolicies(ctx, r.Client, id.Namespace).For(id) {
 				for _, sink := range notify.SinksOf(&p) {
 					if policy.IsCluster(&p) == isCluster {
 						queue.AddAfter(SinkKey{p.Namespace, p.Name, sink.Name}, r.GroupingDelay)

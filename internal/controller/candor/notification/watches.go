@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -116,7 +116,7 @@ func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[
 	if !before.LastChangeTime.Equal(&after.LastChangeTime) {
 		delay -= max(r.Clock.Since(after.LastChangeTime.Time), 0)
 	}
-	for _, p := range store.LoadCachedPolicies(ctx, r.Client, e.ObjectNew.Namespace).For(findings.IdentityOf(e.ObjectNew)) {
+	for _, p := range cache.LoadCachedPolicies(ctx, r.Client, e.ObjectNew.Namespace).For(findings.IdentityOf(e.ObjectNew)) {
 		if policy.IsCluster(&p) != isCluster {
 			continue
 		}

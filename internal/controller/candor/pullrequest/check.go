@@ -16,12 +16,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/lifecycle"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/fixes/manifest"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // These are the limits of the fields in status.pullRequest.
@@ -150,7 +150,7 @@ func (c *check) search(ctx context.Context, commit string) (*outcome, error) {
 		PlaceHash: gitops.PlaceHash(c.repositoryHash, place), Tag: query.Proposed.Tag, Digest: query.Proposed.Digest,
 		Diff: strings.ToValidUTF8(found.Edit.Diff[:min(len(found.Edit.Diff), maxDiff)], ""),
 	}
-	if store.IsAuditMode(c.operating) {
+	if model.IsAuditMode(c.operating) {
 		return &outcome{candorv1alpha1.ReasonAuditOnly, fmt.Sprintf("The OperatingPolicy is in Audit mode, so Candor did not change %s. "+
 			"The change is in status.pullRequest.diff.", fault.OneLine(place.String(), 400)), c.PollInterval}, nil
 	}
@@ -234,7 +234,7 @@ func (c *check) observe(ctx context.Context, pull *forge.PullRequest) error {
 // revise replaces the description of the open pull request if its tag now refers to another image, except in Audit mode.
 func (c *check) revise(ctx context.Context) (*outcome, error) {
 	digest := c.update.Status.Proposal.Digest
-	if c.record.Digest == digest || store.IsAuditMode(c.operating) {
+	if c.record.Digest == digest || model.IsAuditMode(c.operating) {
 		return c.describeRecord(), nil
 	}
 	if err := c.confirm(ctx); err != nil {
@@ -263,7 +263,7 @@ func (c *check) body() string {
 
 // close closes the recorded pull request if it is open, except in Audit mode.
 func (c *check) close(ctx context.Context, cause string) (*outcome, error) {
-	if !c.record.IsOpen() || store.IsAuditMode(c.operating) {
+	if !c.record.IsOpen() || model.IsAuditMode(c.operating) {
 		return c.describeRecord(), nil
 	}
 	if err := c.confirm(ctx); err != nil {

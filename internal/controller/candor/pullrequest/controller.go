@@ -30,9 +30,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates,verbs=get;list;watch
@@ -49,7 +50,7 @@ type Reconciler struct {
 	// APIReader reads from the API server instead of the cache.
 	APIReader client.Reader
 	HTTP      *http.Client
-	Secrets   *store.Secrets
+	Secrets   *secrets.Secrets
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	Metrics   *Metrics
@@ -86,7 +87,7 @@ func readInputs(ctx context.Context, reader client.Reader, key client.ObjectKey)
 	if policy.Spec.Fixes != nil && policy.Spec.Fixes.Mode == candorv1alpha1.FixModePullRequest {
 		in.policy = &policy
 	}
-	operating, err := store.GetOperatingPolicy(ctx, reader)
+	operating, err := cache.GetOperatingPolicy(ctx, reader)
 	if operating != nil {
 		in.operating = operating
 	}

@@ -25,10 +25,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/gitea"
 )
@@ -141,7 +141,7 @@ func (f *fixture) reconcile(u *candorv1alpha1.ImageUpdate, after time.Duration) 
 		},
 	})
 	r := &Reconciler{
-		Client: c, APIReader: c, HTTP: &http.Client{Transport: f}, Secrets: store.NewSecrets(c, f.clock), Recorder: &events.FakeRecorder{},
+		Client: c, APIReader: c, HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Recorder: &events.FakeRecorder{},
 		Clock: f.clock, Metrics: NewMetrics(), PollInterval: poll,
 	}
 	if _, err := r.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(u)}); f.steps != 0 {

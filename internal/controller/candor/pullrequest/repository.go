@@ -18,14 +18,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/fault"
+	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/fixes/gitops"
+	"github.com/candor-dev/candor/internal/fixes/manifest"
 	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/secrettext"
-	"github.com/candor-dev/candor/internal/fixes/gitops"
-	"github.com/candor-dev/candor/internal/fixes/forge"
-	"github.com/candor-dev/candor/internal/fixes/manifest"
 )
 
 const (
@@ -63,22 +63,22 @@ func (c *check) connect(ctx context.Context) error {
 			"The Git server is not allowed. An administrator can add %q to spec.allowedGitHosts in the OperatingPolicy.", host)}
 	}
 	secret, err := c.Secrets.Read(ctx, client.ObjectKey{Namespace: c.update.Namespace, Name: repo.SecretRef.Name}, keyToken, keyAppID, keyAppKey)
-	if unusable := (*store.SecretError)(nil); errors.As(err, &unusable) {
-		return misconfigured(store.SecretRecheck, "%s", unusable.Message)
+	if unusable := (*secrets.SecretError)(nil); errors.As(err, &unusable) {
+		return misconfigured(secrets.SecretRecheck, "%s", unusable.Message)
 	} else if err != nil {
 		return err
 	}
 	value := func(key string) string { return strings.TrimSpace(secrettext.Decode(secret[key])) }
 	if options.Token = value(keyToken); options.Token == "" && value(keyAppID) != "" {
 		if options.App, err = forge.NewApp(value(keyAppID), value(keyAppKey)); err != nil {
-			return misconfigured(store.SecretRecheck, "In key %s of Secret %s, %v.", keyAppKey, repo.SecretRef.Name, err)
+			return misconfigured(secrets.SecretRecheck, "In key %s of Secret %s, %v.", keyAppKey, repo.SecretRef.Name, err)
 		}
 	} else if options.Token == "" || strings.ContainsFunc(options.Token, func(r rune) bool { return r <= ' ' || r > '~' }) {
-		return misconfigured(store.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or set the keys %s and %s.",
+		return misconfigured(secrets.SecretRecheck, "Secret %s has no valid token. Store only the token in the key %s, or set the keys %s and %s.",
 			repo.SecretRef.Name, keyToken, keyAppID, keyAppKey)
 	}
 	if c.repository, err = forge.New(options); err != nil {
-		return misconfigured(store.SecretRecheck, "In gitOpsRepo, %v.", err)
+		return misconfigured(secrets.SecretRecheck, "In gitOpsRepo, %v.", err)
 	}
 	c.base = cmp.Or(repo.BaseBranch, "main")
 	c.repositoryHash = gitops.Hash(api.String(), strings.ToLower(repo.Owner+"/"+strings.TrimSuffix(repo.Repo, ".git")), c.base)

@@ -18,7 +18,9 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -43,12 +45,12 @@ type Reconciler struct {
 	Client client.Client
 	// APIReader is used to read a Finding's entries, because the cache omits them.
 	APIReader client.Reader
-	Cluster   *store.Cluster
+	Cluster   *reports.Cluster
 	Clock     clock.PassiveClock
 	Exploits  *exploits.Store
 	// Grace is how long the reports can fail to confirm or resolve a Finding before the Finding becomes stale.
 	Grace   time.Duration
-	Metrics *store.Metrics
+	Metrics *metrics.Metrics
 
 	queue identityQueue
 	// unprovenSince maps identities to the time of the first of consecutive unproven decisions. The times are not persisted, because a
@@ -76,7 +78,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, id findings.Identity) (ctrl.
 	if wait, err := r.waitForScan(ctx, reportType, id); wait > 0 || err != nil {
 		return ctrl.Result{RequeueAfter: wait}, err
 	}
-	finding, err := store.GetFinding(ctx, r.Client, id)
+	finding, err := cache.GetFinding(ctx, r.Client, id)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
@@ -92,7 +94,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, id findings.Identity) (ctrl.
 	requeueAfter = lifecycle.Earliest(requeueAfter, r.scheduleRecheck(id, snapshot, decision))
 	r.recordOrigins(reportType, id, snapshot, decision)
 
-	result := store.ResultFiltered
+	result := metrics.ResultFiltered
 	if decision.Observed != "" {
 		desired, nextExpiration, err := r.buildFinding(ctx, reportType, id, finding, snapshot, decision)
 		if err != nil {
@@ -110,7 +112,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, id findings.Identity) (ctrl.
 		if result, err = r.writeFinding(ctx, finding, desired); err != nil {
 			return ctrl.Result{}, err
 		}
-		if result != store.ResultFiltered {
+		if result != metrics.ResultFiltered {
 			r.Metrics.CountEntries(changes)
 		}
 		requeueAfter = lifecycle.Earliest(requeueAfter, lifecycle.UntilTime(nextExpiration, snapshot.Now))
@@ -121,7 +123,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, id findings.Identity) (ctrl.
 		return ctrl.Result{RequeueAfter: requeueAfter}, nil
 	}
 	r.Metrics.CountReport(id.Provider, result)
-	if result != store.ResultFiltered || decision.Observed == "" && snapshot.Gap == nil {
+	if result != metrics.ResultFiltered || decision.Observed == "" && snapshot.Gap == nil {
 		err = r.endFormerFindings(ctx, id, snapshot.FormerWorkloads)
 	}
 	if err != nil {
@@ -173,20 +175,20 @@ func (r *Reconciler) buildFinding(
 func (r *Reconciler) writeFinding(ctx context.Context, current, desired *candorv1alpha1.Finding) (string, error) {
 	var err error
 	defer func() { r.Cluster.Rejections.Record(desired, err) }()
-	result := store.ResultCreated
+	result := metrics.ResultCreated
 	if current == nil {
 		err = r.Client.Create(ctx, desired)
 		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
-			return store.ResultFiltered, nil
+			return metrics.ResultFiltered, nil
 		}
 	} else {
 		if desired.Spec.Evidence != nil {
-			store.ReusePlaceholder(current, desired.Spec.Evidence)
+			cache.ReusePlaceholder(current, desired.Spec.Evidence)
 		}
 		if isUnchanged(current, desired) {
-			return store.ResultUnchanged, nil
+			return metrics.ResultUnchanged, nil
 		}
-		result = store.ResultUpdated
+		result = metrics.ResultUpdated
 		// Omit the resourceVersion so that the patch cannot conflict with status updates.
 		err = client.IgnoreNotFound(r.Client.Patch(ctx, desired, client.MergeFrom(current)))
 	}
@@ -195,7 +197,7 @@ func (r *Reconciler) writeFinding(ctx context.Context, current, desired *candorv
 		// attempt.
 		logf.FromContext(ctx).Error(err, "The API server rejected a Finding")
 		r.Metrics.CountDroppedReport(desired.Spec.Source.Provider, findings.DropRejected)
-		return store.ResultFiltered, nil
+		return metrics.ResultFiltered, nil
 	}
 	if err != nil {
 		return "", fmt.Errorf("writing Finding %s/%s: %w", desired.Namespace, desired.Name, err)

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -98,7 +98,7 @@ func (r recorder) record(ctx context.Context, current, desired *candorv1alpha1.F
 // addSuppressions completes scan with the effect of the namespace's Suppressions on f. It returns the time when the Suppression of the whole
 // Finding expires, if there is one.
 func (r recorder) addSuppressions(ctx context.Context, f *candorv1alpha1.Finding, scan *history.Scan) (time.Time, error) {
-	rules, err := store.ListRules(ctx, r.cache, f.Namespace)
+	rules, err := cache.ListRules(ctx, r.cache, f.Namespace)
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -117,7 +117,7 @@ func (r recorder) readPrevious(ctx context.Context, current, desired *candorv1al
 	var err error
 	if current == nil {
 		stored, err = r.readReplaced(ctx, desired)
-	} else if stored, err = store.GetFindingByName(ctx, r.apiReader, current.Namespace, current.Name); stored != nil {
+	} else if stored, err = cache.GetFindingByName(ctx, r.apiReader, current.Namespace, current.Name); stored != nil {
 		current.Spec.History = stored.Spec.History
 	}
 	if stored == nil || err != nil {
@@ -126,7 +126,7 @@ func (r recorder) readPrevious(ctx context.Context, current, desired *candorv1al
 	if stored.Spec.History != nil {
 		return stored.Spec.History, nil
 	}
-	policies, err := store.ListPolicies(ctx, r.cache, findings.IdentityOf(stored))
+	policies, err := cache.ListPolicies(ctx, r.cache, findings.IdentityOf(stored))
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +144,7 @@ func (r recorder) readReplaced(ctx context.Context, f *candorv1alpha1.Finding) (
 	for _, workload := range f.Spec.Replaces {
 		id := findings.IdentityOf(f)
 		id.Kind, id.Name = workload.Kind, workload.Name
-		former, err := store.GetFinding(ctx, r.apiReader, id)
+		former, err := cache.GetFinding(ctx, r.apiReader, id)
 		if err != nil {
 			return nil, err
 		}

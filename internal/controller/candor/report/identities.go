@@ -19,7 +19,8 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -29,7 +30,7 @@ import (
 
 // identitiesForProviders returns the identities of the providers' Findings, and of those reports that a policy selects.
 func (r *Reconciler) identitiesForProviders(ctx context.Context, providers ...string) []findings.Identity {
-	ids, policies := sets.New[findings.Identity](), store.LoadCachedPolicies(ctx, r.Client, metav1.NamespaceAll)
+	ids, policies := sets.New[findings.Identity](), cache.LoadCachedPolicies(ctx, r.Client, metav1.NamespaceAll)
 	for _, reportType := range r.Cluster.ReportTypes {
 		if !slices.Contains(providers, reportType.Provider) {
 			continue
@@ -90,7 +91,7 @@ func (r *Reconciler) identitiesIn(ctx context.Context, namespace string) []findi
 // identitiesForRule returns the identities of the Findings that a Suppression, ClusterSuppression or VEXSource may affect.
 func (r *Reconciler) identitiesForRule(ctx context.Context, resource client.Object) []findings.Identity {
 	var ids []findings.Identity
-	for _, f := range store.ListSelectedFindings(ctx, r.Client, suppression.RuleOf(resource, 0)) {
+	for _, f := range cache.ListSelectedFindings(ctx, r.Client, suppression.RuleOf(resource, 0)) {
 		ids = append(ids, r.identitiesForFinding(ctx, f)...)
 	}
 	return ids
@@ -99,7 +100,7 @@ func (r *Reconciler) identitiesForRule(ctx context.Context, resource client.Obje
 // identitiesForFindings returns the identities of the Findings in a namespace.
 func (r *Reconciler) identitiesForFindings(ctx context.Context, namespace string) []findings.Identity {
 	var ids []findings.Identity
-	for _, f := range store.ListCachedFindings(ctx, r.Client, namespace) {
+	for _, f := range cache.ListCachedFindings(ctx, r.Client, namespace) {
 		ids = append(ids, r.identitiesForFinding(ctx, f)...)
 	}
 	return ids
@@ -126,7 +127,7 @@ func (r *Reconciler) identitiesForOperatingPolicy(ctx context.Context, _ *candor
 // identitiesForObject returns the identities that a change to a revision affects. These include the identities of the reports about the
 // workload's other revisions, because a rollout changes which of them count.
 func (r *Reconciler) identitiesForObject(ctx context.Context, o client.Object) []findings.Identity {
-	changed, namespace := o.(*store.CachedObject).Object, o.GetNamespace()
+	changed, namespace := o.(*reports.CachedObject).Object, o.GetNamespace()
 	workload, _, err := reader.Reader{Cluster: r.Cluster}.Resolve(ctx, namespace, cmp.Or(changed.Owner, changed.Ref))
 	resources := []reader.Ref{changed.Ref}
 	for _, owner := range slices.Compact([]reader.Ref{changed.Ref, cmp.Or(changed.Owner, changed.Ref)}) {

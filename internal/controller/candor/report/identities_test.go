@@ -14,7 +14,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider/openreports"
@@ -37,19 +38,20 @@ func statefulSet(i int) findings.Identity {
 
 func newLargeNamespace(t *testing.T) largeNamespace {
 	n := largeNamespace{cache: fakecache.New(), reportType: openreports.PolicyReports()}
-	providers := &store.Providers{
-		ReportTypes: findings.ReportTypes{n.reportType}, Gates: map[string]store.Gate{"policyreport": n.cache.Gate()}, Pool: pool.New(1 << 30),
+	providers := &reports.Providers{
+		ReportTypes: findings.ReportTypes{n.reportType}, Gates: map[string]reports.Gate{"policyreport": n.cache.Gate()}, Pool: pool.New(1 << 30),
 	}
 	clock := clocktesting.NewFakeClock(time.Time{})
 	n.Reconciler = &Reconciler{
-		Client: n.cache.Client(), Cluster: store.NewCluster(providers, n.cache, n.cache, clock), Clock: clock,
+		Client: n.cache.Client(), Cluster: reports.NewCluster(providers, n.cache, n.cache, clock), Clock: clock,
 		queue: lifecycle.NewOptions(clock, 1, func(id findings.Identity) string { return id.Namespace }).
 			NewQueue("", workqueue.DefaultTypedControllerRateLimiter[findings.Identity]()),
 	}
 	t.Cleanup(n.queue.ShutDown)
-	NewWithT(t).Expect(store.AddIndexes(t.Context(), n.cache)).To(Succeed())
-	informer, _ := n.cache.GetInformer(t.Context(), store.EmptyReportObject(n.reportType))
-	NewWithT(t).Expect(informer.AddIndexers(store.ReportIndexers())).To(Succeed())
+	NewWithT(t).Expect(cache.AddIndexes(t.Context(), n.cache)).To(Succeed())
+	NewWithT(t).Expect(reports.AddObjectIndexes(t.Context(), n.cache)).To(Succeed())
+	informer, _ := n.cache.GetInformer(t.Context(), reports.EmptyReportObject(n.reportType))
+	NewWithT(t).Expect(informer.AddIndexers(reports.ReportIndexers())).To(Succeed())
 	for i := range 500 {
 		id := statefulSet(i)
 		n.cache.Add(&candorv1alpha1.Finding{}, &candorv1alpha1.Finding{
@@ -72,8 +74,8 @@ func (n largeNamespace) addPod(t *testing.T, owner findings.Identity, name strin
 	full := builder.PolicyReport("shop", name, []any{builder.Result("kyverno", name, "", "fail", "high")}, builder.Scope("Pod", name))
 	report, err := n.Cluster.Pool.Add(n.reportType, full)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	n.cache.Add(store.EmptyReportObject(n.reportType), report)
-	n.HandleReportChange(t.Context(), n.reportType, store.ReportChange{New: report})
+	n.cache.Add(reports.EmptyReportObject(n.reportType), report)
+	n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: report})
 	n.takeQueued()
 }
 
@@ -89,7 +91,7 @@ func (n largeNamespace) takeQueued() (ids []findings.Identity) {
 func TestAChangedRevisionReadsOnlyTheFindingsOfItsWorkload(t *testing.T) {
 	g, n, id := NewWithT(t), newLargeNamespace(t), statefulSet(7)
 	job := reader.Object{Ref: reader.Ref{Kind: "Job", Name: "backup"}, Owner: reader.Ref{Kind: id.Kind, Name: id.Name}}
-	g.Expect(n.identitiesForObject(t.Context(), store.NewCachedObject("shop", "1", job))).To(ConsistOf(id))
+	g.Expect(n.identitiesForObject(t.Context(), reports.NewCachedObject("shop", "1", job))).To(ConsistOf(id))
 	g.Expect(n.cache.Reads).To(BeNumerically("<", 20))
 }
 
@@ -117,13 +119,13 @@ func TestAWorkloadReadsOnlyTheReportsAboutItsOwnPods(t *testing.T) {
 
 func TestAChangedReportOvertakesTheInitialList(t *testing.T) {
 	g, n := NewWithT(t), newLargeNamespace(t)
-	reports, err := n.Cluster.ListAll(t.Context(), n.reportType)
-	g.Expect(reports, err).To(HaveLen(500))
-	for _, report := range reports {
-		n.HandleReportChange(t.Context(), n.reportType, store.ReportChange{New: report, IsInitial: true})
+	list, err := n.Cluster.ListAll(t.Context(), n.reportType)
+	g.Expect(list, err).To(HaveLen(500))
+	for _, report := range list {
+		n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: report, IsInitial: true})
 	}
-	n.HandleReportChange(t.Context(), n.reportType, store.ReportChange{New: reports[499]})
+	n.HandleReportChange(t.Context(), n.reportType, reports.ReportChange{New: list[499]})
 	queued := n.takeQueued()
 	g.Expect(queued).To(HaveLen(500))
-	g.Expect(queued[0].Name).To(Equal(reports[499].GetName()))
+	g.Expect(queued[0].Name).To(Equal(list[499].GetName()))
 }

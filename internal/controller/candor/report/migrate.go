@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
@@ -22,15 +22,15 @@ const maxReplaces = 10
 // migrateLegacyFinding converts the spec of a Finding that an earlier version created for id. If id also has a Finding with the current
 // name, that Finding replaces the earlier one.
 func (r *Reconciler) migrateLegacyFinding(ctx context.Context, id findings.Identity) error {
-	cached, err := store.GetFindingByName(ctx, r.Client, id.Namespace, id.LegacyFindingName())
+	cached, err := cache.GetFindingByName(ctx, r.Client, id.Namespace, id.LegacyFindingName())
 	if cached == nil || err != nil || !cached.HasDeprecatedSpec() {
 		return err
 	}
-	legacy, err := store.GetFindingByName(ctx, r.APIReader, id.Namespace, cached.Name) // the cache omits the entries
+	legacy, err := cache.GetFindingByName(ctx, r.APIReader, id.Namespace, cached.Name) // the cache omits the entries
 	if legacy == nil || err != nil {
 		return err
 	}
-	successor, err := store.GetFindingByName(ctx, r.Client, id.Namespace, id.FindingName())
+	successor, err := cache.GetFindingByName(ctx, r.Client, id.Namespace, id.FindingName())
 	if err != nil {
 		return err
 	}
@@ -54,7 +54,7 @@ func (r *Reconciler) listFormerFindings(ctx context.Context, id findings.Identit
 		if err := r.migrateLegacyFinding(ctx, id); err != nil {
 			return nil, err
 		}
-		f, err := store.GetFinding(ctx, r.Client, id)
+		f, err := cache.GetFinding(ctx, r.Client, id)
 		if err != nil {
 			return nil, err
 		}

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
@@ -33,7 +33,7 @@ func (r *Reconciler) setUpgradePlan(
 	}
 	in := upgrade.Inputs{Entries: d.Evidence.Entries, Evidence: evidence}
 	if evidence.Suppressed > 0 {
-		rules, err := store.ListRules(ctx, r.Client, desired.Namespace)
+		rules, err := cache.ListRules(ctx, r.Client, desired.Namespace)
 		if err != nil {
 			return err
 		}

@@ -20,7 +20,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -44,10 +47,10 @@ const (
 type SignalReceiver struct {
 	Client    client.Client
 	APIReader client.Reader
-	Secrets   *store.Secrets
-	Cluster   *store.Cluster
+	Secrets   *secrets.Secrets
+	Cluster   *reports.Cluster
 	Clock     clock.PassiveClock
-	Metrics   *store.Metrics
+	Metrics   *metrics.Metrics
 }
 
 // GetCredentials implements receiver.Store.
@@ -57,7 +60,7 @@ func (r *SignalReceiver) GetCredentials(ctx context.Context, name types.Namespac
 		return receiver.Credentials{}, err
 	}
 	credentials, _, err := r.ReadCredentials(ctx, p)
-	var secretErr *store.SecretError
+	var secretErr *secrets.SecretError
 	if errors.As(err, &secretErr) { // the Receiving condition reports the error
 		return receiver.Credentials{}, nil
 	}
@@ -103,7 +106,7 @@ func (r *SignalReceiver) ReadCredentials(ctx context.Context, p *candorv1alpha1.
 		if warning == "" {
 			warning = fmt.Sprintf("Secret %s does not contain the key %s or %s. Add one of these keys.", name.Name, signingKeyName, tokenKeyName)
 		}
-		return credentials, "", &store.SecretError{Message: warning}
+		return credentials, "", &secrets.SecretError{Message: warning}
 	}
 	return credentials, warning, nil
 }
@@ -130,7 +133,7 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	id := findings.WebhookIdentity(p.Namespace, p.Name, signal.ID, workload.Kind, workload.Name, signal.Container)
 	if signal.OriginalKind != "" { // a Finding that is stored under the sender's spelling keeps its name and fingerprint
 		original := findings.WebhookIdentity(p.Namespace, p.Name, signal.ID, signal.OriginalKind, signal.Name, signal.Container)
-		if stored, err := store.GetFinding(ctx, r.Client, original); err != nil {
+		if stored, err := cache.GetFinding(ctx, r.Client, original); err != nil {
 			return "", err
 		} else if stored != nil {
 			id = original
@@ -139,7 +142,7 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 
 	// Most signals are repeats and can be checked against the cache. For resolved signals, always read from the API server, because another
 	// replica may have just created the Finding.
-	cached, err := store.GetFinding(ctx, r.Client, id)
+	cached, err := cache.GetFinding(ctx, r.Client, id)
 	if err != nil {
 		return "", err
 	}
@@ -149,7 +152,7 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	var result receiver.Result
 	var changes history.Result
 	err = retry.OnError(retry.DefaultBackoff, isConcurrentWrite, func() error {
-		stored, err := store.GetFinding(ctx, r.APIReader, id)
+		stored, err := cache.GetFinding(ctx, r.APIReader, id)
 		if err != nil {
 			return err
 		}

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/verify"
@@ -25,10 +25,10 @@ type SignalFindings struct{ Open, Total int }
 
 func (r *SignalReceiver) countFindings(ctx context.Context, p *candorv1alpha1.SignalPolicy) (SignalFindings, error) {
 	var list candorv1alpha1.FindingList
-	if err := r.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.MatchingFields{store.IndexReceiverPolicy: p.Name}, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.MatchingFields{cache.IndexReceiverPolicy: p.Name}, client.UnsafeDisableDeepCopy); err != nil {
 		return SignalFindings{}, fmt.Errorf("counting the Findings for SignalPolicy %s/%s: %w", p.Namespace, p.Name, err)
 	}
-	return CountSignalFindings(store.Pointers(list.Items), p), nil
+	return CountSignalFindings(cache.Pointers(list.Items), p), nil
 }
 
 // CountSignalFindings counts the Findings that were created from p's signals.

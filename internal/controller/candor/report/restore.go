@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings/pool"
 )
 
@@ -43,7 +43,7 @@ func (r *Reconciler) restoreReport(ctx context.Context, report *pool.Report) err
 	if reportType.Fetch != nil { // the next poll restores the report
 		return nil
 	}
-	key, object := client.ObjectKeyFromObject(report), store.EmptyReportObject(reportType)
+	key, object := client.ObjectKeyFromObject(report), reports.EmptyReportObject(reportType)
 	if err := r.APIReader.Get(ctx, key, object); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("reading %s %s: %w", reportType.Kind.Kind, key, err)
 	} else if err != nil {
@@ -52,7 +52,7 @@ func (r *Reconciler) restoreReport(ctx context.Context, report *pool.Report) err
 	}
 	isRestored, err := r.Cluster.Pool.Restore(reportType, report, object)
 	if isRestored {
-		r.HandleReportChange(ctx, reportType, store.ReportChange{New: report})
+		r.HandleReportChange(ctx, reportType, reports.ReportChange{New: report})
 	}
 	return err
 }

@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
@@ -30,7 +30,7 @@ type SelectionReconciler struct {
 
 // Reconcile updates all gates.
 func (r SelectionReconciler) Reconcile(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
-	policies, err := store.LoadPolicies(ctx, r.Client, metav1.NamespaceAll, client.DisableReadYourWritesConsistency)
+	policies, err := cache.LoadPolicies(ctx, r.Client, metav1.NamespaceAll, client.DisableReadYourWritesConsistency)
 	if err != nil {
 		return reconcile.Result{}, err
 	}

@@ -15,7 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -26,7 +27,7 @@ import (
 // reconcileSignal reconciles a Finding that belongs to the webhook provider. It reevaluates the Finding against the current SignalPolicy
 // and Suppressions, and detects when the sender has stopped repeating the signal.
 func (r *Reconciler) reconcileSignal(ctx context.Context, id findings.Identity) (ctrl.Result, error) {
-	finding, err := store.GetFinding(ctx, r.Client, id)
+	finding, err := cache.GetFinding(ctx, r.Client, id)
 	if finding == nil || err != nil {
 		return ctrl.Result{}, err
 	}
@@ -86,9 +87,9 @@ func (r *Reconciler) observeSignal(ctx context.Context, id findings.Identity, f 
 	switch {
 	case err != nil:
 		return "", 0, err
-	case state == store.WorkloadGone:
+	case state == reports.WorkloadGone:
 		return candorv1alpha1.OutcomeWorkloadGone, 0, nil
-	case state == store.WorkloadTerminating:
+	case state == reports.WorkloadTerminating:
 		return candorv1alpha1.OutcomeStale, shortRecheck, nil
 	default:
 		return candorv1alpha1.OutcomeStale, staleAfter, nil

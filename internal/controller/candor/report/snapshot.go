@@ -15,7 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -36,7 +37,7 @@ const (
 // being loaded. A watch then enqueues id again.
 func (r *Reconciler) readSnapshot(ctx context.Context, reportType findings.ReportType, id findings.Identity, finding *candorv1alpha1.Finding) (verify.Snapshot, bool, error) {
 	s := verify.Snapshot{Grace: r.Grace, Now: r.Clock.Now(), ReportsPassedChecks: reportType.Scan != nil}
-	policies, err := store.ListPolicies(ctx, r.Client, id)
+	policies, err := cache.ListPolicies(ctx, r.Client, id)
 	if err != nil {
 		if apierrors.IsNotFound(err) && finding == nil { // the Namespace was deleted, or its watch event enqueues id again
 			err = nil
@@ -97,7 +98,7 @@ func (r *Reconciler) confirmSnapshot(ctx context.Context, reportType findings.Re
 		}
 	}
 	if s.NeedsTopEntries() {
-		full, err := store.GetFindingByName(ctx, r.APIReader, finding.Namespace, finding.Name)
+		full, err := cache.GetFindingByName(ctx, r.APIReader, finding.Namespace, finding.Name)
 		if err != nil {
 			return 0, err
 		}
@@ -110,8 +111,8 @@ func (r *Reconciler) confirmSnapshot(ctx context.Context, reportType findings.Re
 		return 0, nil
 	}
 	state, err := r.Cluster.ReadState(ctx, id.Namespace, workload, reportType.SourceKind())
-	s.WorkloadGone = state == store.WorkloadGone
-	if state == store.WorkloadTerminating {
+	s.WorkloadGone = state == reports.WorkloadGone
+	if state == reports.WorkloadTerminating {
 		return shortRecheck, err
 	}
 	return 0, err

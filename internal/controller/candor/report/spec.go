@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -50,7 +50,7 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 	if f.Spec.Evidence == nil { // the field is optional, so Findings created by other clients may lack it
 		return time.Time{}, nil
 	}
-	rules, err := store.ListRules(ctx, reader, f.Namespace)
+	rules, err := cache.ListRules(ctx, reader, f.Namespace)
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -66,7 +66,7 @@ func suppressEntries(ctx context.Context, reader client.Reader, f *candorv1alpha
 // endSuppressions is like suppressEntries for evidence that lacks some of f's entries. It keeps the recorded result until one of the recorded
 // Suppressions ends. The unknown entries then count as not suppressed.
 func endSuppressions(ctx context.Context, reader client.Reader, f *candorv1alpha1.Finding, evidence findings.Evidence, filter policy.Filter, now time.Time) (time.Time, error) {
-	rules, err := store.ListRules(ctx, reader, f.Namespace)
+	rules, err := cache.ListRules(ctx, reader, f.Namespace)
 	if err != nil {
 		return time.Time{}, err
 	}

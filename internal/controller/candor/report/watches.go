@@ -14,7 +14,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -25,7 +25,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -58,16 +59,16 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 		})).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.SignalPolicy{}, r.identitiesForPolicy, generationChanged)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.ClusterSignalPolicy{}, r.identitiesForClusterPolicy, generationChanged)).
-		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.Suppression{}, r.identitiesForRule, store.RuleChanged)).
-		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.ClusterSuppression{}, r.identitiesForRule, store.RuleChanged)).
+		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.Suppression{}, r.identitiesForRule, cache.RuleChanged)).
+		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.ClusterSuppression{}, r.identitiesForRule, cache.RuleChanged)).
 		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.VEXSource{}, r.identitiesForRule, vexSourceChanged)).
-		Watches(store.NamespaceType(), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForNamespace),
-			builder.WithPredicates(store.NamespaceAddedOrRelabeled)).
+		Watches(cache.NamespaceType(), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForNamespace),
+			builder.WithPredicates(cache.NamespaceAddedOrRelabeled)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.OperatingPolicy{}, r.identitiesForOperatingPolicy, func(before, after *candorv1alpha1.OperatingPolicy) bool {
 			return suppression.MaxAge(before) != suppression.MaxAge(after)
 		}))
 	for _, kind := range reader.ObjectKinds {
-		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), store.ObjectType(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForObject), objectChanged))
+		b = b.WatchesRawSource(source.TypedKind(mgr.GetCache(), reports.ObjectType(kind), handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForObject), objectChanged))
 	}
 	if err := b.Complete(r); err != nil {
 		return fmt.Errorf("setting up the report controller: %w", err)
@@ -80,7 +81,7 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 var objectChanged = predicate.Funcs{
 	CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList },
 	UpdateFunc: func(e event.UpdateEvent) bool {
-		return e.ObjectOld.(*store.CachedObject).Object != e.ObjectNew.(*store.CachedObject).Object
+		return e.ObjectOld.(*reports.CachedObject).Object != e.ObjectNew.(*reports.CachedObject).Object
 	},
 }
 
@@ -104,25 +105,25 @@ func vexSourceChanged(before, after client.Object) bool {
 
 // WatchReports starts a watch on the reports of the given type. The watch runs until ctx is canceled. c must be a dedicated cache for
 // these reports.
-func (r *Reconciler) WatchReports(ctx context.Context, reportType findings.ReportType, c cache.Cache) error {
-	informer, err := c.GetInformer(ctx, store.EmptyReportObject(reportType), cache.BlockUntilSynced(false))
+func (r *Reconciler) WatchReports(ctx context.Context, reportType findings.ReportType, c ctrlcache.Cache) error {
+	informer, err := c.GetInformer(ctx, reports.EmptyReportObject(reportType), ctrlcache.BlockUntilSynced(false))
 	if err == nil {
-		err = informer.AddIndexers(store.ReportIndexers())
+		err = informer.AddIndexers(reports.ReportIndexers())
 	}
 	if err == nil {
 		_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerDetailedFuncs{
 			AddFunc: func(added any, isInitial bool) {
-				r.HandleReportChange(ctx, reportType, store.ReportChange{New: added.(*pool.Report), IsInitial: isInitial})
+				r.HandleReportChange(ctx, reportType, reports.ReportChange{New: added.(*pool.Report), IsInitial: isInitial})
 			},
 			UpdateFunc: func(old, updated any) {
-				r.HandleReportChange(ctx, reportType, store.ReportChange{Old: old.(*pool.Report), New: updated.(*pool.Report)})
+				r.HandleReportChange(ctx, reportType, reports.ReportChange{Old: old.(*pool.Report), New: updated.(*pool.Report)})
 			},
 			DeleteFunc: func(deleted any) {
 				if tombstone, ok := deleted.(toolscache.DeletedFinalStateUnknown); ok {
 					deleted = tombstone.Obj
 				}
 				r.Cluster.Pool.Release(deleted.(*pool.Report))
-				r.HandleReportChange(ctx, reportType, store.ReportChange{Old: deleted.(*pool.Report)})
+				r.HandleReportChange(ctx, reportType, reports.ReportChange{Old: deleted.(*pool.Report)})
 			},
 		})
 	}
@@ -133,7 +134,7 @@ func (r *Reconciler) WatchReports(ctx context.Context, reportType findings.Repor
 }
 
 // HandleReportChange enqueues the identities that a change to a report affects.
-func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings.ReportType, change store.ReportChange) {
+func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings.ReportType, change reports.ReportChange) {
 	if change.New != nil {
 		r.recordDroppedReport(ctx, reportType, change.New)
 		r.Cluster.IndexPods(change.New)

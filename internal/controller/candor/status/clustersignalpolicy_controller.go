@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -34,7 +34,7 @@ import (
 type ClusterSignalPolicyReconciler struct {
 	*SignalPolicyReconciler
 	// Cache provides all Findings without copying them.
-	Cache cache.Cache
+	Cache ctrlcache.Cache
 }
 
 // clusterWebhookState is the state of the webhook provider in a ClusterSignalPolicy, which has no receiver.
@@ -44,14 +44,14 @@ var clusterWebhookState = providerState{
 
 // Sync implements lifecycle.Syncer.
 func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alpha1.ClusterSignalPolicy) (lifecycle.SyncResult, error) {
-	policies, err := store.LoadPolicies(ctx, r.Client, "")
+	policies, err := cache.LoadPolicies(ctx, r.Client, "")
 	if err == nil && policies.Labels == nil {
-		policies.Labels, err = store.ListNamespaceLabels(ctx, r.Client)
+		policies.Labels, err = cache.ListNamespaceLabels(ctx, r.Client)
 	}
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	operatingPolicy, err := store.GetOperatingPolicy(ctx, r.Client)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -68,7 +68,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	}
 
 	p := new(policy.FromCluster(c))
-	findings, err := store.ListCachedObjects(ctx, r.Cache, &candorv1alpha1.Finding{})
+	findings, err := cache.ListCachedObjects(ctx, r.Cache, &candorv1alpha1.Finding{})
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
@@ -170,14 +170,14 @@ func (r ClusterSignalPolicyReconciler) SetupWithManager(mgr manager.Manager, opt
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ClusterSignalPolicyList{})
 	}
 	// Each reconciliation counts all Findings, so changes are batched for longer than those of a SignalPolicy.
-	soon, later := lifecycle.EnqueueAfter(store.CountDelay, all), lifecycle.EnqueueAfter(recountDelay, all)
+	soon, later := lifecycle.EnqueueAfter(cache.CountDelay, all), lifecycle.EnqueueAfter(recountDelay, all)
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "clustersignalpolicy", &candorv1alpha1.ClusterSignalPolicy{}).
 		Watches(&candorv1alpha1.Finding{}, later, builder.WithPredicates(findingCountChanged)).
 		Watches(&candorv1alpha1.SignalPolicy{}, later, specChanged).
 		Watches(&candorv1alpha1.ClusterSignalPolicy{}, soon, specChanged).
 		Watches(&candorv1alpha1.OperatingPolicy{}, soon, specChanged).
-		Watches(store.NamespaceType(), later, builder.WithPredicates(predicate.LabelChangedPredicate{})).
+		Watches(cache.NamespaceType(), later, builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.watchProviders(all)).
 		WatchesRawSource(r.watchOmissions(recountDelay, func(ctx context.Context, _ string) []reconcile.Request { return all(ctx, nil) }))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)

@@ -12,7 +12,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -22,41 +23,41 @@ import (
 )
 
 func TestClusterPolicyReadsOnlyTheReportsOfChangedNamespaces(t *testing.T) {
-	const reports = 1000
-	g, cache, reportType, reportPool := NewWithT(t), fakecache.New(), trivy.Vulnerabilities(), pool.New(1<<30)
-	r := ClusterSignalPolicyReconciler{Cache: cache, SignalPolicyReconciler: &SignalPolicyReconciler{
-		Client: cache.Client(), Clock: clocktesting.NewFakeClock(time.Time{}), Exploits: &exploits.Store{},
-		Providers: &store.Providers{ReportTypes: findings.ReportTypes{reportType}, Gates: map[string]store.Gate{"trivy": cache.Gate()}},
+	const list = 1000
+	g, cached, reportType, reportPool := NewWithT(t), fakecache.New(), trivy.Vulnerabilities(), pool.New(1<<30)
+	r := ClusterSignalPolicyReconciler{Cache: cached, SignalPolicyReconciler: &SignalPolicyReconciler{
+		Client: cached.Client(), Clock: clocktesting.NewFakeClock(time.Time{}), Exploits: &exploits.Store{},
+		Providers: &reports.Providers{ReportTypes: findings.ReportTypes{reportType}, Gates: map[string]reports.Gate{"trivy": cached.Gate()}},
 	}}
 	r.Exploits.Set(exploits.Data{ReadAttempted: true})
 	scan := func(team string, workload, unrated int) {
-		namespace := store.NamespaceType()
+		namespace := cache.NamespaceType()
 		namespace.SetName(team)
-		cache.Add(namespace, namespace)
+		cached.Add(namespace, namespace)
 		full := builder.VulnerabilityReport(team, "StatefulSet", fmt.Sprint("web", workload), "app", builder.Vulnerabilities(unrated, "UNKNOWN"))
 		report, err := reportPool.Add(reportType, full)
 		g.Expect(err).NotTo(HaveOccurred())
-		cache.Add(store.EmptyReportObject(reportType), report)
+		cached.Add(reports.EmptyReportObject(reportType), report)
 	}
-	for i := range reports {
+	for i := range list {
 		scan("large", i, 1)
 	}
 	p := builder.ClusterPolicy("platform", []string{"trivy"})
-	cache.Add(&candorv1alpha1.ClusterSignalPolicy{}, p)
+	cached.Add(&candorv1alpha1.ClusterSignalPolicy{}, p)
 	countUnrated := func() int32 {
 		g.Expect(r.Sync(t.Context(), p)).Error().NotTo(HaveOccurred())
 		g.Expect(p.Status.Omitted).To(ConsistOf(HaveField("Reason", "Unrated")))
 		return p.Status.Omitted[0].Count
 	}
-	g.Expect(countUnrated()).To(BeEquivalentTo(reports))
+	g.Expect(countUnrated()).To(BeEquivalentTo(list))
 
 	unrated := 0
 	allocations := testing.AllocsPerRun(3, func() {
 		unrated++
 		scan("small", 0, unrated)
-		g.Expect(countUnrated()).To(BeEquivalentTo(reports + unrated))
+		g.Expect(countUnrated()).To(BeEquivalentTo(list + unrated))
 	})
-	g.Expect(allocations).To(BeNumerically("<", reports), "reading a report's entries needs at least one allocation")
+	g.Expect(allocations).To(BeNumerically("<", list), "reading a report's entries needs at least one allocation")
 
 	p.Generation, p.Spec.UnknownSeverity = 2, "HIGH"
 	g.Expect(r.Sync(t.Context(), p)).Error().NotTo(HaveOccurred())

@@ -18,10 +18,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/validation"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=clustersuppressions/status,verbs=update
@@ -51,9 +51,9 @@ func (r *ClusterSuppressionReconciler) SetupWithManager(mgr manager.Manager, opt
 	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "clustersuppression", &candorv1alpha1.ClusterSuppression{},
 		predicate.AnnotationChangedPredicate{}).
-		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(store.CountDelay, r.requestsForFinding), specChanged).
+		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(cache.CountDelay, r.requestsForFinding), specChanged).
 		Watches(&candorv1alpha1.OperatingPolicy{}, all, specChanged).
-		Watches(store.NamespaceType(), all, builder.WithPredicates(store.NamespaceRelabeled))
+		Watches(cache.NamespaceType(), all, builder.WithPredicates(cache.NamespaceRelabeled))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 

@@ -24,19 +24,20 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/validation"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // OperatingPolicyReconciler writes the OperatingPolicy's status. It reports the LLM's readiness, the cluster's remaining budget and the
 // vulnerabilities with known exploits. Other controllers set the LLMPaused and ExploitDataAvailable conditions.
 type OperatingPolicyReconciler struct {
 	Client   client.Client
-	Models   *store.Models
-	Ledger   *store.Ledger
+	Models   *model.Models
+	Ledger   *model.Ledger
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock
@@ -53,7 +54,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	updateFieldsWithoutEffect(p, validation.OperatingFieldsWithoutEffect(p), now)
 
 	// List the Findings before the Explanations, so that the Explanations include those of all migrated Findings.
-	unmigrated, err := r.listByIndex(ctx, store.IndexUnmigrated, "true", client.Limit(1))
+	unmigrated, err := r.listByIndex(ctx, cache.IndexUnmigrated, "true", client.Limit(1))
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -61,7 +62,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	if err := r.Client.List(ctx, &explanations, client.UnsafeDisableDeepCopy); err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Explanations: %w", err)
 	}
-	policies, err := store.LoadPolicies(ctx, r.Client, metav1.NamespaceAll)
+	policies, err := cache.LoadPolicies(ctx, r.Client, metav1.NamespaceAll)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -74,31 +75,31 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 	p.Status.Budget = budget.Status()
 	result := lifecycle.SyncResult{Reason: candorv1alpha1.ReasonActive, Message: "No model is configured, so Findings will not be explained."}
 	becameExhausted := false
-	if model := r.Models.Get(p); model == nil {
+	if m := r.Models.Get(p); m == nil {
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionBudgetExhausted)
 	} else {
-		result.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", model.Name, model.Provider)
+		result.Message = fmt.Sprintf("Findings will be explained by %s (%s API).", m.Name, m.Provider)
 		var exhausted *explanation.Budget
 		isWaiting := false
-		if !store.IsAuditMode(p) {
-			if exhausted, isWaiting, err = r.checkBudget(ctx, explanations.Items, budgets, model); err != nil {
+		if !model.IsAuditMode(p) {
+			if exhausted, isWaiting, err = r.checkBudget(ctx, explanations.Items, budgets, m); err != nil {
 				return lifecycle.SyncResult{}, err
 			}
 			isWaiting = isWaiting || mayWaitSinceUpgrade(p, unmigrated)
 		}
 		becameExhausted = updateBudgetExhausted(p, isWaiting, exhausted, now)
-		if reason, message := r.Models.CheckModel(model); reason != "" {
+		if reason, message := r.Models.CheckModel(m); reason != "" {
 			result = lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: reason, Message: message}
 		} else if message := describeRejectedModel(p); message != "" {
 			result = lifecycle.SyncResult{Status: metav1.ConditionFalse, Reason: candorv1alpha1.ReasonModelInvalid, Message: message}
 		}
 	}
-	if store.IsAuditMode(p) {
+	if model.IsAuditMode(p) {
 		result = lifecycle.SyncResult{Reason: candorv1alpha1.ReasonAudit, Message: "Audit mode is enabled, so no requests will be sent to the LLM. Explanations contain the requests that would be sent in Active mode."}
 	}
 	var findings candorv1alpha1.FindingList
 	isConsistent := r.Exploits.ReadConsistently(func() {
-		err = r.Client.List(ctx, &findings, client.MatchingFields{store.IndexExploited: "true"}, client.UnsafeDisableDeepCopy)
+		err = r.Client.List(ctx, &findings, client.MatchingFields{cache.IndexExploited: "true"}, client.UnsafeDisableDeepCopy)
 	})
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
@@ -110,7 +111,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 		p.Status.ExploitedVulnerabilities, p.Status.ExploitedVulnerabilitiesIncomplete = exploited, isIncomplete
 	}
 
-	result.PollAfter = lifecycle.Earliest(store.KeyCheckInterval, lifecycle.UntilTime(budget.ResetTime, now))
+	result.PollAfter = lifecycle.Earliest(model.KeyCheckInterval, lifecycle.UntilTime(budget.ResetTime, now))
 	result.AfterStatusUpdate = func() {
 		if becameExhausted {
 			lifecycle.RecordConditionEvent(r.Recorder, p, candorv1alpha1.ConditionBudgetExhausted)
@@ -128,7 +129,7 @@ func (r *OperatingPolicyReconciler) checkBudget(
 ) (exhausted *explanation.Budget, isWaiting bool, err error) {
 	findingsOf := func(name string) (findings []*candorv1alpha1.Finding) {
 		if err == nil {
-			findings, err = r.listByIndex(ctx, store.IndexExplanation, name)
+			findings, err = r.listByIndex(ctx, cache.IndexExplanation, name)
 		}
 		return findings
 	}
@@ -151,7 +152,7 @@ func (r *OperatingPolicyReconciler) listByIndex(
 	ctx context.Context, index, key string, options ...client.ListOption,
 ) ([]*candorv1alpha1.Finding, error) {
 	options = append(options, client.MatchingFields{index: key}, client.DisableReadYourWritesConsistency)
-	return store.ListFindings(ctx, r.Client, metav1.NamespaceAll, options...)
+	return cache.ListFindings(ctx, r.Client, metav1.NamespaceAll, options...)
 }
 
 // describeRejectedModel returns the message of the LLMPaused condition if the pause is caused by the configuration. For other pauses, such
@@ -175,7 +176,7 @@ func (r *OperatingPolicyReconciler) SetupWithManager(mgr manager.Manager, option
 		return describeRejectedModel(before) != describeRejectedModel(after)
 	}}
 	b := lifecycle.BuilderFor(mgr, options, "operatingpolicy", &candorv1alpha1.OperatingPolicy{}, rejectionChanged).
-		Watches(&candorv1alpha1.Explanation{}, lifecycle.EnqueueAfter(store.CountDelay, requestsForPolicy)).
+		Watches(&candorv1alpha1.Explanation{}, lifecycle.EnqueueAfter(cache.CountDelay, requestsForPolicy)).
 		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(recountDelay, requestsForPolicy), builder.WithPredicates(exploitedChanged))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }

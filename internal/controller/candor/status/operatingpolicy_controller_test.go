@@ -19,7 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -33,7 +34,7 @@ func TestOperatingPolicyReadsOneFindingOfABacklog(t *testing.T) {
 		Model:  &candorv1alpha1.Model{Provider: candorv1alpha1.ModelProviderOpenAI, Name: "small"},
 		Budget: &candorv1alpha1.Budget{MaxCalls: new(int32(0))},
 	}}
-	models := &store.Models{
+	models := &model.Models{
 		APIKey: func(candorv1alpha1.ModelProvider) (string, error) { return "key", nil }, CheckURL: func(string) error { return nil },
 	}
 	signalPolicy := builder.Policy("team-a", "default", []string{"trivy"})
@@ -48,8 +49,8 @@ func TestOperatingPolicyReadsOneFindingOfABacklog(t *testing.T) {
 	}
 	read, none := 0, func(client.Object) []string { return nil }
 	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).
-		WithIndex(&candorv1alpha1.Finding{}, store.IndexExplanation, func(o client.Object) []string { return []string{o.GetName()} }).
-		WithIndex(&candorv1alpha1.Finding{}, store.IndexExploited, none).WithIndex(&candorv1alpha1.Finding{}, store.IndexUnmigrated, none).
+		WithIndex(&candorv1alpha1.Finding{}, cache.IndexExplanation, func(o client.Object) []string { return []string{o.GetName()} }).
+		WithIndex(&candorv1alpha1.Finding{}, cache.IndexExploited, none).WithIndex(&candorv1alpha1.Finding{}, cache.IndexUnmigrated, none).
 		WithInterceptorFuncs(interceptor.Funcs{
 			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 				err := c.List(ctx, list, options...)

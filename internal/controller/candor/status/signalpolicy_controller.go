@@ -29,8 +29,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/explanation"
@@ -53,9 +55,9 @@ const (
 // remaining LLM budget. The notification controller writes status.sinks and the Notifying condition.
 type SignalPolicyReconciler struct {
 	Client    client.Client
-	Providers *store.Providers
-	Models    *store.Models
-	Ledger    *store.Ledger
+	Providers *reports.Providers
+	Models    *model.Models
+	Ledger    *model.Ledger
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	// Receiver is nil if the signal receiver is disabled.
@@ -69,7 +71,7 @@ type SignalPolicyReconciler struct {
 
 // Sync implements lifecycle.Syncer.
 func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.SignalPolicy) (lifecycle.SyncResult, error) {
-	findings, err := store.ListFindings(ctx, r.Client, p.Namespace, client.DisableReadYourWritesConsistency)
+	findings, err := cache.ListFindings(ctx, r.Client, p.Namespace, client.DisableReadYourWritesConsistency)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -78,7 +80,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	operatingPolicy, err := store.GetOperatingPolicy(ctx, r.Client)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -134,21 +136,21 @@ func updateFindingCounts(p *candorv1alpha1.SignalPolicy, list []*candorv1alpha1.
 // updateBudget sets p's status.budget and BudgetExhausted condition. It returns the time when the budget resets and reports whether the
 // condition became True.
 func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1alpha1.SignalPolicy, findings []*candorv1alpha1.Finding, pendingNames sets.Set[string]) (resetTime time.Time, becameExhausted bool, err error) {
-	operatingPolicy, err := store.GetOperatingPolicy(ctx, r.Client)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, r.Client)
 	if err != nil {
 		return time.Time{}, false, err
 	}
-	model := r.Models.Get(operatingPolicy)
-	if model == nil {
+	m := r.Models.Get(operatingPolicy)
+	if m == nil {
 		p.Status.Budget = nil
 		lifecycle.RemoveCondition(p, candorv1alpha1.ConditionBudgetExhausted)
 		return time.Time{}, false, nil
 	}
 	var attempted candorv1alpha1.ExplanationList
-	if err := r.Client.List(ctx, &attempted, client.MatchingFields{store.IndexAttempted: "true"}, client.UnsafeDisableDeepCopy); err != nil {
+	if err := r.Client.List(ctx, &attempted, client.MatchingFields{cache.IndexAttempted: "true"}, client.UnsafeDisableDeepCopy); err != nil {
 		return time.Time{}, false, fmt.Errorf("listing Explanations: %w", err)
 	}
-	policies, err := store.LoadPolicies(ctx, r.Client, p.Namespace)
+	policies, err := cache.LoadPolicies(ctx, r.Client, p.Namespace)
 	if err != nil {
 		return time.Time{}, false, err
 	}
@@ -162,7 +164,7 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 	p.Status.Budget = budget.Status()
 	pending := make([]candorv1alpha1.Explanation, 0, len(pendingNames))
 	for name := range pendingNames {
-		if e, err := store.GetExplanation(ctx, r.Client, name); err != nil {
+		if e, err := cache.GetExplanation(ctx, r.Client, name); err != nil {
 			return time.Time{}, false, err
 		} else if e != nil {
 			pending = append(pending, *e)
@@ -174,8 +176,8 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 			byExplanation[e.Name] = append(byExplanation[e.Name], f)
 		}
 	}
-	cost, isWaiting := explanation.PendingCost(pending, func(name string) []*candorv1alpha1.Finding { return byExplanation[name] }, budgets, model)
-	isWaiting = (isWaiting || mayWaitSinceUpgrade(p, findings)) && !store.IsAuditMode(operatingPolicy)
+	cost, isWaiting := explanation.PendingCost(pending, func(name string) []*candorv1alpha1.Finding { return byExplanation[name] }, budgets, m)
+	isWaiting = (isWaiting || mayWaitSinceUpgrade(p, findings)) && !model.IsAuditMode(operatingPolicy)
 	return budget.ResetTime, updateBudgetExhausted(p, isWaiting, budgets.FindExhausted(p.Namespace, cost), now), nil
 }
 
@@ -310,14 +312,14 @@ func (r *SignalPolicyReconciler) SetupWithManager(mgr manager.Manager, options c
 	}
 	countChanged, specChanged := builder.WithPredicates(findingCountChanged), builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "signalpolicy", &candorv1alpha1.SignalPolicy{}).
-		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(store.CountDelay, policiesWithoutFindings), countChanged).
+		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(cache.CountDelay, policiesWithoutFindings), countChanged).
 		Watches(&candorv1alpha1.Finding{}, lifecycle.EnqueueAfter(recountDelay, policiesInNamespace), countChanged).
 		Watches(&candorv1alpha1.SignalPolicy{}, handler.EnqueueRequestsFromMapFunc(policiesInNamespace), specChanged). // budgets apply to the namespace
-		Watches(&candorv1alpha1.ClusterSignalPolicy{}, lifecycle.EnqueueAfter(store.CountDelay, allPolicies), specChanged).
-		Watches(&candorv1alpha1.OperatingPolicy{}, lifecycle.EnqueueAfter(store.CountDelay, allPolicies), specChanged).
+		Watches(&candorv1alpha1.ClusterSignalPolicy{}, lifecycle.EnqueueAfter(cache.CountDelay, allPolicies), specChanged).
+		Watches(&candorv1alpha1.OperatingPolicy{}, lifecycle.EnqueueAfter(cache.CountDelay, allPolicies), specChanged).
 		Watches(&candorv1alpha1.Explanation{}, lifecycle.EnqueueAfter(recountDelay, r.policiesForExplanation)).
 		WatchesRawSource(r.watchProviders(allPolicies)).
-		WatchesRawSource(r.watchOmissions(store.CountDelay, func(ctx context.Context, namespace string) []reconcile.Request {
+		WatchesRawSource(r.watchOmissions(cache.CountDelay, func(ctx context.Context, namespace string) []reconcile.Request {
 			if namespace == "" { // the report is cluster-scoped
 				return nil
 			}

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -30,7 +30,7 @@ const rescanTime = 5 * time.Minute
 
 // countOmissions returns the omissions in p's namespace.
 func (r *SignalPolicyReconciler) countOmissions(ctx context.Context, p *candorv1alpha1.SignalPolicy) (policy.Omissions, error) {
-	policies, err := store.LoadPolicies(ctx, r.Client, p.Namespace)
+	policies, err := cache.LoadPolicies(ctx, r.Client, p.Namespace)
 	if err != nil {
 		return nil, err
 	}
@@ -69,7 +69,7 @@ func (r *SignalPolicyReconciler) updateOmitted(
 	if slices.ContainsFunc(p.Spec.Providers, r.Providers.IsStarting) {
 		return 0, nil // watchProviders enqueues p again
 	} else if !r.Exploits.Get().ReadAttempted {
-		return store.CountDelay, nil
+		return cache.CountDelay, nil
 	}
 	omissions, err := count()
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -46,17 +46,17 @@ func (r *SignalPolicyReconciler) checkReceiver(ctx context.Context, p *candorv1a
 		return notReady(candorv1alpha1.ReasonReceiverOff, "The signal receiver is disabled. To enable it, set the manager's --signal-receiver-port flag, for example to 9444.")
 	}
 	_, warning, err := r.Receiver.ReadCredentials(ctx, p)
-	var invalid *store.SecretError
+	var invalid *secrets.SecretError
 	if errors.As(err, &invalid) {
 		state := notReady(candorv1alpha1.ReasonSecretUnreadable, invalid.Message)
-		state.recheckAfter = store.SecretRecheck
+		state.recheckAfter = secrets.SecretRecheck
 		return state
 	}
 	if err != nil {
-		return receiverState{err: err, recheckAfter: store.SecretRecheck}
+		return receiverState{err: err, recheckAfter: secrets.SecretRecheck}
 	}
 	message := fmt.Sprintf("Accepting signals at /webhook/%s/%s.", p.Namespace, p.Name)
-	return receiverState{recheckAfter: store.SecretRecheck, condition: metav1.Condition{
+	return receiverState{recheckAfter: secrets.SecretRecheck, condition: metav1.Condition{
 		Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonListening, Message: strings.TrimSpace(message + " " + warning),
 	}}
 }

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -48,7 +48,7 @@ func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Supp
 func syncSuppression(
 	ctx context.Context, c client.Client, s lifecycle.Object, status *candorv1alpha1.SuppressionStatus, now time.Time,
 ) (lifecycle.SyncResult, error) {
-	operatingPolicy, err := store.GetOperatingPolicy(ctx, c)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, c)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -103,9 +103,9 @@ func syncSuppression(
 func listSuppressedFindings(ctx context.Context, c client.Reader, rule suppression.Rule) ([]*candorv1alpha1.Finding, error) {
 	options := []client.ListOption{client.DisableReadYourWritesConsistency}
 	if !rule.SelectsWholeFindings() {
-		options = append(options, client.MatchingFields{store.IndexSuppressedBy: rule.Reference()})
+		options = append(options, client.MatchingFields{cache.IndexSuppressedBy: rule.Reference()})
 	}
-	candidates, err := store.ListFindings(ctx, c, rule.Namespace, options...)
+	candidates, err := cache.ListFindings(ctx, c, rule.Namespace, options...)
 	if err != nil {
 		return nil, err
 	}
@@ -115,7 +115,7 @@ func listSuppressedFindings(ctx context.Context, c client.Reader, rule suppressi
 			continue
 		}
 		if rule.NamespaceSelector != nil {
-			labels, err := store.GetNamespaceLabels(ctx, c, f.Namespace)
+			labels, err := cache.GetNamespaceLabels(ctx, c, f.Namespace)
 			if client.IgnoreNotFound(err) != nil {
 				return nil, err
 			} else if err != nil || !rule.AppliesIn(f.Namespace, labels) {

@@ -23,7 +23,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -49,7 +50,7 @@ type VEXSourceReconciler struct {
 	// APIReader reads ConfigMaps, which are not cached.
 	APIReader client.Reader
 	HTTP      *http.Client
-	Cluster   *store.Cluster
+	Cluster   *reports.Cluster
 	Exploits  *exploits.Store
 	Clock     clock.PassiveClock
 
@@ -134,7 +135,7 @@ func (r *VEXSourceReconciler) updateCounts(ctx context.Context, s *candorv1alpha
 		if !isReported { // a rescan or a restart must not change the counts
 			minimum = s.Status.Counts.Matched
 		}
-		rules, err := store.ListRules(ctx, r.Client, f.Namespace)
+		rules, err := cache.ListRules(ctx, r.Client, f.Namespace)
 		if err != nil {
 			return err
 		}
@@ -172,7 +173,7 @@ func (r *VEXSourceReconciler) readEntries(ctx context.Context, f *candorv1alpha1
 // SetupWithManager registers the vexsource controller.
 func (r *VEXSourceReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	r.readings = lru.NewLRUExpireCacheWithClock(maxVEXReadings, r.Clock)
-	named := lifecycle.EnqueueAfter(store.CountDelay, func(_ context.Context, o client.Object) []reconcile.Request {
+	named := lifecycle.EnqueueAfter(cache.CountDelay, func(_ context.Context, o client.Object) []reconcile.Request {
 		return requestsForNamedRules(o.(*candorv1alpha1.Finding), suppression.KindVEXSource, "")
 	})
 	b := lifecycle.BuilderFor(mgr, options, "vexsource", &candorv1alpha1.VEXSource{}).

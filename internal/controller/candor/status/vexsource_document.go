@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings/textfile"
 	"github.com/candor-dev/candor/internal/findings/vex"
 )
@@ -66,7 +66,7 @@ func (r *VEXSourceReconciler) readConfigMap(ctx context.Context, ref candorv1alp
 	name := client.ObjectKey{Namespace: ref.Namespace, Name: ref.Name}
 	switch err := r.APIReader.Get(ctx, name, &configMap); {
 	case apierrors.IsForbidden(err):
-		return nil, errors.New(store.DescribeForbidden("ConfigMap", name, err))
+		return nil, errors.New(secrets.DescribeForbidden("ConfigMap", name, err))
 	case apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("the ConfigMap %s does not exist", name)
 	case err != nil:

@@ -29,11 +29,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=update
@@ -45,9 +46,9 @@ const obsoleteRetention = 24 * time.Hour
 type Reconciler struct {
 	// Client must read its own writes. Otherwise, the limits on scans could be exceeded.
 	Client   client.Client
-	Cluster  *store.Cluster
+	Cluster  *reports.Cluster
 	Registry *registry.Client
-	Secrets  *store.Secrets
+	Secrets  *secrets.Secrets
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock

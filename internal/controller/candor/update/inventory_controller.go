@@ -24,9 +24,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
-	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates,verbs=get;list;watch;create;patch;delete
@@ -78,7 +78,7 @@ func (r *InventoryReconciler) buildSpecs(ctx context.Context, namespace string) 
 	if p == nil {
 		return nil, err
 	}
-	findings, err := store.ListFindings(ctx, r.Client, namespace)
+	findings, err := cache.ListFindings(ctx, r.Client, namespace)
 	return imageupdate.Specs(p.Name, findings), err
 }
 

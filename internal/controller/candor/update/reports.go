@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -86,15 +86,15 @@ func (r *Reconciler) annotate(report findings.Report) *findings.Report {
 // image's Findings leaves it unsuppressed.
 func (r *Reconciler) newBaseline(ctx context.Context, u *candorv1alpha1.ImageUpdate, report *findings.Report) (imageupdate.Baseline, error) {
 	baseline := imageupdate.Baseline{Report: report, Wanted: sets.New[string]()}
-	policies, policiesErr := store.ListPolicies(ctx, r.Client, findings.Identity{Provider: imageupdate.Provider, Namespace: u.Namespace})
-	rules, rulesErr := store.ListRules(ctx, r.Client, u.Namespace)
+	policies, policiesErr := cache.ListPolicies(ctx, r.Client, findings.Identity{Provider: imageupdate.Provider, Namespace: u.Namespace})
+	rules, rulesErr := cache.ListRules(ctx, r.Client, u.Namespace)
 	if err := errors.Join(policiesErr, rulesErr); err != nil || report == nil {
 		return baseline, err
 	}
 	baseline.Filter, _ = policy.FilterFor(policies, imageupdate.Provider)
 	selected := baseline.Filter.Select(report.Entries).Entries
 	for _, container := range u.Spec.Containers {
-		f, err := store.GetFindingByName(ctx, r.Client, u.Namespace, container.Finding)
+		f, err := cache.GetFindingByName(ctx, r.Client, u.Namespace, container.Finding)
 		if err != nil {
 			return baseline, err
 		} else if f == nil {

@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -99,7 +99,7 @@ func (r *Reconciler) openRepository(ctx context.Context, u *candorv1alpha1.Image
 		return r.Registry.Open(u.Spec.Image, nil)
 	}
 	data, err := r.Secrets.Get(ctx, client.ObjectKey{Namespace: u.Namespace, Name: secret}, corev1.DockerConfigJsonKey)
-	if _, isUserError := errors.AsType[*store.SecretError](err); isUserError {
+	if _, isUserError := errors.AsType[*secrets.SecretError](err); isUserError {
 		return nil, &fault.Fault{Kind: fault.Wait, After: blockedRecheck, Reason: candorv1alpha1.ReasonRegistryUnauthorized, Err: err}
 	} else if err != nil {
 		return nil, err

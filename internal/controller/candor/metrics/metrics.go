@@ -1,7 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package store
+// Package metrics defines the metrics of the candor.dev controllers.
+package metrics
 
 import (
 	"context"
@@ -9,9 +10,10 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/notify"
@@ -49,7 +51,7 @@ type Metrics struct {
 }
 
 // NewMetrics returns the controllers' metrics. Finding counts are computed from the given cache at scrape time.
-func NewMetrics(c cache.Cache) *Metrics {
+func NewMetrics(c ctrlcache.Cache) *Metrics {
 	counter := func(name, help string, labels ...string) *prometheus.CounterVec {
 		return prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, labels)
 	}
@@ -208,7 +210,7 @@ func (c *memoryCollector) Collect(ch chan<- prometheus.Metric) {
 
 // policiesCollector reports the sinks and the providers in the cached policies.
 type policiesCollector struct {
-	cache                   cache.Cache
+	cache                   ctrlcache.Cache
 	sinks, providerSelected *prometheus.Desc
 }
 
@@ -222,7 +224,7 @@ func (c *policiesCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *policiesCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	policies, err := LoadPolicies(ctx, c.cache, "")
+	policies, err := cache.LoadPolicies(ctx, c.cache, "")
 	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.sinks, err)
 		return
@@ -252,7 +254,7 @@ func (c *policiesCollector) Collect(ch chan<- prometheus.Metric) {
 
 // findingsCollector counts the cached Findings on every scrape. It keeps no state, so the counts are correct after a restart.
 type findingsCollector struct {
-	cache                                              cache.Cache
+	cache                                              ctrlcache.Cache
 	byOutcome, suppressed, exploited, overdue, entries *prometheus.Desc
 }
 
@@ -269,7 +271,7 @@ func (c *findingsCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	list, err := ListCachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
+	list, err := cache.ListCachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
 	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.byOutcome, err)
 		return
@@ -311,7 +313,7 @@ func (c *findingsCollector) Collect(ch chan<- prometheus.Metric) {
 
 // explanationsCollector counts the cached Explanations, and reads the LLM budget and pause state from the OperatingPolicy's status.
 type explanationsCollector struct {
-	cache                             cache.Cache
+	cache                             ctrlcache.Cache
 	byStatus, budgetRemaining, paused *prometheus.Desc
 }
 
@@ -326,7 +328,7 @@ func (c *explanationsCollector) Describe(ch chan<- *prometheus.Desc) {
 func (c *explanationsCollector) Collect(ch chan<- prometheus.Metric) {
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
-	explanations, err := ListCachedObjects(ctx, c.cache, &candorv1alpha1.Explanation{})
+	explanations, err := cache.ListCachedObjects(ctx, c.cache, &candorv1alpha1.Explanation{})
 	if err != nil {
 		ch <- prometheus.NewInvalidMetric(c.byStatus, err)
 		return
@@ -340,7 +342,7 @@ func (c *explanationsCollector) Collect(ch chan<- prometheus.Metric) {
 	for status, n := range counts {
 		ch <- prometheus.MustNewConstMetric(c.byStatus, prometheus.GaugeValue, float64(n), status)
 	}
-	operatingPolicy, err := GetOperatingPolicy(ctx, c.cache)
+	operatingPolicy, err := cache.GetOperatingPolicy(ctx, c.cache)
 	if err != nil || operatingPolicy == nil || operatingPolicy.Status.Budget == nil {
 		return
 	}

@@ -1,7 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package store
+// Package reports holds the reports of all providers, and reads the workloads that they describe.
+package reports
 
 import (
 	"context"
@@ -11,8 +12,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -21,7 +23,7 @@ import (
 
 // Gate provides the cache of one provider's reports. A *crdgate.Gate implements it.
 type Gate interface {
-	Cache() (cache.Cache, bool)
+	Cache() (ctrlcache.Cache, bool)
 	State() crdgate.State
 	AddEventHandler(handler func(crdgate.State))
 }
@@ -38,7 +40,7 @@ type Providers struct {
 	// Pool holds the entries of the cached reports.
 	Pool *pool.Pool
 	// Rejections holds the providers' Findings that could not be written.
-	Rejections Rejections
+	Rejections cache.Rejections
 
 	mu             sync.RWMutex
 	reportHandlers []func(findings.ReportType, *pool.Report)
@@ -69,7 +71,7 @@ func (p *Providers) CallReportHandlers(reportType findings.ReportType, report *p
 }
 
 // Cache returns the cache of a provider's reports. The second result is false until the cache has synced.
-func (p *Providers) Cache(provider string) (cache.Cache, bool) {
+func (p *Providers) Cache(provider string) (ctrlcache.Cache, bool) {
 	gate, ok := p.Gates[provider]
 	if !ok {
 		return nil, false
@@ -99,7 +101,7 @@ func (p *Providers) AddStateHandler(handler func(provider string, state crdgate.
 	}
 }
 
-// indexSubject indexes reports by the bucketKey of their subjects, and by the IndexKey of the placeholder subjects.
+// indexSubject indexes reports by the BucketKey of their subjects, and by the IndexKey of the placeholder subjects.
 const indexSubject = "subject"
 
 // anyPod is a placeholder subject. Every report about a pod is indexed under anyPod as well as under that pod.
@@ -120,7 +122,7 @@ func subjectKeys(report *pool.Report) []string {
 	subjects := report.Subjects()
 	keys, isAboutPod := make([]string, 0, len(subjects)), false
 	for _, subject := range subjects {
-		keys = append(keys, bucketKey(subject.Namespace, subject.Name))
+		keys = append(keys, cache.BucketKey(subject.Namespace, subject.Name))
 		isAboutPod = isAboutPod || subject.Kind == reader.PodKind
 	}
 	if isAboutPod {
@@ -138,7 +140,7 @@ func (p *Providers) List(ctx context.Context, reportType findings.ReportType, in
 	if !isServing {
 		return nil, nil
 	}
-	reports, err := listByIndex[*pool.Report](ctx, reportCache, EmptyReportObject(reportType), index, key)
+	reports, err := cache.ListByIndex[*pool.Report](ctx, reportCache, EmptyReportObject(reportType), index, key)
 	if err != nil {
 		return nil, fmt.Errorf("listing the %ss for %s: %w", reportType.Kind.Kind, key, err)
 	}
@@ -154,11 +156,11 @@ func (p *Providers) ListAll(ctx context.Context, reportType findings.ReportType)
 	if !isServing {
 		return nil, nil
 	}
-	indexer, err := getIndexer(ctx, reportCache, EmptyReportObject(reportType))
+	indexer, err := cache.GetIndexer(ctx, reportCache, EmptyReportObject(reportType))
 	if err != nil {
 		return nil, fmt.Errorf("listing the %ss: %w", reportType.Kind.Kind, err)
 	}
-	return asObjects[*pool.Report](indexer.List()), nil
+	return cache.AsObjects[*pool.Report](indexer.List()), nil
 }
 
 // IsStarting reports whether a provider's reports may exist but have not been listed yet.
@@ -183,7 +185,7 @@ func (p *Providers) Reports(ctx context.Context, reportType findings.ReportType,
 func (p *Providers) ListAbout(ctx context.Context, reportType findings.ReportType, namespace string, resource reader.Ref) ([]*pool.Report, error) {
 	key := IndexKey(namespace, anyPod)
 	if resource != anyPod {
-		key = bucketKey(namespace, resource.Name)
+		key = cache.BucketKey(namespace, resource.Name)
 	}
 	reports, err := p.List(ctx, reportType, indexSubject, key)
 	reports = slices.DeleteFunc(reports, func(r *pool.Report) bool {

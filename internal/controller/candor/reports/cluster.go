@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package store
+package reports
 
 import (
 	"context"
@@ -20,10 +20,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
@@ -46,7 +47,7 @@ var generatedPodName = regexp.MustCompile(`-[bcdfghjklmnpqrstvwxz2456789]{5}$`)
 // Cluster implements reader.Cluster for the manager.
 type Cluster struct {
 	*Providers
-	cache cache.Cache
+	cache ctrlcache.Cache
 	// live reads pods and workloads directly from the API server, because caching all pods would use too much memory.
 	live client.Reader
 	// lookups holds the results of PodController and Exists, which rarely change.
@@ -62,7 +63,7 @@ type podController struct {
 }
 
 // NewCluster returns a Cluster with an empty cache of pods.
-func NewCluster(providers *Providers, cached cache.Cache, live client.Reader, clk clock.PassiveClock) *Cluster {
+func NewCluster(providers *Providers, cached ctrlcache.Cache, live client.Reader, clk clock.PassiveClock) *Cluster {
 	return &Cluster{
 		Providers: providers, cache: cached, live: live,
 		lookups: lru.NewLRUExpireCacheWithClock(maxLookups, clk), podIndexes: lru.NewLRUExpireCacheWithClock(maxLookups, clk),
@@ -182,7 +183,7 @@ func (c *Cluster) VisitPods(ctx context.Context, namespace string, workload read
 
 // FindingsNamed returns the cached Findings in a namespace whose workload has the given name. The caller must not modify them.
 func (c *Cluster) FindingsNamed(ctx context.Context, namespace, workload string) ([]*candorv1alpha1.Finding, error) {
-	findings, err := ListByInformerIndex(ctx, c.cache, &candorv1alpha1.Finding{}, indexWorkload, bucketKey(namespace, workload))
+	findings, err := cache.ListByInformerIndex(ctx, c.cache, &candorv1alpha1.Finding{}, cache.IndexWorkload, cache.BucketKey(namespace, workload))
 	return slices.DeleteFunc(findings, func(f *candorv1alpha1.Finding) bool {
 		return f.Namespace != namespace || f.Spec.Source.Name != workload
 	}), err
@@ -191,5 +192,5 @@ func (c *Cluster) FindingsNamed(ctx context.Context, namespace, workload string)
 // AllFindings returns the cached Findings without copying them, so the caller must not modify them. At startup, every provider needs the
 // list at the same time.
 func (c *Cluster) AllFindings(ctx context.Context) ([]*candorv1alpha1.Finding, error) {
-	return ListCachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
+	return cache.ListCachedObjects(ctx, c.cache, &candorv1alpha1.Finding{})
 }

@@ -1,7 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package store
+// Package secrets reads the Secrets that a Role grants access to.
+package secrets
 
 import (
 	"context"

@@ -1,7 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package store
+// Package model holds the LLM settings that the controllers share.
+package model
 
 import (
 	"cmp"

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package store
+package reports
 
 import (
 	"context"
@@ -16,6 +16,7 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/clock"
 
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -72,7 +73,7 @@ func (p *Poller) List(index, key string) ([]*pool.Report, error) {
 		return nil, nil
 	}
 	items, err := p.index.ByIndex(index, key)
-	return asObjects[*pool.Report](items), err
+	return cache.AsObjects[*pool.Report](items), err
 }
 
 // ListAll is like List, but returns all reports.
@@ -82,7 +83,7 @@ func (p *Poller) ListAll() []*pool.Report {
 	if p.index == nil {
 		return nil
 	}
-	return asObjects[*pool.Report](p.index.List())
+	return cache.AsObjects[*pool.Report](p.index.List())
 }
 
 // Start implements manager.Runnable. It returns when ctx is canceled.

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package store
+package reports
 
 import (
 	"context"
@@ -16,9 +16,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/listwatch"
@@ -28,7 +29,7 @@ import (
 // +kubebuilder:rbac:groups=batch,resources=jobs,verbs=get;list;watch
 // +kubebuilder:rbac:groups="",resources=replicationcontrollers,verbs=get;list;watch
 
-// indexOwner indexes CachedObjects by the bucketKey of their owner.
+// indexOwner indexes CachedObjects by the BucketKey of their owner.
 const indexOwner = "owner"
 
 // CachedObject is the form in which the manager's cache holds the reader.ObjectKinds. Metadata would lack the number of replicas, and the
@@ -93,11 +94,12 @@ func NewObjectInformer(cfg *rest.Config, httpClient *http.Client, kind string) (
 	}, err
 }
 
-func addObjectIndexes(ctx context.Context, c cache.Cache) error {
+// AddObjectIndexes adds the index that Cluster.Owned needs.
+func AddObjectIndexes(ctx context.Context, c ctrlcache.Cache) error {
 	for _, kind := range reader.ObjectKinds {
-		err := AddInformerIndex(ctx, c, ObjectType(kind), indexOwner, func(o client.Object) []string {
+		err := cache.AddInformerIndex(ctx, c, ObjectType(kind), indexOwner, func(o client.Object) []string {
 			if owner := o.(*CachedObject).Object.Owner; owner != (reader.Ref{}) {
-				return []string{bucketKey(o.GetNamespace(), owner.Name)}
+				return []string{cache.BucketKey(o.GetNamespace(), owner.Name)}
 			}
 			return nil
 		})
@@ -115,7 +117,7 @@ func IndexKey(namespace string, resource reader.Ref) string {
 
 // Object implements reader.Cluster.
 func (c *Cluster) Object(ctx context.Context, namespace string, resource reader.Ref) (reader.Object, bool, error) {
-	indexer, err := getIndexer(ctx, c.cache, ObjectType(resource.Kind))
+	indexer, err := cache.GetIndexer(ctx, c.cache, ObjectType(resource.Kind))
 	if err != nil {
 		return reader.Object{}, false, err
 	}
@@ -129,9 +131,9 @@ func (c *Cluster) Object(ctx context.Context, namespace string, resource reader.
 // Owned implements reader.Cluster.
 func (c *Cluster) Owned(ctx context.Context, namespace string, owner reader.Ref) ([]reader.Object, error) {
 	var objects []reader.Object
-	key := bucketKey(namespace, owner.Name)
+	key := cache.BucketKey(namespace, owner.Name)
 	for _, kind := range reader.ObjectKinds {
-		owned, err := ListByInformerIndex(ctx, c.cache, ObjectType(kind), indexOwner, key)
+		owned, err := cache.ListByInformerIndex(ctx, c.cache, ObjectType(kind), indexOwner, key)
 		if err != nil {
 			return nil, fmt.Errorf("listing the %ss owned by %s in namespace %s: %w", kind, owner, namespace, err)
 		}

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package store holds the caches, lookups and clients that the candor.dev controllers share.
-package store
+// Package cache reads Findings, policies and rules from the manager's cache, and keeps the cached objects small.
+package cache
 
 import (
 	"context"
@@ -38,19 +38,19 @@ const (
 	// IndexAttempted has a single key, "true", which selects the Explanations with at least one attempt. Other Explanations do not count
 	// towards a budget.
 	IndexAttempted = "attempted"
-	// indexWorkload indexes Findings by the bucketKey of their workload.
-	indexWorkload = "workload"
+	// IndexWorkload indexes Findings by the BucketKey of their workload.
+	IndexWorkload = "workload"
 )
 
 var bucketSeed = maphash.MakeSeed()
 
-// bucketKey returns one of 1,024 index keys for a resource. A key for each resource would need ten times as much memory. The caller must
+// BucketKey returns one of 1,024 index keys for a resource. A key for each resource would need ten times as much memory. The caller must
 // filter the objects that it finds under the key.
-func bucketKey(namespace, name string) string {
+func BucketKey(namespace, name string) string {
 	return strconv.Itoa(int(maphash.Comparable(bucketSeed, [2]string{namespace, name}) % 1024))
 }
 
-// AddIndexes adds the indexes that the controllers in this package use.
+// AddIndexes adds the indexes on Findings and Explanations.
 func AddIndexes(ctx context.Context, c cache.Cache) error {
 	add := func(object client.Object, name string, keys client.IndexerFunc) error {
 		if err := c.IndexField(ctx, object, name, keys); err != nil {
@@ -58,11 +58,8 @@ func AddIndexes(ctx context.Context, c cache.Cache) error {
 		}
 		return nil
 	}
-	if err := addObjectIndexes(ctx, c); err != nil {
-		return err
-	}
-	if err := AddInformerIndex(ctx, c, &candorv1alpha1.Finding{}, indexWorkload, func(f *candorv1alpha1.Finding) []string {
-		return []string{bucketKey(f.Namespace, f.Spec.Source.Name)}
+	if err := AddInformerIndex(ctx, c, &candorv1alpha1.Finding{}, IndexWorkload, func(f *candorv1alpha1.Finding) []string {
+		return []string{BucketKey(f.Namespace, f.Spec.Source.Name)}
 	}); err != nil {
 		return fmt.Errorf("indexing Findings by workload: %w", err)
 	}
@@ -109,29 +106,31 @@ func AddInformerIndex[T client.Object](ctx context.Context, c cache.Cache, objec
 
 // ListByInformerIndex returns the cached objects that have the given key in an informer index. The caller must not modify them.
 func ListByInformerIndex[T client.Object](ctx context.Context, c cache.Cache, object T, index, key string) ([]T, error) {
-	return listByIndex[T](ctx, c, object, index, key)
+	return ListByIndex[T](ctx, c, object, index, key)
 }
 
-func listByIndex[T client.Object](ctx context.Context, c cache.Cache, object client.Object, index, key string) ([]T, error) {
-	indexer, err := getIndexer(ctx, c, object)
+// ListByIndex is like ListByInformerIndex for an informer whose items have another type than object.
+func ListByIndex[T client.Object](ctx context.Context, c cache.Cache, object client.Object, index, key string) ([]T, error) {
+	indexer, err := GetIndexer(ctx, c, object)
 	if err != nil {
 		return nil, err
 	}
 	items, err := indexer.ByIndex(index, key)
-	return asObjects[T](items), err
+	return AsObjects[T](items), err
 }
 
 // ListCachedObjects returns all cached objects of a kind. The caller must not modify them. Client.List would copy the objects, and the
 // copies would take several megabytes in a large cluster.
 func ListCachedObjects[T client.Object](ctx context.Context, c cache.Cache, object T) ([]T, error) {
-	indexer, err := getIndexer(ctx, c, object)
+	indexer, err := GetIndexer(ctx, c, object)
 	if err != nil {
 		return nil, err
 	}
-	return asObjects[T](indexer.List()), nil
+	return AsObjects[T](indexer.List()), nil
 }
 
-func getIndexer(ctx context.Context, c cache.Cache, object client.Object) (toolscache.Indexer, error) {
+// GetIndexer returns the store of the informer for object's kind.
+func GetIndexer(ctx context.Context, c cache.Cache, object client.Object) (toolscache.Indexer, error) {
 	informer, err := c.GetInformer(ctx, object)
 	if err != nil {
 		return nil, err
@@ -143,7 +142,8 @@ func getIndexer(ctx context.Context, c cache.Cache, object client.Object) (tools
 	return shared.GetIndexer(), nil
 }
 
-func asObjects[T client.Object](items []any) []T {
+// AsObjects converts the items of an informer's store.
+func AsObjects[T client.Object](items []any) []T {
 	objects := make([]T, len(items))
 	for i, item := range items {
 		objects[i] = item.(T)
