@@ -12,13 +12,13 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/pullrequest"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
 	"github.com/candor-dev/candor/internal/controller/candor/update"
 	fleetcontroller "github.com/candor-dev/candor/internal/controller/fleetmanagement"
-	"github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/receiver"
+	"github.com/candor-dev/candor/internal/fleet/client"
 )
 
 // descPattern extracts the name, help text and labels from the output of prometheus.Desc.String. Parsing is necessary because Desc has no
@@ -27,7 +27,7 @@ var descPattern = regexp.MustCompile(`fqName: "(.*?)", help: "(.*?)", .*variable
 
 func metricsPage() (string, error) {
 	var rows table
-	collectors := slices.Concat(store.NewMetrics(nil).Collectors(), llm.NewMetrics().Collectors(), fleetcontroller.NewMetrics().Collectors(), client.NewMetrics().Collectors(),
+	collectors := slices.Concat(metrics.NewMetrics(nil).Collectors(), llm.NewMetrics().Collectors(), fleetcontroller.NewMetrics().Collectors(), client.NewMetrics().Collectors(),
 		receiver.NewMetrics(nil).Collectors(), pullrequest.NewMetrics().Collectors(), update.NewMetrics().Collectors())
 	for _, collector := range collectors {
 		descriptions := make(chan *prometheus.Desc, 16)

@@ -16,7 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -36,7 +37,7 @@ func (m *Manager) HasCurrentRevisions(ctx context.Context) bool {
 	for _, kind := range reader.ObjectKinds {
 		stored := MetadataList(findings.WorkloadKinds[kind].GroupVersion().WithKind(kind + "List"))
 		Expect(m.cluster.Client.List(ctx, stored)).To(Succeed())
-		objects, err := store.ListCachedObjects(ctx, m.manager.GetCache(), store.ObjectType(kind))
+		objects, err := cache.ListCachedObjects(ctx, m.manager.GetCache(), reports.ObjectType(kind))
 		cached := map[client.ObjectKey]string{}
 		for _, o := range objects {
 			cached[client.ObjectKeyFromObject(o)] = o.GetResourceVersion()
@@ -57,7 +58,7 @@ func (m *Manager) IsWatching(provider string) bool {
 // HasCurrentReports reports whether the manager's caches contain the current versions of all reports that a policy selects.
 func (m *Manager) HasCurrentReports(ctx context.Context) bool {
 	GinkgoHelper()
-	providers, policies := m.manager.Providers, store.LoadCachedPolicies(ctx, m.Cache, metav1.NamespaceAll).All()
+	providers, policies := m.manager.Providers, cache.LoadCachedPolicies(ctx, m.Cache, metav1.NamespaceAll).All()
 	for _, reportType := range providers.ReportTypes.Watched() {
 		if !m.IsWatching(reportType.Provider) {
 			state, _ := providers.State(reportType.Provider)

@@ -157,6 +157,41 @@ type FindingSpec struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Selection string `json:"selection,omitempty"`
+
+	// tracking is Candor's own bookkeeping.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Tracking",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:hidden"}
+	// +optional
+	Tracking Tracking `json:"tracking,omitzero"`
+}
+
+// Tracking links a Finding to earlier names of its workload and of its IDs.
+type Tracking struct {
+	// inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
+	// this Finding was created.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	InheritedFrom string `json:"inheritedFrom,omitempty"`
+
+	// renamedIDs lists the IDs that have replaced another ID for the same flaw, newest first.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=100
+	RenamedIDs []RenamedID `json:"renamedIDs,omitempty"`
+}
+
+// RenamedID records that a scanner reports a flaw under another ID, such as a GHSA that was assigned a CVE.
+type RenamedID struct {
+	// id is the current ID.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	ID string `json:"id,omitempty"`
+
+	// formerID is the previous ID. Its Suppressions apply to the current ID.
+	// +required
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	FormerID string `json:"formerID,omitempty"`
 }
 
 // ReportReference refers to a report's results for one resource.

@@ -76,6 +76,14 @@ type EntryDates struct {
 	// closedTime is the time when the ID was closed.
 	// +optional
 	ClosedTime metav1.Time `json:"closedTime,omitzero"`
+
+	// dueTime is the deadline that the ID had when it was closed. This field is unset for open IDs, and if no deadline applied.
+	// +optional
+	DueTime metav1.Time `json:"dueTime,omitzero"`
+
+	// exploited is true if the ID was known to be exploited when it was closed. This field is unset for open IDs.
+	// +optional
+	Exploited bool `json:"exploited,omitempty"`
 }
 
 // EntryGroup lists IDs that have the same history.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -86,13 +86,13 @@ func (s *simulation) scan(w *workload) {
 	}
 	owner := reader.Ref{Kind: "Deployment", Name: w.name}
 	revision := reader.Ref{Kind: "ReplicaSet", Name: fmt.Sprint(w.name, "-", len(w.images))}
-	s.informers.byKind["Deployment"][w.namespace+"/"+w.name] = &store.CachedObject{Object: reader.Object{Ref: owner, HasReplicas: true}}
-	s.informers.byKind["ReplicaSet"][store.IndexKey(w.namespace, owner)] = store.NewCachedObject(w.namespace, "",
+	s.informers.byKind["Deployment"][w.namespace+"/"+w.name] = &reports.CachedObject{Object: reader.Object{Ref: owner, HasReplicas: true}}
+	s.informers.byKind["ReplicaSet"][reports.IndexKey(w.namespace, owner)] = reports.NewCachedObject(w.namespace, "",
 		reader.Object{Ref: revision, Owner: owner, HasReplicas: true})
 	report := builder.VulnerabilityReport(w.namespace, revision.Kind, revision.Name, "app", vulnerabilities,
 		builder.Tag(fmt.Sprint("v", len(w.images))), builder.UpdatedAt(s.clock.Now()))
 	trivy, _ := provider.ReportTypes().ByProvider("trivy")
-	s.informers.byKind["VulnerabilityReport"][store.IndexKey(w.namespace, owner)] = must(s.reports.Add(trivy, report))
+	s.informers.byKind["VulnerabilityReport"][reports.IndexKey(w.namespace, owner)] = must(s.reports.Add(trivy, report))
 	s.enqueue(w, 0)
 }
 

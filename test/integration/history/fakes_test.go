@@ -20,10 +20,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
+	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 )
 
@@ -131,7 +131,7 @@ func (s *apiServer) save(o client.Object, isStatus bool) {
 	s.version++
 	o.SetResourceVersion(fmt.Sprint(s.version))
 	s.stored.put(o)
-	s.cached.put(must(store.TransformFinding(o.DeepCopyObject())).(client.Object))
+	s.cached.put(must(cache.TransformFinding(o.DeepCopyObject())).(client.Object))
 	s.afterWrite(o, isStatus)
 }
 
@@ -175,17 +175,17 @@ func must[T any](value T, err error) T {
 
 // informers is a cache.Cache that holds an index for each kind.
 type informers struct {
-	cache.Cache
+	ctrlcache.Cache
 	byKind map[string]index
 }
 
-func (c informers) GetInformer(_ context.Context, o client.Object, _ ...cache.InformerGetOption) (cache.Informer, error) {
+func (c informers) GetInformer(_ context.Context, o client.Object, _ ...ctrlcache.InformerGetOption) (ctrlcache.Informer, error) {
 	return informer{items: c.byKind[o.GetObjectKind().GroupVersionKind().Kind]}, nil
 }
 
-type servingGate struct{ cache cache.Cache }
+type servingGate struct{ cache ctrlcache.Cache }
 
-func (g servingGate) Cache() (cache.Cache, bool)        { return g.cache, true }
+func (g servingGate) Cache() (ctrlcache.Cache, bool)    { return g.cache, true }
 func (servingGate) State() crdgate.State                { return crdgate.State{Phase: crdgate.Serving} }
 func (servingGate) AddEventHandler(func(crdgate.State)) {}
 

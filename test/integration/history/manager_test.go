@@ -19,12 +19,13 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/explain"
 	"github.com/candor-dev/candor/internal/controller/candor/finding"
+	"github.com/candor-dev/candor/internal/controller/candor/model"
 	"github.com/candor-dev/candor/internal/controller/candor/notification"
 	"github.com/candor-dev/candor/internal/controller/candor/report"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/reports"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/lifecycle"
 	"github.com/candor-dev/candor/internal/netguard"
-	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 var errCrashed = errors.New("the manager has crashed")
@@ -46,8 +47,8 @@ type task struct {
 }
 
 func (s *simulation) startManager() {
-	providers := &store.Providers{ReportTypes: provider.ReportTypes(), Gates: map[string]store.Gate{"trivy": servingGate{s.informers}}}
-	cluster, recorder := store.NewCluster(providers, s.informers, s.api.stored, s.clock), &events.FakeRecorder{}
+	providers := &reports.Providers{ReportTypes: provider.ReportTypes(), Gates: map[string]reports.Gate{"trivy": servingGate{s.informers}}}
+	cluster, recorder := reports.NewCluster(providers, s.informers, s.api.stored, s.clock), &events.FakeRecorder{}
 	s.manager = &manager{
 		started: s.clock.Now(),
 		reports: &report.Reconciler{
@@ -57,7 +58,7 @@ func (s *simulation) startManager() {
 			Client: s.api, Recorder: recorder, Condition: candorv1alpha1.ConditionVerified, Now: s.clock.Now,
 			Syncer: &finding.Reconciler{
 				Client: s.api, Recorder: recorder, Clock: s.clock, Metrics: s.metrics,
-				Explanations: &explain.Requester{Client: s.api, Models: &store.Models{}, Clock: s.clock},
+				Explanations: &explain.Requester{Client: s.api, Models: &model.Models{}, Clock: s.clock},
 			},
 		}),
 		notifications: &notification.Reconciler{

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/store"
+	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -75,7 +75,7 @@ type simulation struct {
 	exploits  exploits.Store
 	reports   *pool.Pool
 	// metrics outlives the manager, like the series in Prometheus.
-	metrics *store.Metrics
+	metrics *metrics.Metrics
 	// manager is nil until restartTime.
 	manager     *manager
 	restartTime time.Time
@@ -144,7 +144,7 @@ func newSimulation(t *testing.T, seed uint64) *simulation {
 	s := &simulation{
 		t: t, random: rand.New(rand.NewPCG(seed, 0)), clock: clocktesting.NewFakeClock(time.Date(2026, time.January, 1, 3, 0, 0, 0, time.UTC)),
 		informers: informers{byKind: map[string]index{"Deployment": {}, "ReplicaSet": {}, "VulnerabilityReport": {}}},
-		metrics:   store.NewMetrics(nil), latestVersion: 1, kev: map[string]time.Time{}, fixed: map[candorv1alpha1.Severity]fixTimes{},
+		metrics:   metrics.NewMetrics(nil), latestVersion: 1, kev: map[string]time.Time{}, fixed: map[candorv1alpha1.Severity]fixTimes{},
 		reports: pool.New(1 << 30), counts: map[string]int{}, transcript: sha256.New(), log: map[subject][]string{},
 	}
 	s.api = &apiServer{stored: objects{}, cached: objects{}, beforeWrite: s.beforeWrite, afterWrite: s.enqueueAffected}
