@@ -7,8 +7,9 @@ import (
 	"errors"
 
 	"github.com/candor-dev/candor/internal/controller/candor/status"
-	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/controller/candor/vexsource"
 	"github.com/candor-dev/candor/internal/findings/textfile"
+	"github.com/candor-dev/candor/internal/netguard"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 )
 
@@ -27,7 +28,7 @@ func addSuppressions(b *builder, workers int) error {
 		return err
 	}
 	c, clock := b.mgr.GetClient(), b.deps.Clock
-	sources := &status.VEXSourceReconciler{
+	sources := &vexsource.Reconciler{
 		Client: c, APIReader: b.mgr.GetAPIReader(), HTTP: httpClient, Cluster: b.cluster, Exploits: b.exploits, Clock: clock,
 	}
 	return errors.Join(

@@ -60,7 +60,7 @@ func (r *ClusterSuppressionReconciler) SetupWithManager(mgr manager.Manager, opt
 // requestsForFinding returns a request for each ClusterSuppression that may match the Finding or any of its entries.
 func (r *ClusterSuppressionReconciler) requestsForFinding(ctx context.Context, o client.Object) []reconcile.Request {
 	f := o.(*candorv1alpha1.Finding)
-	requests := requestsForNamedRules(f, suppression.KindClusterSuppression, "")
+	requests := cache.RequestsForNamedRules(f, suppression.KindClusterSuppression, "")
 	var list candorv1alpha1.ClusterSuppressionList
 	if err := r.Client.List(ctx, &list, client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to list ClusterSuppressions")

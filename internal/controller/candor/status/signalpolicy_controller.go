@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package status writes the status of policies and Suppressions, and reads the exploit data.
+// Package status writes the status of policies and Suppressions.
 package status
 
 import (

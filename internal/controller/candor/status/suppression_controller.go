@@ -72,7 +72,7 @@ func syncSuppression(
 		message := fmt.Sprintf("Expired at %s.", rule.Expiration.UTC().Format(time.RFC3339))
 		return lifecycle.SyncResult{Reason: candorv1alpha1.ReasonExpired, Message: message, Retry: annotationErr}, nil
 	}
-	list, err := listSuppressedFindings(ctx, c, rule)
+	list, err := cache.ListSuppressedFindings(ctx, c, rule)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
@@ -97,34 +97,6 @@ func syncSuppression(
 			"Copy the selector values from the output of 'kubectl get finding -o yaml'.", scope, rule.Kind)
 	}
 	return result, nil
-}
-
-// listSuppressedFindings returns the cached Findings that a rule suppresses fully or partially. The caller must not modify them.
-func listSuppressedFindings(ctx context.Context, c client.Reader, rule suppression.Rule) ([]*candorv1alpha1.Finding, error) {
-	options := []client.ListOption{client.DisableReadYourWritesConsistency}
-	if !rule.SelectsWholeFindings() {
-		options = append(options, client.MatchingFields{cache.IndexSuppressedBy: rule.Reference()})
-	}
-	candidates, err := cache.ListFindings(ctx, c, rule.Namespace, options...)
-	if err != nil {
-		return nil, err
-	}
-	var findings []*candorv1alpha1.Finding
-	for _, f := range candidates {
-		if !rule.Selects(f) {
-			continue
-		}
-		if rule.NamespaceSelector != nil {
-			labels, err := cache.GetNamespaceLabels(ctx, c, f.Namespace)
-			if client.IgnoreNotFound(err) != nil {
-				return nil, err
-			} else if err != nil || !rule.AppliesIn(f.Namespace, labels) {
-				continue
-			}
-		}
-		findings = append(findings, f)
-	}
-	return findings, nil
 }
 
 func expiredCondition(rule suppression.Rule, maxAge time.Duration, now time.Time) metav1.Condition {
@@ -157,7 +129,7 @@ func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options co
 // requestsForFinding returns a request for each Suppression that matches the Finding or any of its entries.
 func (r *SuppressionReconciler) requestsForFinding(ctx context.Context, o client.Object) []reconcile.Request {
 	f := o.(*candorv1alpha1.Finding)
-	requests := requestsForNamedRules(f, suppression.KindSuppression, f.Namespace)
+	requests := cache.RequestsForNamedRules(f, suppression.KindSuppression, f.Namespace)
 	var list candorv1alpha1.SuppressionList
 	if err := r.Client.List(ctx, &list, client.InNamespace(f.Namespace), client.UnsafeDisableDeepCopy, client.DisableReadYourWritesConsistency); err != nil {
 		logf.FromContext(ctx).Error(err, "Failed to list Suppressions")
@@ -168,21 +140,6 @@ func (r *SuppressionReconciler) requestsForFinding(ctx context.Context, o client
 		rule := suppression.RuleOf(s, 0)
 		if rule.SelectsWholeFindings() && (subject.IsSelectedBy(&rule) || s.Status.ExampleFinding == f.Name) {
 			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(s)})
-		}
-	}
-	return requests
-}
-
-// requestsForNamedRules returns a request for each rule of the given kind in a Finding's evidence. namespace is empty for a cluster-scoped
-// kind.
-func requestsForNamedRules(f *candorv1alpha1.Finding, kind, namespace string) []reconcile.Request {
-	if f.Spec.Evidence == nil {
-		return nil
-	}
-	var requests []reconcile.Request
-	for _, reference := range f.Spec.Evidence.SuppressedBy {
-		if namedKind, name := suppression.ParseReference(reference); namedKind == kind {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
 		}
 	}
 	return requests

@@ -1,7 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package status
+// Package vexsource reads the documents of VEXSources, and writes their status.
+package vexsource
 
 import (
 	"cmp"
@@ -43,9 +44,9 @@ const (
 	maxVEXReadings = 1024
 )
 
-// VEXSourceReconciler reads each VEXSource's document, stores the statements in the status, and counts those that match. The report
+// Reconciler reads each VEXSource's document, stores the statements in the status, and counts those that match. The report
 // controller applies the stored statements, so neither a restart nor a broken document changes any Findings.
-type VEXSourceReconciler struct {
+type Reconciler struct {
 	Client client.Client
 	// APIReader reads ConfigMaps, which are not cached.
 	APIReader client.Reader
@@ -59,7 +60,7 @@ type VEXSourceReconciler struct {
 }
 
 // Sync implements lifecycle.Syncer.
-func (r *VEXSourceReconciler) Sync(ctx context.Context, s *candorv1alpha1.VEXSource) (lifecycle.SyncResult, error) {
+func (r *Reconciler) Sync(ctx context.Context, s *candorv1alpha1.VEXSource) (lifecycle.SyncResult, error) {
 	cached, _ := r.readings.Get(s.UID)
 	reading, isCached := cached.(vexReading)
 	if !isCached || reading.generation != s.Generation || !r.Clock.Now().Before(reading.nextRead) {
@@ -115,9 +116,9 @@ func describeVEXSource(status *candorv1alpha1.VEXSourceStatus, reading vexReadin
 }
 
 // updateCounts applies the statements in s to the reports again, because a Finding names only the source.
-func (r *VEXSourceReconciler) updateCounts(ctx context.Context, s *candorv1alpha1.VEXSource, now time.Time) error {
+func (r *Reconciler) updateCounts(ctx context.Context, s *candorv1alpha1.VEXSource, now time.Time) error {
 	rule := suppression.RuleOf(s, 0)
-	findings, err := listSuppressedFindings(ctx, r.Client, rule)
+	findings, err := cache.ListSuppressedFindings(ctx, r.Client, rule)
 	if err != nil {
 		return err
 	}
@@ -156,7 +157,7 @@ func (r *VEXSourceReconciler) updateCounts(ctx context.Context, s *candorv1alpha
 }
 
 // readEntries returns the selected entries in the reports for f. The boolean is false if there is no report.
-func (r *VEXSourceReconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]findings.Entry, bool, error) {
+func (r *Reconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding) ([]findings.Entry, bool, error) {
 	reportType, isKnown := r.Cluster.ReportTypes.ByProvider(f.Spec.Source.Provider)
 	if !isKnown {
 		return nil, false, nil
@@ -171,10 +172,10 @@ func (r *VEXSourceReconciler) readEntries(ctx context.Context, f *candorv1alpha1
 }
 
 // SetupWithManager registers the vexsource controller.
-func (r *VEXSourceReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
+func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	r.readings = lru.NewLRUExpireCacheWithClock(maxVEXReadings, r.Clock)
 	named := lifecycle.EnqueueAfter(cache.CountDelay, func(_ context.Context, o client.Object) []reconcile.Request {
-		return requestsForNamedRules(o.(*candorv1alpha1.Finding), suppression.KindVEXSource, "")
+		return cache.RequestsForNamedRules(o.(*candorv1alpha1.Finding), suppression.KindVEXSource, "")
 	})
 	b := lifecycle.BuilderFor(mgr, options, "vexsource", &candorv1alpha1.VEXSource{}).
 		Watches(&candorv1alpha1.Finding{}, named, builder.WithPredicates(predicate.GenerationChangedPredicate{}))

@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package status
+package egress
 
 import (
 	"context"
@@ -12,8 +12,8 @@ import (
 	"net/url"
 )
 
-// openURL sends a GET request and returns the body of a successful response. Errors do not contain the URL, which can contain a token.
-func openURL(ctx context.Context, c *http.Client, address string) (io.ReadCloser, error) {
+// OpenURL sends a GET request and returns the body of a successful response. Errors do not contain the URL, which can contain a token.
+func OpenURL(ctx context.Context, c *http.Client, address string) (io.ReadCloser, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, http.NoBody)
 	if err != nil {
 		return nil, errors.New("the URL is invalid")

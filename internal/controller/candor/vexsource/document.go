@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package status
+package vexsource
 
 import (
 	"context"
@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/egress"
 	"github.com/candor-dev/candor/internal/findings/textfile"
 	"github.com/candor-dev/candor/internal/findings/vex"
 )
@@ -39,7 +40,7 @@ type vexReading struct {
 	nextRead        time.Time
 }
 
-func (r *VEXSourceReconciler) readDocument(ctx context.Context, s *candorv1alpha1.VEXSource) vexReading {
+func (r *Reconciler) readDocument(ctx context.Context, s *candorv1alpha1.VEXSource) vexReading {
 	var content []byte
 	var err error
 	field, interval := "spec.url", vexDownloadInterval
@@ -61,7 +62,7 @@ func (r *VEXSourceReconciler) readDocument(ctx context.Context, s *candorv1alpha
 	return reading
 }
 
-func (r *VEXSourceReconciler) readConfigMap(ctx context.Context, ref candorv1alpha1.ConfigMapKeyReference) ([]byte, error) {
+func (r *Reconciler) readConfigMap(ctx context.Context, ref candorv1alpha1.ConfigMapKeyReference) ([]byte, error) {
 	var configMap corev1.ConfigMap
 	name := client.ObjectKey{Namespace: ref.Namespace, Name: ref.Name}
 	switch err := r.APIReader.Get(ctx, name, &configMap); {
@@ -88,10 +89,10 @@ func (r *VEXSourceReconciler) readConfigMap(ctx context.Context, ref candorv1alp
 	return nil, fmt.Errorf("key must be one of the keys in ConfigMap %s: %.200s", name, strings.Join(slices.Sorted(maps.Keys(files)), ", "))
 }
 
-func (r *VEXSourceReconciler) download(ctx context.Context, address string) ([]byte, error) {
+func (r *Reconciler) download(ctx context.Context, address string) ([]byte, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, vexDownloadTimeout, fmt.Errorf("the download took longer than %s", vexDownloadTimeout))
 	defer cancel()
-	body, err := openURL(ctx, r.HTTP, address)
+	body, err := egress.OpenURL(ctx, r.HTTP, address)
 	if err != nil {
 		return nil, err
 	}
