@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/suppression"
@@ -55,4 +56,47 @@ func ListSelectedFindings(ctx context.Context, cache client.Reader, rule suppres
 // RuleChanged reports whether an update can change the effect of a Suppression or ClusterSuppression.
 func RuleChanged(before, after client.Object) bool {
 	return before.GetGeneration() != after.GetGeneration() || !suppression.CreationTime(before).Equal(suppression.CreationTime(after))
+}
+
+// ListSuppressedFindings returns the cached Findings that a rule suppresses fully or partially. The caller must not modify them.
+func ListSuppressedFindings(ctx context.Context, c client.Reader, rule suppression.Rule) ([]*candorv1alpha1.Finding, error) {
+	options := []client.ListOption{client.DisableReadYourWritesConsistency}
+	if !rule.SelectsWholeFindings() {
+		options = append(options, client.MatchingFields{IndexSuppressedBy: rule.Reference()})
+	}
+	candidates, err := ListFindings(ctx, c, rule.Namespace, options...)
+	if err != nil {
+		return nil, err
+	}
+	var findings []*candorv1alpha1.Finding
+	for _, f := range candidates {
+		if !rule.Selects(f) {
+			continue
+		}
+		if rule.NamespaceSelector != nil {
+			labels, err := GetNamespaceLabels(ctx, c, f.Namespace)
+			if client.IgnoreNotFound(err) != nil {
+				return nil, err
+			} else if err != nil || !rule.AppliesIn(f.Namespace, labels) {
+				continue
+			}
+		}
+		findings = append(findings, f)
+	}
+	return findings, nil
+}
+
+// RequestsForNamedRules returns a request for each rule of the given kind in a Finding's evidence. namespace is empty for a cluster-scoped
+// kind.
+func RequestsForNamedRules(f *candorv1alpha1.Finding, kind, namespace string) []reconcile.Request {
+	if f.Spec.Evidence == nil {
+		return nil
+	}
+	var requests []reconcile.Request
+	for _, reference := range f.Spec.Evidence.SuppressedBy {
+		if namedKind, name := suppression.ParseReference(reference); namedKind == kind {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})
+		}
+	}
+	return requests
 }
