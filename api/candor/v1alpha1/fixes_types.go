@@ -39,13 +39,14 @@ type Fixes struct {
 	Mode FixMode `json:"mode,omitempty"`
 
 	// scope is Patch or Minor. With Patch, 1.27.1 can become 1.27.5. With Minor, it can also become 1.28.0. Candor never changes the major
-	// version. Defaults to Patch.
+	// version in a tag. Defaults to Patch.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Scope",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:select:Patch","urn:alm:descriptor:com.tectonic.ui:select:Minor"}
 	// +optional
 	Scope UpdateScope `json:"scope,omitempty"`
 
-	// registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson that Candor uses to list tags. A Role in the namespace
-	// must allow Candor to get the Secret. If unset, Candor sends no credentials.
+	// registrySecretRef refers to a Secret of type kubernetes.io/dockerconfigjson or kubernetes.io/dockercfg that Candor uses to list
+	// tags. A Role in the namespace must allow Candor to get the Secret. If this field is unset, or the Secret has no entry for a registry,
+	// Candor uses those pull Secrets of the workload that it is allowed to get.
 	// +optional
 	RegistrySecretRef *SecretReference `json:"registrySecretRef,omitempty"`
 }

@@ -134,7 +134,7 @@ type Candidate struct {
 	// +kubebuilder:validation:MaxLength=160
 	Digest string `json:"digest,omitempty"`
 
-	// verdict is Better, Rejected or Unknown. This field is unset until the first scan has ended.
+	// verdict is Better, Rejected or Unknown. This field is unset while the candidate is being scanned.
 	// +optional
 	Verdict Verdict `json:"verdict,omitempty"`
 
@@ -182,10 +182,18 @@ type RegistryCheck struct {
 
 // CandidateScan is the most recent scan of the running image and its candidates.
 type CandidateScan struct {
-	// job is the name of the Job that requests the scan. This field is unset once the Job has been deleted.
+	// job is the name of the first Job that requests the scan. This field is unset once the Jobs have been deleted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Job string `json:"job,omitempty"`
+
+	// jobs lists the Jobs that request the scan, one for each image that has no recent report. This field is unset once the Jobs have been
+	// deleted.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=4
+	// +kubebuilder:validation:items:MaxLength=63
+	Jobs []string `json:"jobs,omitempty"`
 
 	// startTime is the time when the scan started.
 	// +required
@@ -195,7 +203,7 @@ type CandidateScan struct {
 	// +optional
 	EndTime metav1.Time `json:"endTime,omitzero"`
 
-	// inputsHash identifies the scanned digests and spec.entriesHash. The format is internal to Candor.
+	// inputsHash lets Candor detect that the verdicts are outdated. The format is internal to Candor.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	InputsHash string `json:"inputsHash,omitempty"`
