@@ -49,11 +49,21 @@ func EcosystemOf(purl string) Ecosystem {
 	return EcosystemUnknown
 }
 
-// IsValid reports whether e is one of the Ecosystem constants.
-func (e Ecosystem) IsValid() bool { return int(e) < len(purlTypes) }
-
 // IsOS reports whether the packages are part of an operating system.
 func (e Ecosystem) IsOS() bool { return e == EcosystemAPK || e == EcosystemDeb || e == EcosystemRPM }
 
 // String returns the type in the ecosystem's package URLs, or an empty string if the ecosystem is unknown.
 func (e Ecosystem) String() string { return purlTypes[e] }
+
+// Part is the part of an image that a package belongs to.
+type Part uint8
+
+// Parts of an image.
+const (
+	PartUnknown Part = iota
+	PartOS
+	PartApplication
+)
+
+// String returns "os", "application", or an empty string if the part is unknown.
+func (p Part) String() string { return [...]string{"", "os", "application"}[p] }

@@ -42,16 +42,13 @@ type ReportType struct {
 	// CopySource is the value of Entry.Source in copies of these reports, which an adapter writes in a format shared by several tools. It
 	// is empty if there are no such copies.
 	CopySource string
-	// Fields lists the paths that Compact reads, such as "report.artifact". Only these fields and the metadata are decoded.
+	// Fields lists the paths that Read needs, such as "report.artifact". Only these fields and the metadata are decoded.
 	Fields []string
-	// Compact reduces a report to the data that Subjects and Translate need. It must also accept a report that has already been compacted.
-	Compact func(object any) (any, error)
-	// Subjects returns the resources that a compacted report refers to. If all or part of the report is unusable, Subjects returns a *Drop
-	// along with any subjects that it could identify.
-	Subjects func(*unstructured.Unstructured) ([]Subject, error)
-	// Translate returns the results for one subject of a compacted report. It omits invalid items and then sets Report.IsPartial. If no
-	// part of the report is usable, Translate returns a *Drop.
-	Translate func(*unstructured.Unstructured, Subject) (Report, error)
+	// List is set if a report has one subject, whose entries depend only on the list at this path. Equal lists are then decoded once.
+	List string
+	// Read returns a Report for each resource that an object refers to, and does not modify the object. If all or part of the object is
+	// unusable, Read returns a Drop, and the affected Reports are partial.
+	Read func(object *unstructured.Unstructured) ([]Report, *Drop)
 }
 
 // FetchFunc reads all reports from a tool's API and passes each one to visit. A report has a namespace and a name that identify it across
@@ -93,13 +90,13 @@ func (t ReportType) IsClusterScoped() bool { return t.Parent != "" }
 
 // WithClusterNamespace returns a copy of t that places the subjects of cluster-scoped reports in the namespace that stores their Findings.
 func (t ReportType) WithClusterNamespace(namespace string) ReportType {
-	if readSubjects := t.Subjects; t.IsClusterScoped() {
-		t.Subjects = func(report *unstructured.Unstructured) ([]Subject, error) {
-			subjects, err := readSubjects(report)
-			for i := range subjects {
-				subjects[i].Namespace = namespace
+	if read := t.Read; t.IsClusterScoped() {
+		t.Read = func(object *unstructured.Unstructured) ([]Report, *Drop) {
+			reports, drop := read(object)
+			for i := range reports {
+				reports[i].Subject.Namespace = namespace
 			}
-			return subjects, err
+			return reports, drop
 		}
 	}
 	return t
@@ -125,12 +122,22 @@ type Report struct {
 	OSFamily string
 	// EndOfLifeOS is the image's operating system if it no longer receives security updates, such as "debian 9.13".
 	EndOfLifeOS string
-	// Entries are deduplicated and sorted by descending severity.
+	// Entries are deduplicated and sorted by descending severity. Cached reports share them, so clone them before any change.
 	Entries []Entry
+	// Content identifies the Entries of a cached report, and is zero for other reports. If you replace Entries, reset Content.
+	Content Content
 	// Passed lists the IDs of the checks that passed or do not apply. It is set only if the ReportType has a Scan.
 	Passed []string
 	// IsPartial is true if the report has an invalid item that may be a problem. A partial report cannot prove that a problem is gone.
 	IsPartial bool
+}
+
+// Content is a hash of all fields in a list of entries. It is never stored.
+type Content [16]byte
+
+// Unusable returns the Report for a subject whose results cannot be read. name is the name of the report itself.
+func Unusable(subject Subject, name string) Report {
+	return Report{Subject: subject, Name: name, IsPartial: true}
 }
 
 // Entry is one vulnerability in one package, one secret in one file, or one failed check.
@@ -143,6 +150,9 @@ type Entry struct {
 	Source string
 	// Message is excluded from all hashes because it can contain names that change with each rollout.
 	Message string
+	// File is the path of an application's package in the image, if the report has it. Several paths are separated by ", ". File and Part
+	// are in no digest and no LLM request.
+	File string
 	// Exploit is set if the vulnerability is in the KEV catalog. EPSSPercentile is 0 if the percentile is unknown or below 90. Hashes do
 	// not include exploit data, which can change every day.
 	Exploit        *candorv1alpha1.ExploitedVulnerability
@@ -153,6 +163,7 @@ type Entry struct {
 	IsError bool
 	// Ecosystem determines how the package's versions are compared. It is excluded from the digest of the evidence.
 	Ecosystem Ecosystem
+	Part      Part
 	// OmittedExploits is set only while the KEV catalog is unavailable. It preserves the number of exploited vulnerabilities that the
 	// entry's Finding counts but does not list.
 	OmittedExploits uint16
@@ -190,6 +201,12 @@ type Drop struct {
 	Detail string
 	// Count is the number of skipped items, which is at least 1. A report that is unusable as a whole counts as one item.
 	Count int
+}
+
+// NewDrop returns a Drop for one item.
+func NewDrop(reason, detail string) *Drop {
+	const maxDetailBytes = 512
+	return &Drop{Reason: reason, Detail: Clean(detail, maxDetailBytes), Count: 1}
 }
 
 // Error returns the reason and the detail, such as "malformed: results is not a list".

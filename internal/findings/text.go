@@ -31,9 +31,12 @@ func ValidObject(kind, name string) bool {
 
 // Clean collapses text to one line, removes control and formatting characters, and truncates the result to limit bytes.
 func Clean(text string, limit int) string {
+	if isPrintableASCII(text) && len(text) <= limit && strings.TrimSpace(text) == text {
+		return text
+	}
 	mapped := strings.Map(func(r rune) rune {
 		switch {
-		case r >= ' ' && r <= '~': // skip the slow Unicode tables for printable ASCII
+		case r >= ' ' && r <= '~':
 			return r
 		case r == '\n' || r == '\t' || r == '\r':
 			return ' '
@@ -47,6 +50,16 @@ func Clean(text string, limit int) string {
 		return strings.Clone(cleaned) // a substring would keep the whole text in memory
 	}
 	return text
+}
+
+// isPrintableASCII lets Clean skip the slow Unicode tables for nearly all text in reports.
+func isPrintableASCII(text string) bool {
+	for i := range len(text) {
+		if text[i] < ' ' || text[i] > '~' {
+			return false
+		}
+	}
+	return true
 }
 
 // FormatCount formats a count followed by a noun, for example "1 workload" or "2 workloads". The noun must have a regular plural.

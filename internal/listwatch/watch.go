@@ -4,6 +4,7 @@
 package listwatch
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"errors"
@@ -27,7 +28,8 @@ func (s *Source) WatchWithContext(ctx context.Context, options metav1.ListOption
 	if err != nil {
 		return nil, err
 	}
-	return watch.NewStreamWatcher(&eventDecoder{source: s, body: body, decoder: sparse.NewDecoder(body)},
+	// The decoder reads 4 KiB at a time, and HTTP/2 would send a window update after each of those reads.
+	return watch.NewStreamWatcher(&eventDecoder{source: s, body: body, decoder: sparse.NewDecoder(bufio.NewReaderSize(body, 32<<10))},
 		apierrors.NewClientErrorReporter(http.StatusInternalServerError, http.MethodGet, "ClientWatchDecoding")), nil
 }
 

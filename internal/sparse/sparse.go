@@ -6,6 +6,7 @@
 package sparse
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"strconv"
@@ -15,7 +16,18 @@ import (
 )
 
 // Fields is a tree of selected fields. If a field has no children in the tree, its entire value is selected.
-type Fields map[string]Fields
+type Fields map[string]*field
+
+type field struct {
+	// name is shared by all decoded objects.
+	name      string
+	children  Fields
+	intercept Interceptor
+}
+
+// Interceptor returns the value of a field. data is the field's JSON, and decode returns its selected fields. Neither is valid after the
+// call.
+type Interceptor func(data []byte, decode func() (any, error)) (any, error)
 
 // Of builds a Fields tree from dot-separated paths such as "report.artifact". If a path passes through a list, the rest of the path applies
 // to each item. If one path is a prefix of another, the shorter path takes precedence.
@@ -27,20 +39,45 @@ func Of(paths ...string) Fields {
 	return root
 }
 
-func (f Fields) add(path []string) {
-	children, exists := f[path[0]]
-	switch {
-	case len(path) == 1:
-		f[path[0]] = nil
-	case exists && children == nil:
-		// A shorter path already selects the entire value.
-	default:
-		if !exists {
-			children = Fields{}
-			f[path[0]] = children
-		}
-		children.add(path[1:])
+// Under returns the paths with a common prefix.
+func Under(prefix string, paths ...string) []string {
+	joined := make([]string, len(paths))
+	for i, path := range paths {
+		joined[i] = prefix + "." + path
 	}
+	return joined
+}
+
+func (f Fields) add(path []string) {
+	if f[path[0]] == nil {
+		f[path[0]] = &field{name: path[0], children: Fields{}}
+	}
+	switch selected := f[path[0]]; {
+	case len(path) == 1:
+		selected.children = nil
+	case selected.children != nil: // otherwise, a shorter path already selects the entire value
+		selected.children.add(path[1:])
+	}
+}
+
+// Intercept lets a function provide the value at a path, which must be in the tree.
+func (f Fields) Intercept(path string, intercept Interceptor) {
+	if name, rest, isNested := strings.Cut(path, "."); isNested {
+		f[name].children.Intercept(rest, intercept)
+	} else {
+		f[name].intercept = intercept
+	}
+}
+
+func (f *field) decode(d *jsontext.Decoder) (any, error) {
+	if f.intercept == nil {
+		return f.children.Decode(d)
+	}
+	data, err := d.ReadValue()
+	if err != nil {
+		return nil, err
+	}
+	return f.intercept(data, func() (any, error) { return f.children.Decode(NewDecoder(bytes.NewBuffer(data))) })
 }
 
 // NewDecoder returns a decoder for responses from an API server. Like Kubernetes decoders, it accepts invalid UTF-8 and duplicate keys.
@@ -114,10 +151,13 @@ func (f Fields) decodeObject(d *jsontext.Decoder) (any, error) {
 		if err != nil {
 			return nil, err
 		}
-		if children, selected := f[token.String()]; selected || len(f) == 0 {
+		switch selected := f[token.String()]; {
+		case selected != nil:
+			object[selected.name], err = selected.decode(d)
+		case len(f) == 0:
 			name := token.String()
-			object[name], err = children.Decode(d)
-		} else {
+			object[name], err = f.Decode(d)
+		default:
 			err = d.SkipValue()
 		}
 		if err != nil {

@@ -48,9 +48,9 @@ func TestStoredHashesNeverChange(t *testing.T) {
 		g := NewWithT(t)
 		id := findings.Identity{Provider: "trivy", Namespace: "shop", Kind: "StatefulSet", Name: "web", Container: "app"}
 		reportType := trivy.Vulnerabilities()
-		report, err := reportType.Translate(builder.VulnerabilityReport("shop", "StatefulSet", "web", "app", builder.Vulnerabilities(ids, "HIGH")),
-			findings.Subject{Namespace: "shop", Kind: "StatefulSet", Name: "web", Container: "app"})
-		g.Expect(err).NotTo(HaveOccurred())
+		reports, drop := reportType.Read(builder.VulnerabilityReport("shop", "StatefulSet", "web", "app", builder.Vulnerabilities(ids, "HIGH")))
+		g.Expect(drop).To(BeNil())
+		report := reports[0]
 		f := &candorv1alpha1.Finding{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "shop"},
 			Spec:       findings.Spec(reportType, id, report, policy.Filter{MinRank: findings.High}.Select(report.Entries)),

@@ -4,19 +4,17 @@
 package pool
 
 import (
-	"crypto/sha256"
-	"encoding/json"
 	"slices"
 	"strings"
-	"time"
+	"sync"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
 )
 
 // content is the result of a scan. All workloads that run the same image share it.
 type content struct {
-	hash contentHash
+	// hash covers the details and the entries. list is the key in contents.byList.
+	hash, list findings.Content
 	// details has the fields that do not depend on the workload, except for the entries.
 	details findings.Report
 	// entries holds the entries at or above the lowest floor that a user has, most severe first.
@@ -27,9 +25,7 @@ type content struct {
 	alone, added usage
 }
 
-type contentHash [16]byte
-
-// entry refers to an ID, such as a CVE, and to a line with the other fields.
+// entry refers to an ID, such as a CVE, and to the packed form of the other fields.
 type entry struct{ id, rest *text }
 
 type text struct {
@@ -37,60 +33,39 @@ type text struct {
 	users int
 }
 
-// scan is a report's result for one subject, before it is shared.
-type scan struct {
-	findings.Report
-	hash contentHash
-	// rests holds the value of entry.rest for each entry.
-	rests []string
-}
-
-func newScan(report findings.Report) scan {
-	s := scan{Report: report, rests: make([]string, len(report.Entries))}
-	data, _ := json.Marshal(s.details())
-	for i, e := range report.Entries {
-		id := e.ID
-		e.ID = ""
-		s.rests[i] = strings.TrimSuffix(packed.Line(e), "\n")
-		data = append(append(append(append(data, '\n'), id...), '\t'), s.rests[i]...)
-	}
-	sum := sha256.Sum256(data)
-	s.hash = contentHash(sum[:])
-	return s
-}
-
-func (s scan) details() findings.Report {
-	details := s.Report
-	details.Subject, details.Name, details.Updated, details.Entries = findings.Subject{}, "", time.Time{}, nil
-	return details
-}
-
 // contents stores each content and each text once.
 type contents struct {
-	byHash map[contentHash]*content
-	texts  map[string]*text
+	byHash, byList map[findings.Content]*content
+	texts          map[string]*text
 }
 
 // get returns the content for s. A new content has no entries until it is used.
 func (t *contents) get(s scan) *content {
-	if c := t.byHash[s.hash]; c != nil {
-		return c
-	}
-	c := &content{hash: s.hash}
-	// The strings in s are parts of the whole report's text, and would keep it in memory. Decoding copies them.
-	data, _ := json.Marshal(s.details())
-	_ = json.Unmarshal(data, &c.details)
-	c.alone.add(nothing, contentBytes+len(data))
-	c.added = c.alone
-	for i, e := range s.Entries {
-		for floor := range e.Rank + 1 {
-			c.counts[floor]++
+	c := t.byHash[s.hash]
+	if c == nil {
+		c = &content{hash: s.hash, details: s.details}
+		c.alone.add(nothing, contentBytes+s.detailBytes)
+		c.added = c.alone
+		for _, e := range s.entries {
+			for floor := range e.rank() + 1 {
+				c.counts[floor]++
+			}
+			c.alone.add(e.rank(), entryBytes+2*textBytes+len(e.id)+len(e.rest))
+			c.added.add(e.rank(), entryBytes+t.costOf(e.id)+t.costOf(e.rest))
 		}
-		c.alone.add(e.Rank, entryBytes+2*textBytes+len(e.ID)+len(s.rests[i]))
-		c.added.add(e.Rank, entryBytes+t.costOf(e.ID)+t.costOf(s.rests[i]))
+		t.byHash[s.hash] = c
 	}
-	t.byHash[s.hash] = c
+	if s.list != (findings.Content{}) {
+		t.forgetList(c)
+		c.list, t.byList[s.list] = s.list, c
+	}
 	return c
+}
+
+func (t *contents) forgetList(c *content) {
+	if t.byList[c.list] == c {
+		delete(t.byList, c.list)
+	}
 }
 
 func (t *contents) costOf(value string) int {
@@ -108,7 +83,7 @@ func (t *contents) use(c *content, s scan, floor findings.Rank) {
 	}
 	entries := make([]entry, c.counts[floor])
 	for i := copy(entries, c.entries); i < len(entries); i++ {
-		entries[i] = entry{t.useText(s.Entries[i].ID), t.useText(s.rests[i])}
+		entries[i] = entry{t.useText(s.entries[i].id), t.useText(s.entries[i].rest)}
 	}
 	c.entries = entries
 }
@@ -130,6 +105,7 @@ func (t *contents) release(c *content, floor findings.Rank) {
 	lowest := slices.IndexFunc(c.users[:], func(users int32) bool { return users > 0 })
 	if lowest < 0 {
 		delete(t.byHash, c.hash)
+		t.forgetList(c)
 		t.releaseTexts(c.entries)
 	} else if needed := int(c.counts[lowest]); needed < len(c.entries) {
 		t.releaseTexts(c.entries[needed:])
@@ -147,19 +123,31 @@ func (t *contents) releaseTexts(entries []entry) {
 	}
 }
 
-// read returns the entries at or above floor. The result is partial if it lacks any others.
-func (c *content) read(floor findings.Rank) findings.Report {
-	report := c.details
-	report.Entries = decodeEntries(c.entries[:min(len(c.entries), int(c.counts[floor]))])
-	report.IsPartial = report.IsPartial || len(report.Entries) < int(c.counts[findings.Unknown])
-	return report
+// maxUnpackedEntries limits the unpacked lists to about 1 MiB. Unpacking a list again costs one allocation.
+const maxUnpackedEntries = 8192
+
+// unpacked holds the lists that were read recently, so that the workloads of an image share them.
+type unpacked struct {
+	mu      sync.Mutex
+	lists   map[findings.Content][]findings.Entry
+	entries int
 }
 
-func decodeEntries(entries []entry) []findings.Entry {
-	decoded := make([]findings.Entry, len(entries))
-	for i, e := range entries {
-		decoded[i], _ = packed.Entry(e.rest.value)
-		decoded[i].ID = e.id.value
+// read returns c's entries at or above floor. The result is partial if it lacks any others.
+func (u *unpacked) read(c *content, floor findings.Rank) findings.Report {
+	report, entries := c.details, c.entries[:min(len(c.entries), int(c.counts[floor]))]
+	if len(entries) < int(c.counts[findings.Unknown]) {
+		report.IsPartial, report.Content = true, hashEntries(copyEntries(entries))
 	}
-	return decoded
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if report.Entries = u.lists[report.Content]; report.Entries != nil {
+		return report
+	}
+	if u.entries += len(entries); u.lists == nil || u.entries > maxUnpackedEntries {
+		u.lists, u.entries = map[findings.Content][]findings.Entry{}, len(entries)
+	}
+	report.Entries = unpackEntries(entries)
+	u.lists[report.Content] = report.Entries
+	return report
 }

@@ -9,18 +9,13 @@
 package pool
 
 import (
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
-	"unique"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
 // namespaceShares is the number of namespaces that can fill the pool.
@@ -32,6 +27,7 @@ var namespaceLimit, clusterLimit = new(findings.DropNamespaceLimit), new(finding
 type Pool struct {
 	mu         sync.RWMutex
 	contents   contents
+	unpacked   unpacked
 	cluster    budget
 	namespaces map[string]*namespace
 	version    uint64
@@ -48,7 +44,7 @@ type namespace struct {
 // New returns a Pool with a limit in bytes. The limit includes an estimate for the reports' Findings and workloads.
 func New(limit int) *Pool {
 	return &Pool{
-		contents: contents{byHash: map[contentHash]*content{}, texts: map[string]*text{}},
+		contents: contents{byHash: map[findings.Content]*content{}, byList: map[findings.Content]*content{}, texts: map[string]*text{}},
 		cluster:  budget{limit: limit, users: map[*content]int32{}}, namespaces: map[string]*namespace{},
 	}
 }
@@ -73,11 +69,8 @@ func (p *Pool) update(change func() (namespaces []string)) {
 }
 
 // Add stores a report as read from the API server. It replaces the previous report with that name, whatever its UID.
-func (p *Pool) Add(reportType findings.ReportType, object *unstructured.Unstructured) (*Report, error) {
-	scans, drop, err := translate(reportType, object)
-	if err != nil {
-		return nil, err
-	}
+func (p *Pool) Add(reportType findings.ReportType, object *unstructured.Unstructured) *Report {
+	scans, drop := readScans(reportType, object)
 	r := &Report{
 		PartialObjectMetadata: emptyMetadata, key: key{reportType.Provider, object.GetName()},
 		resourceVersion: object.GetResourceVersion(), drop: drop,
@@ -95,27 +88,7 @@ func (p *Pool) Add(reportType findings.ReportType, object *unstructured.Unstruct
 		r.isUnlisted = len(r.parts) < len(scans)
 		return changed
 	})
-	return r, nil
-}
-
-func translate(reportType findings.ReportType, object *unstructured.Unstructured) ([]scan, *findings.Drop, error) {
-	compacted, err := reportType.Compact(object)
-	if err != nil {
-		return nil, nil, fmt.Errorf("reading %s %s: %w", reportType.Kind.Kind, object.GetName(), err)
-	}
-	object = compacted.(*unstructured.Unstructured)
-	subjects, err := reportType.Subjects(object)
-	scans := make([]scan, len(subjects))
-	// The strings that reportType returns are parts of the whole report's text, and would keep it in memory.
-	for i, s := range subjects {
-		scans[i] = newScan(reader.Translate(reportType, object, s))
-		s.Kind, s.Name, s.Container = unique.Make(s.Kind).Value(), strings.Clone(s.Name), unique.Make(s.Container).Value()
-		scans[i].Subject = s
-	}
-	if drop, isDrop := errors.AsType[*findings.Drop](err); isDrop {
-		return scans, &findings.Drop{Reason: strings.Clone(drop.Reason), Detail: strings.Clone(drop.Detail), Count: drop.Count}, nil
-	}
-	return scans, nil, nil
+	return r
 }
 
 // store sets r's content and makes room for it. It returns the namespaces whose other reports have lost entries.
@@ -130,7 +103,7 @@ func (p *Pool) store(r *Report, scans []scan, canOmitSubjects bool) (changed []s
 	for i, s := range scans {
 		c := p.contents.get(s)
 		p.contents.use(c, s, nothing) // keeps c while other reports release it
-		r.parts[i] = part{s.Subject, s.Updated, c}
+		r.parts[i] = part{s.subject, s.updated, c}
 	}
 	held := Report{parts: slices.Clone(r.parts), floor: nothing}
 	if p.count(r, 1); len(scans) > 0 && (n.isFull() || p.cluster.isFull()) {
@@ -277,18 +250,15 @@ func (p *Pool) Recover() []*Report {
 
 // Restore replaces r's entries with those in object, as far as they fit. It returns false if r has been replaced, or if object has another
 // resourceVersion.
-func (p *Pool) Restore(reportType findings.ReportType, r *Report, object *unstructured.Unstructured) (isRestored bool, err error) {
-	scans, _, err := translate(reportType, object)
-	if err != nil {
-		return false, err
-	}
+func (p *Pool) Restore(reportType findings.ReportType, r *Report, object *unstructured.Unstructured) (isRestored bool) {
+	scans, _ := readScans(reportType, object)
 	p.update(func() []string {
 		if isRestored = r.namespace.reports[r.key] == r && r.resourceVersion == object.GetResourceVersion(); !isRestored {
 			return nil
 		}
 		return append(p.store(r, scans, r.isUnlisted), r.namespace.name)
 	})
-	return isRestored, nil
+	return isRestored
 }
 
 // Usage is the state of a Pool's limits.

@@ -106,14 +106,14 @@ func (r *Report) Read(kind, name string) []findings.Report {
 	return reports
 }
 
-// ReadUnrated returns the entries without a severity, for each subject that has any.
+// ReadUnrated returns the entries without a severity, for each subject that has any. The caller may modify them.
 func (r *Report) ReadUnrated() [][]findings.Entry {
 	r.namespace.pool.mu.RLock()
 	defer r.namespace.pool.mu.RUnlock()
 	var unrated [][]findings.Entry
 	for _, part := range r.parts {
 		if c := part.content; r.floor == findings.Unknown && len(c.entries) > int(c.counts[findings.Low]) {
-			unrated = append(unrated, decodeEntries(c.entries[c.counts[findings.Low]:]))
+			unrated = append(unrated, unpackEntries(c.entries[c.counts[findings.Low]:]))
 		}
 	}
 	return unrated
@@ -122,7 +122,7 @@ func (r *Report) ReadUnrated() [][]findings.Entry {
 func (r *Report) read(part part) findings.Report {
 	report := findings.Report{IsPartial: true}
 	if part.content != nil {
-		report = part.content.read(r.floor)
+		report = r.namespace.pool.unpacked.read(part.content, r.floor)
 	}
 	report.Subject, report.Name, report.Updated = part.subject, findings.Truncate(r.name, findings.MaxName), part.updated
 	return report

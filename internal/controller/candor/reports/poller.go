@@ -5,7 +5,6 @@ package reports
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -138,15 +137,10 @@ func (p *Poller) poll(ctx context.Context) (time.Duration, error) {
 
 func (p *Poller) fetch(ctx context.Context, connection findings.Connection) (map[types.NamespacedName]*pool.Report, error) {
 	reports := make(map[types.NamespacedName]*pool.Report, len(p.reports))
-	var addErr error
 	err := p.ReportType.Fetch(ctx, connection, func(full *unstructured.Unstructured) {
-		if report, err := p.Pool.Add(p.ReportType, full); err != nil {
-			addErr = err
-		} else {
-			reports[types.NamespacedName{Namespace: full.GetNamespace(), Name: full.GetName()}] = report
-		}
+		reports[types.NamespacedName{Namespace: full.GetNamespace(), Name: full.GetName()}] = p.Pool.Add(p.ReportType, full)
 	})
-	return reports, errors.Join(err, addErr)
+	return reports, err
 }
 
 // recordFailure keeps the reports during a short outage. After a long one, it discards them so that the Findings become stale.

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 )
 
 const (
@@ -38,8 +38,7 @@ func CheckResults() findings.ReportType {
 		Install: "install the Compliance Operator from the OpenShift catalog or https://github.com/ComplianceAsCode/compliance-operator",
 		One:     "failed check", Many: "failed checks", IsCombined: true, Scan: &findings.ScanType{Kind: scanKind, IsRunning: isRunning},
 		// The warnings, instructions and error annotation are not read, because they can quote the configuration that was checked.
-		Fields:  []string{"id", "status", "severity", "description"},
-		Compact: packed.Transform(resultKind, compact), Subjects: subjects, Translate: translate,
+		Fields: []string{"id", "status", "severity", "description"}, Read: read,
 	}
 }
 
@@ -49,78 +48,44 @@ func isRunning(scan *unstructured.Unstructured) bool {
 	return phase == "RUNNING" || phase == "AGGREGATING"
 }
 
-// compact encodes a result as a header and at most one entry. The header holds the scan's name, the reason and detail of a Drop, and the
-// ID of a check that passed.
-func compact(result *unstructured.Unstructured) string {
+// read implements findings.ReportType.Read. A result has at most one entry.
+func read(result *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
 	scan := result.GetLabels()[labelScan]
 	if owner := metav1.GetControllerOfNoCopy(result); owner != nil && owner.Kind == scanKind.Kind {
 		scan = cmp.Or(scan, owner.Name)
 	}
 	if !findings.ValidObject(scanKind.Kind, scan) {
-		return packed.Header("", findings.DropNoResourceName,
-			"the result does not identify its scan: expected the "+labelScan+" label or a controller owner reference", "")
+		return nil, findings.NewDrop(findings.DropNoResourceName,
+			"the result does not identify its scan: expected the "+labelScan+" label or a controller owner reference")
 	}
-	item := packed.NewItem(result.Object)
+	report := findings.Report{Subject: findings.Subject{Namespace: result.GetNamespace(), Kind: scanKind.Kind, Name: scan}, Name: result.GetName()}
+	unusable := []findings.Report{findings.Unusable(report.Subject, report.Name)}
+	item := untrusted.NewItem(result.Object)
 	title, _, _ := strings.Cut(strings.TrimSpace(item.Hint("description")), "\n")
-	entry := findings.Entry{ID: ruleName(item.Required("id")), Rank: ranks[item.Text("severity")], Message: packed.Clean(title)}
+	entry := findings.Entry{ID: ruleName(item.Required("id")), Rank: ranks[item.Text("severity")], Message: untrusted.Clean(title)}
 	status := item.Required("status")
 	if item.Problem() != "" {
-		return packed.Header(scan, findings.DropMalformed, item.Problem(), "")
+		return unusable, findings.NewDrop(findings.DropMalformed, item.Problem())
 	}
 	switch status {
 	case "PASS", "NOT-APPLICABLE":
-		return packed.Header(scan, "", "", entry.ID)
+		report.Entries, report.Passed = []findings.Entry{}, []string{entry.ID}
+		return []findings.Report{report}, nil
 	case "MANUAL", "INFO": // without a subject, the result neither reports a problem nor proves that an earlier failure was fixed
-		return packed.Header("", "", "", "")
+		return nil, nil
 	case "FAIL":
 	case "INCONSISTENT":
-		entry.Message = packed.Clean("The nodes have different results: " + title)
+		entry.Message = untrusted.Clean("The nodes have different results: " + title)
 	case "ERROR":
 		entry.Rank, entry.IsError = findings.Unknown, true
 	default:
-		return packed.Header(scan, findings.DropMalformed, fmt.Sprintf("status has the unknown value %.32q", status), "")
+		return unusable, findings.NewDrop(findings.DropMalformed, fmt.Sprintf("status has the unknown value %.32q", status))
 	}
-	return packed.Header(scan, "", "", "") + packed.Line(entry)
+	report.Entries = []findings.Entry{entry}
+	return []findings.Report{report}, nil
 }
 
 // ruleName returns the name that the operator uses for a rule, such as "no-direct-root-logins".
 func ruleName(id string) string {
 	return strings.ToLower(strings.ReplaceAll(cmp.Or(strings.TrimPrefix(id, rulePrefix), id), "_", "-"))
-}
-
-// read returns the scan and the verdict of a full or compacted result.
-func read(result *unstructured.Unstructured) (scan string, report findings.Report, err error) {
-	text, isCompacted := packed.Text(result)
-	if !isCompacted && result.GroupVersionKind() == resultKind {
-		text = compact(result)
-	}
-	header, lines, isValid := packed.ReadHeader(text, 4)
-	entries, isComplete := packed.Entries(lines)
-	switch {
-	case !isValid || !isComplete:
-		return "", report, &findings.Drop{Reason: findings.DropMalformed, Count: 1, Detail: "the resource is not a " + resultKind.Kind}
-	case header[1] != "":
-		return header[0], report, &findings.Drop{Reason: header[1], Count: 1, Detail: header[2]}
-	case header[3] != "":
-		report.Passed = []string{header[3]}
-	}
-	report.Entries = entries
-	return header[0], report, nil
-}
-
-func subjects(result *unstructured.Unstructured) ([]findings.Subject, error) {
-	scan, _, err := read(result)
-	if scan == "" {
-		return nil, err
-	}
-	return []findings.Subject{{Namespace: result.GetNamespace(), Kind: scanKind.Kind, Name: scan}}, err
-}
-
-func translate(result *unstructured.Unstructured, subject findings.Subject) (findings.Report, error) {
-	_, report, err := read(result)
-	if err != nil {
-		return findings.Report{}, err
-	}
-	report.Subject, report.Name = subject, result.GetName()
-	return report, nil
 }

@@ -58,22 +58,22 @@ func TestResultsWithoutAVerdictProveNothing(t *testing.T) {
 func TestOwnerIdentifiesTheScanIfTheLabelIsMissing(t *testing.T) {
 	g, result := NewWithT(t), newResult("FAIL", "high")
 	result.SetLabels(nil)
-	_, err := compliance.CheckResults().Subjects(result)
+	_, err := reports.Subjects(compliance.CheckResults(), result)
 	g.Expect(err).To(HaveField("Reason", findings.DropNoResourceName))
 
 	result.SetOwnerReferences([]metav1.OwnerReference{{Kind: subject.Kind, Name: subject.Name, Controller: new(true)}})
-	g.Expect(compliance.CheckResults().Subjects(result)).To(ConsistOf(subject))
+	g.Expect(reports.Subjects(compliance.CheckResults(), result)).To(ConsistOf(subject))
 }
 
 func TestInvalidResultKeepsItsSubjectAndNamesTheField(t *testing.T) {
 	for field, value := range map[string]any{"id": "", "status": "SKIPPED", "severity": int64(3)} {
 		g, result := NewWithT(t), newResult("PASS", "high")
 		result.Object[field] = value
-		subjects, err := compliance.CheckResults().Subjects(result)
+		subjects, err := reports.Subjects(compliance.CheckResults(), result)
 		g.Expect(subjects).To(ConsistOf(subject))
 		g.Expect(err).To(And(HaveField("Reason", findings.DropMalformed), HaveField("Detail", HavePrefix(field))))
-		_, translateErr := compliance.CheckResults().Translate(result, subject)
-		g.Expect(translateErr).To(Equal(err))
+		usable, _ := reports.Read(compliance.CheckResults(), result)
+		g.Expect(usable).To(BeEmpty())
 	}
 }
 

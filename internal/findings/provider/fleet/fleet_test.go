@@ -4,15 +4,12 @@
 package fleet
 
 import (
-	"bytes"
-	"encoding/json"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/sparse"
 	"github.com/candor-dev/candor/test/reports"
 )
 
@@ -38,18 +35,10 @@ func withApplied(status, reason string) map[string]any {
 	return map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": status, "reason": reason}}}
 }
 
-// readCached returns the reports for a Pipeline with the given status. It first decodes and compacts the Pipeline, as the cache does.
+// readCached returns the reports for a Pipeline with the given status. It first decodes the Pipeline, as the cache does.
 func readCached(t *testing.T, status map[string]any) ([]findings.Report, error) {
 	t.Helper()
-	g, reportType := NewWithT(t), Pipelines()
-	text, err := json.Marshal(newPipeline(status).Object)
-	g.Expect(err).NotTo(HaveOccurred())
-	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...)
-	decoded, err := fields.Decode(sparse.NewDecoder(bytes.NewReader(text)))
-	g.Expect(err).NotTo(HaveOccurred())
-	compacted, err := reportType.Compact(&unstructured.Unstructured{Object: decoded.(map[string]any)})
-	g.Expect(err).NotTo(HaveOccurred())
-	return reports.Read(reportType, compacted.(*unstructured.Unstructured))
+	return reports.Read(Pipelines(), reports.Decode(t, Pipelines(), newPipeline(status)))
 }
 
 func TestCollectorErrorsBecomeEntries(t *testing.T) {

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/golden"
 	"github.com/candor-dev/candor/test/reports"
@@ -48,10 +47,10 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 		"source is a number":   {changed(setField(int64(1), "source")), "source"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			reports, err := readReport(t, test.report)
+			results, err := reports.Read(Reports(), reports.Decode(t, Reports(), test.report))
 			NewWithT(t).Expect(err).To(And(beDrop(t, findings.DropMalformed), HaveField("Detail", ContainSubstring(test.field))))
-			NewWithT(t).Expect(reports).To(BeEmpty())
-			subjects, _ := Reports().Subjects(test.report)
+			NewWithT(t).Expect(results).To(BeEmpty())
+			subjects, _ := reports.Subjects(Reports(), test.report)
 			NewWithT(t).Expect(subjects).To(Equal([]findings.Subject{newSubject("Deployment", "web")}), "the Findings for the subjects are still reconciled")
 		})
 	}
@@ -163,26 +162,6 @@ func TestUnknownResultsHaveAnUnknownSeverity(t *testing.T) {
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		NewWithT(t).Expect(reports[0].Entries).To(HaveLen(1))
 		NewWithT(t).Expect(reports[0].Entries[0].Rank).To(Equal(findings.Unknown))
-	}
-}
-
-func TestInvalidCompactedReportsAreIgnored(t *testing.T) {
-	head := packed.Mark + "\t\t\t\t0\n"
-	for name, text := range map[string]string{
-		"only a header":                 packed.Mark + "\t",
-		"a header with too many fields": packed.Mark + strings.Repeat("\tx", 9) + "\n",
-		"an incomplete object":          head + objectMark + "Deployment",
-		"an entry instead of an object": head + "3\ta\tb\tc\td\te\tf\n",
-		"an invalid entry":              head + "no entry\n" + objectMark + "Deployment\tweb\t0",
-		"an offset without an entry":    head + objectMark + "Deployment\tweb\t99",
-		"an invalid offset":             head + objectMark + "Deployment\tweb\tx",
-	} {
-		t.Run(name, func(t *testing.T) {
-			report := newWebReport()
-			report.Object[packed.Key] = text
-			results, _ := reports.Read(Reports(), report)
-			NewWithT(t).Expect(results).To(BeEmpty())
-		})
 	}
 }
 

@@ -5,7 +5,6 @@ package openreports
 
 import (
 	"errors"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -16,8 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
-	"github.com/candor-dev/candor/test/compaction"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 	"github.com/candor-dev/candor/test/reports"
 )
 
@@ -31,8 +29,6 @@ func FuzzAnyObject(f *testing.F) {
 		`{"scope":[],"results":[{"policy":"p","resources":[null,1,{"kind":"a/b","name":".."}]},{"policy":7},null]}`,
 		`{"scope":{"kind":{},"name":[]},"results":{}}`,
 		`{"results":[{"source":"CANDOR","policy":"p"},{"source":"Trivy Vulnerability","policy":"p\n@\tq"}],"scope":{"kind":"Pod","name":"a"}}`,
-		`{"candor":"candor/1\t\t\t\n4\ta\tb\tc\td\te\tf\n\n@\tPod\tweb\t0"}`,
-		`{"candor":"candor/1\tunusable\n","metadata":{"creationTimestamp":"2026-11-01T10:00:00Z"}}`,
 	} {
 		f.Add([]byte(seed))
 	}
@@ -44,7 +40,7 @@ func FuzzAnyObject(f *testing.F) {
 		for _, reportType := range reportTypes {
 			report := (&unstructured.Unstructured{Object: object}).DeepCopy()
 			report.SetGroupVersionKind(reportType.Kind)
-			compareWithCompacted(t, reportType, report)
+			expectValidResult(t, reportType, report)
 		}
 	})
 }
@@ -74,7 +70,7 @@ func FuzzReport(f *testing.F) {
 			report.SetGroupVersionKind(reportType.Kind)
 			report.SetNamespace("team-a")
 			report.SetName(name)
-			compareWithCompacted(t, reportType, report)
+			expectValidResult(t, reportType, report)
 		}
 	})
 }
@@ -84,17 +80,10 @@ var reasons = []string{
 	findings.DropMalformed, findings.DropNoResourceName, findings.DropOtherNamespace, findings.DropTooManyResources, findings.DropOwnReport,
 }
 
-func compareWithCompacted(t *testing.T, reportType findings.ReportType, report *unstructured.Unstructured) {
+func expectValidResult(t *testing.T, reportType findings.ReportType, report *unstructured.Unstructured) {
 	t.Helper()
-	slim := compaction.Slim(t, reportType, report)
-	whole, wholeErr := reports.Read(reportType, report)
-	compacted, err := reports.Read(reportType, slim)
-	if !reflect.DeepEqual(whole, compacted) || !reflect.DeepEqual(wholeErr, err) {
-		t.Errorf("original: %v, %v; compacted: %v, %v", whole, wholeErr, compacted, err)
-	}
-	if _, isForged := report.Object[packed.Key]; isForged {
-		return
-	}
+	reports.Decode(t, reportType, report)
+	whole, err := reports.Read(reportType, report)
 	var drop *findings.Drop
 	if err != nil && (!errors.As(err, &drop) || !slices.Contains(reasons, drop.Reason) || drop.Detail == "" || drop.Count < 1) {
 		t.Errorf("%v is not a valid drop reason", err)
@@ -119,7 +108,7 @@ func expectValidEntries(t *testing.T, entries []findings.Entry) {
 			t.Errorf("entry %+v is more severe than the previous one", e)
 		}
 		for _, text := range []string{e.ID, e.Source, e.Message} {
-			if len(text) > packed.FieldBytes || !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl) {
+			if len(text) > untrusted.MaxBytes || !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl) {
 				t.Errorf("%q is too long or contains invalid characters", text)
 			}
 		}

@@ -4,8 +4,6 @@
 package openreports
 
 import (
-	"bytes"
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -15,35 +13,22 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/sparse"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/reports"
 )
 
 var reportTypes = findings.ReportTypes{Reports(), PolicyReports()}
 
-// readReport returns the results in report. It first decodes and compacts the report, as the cache does.
+// readReport returns the results in report, and checks that the cache decodes all fields that they depend on.
 func readReport(t *testing.T, report *unstructured.Unstructured) ([]findings.Report, error) {
 	t.Helper()
-	g := NewWithT(t)
 	reportType := findReportType(report)
-	want, wantErr := reports.Read(reportType, report)
-	text, err := json.Marshal(report.Object)
-	g.Expect(err).NotTo(HaveOccurred())
-	fields := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...)
-	decoded, err := fields.Decode(sparse.NewDecoder(bytes.NewReader(text)))
-	g.Expect(err).NotTo(HaveOccurred())
-	slim, err := reportType.Compact(&unstructured.Unstructured{Object: decoded.(map[string]any)})
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(reportType.Compact(slim)).To(BeIdenticalTo(slim))
-	got, gotErr := reports.Read(reportType, slim.(*unstructured.Unstructured))
-	g.Expect(got).To(BeComparableTo(want), "compacted")
-	if wantErr == nil {
-		g.Expect(gotErr).NotTo(HaveOccurred())
-	} else {
-		g.Expect(gotErr).To(BeComparableTo(wantErr), "compacted")
+	reports.Decode(t, reportType, report)
+	results, drop := reportType.Read(report)
+	if drop != nil {
+		return results, drop
 	}
-	return want, wantErr
+	return results, nil
 }
 
 func findReportType(report *unstructured.Unstructured) findings.ReportType {
@@ -255,7 +240,7 @@ func TestMessagesAreSanitizedAndTruncated(t *testing.T) {
 	NewWithT(t).Expect(reports[0].Entries[0].Message).To(And(HavePrefix("[31mred x"), HaveLen(maxMessageBytes)))
 }
 
-func TestCompactedReportIsSmallerThanTheOriginal(t *testing.T) {
+func TestReportsAboutAThousandResourcesAreRead(t *testing.T) {
 	var resources, perResource, shared []any
 	for i := range maxObjects {
 		resources = append(resources, builder.Object("", "Pod", fmt.Sprintf("web-%d", i)))
@@ -278,17 +263,9 @@ func TestCompactedReportIsSmallerThanTheOriginal(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			report := builder.PolicyReport("team-a", "r-1", test.results)
-			stored, err := json.Marshal(report)
+			results, err := reports.Read(PolicyReports(), report)
 			g.Expect(err).NotTo(HaveOccurred())
-			slim, err := PolicyReports().Compact(report)
-			g.Expect(err).NotTo(HaveOccurred())
-			cached, err := json.Marshal(slim)
-			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(len(cached)).To(BeNumerically("<", len(stored)/4))
-
-			translated, err := PolicyReports().Translate(slim.(*unstructured.Unstructured), newSubject("Pod", "web-99"))
-			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(translated.Entries).To(HaveLen(test.entries))
+			g.Expect(results).To(And(HaveLen(maxObjects), HaveEach(HaveField("Entries", HaveLen(test.entries)))))
 		})
 	}
 }

@@ -8,10 +8,10 @@ package openreports
 import (
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
 )
 
 // Reports returns the report type for the "openreports" provider. Each entry is a rule that failed for a workload or another resource.
@@ -40,15 +40,19 @@ func newClusterReportType(parent findings.ReportType) findings.ReportType {
 }
 
 func newReportType(provider string, kind schema.GroupVersionKind, plural, install string) findings.ReportType {
-	r := reader{kind: kind}
 	return findings.ReportType{
 		Provider: provider, Kind: kind, CRD: plural + "." + kind.Group, Install: install,
 		One: "failed rule", Many: "failed rules", Class: findings.ClassCheck, IsCombined: true,
-		Fields: fields, Compact: packed.Transform(kind, r.compact), Subjects: r.subjects, Translate: r.translate,
+		Fields: fields, Read: func(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
+			if report.GroupVersionKind() != kind { // any object would pass as a report without results
+				return nil, findings.NewDrop(findings.DropMalformed, "the object is not a "+kind.Kind)
+			}
+			return read(report)
+		},
 	}
 }
 
-// fields lists the paths that the compact method reads in addition to the metadata.
+// fields lists the paths that the read function needs in addition to the metadata.
 var fields = []string{
 	"source", "scope.kind", "scope.name", "scope.namespace",
 	"results.source", "results.policy", "results.rule", "results.severity", "results.result", "results.message",

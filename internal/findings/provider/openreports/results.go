@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 )
 
 const (
@@ -39,7 +39,7 @@ func readResult(item any, source string) result {
 	if !ok {
 		return result{failed: true, problem: " is not an object", hasInvalidObjects: true}
 	}
-	f := packed.NewItem(object)
+	f := untrusted.NewItem(object)
 	r := result{objects: f.List("resources"), failed: true}
 	r.hasInvalidObjects = f.Problem() != ""
 	source = cmp.Or(f.Text("source"), source)
@@ -88,7 +88,7 @@ func ruleID(source, policy, rule string) string {
 	if rule == "" || rule == policy {
 		return policy
 	}
-	return packed.Clean(policy + "/" + rule)
+	return untrusted.Clean(policy + "/" + rule)
 }
 
 // isOwnSource reports whether source refers to Candor. Candor ignores its own results to avoid a feedback loop.

@@ -11,6 +11,7 @@ import (
 	"io/fs"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -32,16 +33,12 @@ const (
 )
 
 // exportFields selects the fields of one message in the export. An error's text is not read, because it would be shown to tenants.
-var exportFields = sparse.Fields{
-	"error": sparse.Of("code"),
-	"result": {
-		"deployment": sparse.Of(
-			"name", "type", "namespace", "clusterName", "containers.name", "containers.image.id", "containers.image.name"),
-		"images": sparse.Of(
-			"id", "name.fullName", "notes", "scan.notes", "scan.operatingSystem", "scan.components.name", "scan.components.version",
-			"scan.components.source", "scan.components.vulns.cve", "scan.components.vulns.severity", "scan.components.vulns.fixedBy"),
-	},
-}
+var exportFields = sparse.Of(slices.Concat(
+	[]string{"error.code"},
+	sparse.Under("result.deployment", "name", "type", "namespace", "clusterName", "containers.name", "containers.image.id", "containers.image.name"),
+	sparse.Under("result.images", "id", "name.fullName", "notes", "scan.notes", "scan.operatingSystem"),
+	sparse.Under("result.images.scan.components", "name", "version", "source", "vulns.cve", "vulns.severity", "vulns.fixedBy"),
+)...)
 
 // settings holds the values in the provider's Secret.
 type settings struct {

@@ -14,9 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 )
 
 var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}
@@ -27,7 +26,7 @@ func Vulnerabilities() findings.ReportType {
 	return findings.ReportType{
 		Provider: "rhacs", Class: findings.ClassVulnerability, Kind: kind, Fetch: fetch, One: "vulnerability", Many: "vulnerabilities",
 		Install: "create the candor-rhacs Secret in the manager's namespace with the keys url, token and cluster",
-		Compact: packed.Transform(kind, compact), Subjects: subjects, Translate: translate,
+		Read:    read,
 	}
 }
 
@@ -43,7 +42,7 @@ func NewReports(result map[string]any) []*unstructured.Unstructured {
 		}}
 		report.SetGroupVersionKind(kind)
 		report.SetNamespace(text(deployment, "namespace"))
-		report.SetName(packed.Clean(workloadKind + "/" + name + "/" + text(container, "name")))
+		report.SetName(untrusted.Clean(workloadKind + "/" + name + "/" + text(container, "name")))
 		reports = append(reports, report)
 	}
 	return reports
@@ -60,37 +59,27 @@ func findImage(images []map[string]any, reference map[string]any) map[string]any
 	return nil
 }
 
-// The fields in the header of a compacted report. The time of the scan is omitted, so that a rescan with the same result changes nothing.
-const (
-	headerKind = iota
-	headerName
-	headerContainer
-	headerRegistry
-	headerRepository
-	headerTag
-	headerDigest
-	headerDrop
-	headerDetail
-	headerFields
-)
-
-func compact(report *unstructured.Unstructured) string {
+// read implements findings.ReportType.Read. The time of the scan is omitted, so that a rescan with the same result changes nothing.
+func read(report *unstructured.Unstructured) ([]findings.Report, *findings.Drop) {
 	workload, container, image := object(report.Object, "workload"), object(report.Object, "container"), object(report.Object, "image")
-	header, name := make([]string, headerFields), object(object(container, "image"), "name")
-	if !findings.ValidObject(text(workload, "type"), text(workload, "name")) || !findings.ValidObject("Container", text(container, "name")) {
-		header[headerDrop], header[headerDetail] = findings.DropNoResourceName, "the workload's type or name, or the container's name, is invalid"
-		return packed.Header(header...)
+	subject := findings.Subject{
+		Namespace: report.GetNamespace(), Kind: text(workload, "type"), Name: text(workload, "name"), Container: text(container, "name"),
 	}
-	header[headerKind], header[headerName], header[headerContainer] = text(workload, "type"), text(workload, "name"), text(container, "name")
-	header[headerRegistry], header[headerRepository], header[headerTag] = text(name, "registry"), text(name, "remote"), text(name, "tag")
-	header[headerDigest] = text(image, "id")
+	if !findings.ValidObject(subject.Kind, subject.Name) || !findings.ValidObject("Container", subject.Container) {
+		return nil, findings.NewDrop(findings.DropNoResourceName, "the workload's type or name, or the container's name, is invalid")
+	}
+	var drop *findings.Drop
 	entries, problem := readEntries(object(image, "scan"))
 	if gap := describeMissingScanData(image); gap != "" {
-		header[headerDrop], header[headerDetail] = findings.DropNotScanned, gap
+		drop = findings.NewDrop(findings.DropNotScanned, gap)
 	} else if problem != "" {
-		header[headerDrop], header[headerDetail] = findings.DropMalformed, problem
+		drop = findings.NewDrop(findings.DropMalformed, problem)
 	}
-	return packed.Header(header...) + packed.Lines(entries)
+	name := object(object(container, "image"), "name")
+	return []findings.Report{{
+		Subject: subject, Name: findings.Truncate(report.GetName(), findings.MaxName), Entries: findings.SortEntries(entries), IsPartial: drop != nil,
+		Artifact: untrusted.Artifact(text(name, "registry"), text(name, "remote"), text(name, "tag"), text(image, "id")),
+	}}, drop
 }
 
 // describeMissingScanData returns the reason why an image's scan cannot prove that a vulnerability is gone, or an empty string.
@@ -131,25 +120,28 @@ var (
 // deferred in RHACS, because they would otherwise appear to be fixed.
 func readEntries(scan map[string]any) (entries []findings.Entry, problem string) {
 	distribution, _, _ := strings.Cut(text(scan, "operatingSystem"), ":")
-	eachItem := func(parent packed.Item, path, key string, read func(item packed.Item, path string)) {
+	eachItem := func(parent untrusted.Item, path, key string, read func(item untrusted.Item, path string)) {
 		list := parent.List(key)
 		if parent.Problem() != "" {
 			problem = cmp.Or(problem, path+"."+parent.Problem())
 		}
 		for i, value := range list {
 			if fields, isObject := value.(map[string]any); isObject {
-				read(packed.NewItem(fields), fmt.Sprintf("%s.%s[%d]", path, key, i))
+				read(untrusted.NewItem(fields), fmt.Sprintf("%s.%s[%d]", path, key, i))
 			} else {
 				problem = cmp.Or(problem, fmt.Sprintf("%s.%s[%d] is not an object", path, key, i))
 			}
 		}
 	}
-	eachItem(packed.NewItem(scan), "scan", "components", func(component packed.Item, path string) {
-		entry := findings.Entry{Package: component.Text("name"), Installed: component.Text("version"), Ecosystem: distributions[distribution]}
-		if source := component.Hint("source"); source != "" && source != "OS" {
-			entry.Ecosystem = languages[source]
+	eachItem(untrusted.NewItem(scan), "scan", "components", func(component untrusted.Item, path string) {
+		entry := findings.Entry{Package: component.Text("name"), Installed: component.Text("version")}
+		switch source := component.Hint("source"); source {
+		case "", "OS":
+			entry.Ecosystem, entry.Part = distributions[distribution], findings.PartOS
+		default:
+			entry.Ecosystem, entry.Part = languages[source], findings.PartApplication
 		}
-		eachItem(component, path, "vulns", func(vulnerability packed.Item, path string) {
+		eachItem(component, path, "vulns", func(vulnerability untrusted.Item, path string) {
 			entry.ID, entry.Fixed = vulnerability.Required("cve"), vulnerability.Text("fixedBy")
 			if entry.Rank = ranks[vulnerability.Text("severity")]; vulnerability.Problem() == "" {
 				entries = append(entries, entry)
@@ -159,52 +151,6 @@ func readEntries(scan map[string]any) (entries []findings.Entry, problem string)
 		})
 	})
 	return entries, problem
-}
-
-// read returns the header and the entry lines of a full or compacted report. The header is nil if the report is invalid.
-func read(report *unstructured.Unstructured) (header []string, lines string) {
-	content, isCompacted := packed.Text(report)
-	if !isCompacted && report.GroupVersionKind() == kind {
-		content = compact(report)
-	}
-	header, lines, _ = packed.ReadHeader(content, headerFields)
-	return header, lines
-}
-
-func malformedError() error {
-	return &findings.Drop{Reason: findings.DropMalformed, Count: 1, Detail: "the report is not an " + kind.Kind}
-}
-
-func subjects(report *unstructured.Unstructured) ([]findings.Subject, error) {
-	header, _ := read(report)
-	if header == nil {
-		return nil, malformedError()
-	}
-	var found []findings.Subject
-	if header[headerName] != "" {
-		found = []findings.Subject{{
-			Namespace: report.GetNamespace(), Kind: header[headerKind], Name: header[headerName], Container: header[headerContainer],
-		}}
-	}
-	if header[headerDrop] != "" {
-		return found, &findings.Drop{Reason: header[headerDrop], Count: 1, Detail: header[headerDetail]}
-	}
-	return found, nil
-}
-
-func translate(report *unstructured.Unstructured, subject findings.Subject) (findings.Report, error) {
-	header, lines := read(report)
-	entries, isComplete := packed.Entries(lines)
-	if header == nil || !isComplete {
-		return findings.Report{}, malformedError()
-	}
-	return findings.Report{
-		Subject: subject, Name: findings.Truncate(report.GetName(), findings.MaxName), Entries: entries, IsPartial: header[headerDrop] != "",
-		Artifact: candorv1alpha1.Artifact{
-			Registry: findings.Truncate(header[headerRegistry], 256), Repository: findings.Truncate(header[headerRepository], 256),
-			Tag: findings.Truncate(header[headerTag], 128), Digest: findings.Truncate(header[headerDigest], 160),
-		},
-	}, nil
 }
 
 // The following functions return a zero value if a field is missing or has another type. Protobuf JSON can omit empty fields.

@@ -76,11 +76,11 @@ func TestExportHasAReportForEachContainerInTheCluster(t *testing.T) {
 		Subject: findings.Subject{Namespace: "shop", Kind: "Deployment", Name: "web", Container: "app"}, Name: "Deployment/web/app",
 		Artifact: candorv1alpha1.Artifact{Registry: "registry.example.com", Repository: "shop/web", Tag: "1.0", Digest: "sha256:1"},
 		Entries: []findings.Entry{
-			{Rank: findings.Critical, ID: "CVE-2030-0001", Package: "openssl", Installed: "3.0.1", Fixed: "3.0.2", Ecosystem: rpm},
-			{Rank: findings.High, ID: "CVE-2030-0002", Package: "openssl", Installed: "3.0.1", Ecosystem: rpm},
-			{Rank: findings.Medium, ID: "CVE-2030-0003", Package: "flask", Installed: "1.0", Ecosystem: findings.EcosystemPyPI},
-			{Rank: findings.Low, ID: "CVE-2030-0004", Package: "tool", Installed: "1"},
-			{ID: "CVE-2030-0005", Package: "zlib", Installed: "1", Ecosystem: rpm},
+			{Rank: findings.Critical, ID: "CVE-2030-0001", Package: "openssl", Installed: "3.0.1", Fixed: "3.0.2", Ecosystem: rpm, Part: findings.PartOS},
+			{Rank: findings.High, ID: "CVE-2030-0002", Package: "openssl", Installed: "3.0.1", Ecosystem: rpm, Part: findings.PartOS},
+			{Rank: findings.Medium, ID: "CVE-2030-0003", Package: "flask", Installed: "1.0", Ecosystem: findings.EcosystemPyPI, Part: findings.PartApplication},
+			{Rank: findings.Low, ID: "CVE-2030-0004", Package: "tool", Installed: "1", Part: findings.PartApplication},
+			{ID: "CVE-2030-0005", Package: "zlib", Installed: "1", Ecosystem: rpm, Part: findings.PartOS},
 		},
 	}}))
 	g.Expect(reports.Read(Vulnerabilities(), fetched[1])).To(ConsistOf(And(HaveField("Entries", BeEmpty()), HaveField("IsPartial", false))))

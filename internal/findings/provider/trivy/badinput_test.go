@@ -12,10 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/golden"
+	"github.com/candor-dev/candor/test/reports"
 )
 
 // setField sets the field at path to value. It accepts any type, including types that never appear in a real report.
@@ -105,7 +105,7 @@ func TestInvalidItemsAreSkipped(t *testing.T) {
 func expectOneSkipped(t *testing.T, report *unstructured.Unstructured, field string, entries int) {
 	t.Helper()
 	g, reportType := NewWithT(t), findReportType(report)
-	translated, err := readReport(reportType, compactReport(t, reportType, report).(*unstructured.Unstructured))
+	translated, err := readReport(reportType, reports.Decode(t, reportType, report))
 	g.Expect(err).To(And(HaveField("Reason", findings.DropMalformed), HaveField("Count", 1)))
 	g.Expect(err).To(HaveField("Detail", And(ContainSubstring(field), Not(ContainSubstring(canary)), golden.Message(t))))
 	g.Expect(translated.IsPartial).To(BeTrue())
@@ -170,39 +170,11 @@ func TestInvalidReportsAreRejectedWithAReason(t *testing.T) {
 	}
 }
 
-func TestInvalidCompactedReportsAreRejected(t *testing.T) {
-	head := packed.Mark + "\tReplicaSet\tweb\tnginx" + strings.Repeat("\t", 10) + "\n"
-	for name, value := range map[string]string{
-		"only a header":                 packed.Mark + "\t",
-		"an incomplete header":          packed.Mark + "\tReplicaSet\tweb\n",
-		"a header with too many fields": packed.Mark + strings.Repeat("\tweb", 20) + "\n",
-		"an empty line":                 head + "\n",
-		"an invalid line":               head + "no line\n",
-		"an incomplete line":            head + "4\tCVE-1\tp\t1\t2\n",
-		"a rank that is too high":       head + "5\ta\tb\tc\td\te\tf\n",
-		"a rank that is too low":        head + "-1\ta\tb\tc\td\te\tf\n",
-	} {
-		t.Run(name, func(t *testing.T) {
-			expectDropped(t, newWebReport(nil, setField(value, packed.Key)), malformedDrop("VulnerabilityReport"))
-		})
-	}
-}
-
-func TestInvalidCompactedFieldIsIgnored(t *testing.T) {
-	for name, value := range map[string]any{"a string": "clean", "null": nil, "an object": map[string]any{}, "a number": int64(4)} {
-		t.Run(name, func(t *testing.T) {
-			report, err := readReport(trivy.Vulnerabilities(), newWebReport(builder.Vulnerabilities(2, "HIGH"), setField(value, packed.Key)))
-			NewWithT(t).Expect(err).NotTo(HaveOccurred())
-			NewWithT(t).Expect(report.Entries).To(HaveLen(2))
-		})
-	}
-}
-
 func malformedDrop(detail string) *findings.Drop {
 	return &findings.Drop{Reason: findings.DropMalformed, Detail: detail}
 }
 
-// expectDropped asserts that a report is dropped, in both its original and compacted forms. want.Detail is the field or value that
+// expectDropped asserts that a report is dropped, in both its original and decoded forms. want.Detail is the field or value that
 // the message must contain.
 func expectDropped(t *testing.T, report *unstructured.Unstructured, want *findings.Drop) {
 	t.Helper()
@@ -213,8 +185,8 @@ func expectDropped(t *testing.T, report *unstructured.Unstructured, want *findin
 	g.Expect(err).To(And(HaveField("Reason", want.Reason), HaveField("Count", 1)))
 	g.Expect(err).To(HaveField("Detail", And(ContainSubstring(want.Detail), golden.Message(t))))
 	g.Expect(err.Error()).NotTo(ContainSubstring(canary))
-	_, compactedErr := readReport(reportType, compactReport(t, reportType, report).(*unstructured.Unstructured))
-	g.Expect(compactedErr).To(Equal(err))
+	_, decodedErr := readReport(reportType, reports.Decode(t, reportType, report))
+	g.Expect(decodedErr).To(Equal(err))
 }
 
 func TestReportsOfAnotherKindAreRejected(t *testing.T) {

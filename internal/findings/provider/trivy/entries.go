@@ -5,33 +5,57 @@ package trivy
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 )
 
 // entryReader converts a report's list items to entries. Its read function returns false to skip an item, such as a check that passed.
 type entryReader struct {
 	list   string
 	fields []string
-	read   func(item packed.Item) (findings.Entry, bool)
+	read   func(item untrusted.Item) (findings.Entry, bool)
 }
 
 var vulnerability = entryReader{
-	list:   "vulnerabilities",
-	fields: []string{"severity", "vulnerabilityID", "resource", "installedVersion", "fixedVersion", "packagePURL"},
-	read: func(item packed.Item) (findings.Entry, bool) {
-		return findings.Entry{
+	list: "vulnerabilities",
+	fields: []string{
+		"severity", "vulnerabilityID", "resource", "installedVersion", "fixedVersion", "packagePURL", "class", "packagePath", "target",
+	},
+	read: func(item untrusted.Item) (findings.Entry, bool) {
+		entry := findings.Entry{
 			Rank: findings.RankOf(item.Text("severity")), ID: item.Required("vulnerabilityID"), Package: item.Text("resource"),
 			Installed: item.Text("installedVersion"), Fixed: item.Text("fixedVersion"), Ecosystem: findings.EcosystemOf(item.Hint("packagePURL")),
-		}, true
+		}
+		entry.Part, entry.File = locatePackage(item, entry.Ecosystem)
+		return entry, true
 	},
+}
+
+// groupTargets lists the targets under which Trivy groups the installed packages of a language. They are not files.
+var groupTargets = []string{"Conda", "Java", "Node.js", "Python", "Ruby"}
+
+// locatePackage returns the part of the image and the file that a vulnerable package is in. Trivy Operator writes the class and the paths
+// only if they are among its additionalVulnerabilityReportFields.
+func locatePackage(item untrusted.Item, ecosystem findings.Ecosystem) (findings.Part, string) {
+	class, path, target := item.Hint("class"), item.Hint("packagePath"), item.Hint("target")
+	switch {
+	case class == "os-pkgs" || ecosystem.IsOS():
+		return findings.PartOS, ""
+	case path != "" || slices.Contains(groupTargets, target):
+		return findings.PartApplication, untrusted.Clean(path)
+	case class == "lang-pkgs" || ecosystem != findings.EcosystemUnknown:
+		return findings.PartApplication, untrusted.Clean(target)
+	default:
+		return findings.PartUnknown, ""
+	}
 }
 
 var failedCheck = entryReader{
 	list:   "checks",
 	fields: []string{"severity", "checkID", "messages", "title", "success"},
-	read: func(item packed.Item) (findings.Entry, bool) {
+	read: func(item untrusted.Item) (findings.Entry, bool) {
 		return findings.Entry{
 			Rank: findings.RankOf(item.Text("severity")), ID: item.Required("checkID"), Message: checkMessage(item),
 		}, !item.Flag("success")
@@ -42,7 +66,7 @@ var failedCheck = entryReader{
 var exposedSecret = entryReader{
 	list:   "secrets",
 	fields: []string{"severity", "ruleID", "target", "category", "title"},
-	read: func(item packed.Item) (findings.Entry, bool) {
+	read: func(item untrusted.Item) (findings.Entry, bool) {
 		return findings.Entry{
 			Rank: findings.RankOf(item.Text("severity")), ID: item.Required("ruleID"), Package: item.Text("target"),
 			Message: describeSecret(item.Text("category"), item.Text("title")),
@@ -55,16 +79,11 @@ func describeSecret(category, title string) string {
 	if category == "" || category == title {
 		return title
 	}
-	return packed.Clean(category + ": " + title)
+	return untrusted.Clean(category + ": " + title)
 }
 
-// readAll returns the valid entries in report. If it skips invalid items, it also returns a Drop that counts them. It returns an error if
-// the report has no list of items.
-func (r entryReader) readAll(report map[string]any) (entries []findings.Entry, skipped *findings.Drop, err error) {
-	list, ok := report[r.list].([]any)
-	if !ok {
-		return nil, nil, fmt.Errorf("report.%s is missing or not a list", r.list)
-	}
+// readAll returns the valid entries in list. If it skips invalid items, it also returns a Drop that counts them.
+func (r entryReader) readAll(list []any) (entries []findings.Entry, skipped *findings.Drop) {
 	skip := func(i int, problem string) {
 		if skipped == nil {
 			skipped = &findings.Drop{Reason: findings.DropMalformed, Detail: fmt.Sprintf("report.%s[%d]%s", r.list, i, problem)}
@@ -78,7 +97,7 @@ func (r entryReader) readAll(report map[string]any) (entries []findings.Entry, s
 			skip(i, " is not an object")
 			continue
 		}
-		fields := packed.NewItem(object)
+		fields := untrusted.NewItem(object)
 		switch entry, isProblem := r.read(fields); {
 		case !isProblem:
 		case fields.Problem() != "":
@@ -87,7 +106,7 @@ func (r entryReader) readAll(report map[string]any) (entries []findings.Entry, s
 			entries = append(entries, entry)
 		}
 	}
-	return entries, skipped, nil
+	return entries, skipped
 }
 
 // QuotesSecrets reports whether the messages of a Trivy check can contain a secret. The checks for secrets and for sensitive content in
@@ -98,7 +117,7 @@ func QuotesSecrets(checkID string) bool {
 }
 
 // checkMessage returns a check's first message. If there are no messages, or if they can contain a secret, it returns the check's title.
-func checkMessage(item packed.Item) string {
+func checkMessage(item untrusted.Item) string {
 	if first := item.First("messages"); first != "" && !QuotesSecrets(item.Text("checkID")) {
 		return first
 	}

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/test/reports"
 )
 
 func TestEveryReportIsReadOrDroppedWithAReason(t *testing.T) {
@@ -36,9 +37,9 @@ func TestEveryReportIsReadOrDroppedWithAReason(t *testing.T) {
 			}
 			g.Expect(err).NotTo(HaveOccurred())
 			seen[reportType.Provider]++
-			again, err := readReport(reportType, compactReport(t, reportType, object).(*unstructured.Unstructured))
+			again, err := readReport(reportType, reports.Decode(t, reportType, object))
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(again).To(BeComparableTo(report), "compacted")
+			g.Expect(again).To(BeComparableTo(report), "decoded")
 			expectValidReport(t, report)
 			t.Logf("read as %s: %s %s/%s[%s], %d entries", reportType.Provider, report.Subject.Kind, report.Subject.Namespace,
 				report.Subject.Name, report.Subject.Container, len(report.Entries))

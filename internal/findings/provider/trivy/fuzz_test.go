@@ -5,7 +5,6 @@ package trivy_test
 
 import (
 	"errors"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -16,8 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
-	"github.com/candor-dev/candor/test/compaction"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
+	"github.com/candor-dev/candor/test/reports"
 )
 
 var seeds = []string{
@@ -30,10 +29,6 @@ var seeds = []string{
 	`{"metadata":{"name":"r","annotations":{"trivy-operator.resource.name":"system:a"},"labels":{"trivy-operator.resource.kind":"Role"}},"report":{"checks":[{"checkID":"a\tb\nc","title":"\u202e"}]}}`,
 	`{"metadata":{"ownerReferences":[{"kind":"Job","name":"scan-vulnerabilityreport-1","controller":true},1,null]},"report":{"vulnerabilities":[{}],"checks":[1]}}`,
 	`{"metadata":{"ownerReferences":{"kind":"Job"},"labels":{"a":1},"generation":"x","creationTimestamp":5},"report":{"vulnerabilities":{},"checks":"x"}}`,
-	`{"candor":{"lines":"4\ta\tb\tc\td\te\n"},"metadata":{"name":"r","labels":{"trivy-operator.resource.kind":"Role","trivy-operator.resource.name":"x"}}}`,
-	`{"candor":{"lines":"\n"},"metadata":{"name":"r","labels":{"trivy-operator.resource.kind":"Role","trivy-operator.resource.name":"x"}}}`,
-	`{"candor":{"lines":"9\ta\tb\tc\td\te","problem":3},"metadata":{"labels":{"trivy-operator.resource.kind":"Role","trivy-operator.resource.name":"x"}}}`,
-	`{"candor":5,"metadata":{"labels":{"trivy-operator.resource.kind":"Role","trivy-operator.resource.name":"x"}}}`,
 }
 
 // FuzzAnyObject passes arbitrary JSON objects to each report type.
@@ -50,7 +45,7 @@ func FuzzAnyObject(f *testing.F) {
 			report := &unstructured.Unstructured{Object: object}
 			report = report.DeepCopy()
 			report.SetGroupVersionKind(reportType.Kind)
-			compareWithCompacted(t, reportType, report)
+			expectValidResult(t, reportType, report)
 		}
 	})
 }
@@ -86,28 +81,22 @@ func FuzzReport(f *testing.F) {
 				"trivy-operator.resource.kind": kind, "trivy-operator.resource.name": name, "trivy-operator.container.name": container,
 			})
 			report.SetAnnotations(map[string]string{"trivy-operator.resource.name": long, "trivy-operator.aquasecurity.github.io/report-ttl": ttl})
-			compareWithCompacted(t, reportType, report)
+			expectValidResult(t, reportType, report)
 		}
 	})
 }
 
-func compareWithCompacted(t *testing.T, reportType findings.ReportType, report *unstructured.Unstructured) {
+func expectValidResult(t *testing.T, reportType findings.ReportType, report *unstructured.Unstructured) {
 	t.Helper()
-	slim := compaction.Slim(t, reportType, report)
-	whole, wholeErr := readReport(reportType, report)
-	compacted, err := readReport(reportType, slim)
-	if !reflect.DeepEqual(whole, compacted) || !reflect.DeepEqual(wholeErr, err) {
-		t.Errorf("original: %v, %v; compacted: %v, %v", whole, wholeErr, compacted, err)
-	}
+	reports.Decode(t, reportType, report)
+	whole, err := readReport(reportType, report)
 	var drop *findings.Drop
 	switch {
 	case errors.As(err, &drop) && drop.Reason != "" && drop.Detail != "" && drop.Count > 0 && !whole.IsPartial:
 	case err != nil && !whole.IsPartial:
 		t.Errorf("%v is not a valid drop reason", err)
 	default:
-		if _, forged := report.Object[packed.Key]; !forged {
-			expectValidReport(t, whole)
-		}
+		expectValidReport(t, whole)
 	}
 }
 
@@ -132,7 +121,7 @@ func expectValidReport(t *testing.T, report findings.Report) {
 		}
 	}
 	for _, text := range texts {
-		if len(text) > packed.FieldBytes || !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl) {
+		if len(text) > untrusted.MaxBytes || !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl) {
 			t.Errorf("%q is too long or contains invalid characters", text)
 		}
 	}

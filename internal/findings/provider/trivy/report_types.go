@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
 )
 
 // installHint names the vendor because OpenShift's catalog contains a different product with a similar name.
@@ -88,10 +87,12 @@ func newClusterReportType(provider string, parent findings.ReportType, entry ent
 
 func newReportType(provider string, class findings.Class, kind, plural, copySource, one, many string, entry entryReader) findings.ReportType {
 	gvk := schema.GroupVersionKind{Group: "aquasecurity.github.io", Version: "v1alpha1", Kind: kind}
-	compact := compactor{kind: gvk, entry: entry}
-	return findings.ReportType{
+	reportType := findings.ReportType{
 		Provider: provider, Class: class, Kind: gvk, CRD: plural + "." + gvk.Group, Install: installHint, One: one, Many: many,
-		CopySource: copySource,
-		Fields:     compact.fields(), Compact: packed.Transform(gvk, compact.compact), Subjects: compact.subjects, Translate: compact.translate,
+		CopySource: copySource, Fields: entry.paths(), Read: entry.readReport,
 	}
+	if class == findings.ClassVulnerability { // checks name their workload, and the list of secrets must not be copied
+		reportType.List = "report." + entry.list
+	}
+	return reportType
 }

@@ -19,15 +19,16 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/findings/provider/packed"
+	"github.com/candor-dev/candor/internal/findings/provider/untrusted"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/reports"
 )
 
 // buildFinding builds the web Deployment's Finding from report. The minimum severity is LOW.
 func buildFinding(t *testing.T, report *unstructured.Unstructured) *candorv1alpha1.Finding {
 	t.Helper()
 	reportType := findReportType(report)
-	translated, err := readReport(reportType, compactReport(t, reportType, report).(*unstructured.Unstructured))
+	translated, err := readReport(reportType, reports.Decode(t, reportType, report))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	id := findings.Identity{Provider: reportType.Provider, Namespace: "team-a", Kind: "Deployment", Name: "web", Container: translated.Subject.Container}
 	f := &candorv1alpha1.Finding{
@@ -171,7 +172,7 @@ func TestFindingsFromLargeReportsAreSmall(t *testing.T) {
 		"letters": "x", "characters that JSON escapes with six bytes": "<",
 	} {
 		t.Run(name, func(t *testing.T) {
-			huge, long := strings.Repeat(fill, 10_000), strings.Repeat(fill, packed.FieldBytes+1)
+			huge, long := strings.Repeat(fill, 10_000), strings.Repeat(fill, untrusted.MaxBytes+1)
 			entries := make([]any, 5000)
 			for i := range entries {
 				e := builder.Vulnerability(fmt.Sprintf("%d%s", i, long), long, "CRITICAL")

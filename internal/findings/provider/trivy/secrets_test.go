@@ -84,12 +84,11 @@ func TestSecretsAreNeitherStoredNorLogged(t *testing.T) {
 			decoded, err := sparse.Of(append([]string{"apiVersion", "kind", "metadata"}, reportType.Fields...)...).Decode(sparse.NewDecoder(bytes.NewReader(sent)))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(containsCanary(t, decoded)).To(BeFalse(), "decoded")
-			kept := compactReport(t, reportType, &unstructured.Unstructured{Object: decoded.(map[string]any)})
+			kept, drop := reportType.Read(&unstructured.Unstructured{Object: decoded.(map[string]any)})
 			g.Expect(containsCanary(t, kept)).To(BeFalse(), "in the cache")
 
-			_, err = reportType.Subjects(kept.(*unstructured.Unstructured))
-			if err != nil {
-				g.Expect(err.Error()).NotTo(ContainSubstring(canary), "in the log")
+			if drop != nil {
+				g.Expect(drop.Error()).NotTo(ContainSubstring(canary), "in the log")
 				return
 			}
 			f := buildFinding(t, report)

@@ -15,6 +15,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider/trivy"
 	"github.com/candor-dev/candor/test/builder"
+	"github.com/candor-dev/candor/test/reports"
 )
 
 func TestAVulnerabilityReportBecomesEntries(t *testing.T) {
@@ -120,9 +121,9 @@ func TestSubjectComesFromLabelsAnnotationsOrOwners(t *testing.T) {
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
 			NewWithT(t).Expect(report.Subject).To(Equal(test.want))
 			reportType := findReportType(test.report)
-			again, err := readReport(reportType, compactReport(t, reportType, test.report).(*unstructured.Unstructured))
+			again, err := readReport(reportType, reports.Decode(t, reportType, test.report))
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())
-			NewWithT(t).Expect(again.Subject).To(Equal(test.want), "compacted")
+			NewWithT(t).Expect(again.Subject).To(Equal(test.want), "decoded")
 		})
 	}
 }

@@ -1,32 +1,14 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package packed
+package untrusted
 
 import (
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
-
-	"github.com/candor-dev/candor/internal/findings"
 )
-
-func TestHeaderAndEntriesRoundTrip(t *testing.T) {
-	g := NewWithT(t)
-	entries := []findings.Entry{
-		{Rank: findings.Low, ID: "b", Message: "m"}, {Rank: findings.Critical, ID: "a", Package: "p", Installed: "1", Fixed: "2"},
-	}
-	fields, lines, ok := ReadHeader(Header("one\ttab", "", "three\n")+Lines(entries), 3)
-	g.Expect(ok).To(BeTrue())
-	g.Expect(fields).To(Equal([]string{"one tab", "", "three"}))
-	read, ok := Entries(lines)
-	g.Expect(ok).To(BeTrue())
-	g.Expect(read).To(Equal([]findings.Entry{entries[0], entries[1]}), "in the same order")
-	g.Expect(read[0].Rank).To(Equal(findings.Critical))
-	_, _, ok = ReadHeader(Header("one"), 2)
-	g.Expect(ok).To(BeFalse())
-}
 
 func TestItemReportsTheFirstInvalidField(t *testing.T) {
 	object := map[string]any{"text": "a\x1b", "number": int64(1), "flag": true, "list": []any{"x", 1}, "null": nil, "empty": ""}
@@ -57,22 +39,5 @@ func TestItemReportsTheFirstInvalidField(t *testing.T) {
 }
 
 func TestTextIsTruncated(t *testing.T) {
-	NewWithT(t).Expect(Clean(strings.Repeat("x", 2*FieldBytes))).To(HaveLen(FieldBytes))
-}
-
-func TestFlagsRoundTripWithoutMakingALineLonger(t *testing.T) {
-	g := NewWithT(t)
-	for rank := findings.Unknown; rank <= findings.Critical; rank++ {
-		for flags := range 4 {
-			entry := findings.Entry{Rank: rank, ID: "a", IsEvent: flags&1 != 0, IsError: flags&2 != 0}
-			g.Expect(Line(entry)).To(HaveLen(len("0\ta\t\t\t\t\t\n")))
-			read, ok := Entries(Line(entry))
-			g.Expect(ok).To(BeTrue())
-			g.Expect(read).To(Equal([]findings.Entry{entry}))
-		}
-	}
-	for _, code := range []string{"", "5", "-1", "w", "10"} {
-		_, ok := Entry(code + "\ta\t\t\t\t\t")
-		g.Expect(ok).To(BeFalse(), code)
-	}
+	NewWithT(t).Expect(Clean(strings.Repeat("x", 2*MaxBytes))).To(HaveLen(MaxBytes))
 }

@@ -1,7 +1,27 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-package packed
+// Package untrusted reads the fields of reports, which can have any type and any text.
+package untrusted
+
+import (
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// MaxBytes is the maximum length of a string read from a report.
+const MaxBytes = 512
+
+// Clean collapses text to one line, removes control characters and truncates the result to MaxBytes.
+func Clean(text string) string { return findings.Clean(text, MaxBytes) }
+
+// Artifact cleans the parts of an image's name, and truncates them to the limits of a Finding.
+func Artifact(registry, repository, tag, digest string) candorv1alpha1.Artifact {
+	return candorv1alpha1.Artifact{
+		Registry: findings.Clean(registry, 256), Repository: findings.Clean(repository, 256),
+		Tag: findings.Clean(tag, 128), Digest: findings.Clean(digest, 160),
+	}
+}
 
 // Item reads the fields of an object in a report and records the first invalid field.
 type Item struct {

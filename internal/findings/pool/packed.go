@@ -1,0 +1,80 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package pool
+
+import (
+	"crypto/sha256"
+	"strings"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// packedEntry is an entry as two strings, which many images can share. rest has a header of one byte each for the rank, the flags, the
+// ecosystem and the part, followed by the texts. Providers remove control characters, so a text cannot contain the separator.
+type packedEntry struct{ id, rest string }
+
+const (
+	headerBytes = 4
+	separator   = "\x00"
+	eventFlag   = 1
+	errorFlag   = 2
+)
+
+func (e packedEntry) rank() findings.Rank { return findings.Rank(e.rest[0]) }
+
+// packEntries returns entries without their exploit data. The results share one allocation.
+func packEntries(entries []findings.Entry) []packedEntry {
+	size := 0
+	for _, e := range entries {
+		size += headerBytes + len(e.Package) + len(e.Installed) + len(e.Fixed) + len(e.Source) + len(e.Message) + len(e.File) + 6*len(separator)
+	}
+	var b strings.Builder
+	b.Grow(size)
+	packed := make([]packedEntry, len(entries))
+	for i, e := range entries {
+		start, flags := b.Len(), byte(0)
+		if e.IsEvent {
+			flags |= eventFlag
+		}
+		if e.IsError {
+			flags |= errorFlag
+		}
+		b.Write([]byte{byte(e.Rank), flags, byte(e.Ecosystem), byte(e.Part)}) //nolint:gosec // there are five ranks
+		for _, text := range [...]string{e.Package, e.Installed, e.Fixed, e.Source, e.Message, e.File} {
+			b.WriteString(text)
+			b.WriteString(separator)
+		}
+		packed[i] = packedEntry{e.ID, b.String()[start:]}
+	}
+	return packed
+}
+
+func unpackEntries(entries []entry) []findings.Entry {
+	list := make([]findings.Entry, len(entries))
+	for i, stored := range entries {
+		e, header, texts := &list[i], stored.rest.value[:headerBytes], stored.rest.value[headerBytes:]
+		e.ID, e.Rank, e.Ecosystem, e.Part = stored.id.value, findings.Rank(header[0]), findings.Ecosystem(header[2]), findings.Part(header[3])
+		e.IsEvent, e.IsError = header[1]&eventFlag != 0, header[1]&errorFlag != 0
+		for _, text := range [...]*string{&e.Package, &e.Installed, &e.Fixed, &e.Source, &e.Message, &e.File} {
+			*text, texts, _ = strings.Cut(texts, separator)
+		}
+	}
+	return list
+}
+
+func copyEntries(entries []entry) []packedEntry {
+	packed := make([]packedEntry, len(entries))
+	for i, e := range entries {
+		packed[i] = packedEntry{e.id.value, e.rest.value}
+	}
+	return packed
+}
+
+func hashEntries(entries []packedEntry) findings.Content {
+	h, line := sha256.New(), make([]byte, 0, 512)
+	for _, e := range entries {
+		h.Write(append(append(append(line, e.id...), separator...), e.rest...))
+	}
+	return findings.Content(h.Sum(line))
+}
