@@ -261,7 +261,7 @@ func (b *builder) newGate(reportType findings.ReportType, r *report.Reconciler, 
 	return &crdgate.Gate{
 		CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
 		NewCache: func(failed func(error)) (ctrlcache.Cache, error) {
-			add := func(o any) (any, error) { return b.providers.Pool.Add(reportType, o.(*unstructured.Unstructured)) }
+			add := func(o any) (any, error) { return b.providers.Pool.Add(reportType, o.(*unstructured.Unstructured)), nil }
 			return crdgate.NewCache(b.mgr, reportType.Kind, reportType.Fields, add, failed)
 		},
 		Activate:   func(ctx context.Context, c ctrlcache.Cache) error { return r.WatchReports(ctx, reportType, c) },

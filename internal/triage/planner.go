@@ -51,12 +51,9 @@ func NewPlanner(policies policy.Set, rules RuleSet, now time.Time) *Planner {
 // AddReport adds a report of p.ReportType.
 func (p *Planner) AddReport(object *unstructured.Unstructured) {
 	p.addPackageURLs(object)
-	if compacted, err := p.ReportType.Compact(object); err == nil {
-		object = compacted.(*unstructured.Unstructured)
-	}
-	subjects, _ := p.ReportType.Subjects(object) // the reader returns a Gap for an invalid report
-	for _, subject := range subjects {
-		p.Workloads.inventory.addReport(p.ReportType.Provider, reader.Translate(p.ReportType, object, subject))
+	reports, _ := p.ReportType.Read(object) // the reader returns a Gap for an invalid report
+	for _, report := range reports {
+		p.Workloads.inventory.addReport(p.ReportType.Provider, report)
 	}
 }
 

@@ -6,7 +6,6 @@ package triage
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -80,19 +79,15 @@ func (s *Search) MarkUnlisted(kind string) { s.inventory.unlisted.Insert(kind) }
 
 // AddReport adds a report of one of the SearchedReportTypes. The valid entries of a partly invalid report are searched too.
 func (s *Search) AddReport(reportType findings.ReportType, object *unstructured.Unstructured) {
-	if compacted, err := reportType.Compact(object); err == nil { // otherwise, the report is parsed again for each subject
-		object = compacted.(*unstructured.Unstructured)
-	}
-	subjects, err := reportType.Subjects(object)
-	switch drop, isDrop := errors.AsType[*findings.Drop](err); {
-	case !isDrop || drop.Reason == findings.DropOwnReport:
+	reports, drop := reportType.Read(object)
+	switch {
+	case drop == nil || drop.Reason == findings.DropOwnReport:
 	case drop.Reason == findings.DropScanJob:
 		return
-	case len(subjects) == 0 || reportType.IsCombined: // in other cases, the reader determines whether the report counts
+	case len(reports) == 0 || reportType.IsCombined: // in other cases, the reader determines whether the report counts
 		s.unreadable = append(s.unreadable, fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail))
 	}
-	for _, subject := range subjects {
-		report := reader.Translate(reportType, object, subject)
+	for _, report := range reports {
 		if !report.IsPartial { // to the reader, a partial report without entries is unusable
 			report.Entries = s.filter(report.Entries)
 		}

@@ -14,8 +14,6 @@ import (
 	"slices"
 	"strings"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 )
@@ -37,15 +35,6 @@ type Cluster interface {
 	// ReportedPods returns the sorted names of the pods that the reports refer to. It can omit a pod if none of the pod's OwnerNames is
 	// the name of one of the owners.
 	ReportedPods(ctx context.Context, reportType findings.ReportType, namespace string, owners iter.Seq[Ref]) ([]string, error)
-}
-
-// Translate returns a report's results for one subject in the form that Cluster.Reports returns.
-func Translate(reportType findings.ReportType, object *unstructured.Unstructured, subject findings.Subject) findings.Report {
-	report, err := reportType.Translate(object, subject)
-	if err != nil {
-		return findings.Report{Subject: subject, Name: object.GetName(), IsPartial: true}
-	}
-	return report
 }
 
 // Reader reads the current reports from a Cluster.
@@ -298,6 +287,7 @@ func (v *View) add(reportType findings.ReportType, reports []findings.Report, co
 	for _, report := range reports {
 		if !counts {
 			report.Entries, report.IsPartial = slices.DeleteFunc(slices.Clone(report.Entries), func(e findings.Entry) bool { return !e.IsEvent }), false
+			report.Content = findings.Content{}
 		}
 		if report.Subject.Container == v.id.Container && (counts || len(report.Entries) > 0) {
 			matching = append(matching, report)
@@ -344,7 +334,7 @@ func (v *View) merge(reportType findings.ReportType) {
 		for i := range entries {
 			entries[i].Message = strings.ReplaceAll(entries[i].Message, part.Subject.Name, merged.Subject.Name)
 		}
-		merged.Entries = findings.MergeEntries(merged.Entries, entries)
+		merged.Entries, merged.Content = findings.MergeEntries(merged.Entries, entries), findings.Content{}
 		hasSeveralRepositories = hasSeveralRepositories || isOtherRepository && len(merged.Entries) > count
 	}
 	if hasSeveralRepositories { // a Suppression for one image must not hide the entries of another

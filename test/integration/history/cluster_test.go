@@ -92,7 +92,7 @@ func (s *simulation) scan(w *workload) {
 	report := builder.VulnerabilityReport(w.namespace, revision.Kind, revision.Name, "app", vulnerabilities,
 		builder.Tag(fmt.Sprint("v", len(w.images))), builder.UpdatedAt(s.clock.Now()))
 	trivy, _ := provider.ReportTypes().ByProvider("trivy")
-	s.informers.byKind["VulnerabilityReport"][reports.IndexKey(w.namespace, owner)] = must(s.reports.Add(trivy, report))
+	s.informers.byKind["VulnerabilityReport"][reports.IndexKey(w.namespace, owner)] = s.reports.Add(trivy, report)
 	s.enqueue(w, 0)
 }
 

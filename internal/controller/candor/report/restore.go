@@ -50,9 +50,8 @@ func (r *Reconciler) restoreReport(ctx context.Context, report *pool.Report) err
 		r.Cluster.Pool.Release(report)
 		return nil
 	}
-	isRestored, err := r.Cluster.Pool.Restore(reportType, report, object)
-	if isRestored {
+	if r.Cluster.Pool.Restore(reportType, report, object) {
 		r.HandleReportChange(ctx, reportType, reports.ReportChange{New: report})
 	}
-	return err
+	return nil
 }

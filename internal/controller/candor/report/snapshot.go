@@ -74,6 +74,7 @@ func (r *Reconciler) readSnapshot(ctx context.Context, reportType findings.Repor
 	}
 	for _, report := range []*findings.Report{s.Report, s.Latest} {
 		if report != nil {
+			report.Entries = slices.Clone(report.Entries)
 			data.AnnotateEntries(report.Entries, stored)
 		}
 	}

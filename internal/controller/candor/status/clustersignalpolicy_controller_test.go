@@ -35,8 +35,7 @@ func TestClusterPolicyReadsOnlyTheReportsOfChangedNamespaces(t *testing.T) {
 		namespace.SetName(team)
 		cached.Add(namespace, namespace)
 		full := builder.VulnerabilityReport(team, "StatefulSet", fmt.Sprint("web", workload), "app", builder.Vulnerabilities(unrated, "UNKNOWN"))
-		report, err := reportPool.Add(reportType, full)
-		g.Expect(err).NotTo(HaveOccurred())
+		report := reportPool.Add(reportType, full)
 		cached.Add(reports.EmptyReportObject(reportType), report)
 	}
 	for i := range list {

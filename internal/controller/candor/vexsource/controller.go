@@ -9,6 +9,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -167,6 +168,7 @@ func (r *Reconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding)
 	if err != nil || view.Report == nil || filter == nil {
 		return nil, false, err
 	}
+	view.Report.Entries = slices.Clone(view.Report.Entries)
 	r.Exploits.Get().AnnotateEntries(view.Report.Entries, f.Spec.Evidence)
 	return filter.Select(view.Report.Entries).Entries, true, nil
 }
