@@ -24,6 +24,8 @@ type outbound struct {
 	// allow and deny are comma-separated lists of CIDRs. bundle is the path to a CA bundle.
 	allow, deny, bundle string
 	maxRedirects        int
+	// sameOrigin limits redirects to the server of the request.
+	sameOrigin bool
 	// proxy returns the proxy for a request. Defaults to the proxy configured in the environment.
 	proxy func(*http.Request) (*url.URL, error)
 }
@@ -52,7 +54,9 @@ func (o outbound) newHTTPClient(guard *netguard.Guard, maxBody int64, shared ...
 	if err != nil {
 		return nil, err
 	}
-	options := egress.Options{Guard: guard, Proxy: o.proxy, CAFiles: files, MaxBody: maxBody, MaxRedirects: o.maxRedirects}
+	options := egress.Options{
+		Guard: guard, Proxy: o.proxy, CAFiles: files, MaxBody: maxBody, MaxRedirects: o.maxRedirects, SameOrigin: o.sameOrigin,
+	}
 	if options.Proxy == nil {
 		options.Proxy = http.ProxyFromEnvironment
 	}

@@ -34,7 +34,7 @@ func (o *PullRequestOptions) validate() error {
 
 func addPullRequests(b *builder, workers int) error {
 	// Private networks are allowed, because the administrator lists each host in the OperatingPolicy.
-	out := outbound{prefix: "git", profile: netguard.Administrator}
+	out := outbound{prefix: "git", profile: netguard.Administrator, maxRedirects: 3, sameOrigin: true}
 	guard, err := netguard.New(out.profile, netguard.Options{})
 	if err != nil {
 		return err

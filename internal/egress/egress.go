@@ -46,6 +46,8 @@ type Options struct {
 	// MaxRedirects is the maximum number of consecutive redirects to follow. Guard checks each redirect target. The client refuses a
 	// redirect if the request has a body or the redirect is from https to http. Credentials are never forwarded to another origin.
 	MaxRedirects int
+	// SameOrigin limits redirects to the scheme, host and port of the request.
+	SameOrigin bool
 	// CABundle contains PEM certificates that are trusted in addition to the system roots. Unusable certificates are skipped.
 	CABundle []byte
 	// CAFiles contain more trusted certificates. A change to a file applies from the next request.

@@ -40,6 +40,8 @@ func (t *transport) nextRequest(request *http.Request, response *http.Response, 
 		return nil, reject(fmt.Sprintf("the limit of %d redirects was exceeded", t.options.MaxRedirects))
 	case strings.EqualFold(request.URL.Scheme, "https") && !strings.EqualFold(location.Scheme, "https"):
 		return nil, reject("redirects from https to http are not allowed")
+	case t.options.SameOrigin && origin(request.URL) != origin(location):
+		return nil, reject("redirects to another server are not allowed")
 	case request.Body != nil && request.Body != http.NoBody:
 		return nil, reject("requests with a body cannot be redirected")
 	}

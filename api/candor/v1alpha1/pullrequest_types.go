@@ -81,14 +81,17 @@ type GitOpsRepo struct {
 	SecretRef SecretReference `json:"secretRef"`
 }
 
+// MaxPullRequestWindowSeconds is the longest window of a SignalPolicy's pullRequestBudget: 31 days.
+const MaxPullRequestWindowSeconds = 31 * 24 * 60 * 60
+
 // PullRequestBudget limits the number of pull requests within a time window.
 type PullRequestBudget struct {
-	// maxPullRequests is the maximum number of pull requests per window.
+	// maxPullRequests is the maximum number of pull requests per window. One namespace can use half of the cluster's limit, rounded up.
 	// +required
 	// +kubebuilder:validation:Minimum=1
 	MaxPullRequests int32 `json:"maxPullRequests,omitempty"`
 
-	// windowSeconds is the length of the budget window in seconds. Defaults to 86400.
+	// windowSeconds is the length of the budget window in seconds. Defaults to 86400. In a SignalPolicy, at most 31 days apply.
 	// +optional
 	// +kubebuilder:default=86400
 	// +kubebuilder:validation:Minimum=60

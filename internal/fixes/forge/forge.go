@@ -40,7 +40,8 @@ type Repository interface {
 	ReadFile(ctx context.Context, file File) ([]byte, error)
 	// CreateBranch creates a branch with one commit and returns the commit's ID. It fails if the branch exists.
 	CreateBranch(ctx context.Context, change Change) (string, error)
-	// FindPullRequest returns a pull request for two branches of this repository, in any state. It returns nil if there is none.
+	// FindPullRequest returns a pull request for two branches of this repository, in any state. It returns nil if there is none. On GitHub
+	// and GitLab, the result is the latest one.
 	FindPullRequest(ctx context.Context, base, branch string) (*PullRequest, error)
 	// GetPullRequest returns the pull request with the given number.
 	GetPullRequest(ctx context.Context, number int64) (*PullRequest, error)
@@ -94,6 +95,8 @@ type Options struct {
 	// HTTP sends the requests. It must not forward credentials when it follows a redirect.
 	HTTP  *http.Client
 	Clock clock.PassiveClock
+	// Pauses, if set, stops requests with credentials that have reached a rate limit.
+	Pauses *Pauses
 	// Observe, if set, is called after each request. The status is 0 if there was no response.
 	Observe func(method string, status int)
 }

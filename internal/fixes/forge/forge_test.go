@@ -21,8 +21,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/candor-dev/candor/internal/egress"
-	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/internal/fixes/forge"
+	"github.com/candor-dev/candor/internal/netguard"
 	"github.com/candor-dev/candor/test/fakes/gitserver"
 	"github.com/candor-dev/candor/test/gitea"
 )
@@ -202,6 +202,11 @@ func TestErrorsAreReportedAfterOneRequest(t *testing.T) {
 				http.Header{"X-Ratelimit-Remaining": {"0"}, "X-Ratelimit-Reset": {"1800000060"}},
 				"",
 				forge.Error{Status: 403, IsRateLimit: true, RetryAfter: time.Minute},
+			},
+			"a list of causes": {
+				nil,
+				`{"message": "Validation Failed", "errors": [{"message": "no commits, s3cret"}, {"field": "base", "code": "invalid"}, "locked"]}`,
+				forge.Error{Status: 422, Message: "Validation Failed: no commits, REDACTED: base invalid: locked"},
 			},
 			"a proxy's page": {nil, "<html>", forge.Error{Status: 500}},
 		} {

@@ -22,7 +22,7 @@ type gitea struct {
 }
 
 func newGitea(o Options, api *url.URL) Repository {
-	return &gitea{client: (&transport{options: o, token: o.Token}).newClient(), url: api.JoinPath("repos", o.Owner, o.Name).String()}
+	return &gitea{client: (&transport{options: o, api: api, token: o.Token}).newClient(), url: api.JoinPath("repos", o.Owner, o.Name).String()}
 }
 
 // send sends `in` as JSON unless it is nil, and decodes the response into `out`.

@@ -39,7 +39,7 @@ type gitHub struct {
 }
 
 func newGitHub(o Options, api *url.URL) (Repository, error) {
-	g := &gitHub{Options: o, transport: &transport{options: o}}
+	g := &gitHub{Options: o, transport: &transport{options: o, api: api}}
 	if o.App == nil {
 		g.transport.token = o.Token
 	}

@@ -19,7 +19,8 @@ type gitLab struct {
 }
 
 func newGitLab(o Options, api *url.URL) (Repository, error) {
-	client, err := gitlab.NewClient(o.Token, gitlab.WithBaseURL(api.String()), gitlab.WithHTTPClient((&transport{options: o}).newClient()),
+	httpClient := (&transport{options: o, api: api}).newClient()
+	client, err := gitlab.NewClient(o.Token, gitlab.WithBaseURL(api.String()), gitlab.WithHTTPClient(httpClient),
 		// The caller schedules retries. Otherwise, the client would block, and could repeat a write.
 		gitlab.WithoutRetries(), gitlab.WithCustomLimiter(rate.NewLimiter(rate.Inf, 0)),
 		gitlab.WithURLWarningLogger(slog.New(slog.DiscardHandler)))
@@ -39,20 +40,23 @@ func (g *gitLab) GetBranch(ctx context.Context, name string) (Commit, error) {
 
 func (g *gitLab) ListFiles(ctx context.Context, commit, target string) ([]File, error) {
 	return listFiles(commit, target, func(directory File, isRecursive bool) ([]File, error) {
-		options := &gitlab.ListTreeOptions{Ref: &commit, Recursive: &isRecursive, ListOptions: gitlab.ListOptions{PerPage: 100, Page: 1}}
+		options := &gitlab.ListTreeOptions{
+			Ref: &commit, Recursive: &isRecursive, ListOptions: gitlab.ListOptions{Pagination: "keyset", PerPage: 100},
+		}
 		if directory.Path != "" {
 			options.Path = &directory.Path
 		}
 		var files []File
-		for len(files) <= maxEntries {
-			nodes, response, err := g.client.Repositories.ListTree(g.project, options, gitlab.WithContext(ctx))
+		for next := ""; len(files) <= maxEntries; {
+			nodes, response, err := g.client.Repositories.ListTree(g.project, options, gitlab.WithContext(ctx), gitlab.WithKeysetPaginationParameters(next))
 			if err != nil {
 				return nil, err
 			}
 			for _, n := range nodes {
 				files = append(files, File{Path: n.Path, ID: n.ID, Mode: n.Mode})
 			}
-			if options.Page = response.NextPage; options.Page == 0 || len(nodes) == 0 {
+			next = response.NextLink
+			if next == "" || len(nodes) == 0 {
 				return files, nil
 			}
 		}

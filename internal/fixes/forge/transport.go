@@ -5,11 +5,13 @@ package forge
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 	"time"
@@ -43,9 +45,16 @@ func IsNotFound(err error) bool {
 	return errors.As(err, &e) && e.Status == http.StatusNotFound
 }
 
+// IsUnprocessable reports whether the server responded with status 422, which means that the request is not valid in the current state.
+func IsUnprocessable(err error) bool {
+	var e *Error
+	return errors.As(err, &e) && e.Status == http.StatusUnprocessableEntity
+}
+
 // transport converts error responses to an *Error, so that all providers report failures in the same way.
 type transport struct {
 	options Options
+	api     *url.URL
 	// token, if set, is sent as a bearer token.
 	token string
 }
@@ -58,6 +67,12 @@ func (t *transport) newClient() *http.Client {
 
 // RoundTrip implements http.RoundTripper.
 func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
+	if paused := t.options.Pauses.find(t.account(), t.options.Clock.Now()); paused != nil {
+		if request.Body != nil {
+			_ = request.Body.Close()
+		}
+		return nil, paused
+	}
 	request = request.Clone(request.Context())
 	request.Header.Set("User-Agent", "candor")
 	if t.token != "" {
@@ -71,29 +86,68 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	if t.options.Observe != nil {
 		t.options.Observe(request.Method, status)
 	}
-	if status < http.StatusBadRequest {
-		return response, err
+	if err != nil {
+		return nil, err
+	}
+	hasLeftAPI := !strings.HasPrefix(response.Request.URL.Path, t.api.Path) // after a redirect, such as to a login page
+	if status < http.StatusBadRequest && !hasLeftAPI {
+		return response, nil
 	}
 	defer func() { _ = response.Body.Close() }()
-	return nil, t.readError(response)
+	if hasLeftAPI {
+		return nil, fmt.Errorf("%w: the server redirected to %.100q", ErrUnexpectedResponse, response.Request.URL.Path)
+	}
+	failure := t.readError(response)
+	if failure.IsRateLimit {
+		t.options.Pauses.begin(t.account(), *failure, t.options.Clock.Now())
+	}
+	return nil, failure
+}
+
+// account identifies the credentials to which a rate limit applies. An App has a limit for each owner. The App's ID is not enough, because
+// any team can enter it.
+func (t *transport) account() account {
+	if app := t.options.App; app != nil {
+		return sha256.Sum256(fmt.Appendln(nil, t.api.Host, strings.ToLower(t.options.Owner), app.key.N.Bytes()))
+	}
+	return sha256.Sum256(fmt.Appendln(nil, t.api.Host, t.options.Token))
+}
+
+// describeCause returns the text for an item in the "errors" list of GitHub or Gitea.
+func describeCause(cause any) string {
+	fields, isObject := cause.(map[string]any)
+	if !isObject {
+		return fmt.Sprint(cause)
+	}
+	text := func(name string) string {
+		value, _ := fields[name].(string)
+		return value
+	}
+	return cmp.Or(text("message"), strings.TrimSpace(text("field")+" "+text("code")))
 }
 
 func (t *transport) readError(response *http.Response) *Error {
 	var body struct {
 		Message     any    `json:"message"` // GitLab also uses lists and objects
 		Description string `json:"error_description"`
+		Errors      []any  `json:"errors"`
 	}
 	_ = json.NewDecoder(io.LimitReader(response.Body, 16<<10)).Decode(&body) // a proxy can respond with HTML
 	message := body.Description
 	if body.Message != nil {
 		message = fmt.Sprint(body.Message)
 	}
+	for _, cause := range body.Errors {
+		if text := describeCause(cause); !strings.Contains(message, text) {
+			message = strings.TrimPrefix(message+": "+text, ": ")
+		}
+	}
 	if token := cmp.Or(t.token, t.options.Token); token != "" {
 		message = strings.ReplaceAll(message, token, "REDACTED") // some versions of Gitea repeat a token that they reject
 	}
 	now := t.options.Clock.Now()
 	e := &Error{
-		Status: response.StatusCode, Message: fault.OneLine(message, 200), RetryAfter: fault.RetryAfter(response.Header.Get("Retry-After"), now),
+		Status: response.StatusCode, Message: fault.OneLine(message, 300), RetryAfter: fault.RetryAfter(response.Header.Get("Retry-After"), now),
 	}
 	isExhausted := response.Header.Get("X-RateLimit-Remaining") == "0"
 	e.IsRateLimit = e.Status == http.StatusTooManyRequests ||

@@ -17,11 +17,14 @@ import (
 const (
 	// DefaultMaxOpen is the default maximum number of open pull requests for a namespace.
 	DefaultMaxOpen = 5
+	// MaxWindow is the longest window of a namespace's budget.
+	MaxWindow = candorv1alpha1.MaxPullRequestWindowSeconds * time.Second
 
 	defaultNamespaceBudget, defaultClusterBudget = 1, 5
 	defaultWindow                                = 24 * time.Hour
 	// maxAttempts is the number of attempts that an OperatingPolicy can store.
-	maxAttempts = 1000
+	maxAttempts          = 1000
+	maxNamespaceAttempts = maxAttempts / 2
 )
 
 // BudgetError means that a budget is exhausted.
@@ -36,41 +39,83 @@ func (e *BudgetError) Error() string {
 	return fmt.Sprintf("%s allows no pull request until %s", e.Field, e.ResetTime.UTC().Format(time.RFC3339))
 }
 
-// Reserve records an attempt in the OperatingPolicy's status if both rolling budgets have room. An earlier attempt with the same ID is
-// replaced, so that a retry counts once, at the time of the retry.
+// budget is a number of attempts within a rolling window.
+type budget struct {
+	limit  int
+	window time.Duration
+}
+
+func newBudget(configured *candorv1alpha1.PullRequestBudget, defaultLimit int) budget {
+	if configured == nil {
+		return budget{defaultLimit, defaultWindow}
+	}
+	return budget{max(int(configured.MaxPullRequests), 1), cmp.Or(time.Duration(configured.WindowSeconds)*time.Second, defaultWindow)}
+}
+
+// resetTime returns the time when the budget has room again. The attempts must be sorted by time.
+func (b budget) resetTime(attempts []candorv1alpha1.PullRequestAttempt) time.Time {
+	if len(attempts) < b.limit {
+		return time.Time{}
+	}
+	return attempts[len(attempts)-b.limit].Time.Add(b.window)
+}
+
+// Reserve records an attempt in the OperatingPolicy's status if all rolling budgets have room. An earlier attempt with the same ID is
+// replaced, so that a retry counts once, at the time of the retry. Store the status even if a budget is exhausted, because Reserve also
+// corrects the earlier attempts.
 func Reserve(operating *candorv1alpha1.OperatingPolicy, policy *candorv1alpha1.SignalPolicy, id string, now time.Time) *BudgetError {
-	attempts := slices.DeleteFunc(slices.Clone(operating.Status.PullRequestAttempts), func(a candorv1alpha1.PullRequestAttempt) bool {
-		return a.ID == id || !now.Before(a.ExpiryTime.Time)
-	})
-	if len(attempts) >= maxAttempts {
-		return &BudgetError{Field: "The limit of 1000 recorded attempts", ResetTime: attempts[0].ExpiryTime.Time}
-	}
-	var longest time.Duration
-	for _, b := range []struct {
-		field, namespace string
-		budget           *candorv1alpha1.PullRequestBudget
-		limit            int
-	}{
-		{"The SignalPolicy's pullRequestBudget", policy.Namespace, policy.Spec.PullRequestBudget, defaultNamespaceBudget},
-		{"The OperatingPolicy's pullRequestRateLimit", "", operating.Spec.PullRequestRateLimit, defaultClusterBudget},
+	cluster := newBudget(operating.Spec.PullRequestRateLimit, defaultClusterBudget)
+	share := budget{(cluster.limit + 1) / 2, cluster.window}
+	namespace := newBudget(policy.Spec.PullRequestBudget, defaultNamespaceBudget)
+	namespace.window = min(namespace.window, MaxWindow)
+
+	operating.Status.PullRequestAttempts = currentAttempts(operating.Status.PullRequestAttempts, max(cluster.window, MaxWindow), now)
+	all := slices.DeleteFunc(slices.Clone(operating.Status.PullRequestAttempts), func(a candorv1alpha1.PullRequestAttempt) bool { return a.ID == id })
+	own := slices.DeleteFunc(slices.Clone(all), func(a candorv1alpha1.PullRequestAttempt) bool { return a.Namespace != policy.Namespace })
+	for _, e := range []BudgetError{
+		{"The SignalPolicy's pullRequestBudget", namespace.resetTime(own)},
+		{"The OperatingPolicy's pullRequestRateLimit", cluster.resetTime(all)},
+		{"The OperatingPolicy's pullRequestRateLimit, of which one namespace can use half,", share.resetTime(own)},
+		{"The limit of 1000 recorded attempts", firstExpiryIfFull(all, maxAttempts)},
+		{"The limit of 500 recorded attempts for one namespace", firstExpiryIfFull(own, maxNamespaceAttempts)},
 	} {
-		window := defaultWindow
-		if b.budget != nil {
-			b.limit, window = max(int(b.budget.MaxPullRequests), 1), cmp.Or(time.Duration(b.budget.WindowSeconds)*time.Second, window)
-		}
-		longest = max(longest, window)
-		counted := slices.DeleteFunc(slices.Clone(attempts), func(a candorv1alpha1.PullRequestAttempt) bool {
-			return b.namespace != "" && a.Namespace != b.namespace || !now.Before(a.Time.Add(window))
-		})
-		if len(counted) >= b.limit {
-			return &BudgetError{Field: b.field, ResetTime: counted[len(counted)-b.limit].Time.Add(window)}
+		if now.Before(e.ResetTime) {
+			return &e
 		}
 	}
-	attempts = append(attempts, candorv1alpha1.PullRequestAttempt{
-		Namespace: policy.Namespace, ID: id, Time: metav1.NewTime(now), ExpiryTime: metav1.NewTime(now.Add(longest)),
+	all = append(all, candorv1alpha1.PullRequestAttempt{
+		Namespace: policy.Namespace, ID: id, Time: metav1.NewTime(now), ExpiryTime: metav1.NewTime(now.Add(max(cluster.window, namespace.window))),
 	})
-	operating.Status.PullRequestAttempts = attempts
+	operating.Status.PullRequestAttempts = all
 	return nil
+}
+
+// currentAttempts returns the stored attempts that still count, sorted by time. A fast clock or an earlier version can have stored times far
+// in the future, or too many attempts for one namespace.
+func currentAttempts(stored []candorv1alpha1.PullRequestAttempt, maxAge time.Duration, now time.Time) []candorv1alpha1.PullRequestAttempt {
+	var current []candorv1alpha1.PullRequestAttempt
+	counts := map[string]int{}
+	for _, a := range slices.Backward(stored) {
+		age := min(a.ExpiryTime.Sub(a.Time.Time), maxAge)
+		if a.Time.After(now) {
+			a.Time = metav1.NewTime(now)
+		}
+		a.ExpiryTime = metav1.NewTime(a.Time.Add(age))
+		if now.Before(a.ExpiryTime.Time) && counts[a.Namespace] < maxNamespaceAttempts {
+			counts[a.Namespace]++
+			current = append(current, a)
+		}
+	}
+	slices.Reverse(current)
+	slices.SortStableFunc(current, func(a, b candorv1alpha1.PullRequestAttempt) int { return a.Time.Compare(b.Time.Time) })
+	return current
+}
+
+func firstExpiryIfFull(attempts []candorv1alpha1.PullRequestAttempt, limit int) time.Time {
+	if len(attempts) < limit {
+		return time.Time{}
+	}
+	return slices.MinFunc(attempts, func(a, b candorv1alpha1.PullRequestAttempt) int { return a.ExpiryTime.Compare(b.ExpiryTime.Time) }).ExpiryTime.Time
 }
 
 // Release removes an attempt that certainly opened no pull request.

@@ -75,7 +75,9 @@ func Body(u *candorv1alpha1.ImageUpdate, repo *candorv1alpha1.GitOpsRepo, cluste
 			fmt.Fprintf(&b, "- %d more\n", more)
 		}
 	}
-	b.WriteString("\n---\n\nA scan does not show that the application works with the new image. If you close this pull request, Candor does " +
+	b.WriteString("\n---\n\nThe lists contain only the vulnerabilities that the scanner reports. Its filters, such as `trivy.severity` and " +
+		"`trivy.ignoreUnfixed`, also hide added ones.\n\n")
+	b.WriteString("A scan does not show that the application works with the new image. If you close this pull request, Candor does " +
 		"not propose this tag again. If you commit to it or edit it, Candor leaves it alone.\n\n" + ownerMarker(owner))
 	return b.String()
 }

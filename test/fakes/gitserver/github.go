@@ -151,6 +151,12 @@ func (g gitHub) editPull(r *http.Request) (int, any) {
 	} else if in.State != "" && (p.State == "merged" || g.branches[p.Branch] == "") {
 		return http.StatusUnprocessableEntity, "Validation Failed"
 	}
+	if isReopened := in.State == "open" && p.State == "closed"; isReopened && g.branches[p.Branch] != p.Commit {
+		return http.StatusUnprocessableEntity, object{"message": "Validation Failed", "errors": []object{{
+			"resource": "PullRequest", "code": "custom", "field": "state",
+			"message": "state cannot be changed. The " + p.Branch + " branch was force-pushed or recreated.",
+		}}}
+	}
 	p.State, p.Body = cmp.Or(in.State, p.State), cmp.Or(in.Body, p.Body)
 	return http.StatusOK, g.format(p)
 }

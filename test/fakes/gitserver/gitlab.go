@@ -46,6 +46,7 @@ func (g gitLab) getBranch(r *http.Request, _ http.Header) (int, any) {
 	return http.StatusNotFound, "404 Branch Not Found"
 }
 
+// listTree ignores page numbers, which GitLab documents as unsupported for trees.
 func (g gitLab) listTree(r *http.Request, header http.Header) (int, any) {
 	query := r.URL.Query()
 	entries := g.list(g.commits[query.Get("ref")].tree, query.Get("path"), query.Get("recursive") == "true")
@@ -53,12 +54,16 @@ func (g gitLab) listTree(r *http.Request, header http.Header) (int, any) {
 		return http.StatusNotFound, "404 invalid revision or path Not Found"
 	}
 	size, _ := strconv.Atoi(cmp.Or(query.Get("per_page"), "20"))
-	page, _ := strconv.Atoi(cmp.Or(query.Get("page"), "1"))
-	if size = min(size, 100); page*size < len(entries) {
-		header.Set("X-Next-Page", strconv.Itoa(page+1))
+	if query.Get("pagination") == "keyset" {
+		entries = entries[1+slices.IndexFunc(entries, func(e entry) bool { return hash(e.path) == query.Get("page_token") }):]
+	}
+	size = min(size, 100, len(entries))
+	if query.Get("pagination") == "keyset" && size < len(entries) {
+		query.Set("page_token", hash(entries[size-1].path))
+		header.Set("Link", fmt.Sprintf(`<%s%s?%s>; rel="next"`, g.URL, r.URL.EscapedPath(), query.Encode()))
 	}
 	list := []object{}
-	for _, e := range entries[min((page-1)*size, len(entries)):min(page*size, len(entries))] {
+	for _, e := range entries[:size] {
 		list = append(list, object{"path": path.Join(query.Get("path"), e.path), "mode": e.mode, "type": e.kind, "id": e.id})
 	}
 	return http.StatusOK, list

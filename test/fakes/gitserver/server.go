@@ -124,6 +124,12 @@ func (s *Server) CreateBranch(name string) {
 	s.branches[name] = s.branches["main"]
 }
 
+// DeleteBranch deletes a branch.
+func (s *Server) DeleteBranch(name string) {
+	defer s.lock()()
+	delete(s.branches, name)
+}
+
 // File returns the content of a file on a branch.
 func (s *Server) File(branch, name string) string {
 	defer s.lock()()

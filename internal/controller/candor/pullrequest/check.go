@@ -277,7 +277,7 @@ func (c *check) close(ctx context.Context, cause string) (*outcome, error) {
 	return c.describeRecord(), err
 }
 
-// open adopts the pull request for a change, or opens it. If Candor closed it earlier, it is reopened.
+// open adopts the pull request for a change, or opens it. If Candor closed it earlier, it is reopened if possible.
 func (c *check) open(ctx context.Context, title string, change forge.Change) (*outcome, error) {
 	if err := c.find(ctx); err != nil {
 		return nil, err
@@ -310,10 +310,18 @@ func (c *check) open(ctx context.Context, title string, change forge.Change) (*o
 	}
 	const action = "open the pull request"
 	var pull *forge.PullRequest
-	if body := c.body(); c.pull != nil {
-		pull, err = c.repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, body)
-	} else {
-		pull, err = c.repository.CreatePullRequest(ctx, change.Base, change.Branch, title, body)
+	if c.pull != nil {
+		pull, err = c.repository.UpdatePullRequest(ctx, c.pull.Number, forge.Open, c.body())
+	}
+	if forge.IsUnprocessable(err) { // GitHub cannot reopen a pull request whose branch was created again
+		// Without a number, a restarted manager searches for the branch's latest pull request.
+		c.pull, c.record.Number, c.record.URL = nil, 0, ""
+		if err := c.save(ctx, nil); err != nil {
+			return nil, err
+		}
+	}
+	if c.pull == nil {
+		pull, err = c.repository.CreatePullRequest(ctx, change.Base, change.Branch, title, c.body())
 	}
 	if isRefusal(err) {
 		return nil, cmp.Or(c.release(ctx, attempt), error(c.failed(action, err)))
@@ -386,17 +394,18 @@ func (c *check) reserve(ctx context.Context, attempt string) error {
 	if err := c.checkOthers(ctx, true); err != nil {
 		return err
 	}
-	err := c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) error {
-		if exhausted := gitops.Reserve(operating, c.policy, attempt, c.Clock.Now()); exhausted != nil {
-			return &outcome{
-				candorv1alpha1.ReasonPullRequestLimitReached, exhausted.Error() + ". Wait, or raise maxPullRequests.",
-				lifecycle.UntilTime(exhausted.ResetTime, c.Clock.Now()),
-			}
-		}
-		return nil
+	var exhausted *gitops.BudgetError
+	err := c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) {
+		exhausted = gitops.Reserve(operating, c.policy, attempt, c.Clock.Now())
 	})
 	if err != nil {
 		return err
+	}
+	if exhausted != nil {
+		return &outcome{
+			candorv1alpha1.ReasonPullRequestLimitReached, exhausted.Error() + ". Wait, or raise maxPullRequests.",
+			min(lifecycle.UntilTime(exhausted.ResetTime, c.Clock.Now()), gitops.MaxWindow),
+		}
 	}
 	c.record.State = candorv1alpha1.PullRequestReserved
 	return c.save(ctx, nil)
@@ -404,10 +413,7 @@ func (c *check) reserve(ctx context.Context, attempt string) error {
 
 func (c *check) release(ctx context.Context, attempt string) error {
 	c.record.State = ""
-	return c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) error {
-		gitops.Release(operating, attempt)
-		return nil
-	})
+	return c.updateAttempts(ctx, func(operating *candorv1alpha1.OperatingPolicy) { gitops.Release(operating, attempt) })
 }
 
 // confirm checks that a write is still needed and allowed. It bypasses the cache, which may be stale.

@@ -32,6 +32,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
+	"github.com/candor-dev/candor/internal/fixes/forge"
 	"github.com/candor-dev/candor/internal/fixes/gitops"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
@@ -64,6 +65,7 @@ type Reconciler struct {
 	reserving sync.Mutex
 	blobsOnce sync.Once
 	blobs     *lru.Cache
+	pauses    forge.Pauses
 }
 
 // inputs holds the resources that determine a pull request.
@@ -123,10 +125,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 		c.pause()
 		return ctrl.Result{}, c.save(ctx, func(u *candorv1alpha1.ImageUpdate) { lifecycle.RemoveCondition(u, candorv1alpha1.ConditionPullRequest) })
 	}
-	if next := c.record.NextCheckTime.Time; c.record.InputsHash != in.hash() {
+	next, now := c.record.NextCheckTime.Time, r.Clock.Now()
+	switch {
+	case c.record.InputsHash != in.hash():
 		c.record.BaseCommit = ""
-	} else if next.IsZero() || r.Clock.Now().Before(next) {
-		return ctrl.Result{RequeueAfter: lifecycle.UntilTime(next, r.Clock.Now())}, nil
+	case next.Sub(now) > max(gitops.MaxWindow, r.PollInterval): // stored by an earlier version, or under a fast clock
+	case next.IsZero() || now.Before(next):
+		return ctrl.Result{RequeueAfter: lifecycle.UntilTime(next, now)}, nil
 	}
 	c.record.InputsHash = "" // until the result is stored
 
@@ -209,15 +214,17 @@ func (c *check) save(ctx context.Context, change func(*candorv1alpha1.ImageUpdat
 	})
 }
 
-// updateAttempts applies change to the latest OperatingPolicy and writes its status.
-func (c *check) updateAttempts(ctx context.Context, change func(*candorv1alpha1.OperatingPolicy) error) error {
+// updateAttempts applies change to the latest OperatingPolicy and writes its status if that has changed.
+func (c *check) updateAttempts(ctx context.Context, change func(*candorv1alpha1.OperatingPolicy)) error {
 	return retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		var operating candorv1alpha1.OperatingPolicy
 		if err := c.APIReader.Get(ctx, client.ObjectKeyFromObject(c.operating), &operating); err != nil {
 			return err
 		}
-		if err := change(&operating); err != nil {
-			return err
+		before := operating.Status.DeepCopy()
+		change(&operating)
+		if equality.Semantic.DeepEqual(before, &operating.Status) {
+			return nil
 		}
 		return c.Client.Status().Update(ctx, &operating)
 	})

@@ -49,6 +49,8 @@ type fixture struct {
 	operating *candorv1alpha1.OperatingPolicy
 	// steps is the number of writes and Git requests before the manager crashes. A negative value means no crash.
 	steps int
+	// running, if set, is used for all reconciliations.
+	running *Reconciler
 }
 
 var errCrash = errors.New("the manager crashed")
@@ -135,20 +137,27 @@ func (f *fixture) propose(u *candorv1alpha1.ImageUpdate, tag string) {
 // reconcile advances the clock, reconciles and reloads u, and returns the PullRequest condition.
 func (f *fixture) reconcile(u *candorv1alpha1.ImageUpdate, after time.Duration) metav1.Condition {
 	f.clock.Step(after)
-	c := interceptor.NewClient(f.Client.(client.WithWatch), interceptor.Funcs{
-		SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, o client.Object, _ ...client.SubResourceUpdateOption) error {
-			return f.step(func() error { return c.Status().Update(ctx, o) })
-		},
-	})
-	r := &Reconciler{
-		Client: c, APIReader: c, HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Recorder: &events.FakeRecorder{},
-		Clock: f.clock, Metrics: NewMetrics(), PollInterval: poll,
+	r := f.running
+	if r == nil {
+		r = f.newReconciler()
 	}
 	if _, err := r.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(u)}); f.steps != 0 {
 		f.Expect(err).NotTo(HaveOccurred())
 	}
 	f.Expect(f.Get(f.ctx, client.ObjectKeyFromObject(u), u)).To(Succeed())
 	return (&check{inputs: inputs{update: u}}).lastCondition()
+}
+
+func (f *fixture) newReconciler() *Reconciler {
+	c := interceptor.NewClient(f.Client.(client.WithWatch), interceptor.Funcs{
+		SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, o client.Object, _ ...client.SubResourceUpdateOption) error {
+			return f.step(func() error { return c.Status().Update(ctx, o) })
+		},
+	})
+	return &Reconciler{
+		Client: c, APIReader: c, HTTP: &http.Client{Transport: f}, Secrets: secrets.NewSecrets(c, f.clock), Recorder: &events.FakeRecorder{},
+		Clock: f.clock, Metrics: NewMetrics(), PollInterval: poll,
+	}
 }
 
 func (f *fixture) expect(u *candorv1alpha1.ImageUpdate, after time.Duration, reason string) string {
@@ -443,6 +452,12 @@ func TestAuditModeStoresTheDiff(t *testing.T) {
 	f.edit(f.policy, func() { f.policy.Spec.GitOpsRepo.OmitVulnerabilities = true })
 	f.expect(u, 0, "PullRequestOpen")
 	f.Expect(f.git.PullRequests()[0].Body).To(And(ContainSubstring("Removed vulnerabilities: 2"), Not(ContainSubstring("CVE"))))
+}
+
+func TestTheDescriptionSaysThatTheScannersFiltersApply(t *testing.T) {
+	f := newFixture(t)
+	f.expect(f.addUpdate("shop", "web"), 0, "PullRequestOpen")
+	f.Expect(f.git.PullRequests()[0].Body).To(MatchRegexp("(?s)Added vulnerabilities: 0\n.*`trivy.severity`.*`trivy.ignoreUnfixed`"))
 }
 
 func TestServerErrorsLoseNothing(t *testing.T) {

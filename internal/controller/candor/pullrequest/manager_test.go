@@ -5,6 +5,7 @@ package pullrequest_test
 
 import (
 	"context"
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -77,6 +78,28 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 	Expect(git.File(u.Status.PullRequest.Branch, "web.yaml")).To(Equal("image: web:1.0.5\n"))
 	Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(operating), operating)).To(Succeed())
 	Expect(operating.Status.PullRequestAttempts).To(HaveLen(1))
+
+	By("following redirects only within the server's API")
+	elsewhere := gitserver.StartGitLab(GinkgoTB(), nil)
+	redirectTo := func(target func(*http.Request) string) {
+		git.Intercept(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
+			switch {
+			case r.URL.Path == "/login":
+				_, _ = w.Write([]byte("<html>"))
+			case r.URL.Query().Has("moved"):
+				next.ServeHTTP(w, r)
+			default:
+				http.Redirect(w, r, target(r)+"?moved", http.StatusMovedPermanently)
+			}
+		})
+	}
+	for _, target := range []string{elsewhere.URL + "/api/v4/projects/7", "/login"} {
+		redirectTo(func(*http.Request) string { return target })
+		waitFor(candorv1alpha1.ReasonGitMisconfigured, 15*time.Minute)
+		redirectTo(func(r *http.Request) string { return r.URL.EscapedPath() })
+		waitFor(candorv1alpha1.ReasonPullRequestOpen, 15*time.Minute)
+	}
+	Expect(elsewhere.Requests()).To(BeZero())
 
 	git.Merge(1)
 	waitFor(candorv1alpha1.ReasonPullRequestMerged, 15*time.Minute)

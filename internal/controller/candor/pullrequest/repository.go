@@ -51,7 +51,7 @@ func (c *check) connect(ctx context.Context) error {
 	}
 	options := forge.Options{
 		Provider: cmp.Or(forge.Provider(repo.Provider), forge.GitHub), Host: repo.Host, Owner: repo.Owner, Name: repo.Repo,
-		HTTP: c.HTTP, Clock: c.Clock, Observe: c.Metrics.countRequest,
+		HTTP: c.HTTP, Clock: c.Clock, Pauses: &c.pauses, Observe: c.Metrics.countRequest,
 	}
 	api, err := forge.APIURL(options.Provider, options.Host)
 	if err != nil {
@@ -150,6 +150,8 @@ func (c *check) failed(action string, err error) *outcome {
 	switch {
 	case response.IsRateLimit:
 		o.reason = candorv1alpha1.ReasonGitRateLimited
+		o.message = fmt.Sprintf("Candor could not %s: %v. Candor sends no request with these credentials until the limit resets.", action, response)
+		return o
 	case response.Status == http.StatusUnauthorized:
 		o.reason, remedy = candorv1alpha1.ReasonGitUnauthorized, "Store valid credentials in Secret "+c.policy.Spec.GitOpsRepo.SecretRef.Name+"."
 	case response.Status == http.StatusNotFound:
@@ -164,7 +166,9 @@ func (c *check) failed(action string, err error) *outcome {
 		remedy = "An administrator can add the issuing CA to the file that --ca-bundle refers to."
 	case errors.Is(err, egress.ErrBodyTooLarge):
 		o.reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Set gitOpsRepo.paths so that large files are excluded."
-	case errors.Is(err, egress.ErrRedirect), errors.Is(err, netguard.ErrDisallowed), errors.Is(err, forge.ErrUnexpectedResponse):
+	case errors.Is(err, egress.ErrRedirect):
+		o.reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "If the repository was renamed or moved, update host, owner and repo in gitOpsRepo."
+	case errors.Is(err, netguard.ErrDisallowed), errors.Is(err, forge.ErrUnexpectedResponse):
 		o.reason, remedy = candorv1alpha1.ReasonGitMisconfigured, "Check provider, host, owner and repo in gitOpsRepo."
 	}
 	o.message = fmt.Sprintf("Candor could not %s: %s. %s To check again now, set the %s annotation to a new value.",
