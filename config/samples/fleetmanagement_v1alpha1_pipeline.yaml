@@ -1,10 +1,10 @@
-# Assigns a configuration to all matching collectors. The pipeline in Fleet Management has the same name as this resource unless spec.name
-# is set.
+# Assigns a configuration to all matching collectors. Without spec.name, the pipeline in Fleet Management has the name of this resource.
 apiVersion: fleetmanagement.grafana.com/v1alpha1
 kind: Pipeline
 metadata:
   name: node-logs
 spec:
+  name: node_logs
   matchers: # all matchers must match
   - collector.os="linux"
   - environment=~"staging|production"

@@ -135,7 +135,7 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 	It("creates the sample pipeline with ownership metadata", func(ctx SpecContext) {
 		var p fleetmanagementv1alpha1.Pipeline
 		Expect(cluster.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "node-logs"}, &p)).To(Succeed())
-		live := fleet.pipeline(ctx, "node-logs")
+		live := fleet.pipeline(ctx, "node_logs")
 		Expect(live.GetId()).To(Equal(p.Status.ID))
 		Expect(live.GetContents()).To(ContainSubstring("local.file_match.system.targets"))
 		Expect(live.GetMatchers()).To(ConsistOf(p.Spec.Matchers))
@@ -154,10 +154,10 @@ var _ = Describe("Candor with Fleet Management", Ordered, func() {
 	})
 
 	It("reverts changes made in Grafana and records an event", func(ctx SpecContext) {
-		edited := fleet.pipeline(ctx, "node-logs")
+		edited := fleet.pipeline(ctx, "node_logs")
 		edited.Contents, edited.Enabled = scrape, proto.Bool(false)
 		fleet.put(ctx, "pipelines", edited)
-		Eventually(fleet.pipeline).WithContext(ctx).WithArguments("node-logs").Should(And(
+		Eventually(fleet.pipeline).WithContext(ctx).WithArguments("node_logs").Should(And(
 			HaveField("GetContents()", ContainSubstring("loki.write")), HaveField("GetEnabled()", true), HaveField("GetId()", edited.GetId())))
 		Eventually(events).WithContext(ctx).WithArguments("node-logs").Should(MatchRegexp(`Pipeline \w+ DriftCorrected: .*contents`))
 	})

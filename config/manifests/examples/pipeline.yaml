@@ -3,6 +3,7 @@ kind: Pipeline
 metadata:
   name: node-logs
 spec:
+  name: node_logs
   matchers:
   - collector.os="linux"
   - environment=~"staging|production"
@@ -27,7 +28,7 @@ spec:
 status:
   observedGeneration: 1
   id: "1001"
-  syncedName: node-logs
+  syncedName: node_logs
   createdAt: "2026-11-30T09:00:00Z"
   updatedAt: "2026-11-30T09:00:00Z"
   conditions:

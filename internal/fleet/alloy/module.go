@@ -30,9 +30,8 @@ func CheckModule(contents string) *lint.Problem {
 	}
 	var names []string
 	line := 0
-	for _, statement := range file.Body {
-		block, isBlock := statement.(*ast.BlockStmt)
-		if !isBlock || !slices.Contains(localBlocks, block.GetBlockName()) || slices.Contains(names, block.GetBlockName()) {
+	for _, block := range findLocalBlocks(file.Body) {
+		if slices.Contains(names, block.GetBlockName()) {
 			continue
 		}
 		if names = append(names, block.GetBlockName()); line == 0 {
@@ -45,4 +44,20 @@ func CheckModule(contents string) *lint.Problem {
 	return &lint.Problem{Line: line, Message: fmt.Sprintf(
 		"Alloy rejects its entire remote configuration if a pipeline contains %s blocks: "+
 			"move them to the collector's local configuration", strings.Join(names, " or "))}
+}
+
+// findLocalBlocks also searches declare blocks, each of which is a module.
+func findLocalBlocks(body ast.Body) []*ast.BlockStmt {
+	var found []*ast.BlockStmt
+	for _, statement := range body {
+		block, isBlock := statement.(*ast.BlockStmt)
+		switch {
+		case !isBlock:
+		case block.GetBlockName() == "declare":
+			found = append(found, findLocalBlocks(block.Body)...)
+		case slices.Contains(localBlocks, block.GetBlockName()):
+			found = append(found, block)
+		}
+	}
+	return found
 }

@@ -21,3 +21,9 @@ func TestBlocksThatConfigureAlloyItselfAreReported(t *testing.T) {
 		g.Expect(CheckModule(contents)).To(BeNil(), contents)
 	}
 }
+
+func TestBlocksThatConfigureAlloyItselfAreReportedInsideDeclare(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(CheckModule("declare \"a\" {\ndeclare \"b\" {\ntracing { }\n}\n}")).To(HaveField("Line", 3))
+	g.Expect(CheckModule("declare \"a\" {\notelcol.receiver.otlp \"b\" {\nhttp { }\n}\n}")).To(BeNil())
+}

@@ -47,6 +47,8 @@ const (
 	// that it allows, and a second 429 response would cost more time than a larger burst saves. The reduction lasts reducedBurstPeriod.
 	reducedBurstWindow = 100 * time.Millisecond
 	reducedBurstPeriod = time.Hour
+	// During that period, each 429 response also multiplies Options.RPS by rateReduction, down to the fraction minRateShare.
+	rateReduction, minRateShare = 0.8, 0.25
 )
 
 // Options configures a Client.
@@ -60,7 +62,7 @@ type Options struct {
 	// RPS is the maximum average number of requests per second. Defaults to 3.
 	RPS float64
 	// Burst is the maximum number of requests that can be sent at once, without waiting for the rate limiter. Defaults to 50. After a
-	// 429 response, the Client sends requests evenly for an hour.
+	// 429 response, the Client sends requests evenly and more slowly for an hour.
 	Burst int
 	// Metrics records the number and duration of requests. Optional.
 	Metrics *Metrics
@@ -92,6 +94,8 @@ type Client struct {
 	failures int
 	// reducedBurstUntil is the time when Options.Burst applies again. It is zero unless the burst is reduced.
 	reducedBurstUntil time.Time
+	// stackRate is the rate from SetRate. rateShare is the fraction of Options.RPS that remains after 429 responses. The lower rate applies.
+	stackRate, rateShare float64
 	// lacksV2 is true if the stack does not support version 2 of the collector API.
 	lacksV2 bool
 }
@@ -120,7 +124,10 @@ func New(options Options) *Client {
 	if options.Recovered == nil {
 		options.Recovered = func() {}
 	}
-	c := &Client{options: options, limiter: rate.NewLimiter(rate.Limit(options.RPS), options.Burst), pauses: map[string]pause{}}
+	c := &Client{
+		options: options, limiter: rate.NewLimiter(rate.Limit(options.RPS), options.Burst), pauses: map[string]pause{},
+		stackRate: options.RPS, rateShare: 1,
+	}
 	options.Metrics.paused.client.Store(c)
 	return c
 }
@@ -130,7 +137,15 @@ func (c *Client) SetRate(rps float64) {
 	if rps <= 0 || rps > c.options.RPS {
 		rps = c.options.RPS
 	}
-	c.limiter.SetLimitAt(c.options.Clock.Now(), rate.Limit(rps))
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.stackRate = rps
+	c.applyRate(c.options.Clock.Now())
+}
+
+// applyRate configures the rate limiter. The caller must hold c.mu.
+func (c *Client) applyRate(now time.Time) {
+	c.limiter.SetLimitAt(now, rate.Limit(min(c.stackRate, c.rateShare*c.options.RPS)))
 }
 
 // Available returns an error if all requests are currently paused, or if the credentials are missing or invalid.
@@ -259,8 +274,13 @@ func (c *Client) waitForRateLimit(ctx context.Context, procedure string) error {
 	return nil
 }
 
-// reduceBurst spaces out requests for reducedBurstPeriod. The caller must hold c.mu.
-func (c *Client) reduceBurst(now time.Time) {
+// slowDown spaces out requests for reducedBurstPeriod after a 429 response. The caller must hold c.mu, and begin the pause afterwards.
+func (c *Client) slowDown(failure *Error, now time.Time) {
+	isSameBurst := now.Before(c.pauses[""].until)
+	if c.rateShare == 1 || !isSameBurst && !failure.mightBeQuota {
+		c.rateShare = max(c.rateShare*rateReduction, minRateShare)
+	}
+	c.applyRate(now)
 	c.reducedBurstUntil = now.Add(reducedBurstPeriod)
 	c.limiter.SetBurstAt(now, max(1, min(c.options.Burst, int(float64(c.limiter.Limit())*reducedBurstWindow.Seconds()))))
 }
@@ -269,7 +289,8 @@ func (c *Client) restoreBurst(now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !c.reducedBurstUntil.IsZero() && !now.Before(c.reducedBurstUntil) {
-		c.reducedBurstUntil = time.Time{}
+		c.reducedBurstUntil, c.rateShare = time.Time{}, 1
+		c.applyRate(now)
 		c.limiter.SetBurstAt(now, c.options.Burst)
 	}
 }
@@ -297,11 +318,15 @@ func (c *Client) updatePauses(procedure string, used Credentials, failure *Error
 		c.endPause(procedure)
 	case (procedure == getLimits || procedure == listCollectorsV2) && failure.class != rateLimited && failure.class != unauthenticated:
 		// Do not pause requests. Some stacks do not support GetLimits or version 2 of ListCollectors, and both are optional.
+	case failure.mightBeQuota:
+		// If the cause is the rate limit after all, the next request of another procedure pauses all requests.
+		c.slowDown(failure, now)
+		c.beginPause(procedure, failure, now.Add(failure.RetryAfter))
 	case failure.class == rateLimited:
-		c.beginPause("", failure, now.Add(failure.RetryAfter))
 		if failure.Status == http.StatusTooManyRequests {
-			c.reduceBurst(now)
+			c.slowDown(failure, now)
 		}
+		c.beginPause("", failure, now.Add(failure.RetryAfter))
 	case failure.class == unauthenticated:
 		c.beginPause("", failure, now.Add(pauseAfterRejection))
 	case failure.class == unsupported && failure.Code == "":

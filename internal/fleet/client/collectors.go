@@ -199,7 +199,7 @@ func (c *Client) UpdateCollector(ctx context.Context, collector Collector) error
 	return err
 }
 
-// getLimits is an undocumented procedure. It may be unavailable, depending on the stack and the access policy.
+// getLimits may be unavailable, depending on the stack and the access policy.
 const getLimits = "/tenant.v1.TenantService/GetLimits"
 
 // Limits returns the stack's limits. All limits are zero if the stack does not report them.

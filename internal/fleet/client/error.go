@@ -4,6 +4,7 @@
 package client
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -40,7 +41,11 @@ type Error struct {
 	class class
 	// scope is the scope that the token lacks, if the response reveals that one is missing.
 	scope string
-	cause error
+	// remedy, if set, replaces the remedy of the class.
+	remedy string
+	// mightBeQuota is true if a rate-limited response could also mean that the stack has reached its maximum number of pipelines.
+	mightBeQuota bool
+	cause        error
 }
 
 // Error implements error.
@@ -48,7 +53,7 @@ func (e *Error) Error() string { return e.Procedure + ": " + e.describeFailure()
 
 // describeFailure returns the error text without the procedure name.
 func (e *Error) describeFailure() string {
-	text, remedy := classes[e.class].text, classes[e.class].remedy
+	text, remedy := classes[e.class].text, cmp.Or(e.remedy, classes[e.class].remedy)
 	if e.scope != "" {
 		text, remedy = "the token lacks the "+e.scope+" scope", "add the scope to the token's access policy"
 	}

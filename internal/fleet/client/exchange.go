@@ -138,6 +138,8 @@ func (c *Client) parseErrorResponse(credentials Credentials, procedure, mediaTyp
 		e.class = rateLimited
 	}
 	if e.class == rateLimited {
+		canCreate := e.Procedure == "CreatePipeline" || e.Procedure == "UpsertPipeline"
+		e.mightBeQuota = canCreate && e.Code == "resource_exhausted" && wait <= 0
 		if e.RetryAfter = wait; wait <= 0 {
 			e.RetryAfter = defaultRetryAfter + rand.N(defaultRetryAfter/5)
 		}

@@ -342,3 +342,43 @@ func TestQueuedRequestsAreNotSentDuringAPause(t *testing.T) {
 		g.Expect(requests).To(Equal(1))
 	})
 }
+
+func TestAnExhaustedPipelineQuotaPausesOnlyTheCreationOfPipelines(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture(t, fleetserver.Options{})
+	existing, err := f.CreatePipeline(t.Context(), client.Pipeline{Name: "existing", Contents: "logging {}"})
+	g.Expect(err).NotTo(HaveOccurred())
+	f.server.Fail(fleetserver.Rule{Procedure: "CreatePipeline", Respond: fleetserver.ConnectError(connect.CodeResourceExhausted, "no room")})
+	for range 2 {
+		_, err = f.CreatePipeline(t.Context(), client.Pipeline{Name: "another", Contents: "logging {}"})
+		g.Expect(err).To(MatchError(ContainSubstring("no room")))
+	}
+	g.Expect(f.server.Count("CreatePipeline")).To(Equal(2))
+	g.Expect(f.Available()).To(Succeed())
+	g.Expect(f.UpdatePipeline(t.Context(), existing)).To(HaveField("Name", "existing"))
+}
+
+func TestTheRateIsReducedAfterA429IfTheStackReportsNoLimit(t *testing.T) {
+	for allowed, want := range map[int]int{3: 1, 2: 2} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			var accepted []time.Time
+			limited := 0
+			f := newClient(t, "https://fleet.example", &http.Client{Transport: roundTripper(func(*http.Request) (*http.Response, error) {
+				if n := len(accepted); n >= allowed && time.Since(accepted[n-allowed]) <= time.Second {
+					limited++
+					return emptyResponse(http.StatusTooManyRequests, nil), nil
+				}
+				accepted = append(accepted, time.Now())
+				return emptyResponse(http.StatusOK, nil), nil
+			})}, func(o *client.Options) { o.Clock, o.RPS, o.Burst = clock.RealClock{}, 3, 50 })
+			for len(accepted) < 60 {
+				f.SetRate(0)
+				if err := listPipelines(t.Context(), f.Client); err != nil {
+					time.Sleep(asFault(t, err).After)
+				}
+			}
+			g.Expect(limited).To(Equal(want), "%d requests per second", allowed)
+		})
+	}
+}

@@ -42,7 +42,8 @@ func (c *Client) CreatePipeline(ctx context.Context, pipeline Pipeline) (Pipelin
 		return Pipeline{}, err
 	}
 	message.Id = nil
-	return convertResult(call[pipelinev1.Pipeline](ctx, c, pipelineService+"CreatePipeline", &pipelinev1.CreatePipelineRequest{Pipeline: message}))
+	created, err := call[pipelinev1.Pipeline](ctx, c, pipelineService+"CreatePipeline", &pipelinev1.CreatePipelineRequest{Pipeline: message})
+	return convertResult(created, addNameRemedy(err, pipeline.Name))
 }
 
 // UpdatePipeline overwrites the pipeline identified by pipeline.ID and returns the stored version. Changing Name renames the pipeline.
@@ -51,7 +52,8 @@ func (c *Client) UpdatePipeline(ctx context.Context, pipeline Pipeline) (Pipelin
 	if err != nil {
 		return Pipeline{}, err
 	}
-	return convertResult(call[pipelinev1.Pipeline](ctx, c, pipelineService+"UpdatePipeline", &pipelinev1.UpdatePipelineRequest{Pipeline: message}))
+	updated, err := call[pipelinev1.Pipeline](ctx, c, pipelineService+"UpdatePipeline", &pipelinev1.UpdatePipelineRequest{Pipeline: message})
+	return convertResult(updated, addNameRemedy(err, pipeline.Name))
 }
 
 // ValidatePipeline checks whether Fleet Management would accept a pipeline. The pipeline is not stored.
@@ -61,7 +63,7 @@ func (c *Client) ValidatePipeline(ctx context.Context, pipeline Pipeline) error 
 		return err
 	}
 	_, err = call[pipelinev1.Pipeline](ctx, c, pipelineService+"UpsertPipeline", &pipelinev1.UpsertPipelineRequest{Pipeline: message, ValidateOnly: true})
-	return err
+	return addNameRemedy(err, pipeline.Name)
 }
 
 // DeletePipeline deletes the pipeline with the given ID. It returns a NotFound fault if the pipeline does not exist.

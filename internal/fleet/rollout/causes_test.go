@@ -10,6 +10,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 )
 
@@ -103,4 +104,28 @@ func TestAnErrorDoesNotMoveToAnotherPipelineUntilTheCollectorHasPolled(t *testin
 	g.Expect(observe(tracker, 62*time.Minute, unknownComponent, remaining)).To(BeEmpty())
 	g.Expect(observe(tracker, 63*time.Minute, unknownComponent, remaining)).To(BeEmpty())
 	g.Expect(observe(tracker, 64*time.Minute, unknownComponent, remaining)).To(ConsistOf("remaining"))
+}
+
+func TestAnOpenTelemetryErrorNamesItsOwnPipelinesInsteadOfFleetManagements(t *testing.T) {
+	traces := &suspect{Pipeline: newSuspect("healthy", "service: {pipelines: {traces/web: {exporters: [otlp/web]}}}")}
+	payments := &suspect{Pipeline: newSuspect("broken", "service: {pipelines: {traces/pay: {exporters: [kafka/pay]}}}")}
+	traces.Name, traces.ConfigType, payments.ConfigType = "traces", fleetmanagementv1alpha1.ConfigTypeOTel, fleetmanagementv1alpha1.ConfigTypeOTel
+	for _, name := range []string{"traces/pay", "traces"} {
+		message := `failed to create "kafka/pay" exporter, in pipeline "` + name + `": no brokers`
+		NewWithT(t).Expect(narrowByMessage([]*suspect{traces, payments}, message)).To(ConsistOf(HaveField("ID", "broken")), message)
+	}
+}
+
+func TestAReferenceThatIsOutOfScopeIsAttributedToThePipelineThatLacksTheComponent(t *testing.T) {
+	const (
+		message   = `9:3: component "prometheus.remote_write.hub.receiver" does not exist or is out of scope`
+		component = "prometheus.remote_write \"hub\" { }\n"
+		use       = `prometheus.scrape "a" { forward_to = [prometheus.remote_write.hub.receiver] }`
+	)
+	g, owner, unrelated := NewWithT(t), newSuspect("owner", component+use), newSuspect("unrelated", validFile)
+	for _, contents := range []string{use, "// " + component + use, "prometheus.remote_write \"hub2\" { }\n" + use} {
+		g.Expect(observe(new(Tracker), time.Hour, message, owner, unrelated, newSuspect("user", contents))).To(ConsistOf("user"), contents)
+	}
+	g.Expect(observe(new(Tracker), time.Hour, message, owner, newSuspect("1", use), newSuspect("2", use))).To(BeEmpty())
+	g.Expect(observe(new(Tracker), time.Hour, message, unrelated, newSuspect("nested", "declare \"d\" {\n"+component+"}\n"+use))).To(ConsistOf("nested"))
 }

@@ -7,8 +7,10 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
+	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	fleetclient "github.com/candor-dev/candor/internal/fleet/client"
 	"github.com/candor-dev/candor/internal/fleet/matcher"
 )
@@ -19,6 +21,8 @@ type suspect struct {
 	matchers []matcher.Matcher
 	named    *regexp.Regexp
 	terms    map[string]bool
+	// components lists the pipeline's Alloy components, such as "loki.write.cloud". It is nil until the first search.
+	components []string
 }
 
 var (
@@ -27,6 +31,10 @@ var (
 	termPattern = regexp.MustCompile(`"([^"]+)"|(\w+) block not allowed|\s(/[^\s:"]+|[A-Za-z]:\\[^\s:"]+)`)
 	// absentTerm matches a name that the invalid pipeline lacks. Searching for that name would find only the valid pipelines.
 	absentTerm = regexp.MustCompile(`missing required \w+ "[^"]*"`)
+	// unresolvedReference matches Alloy's error for a reference to a component that the pipeline does not define.
+	unresolvedReference = regexp.MustCompile(`component "([^"]+)" does not exist or is out of scope`)
+	// componentHeader matches the name and the label of an Alloy component.
+	componentHeader = regexp.MustCompile(`(?m)^\s*([\w.]+)\s+"(\w+)"\s*\{`)
 
 	nonIdentifierChars = regexp.MustCompile(`\W`)
 )
@@ -39,6 +47,11 @@ func narrowByMessage(suspects []*suspect, message string) []*suspect {
 	}
 	if named := filter(suspects, func(s *suspect) bool { return s.isNamedIn(message) }); len(named) > 0 {
 		return named
+	}
+	if match := unresolvedReference.FindStringSubmatch(message); match != nil {
+		if users := filter(suspects, func(s *suspect) bool { return s.contains(match[1]) && !s.defines(match[1]) }); len(users) > 0 {
+			return users
+		}
 	}
 	remaining := suspects
 	for _, match := range termPattern.FindAllStringSubmatch(absentTerm.ReplaceAllString(message, ""), -1) {
@@ -54,6 +67,9 @@ func narrowByMessage(suspects []*suspect, message string) []*suspect {
 }
 
 func (s *suspect) isNamedIn(message string) bool {
+	if s.ConfigType == fleetmanagementv1alpha1.ConfigTypeOTel {
+		return false // in this collector's errors, a pipeline is an item of service.pipelines
+	}
 	if s.named == nil {
 		s.named = compileErrorPattern(s.Name)
 	}
@@ -68,6 +84,17 @@ func compileErrorPattern(name string) *regexp.Regexp {
 	return regexp.MustCompile(fmt.Sprintf(
 		`(^|[^\w.])%[1]s\.default\b|\b(pipeline|declare|componentName)[ .:=]+["']?(%[1]s|%[2]s)($|[^\w.-])`,
 		regexp.QuoteMeta(module), regexp.QuoteMeta(name)))
+}
+
+// defines reports whether the pipeline has the component to which a reference such as "loki.write.cloud.receiver" refers.
+func (s *suspect) defines(reference string) bool {
+	if s.components == nil {
+		s.components = []string{}
+		for _, header := range componentHeader.FindAllStringSubmatch(s.Contents, -1) {
+			s.components = append(s.components, header[1]+"."+header[2])
+		}
+	}
+	return slices.ContainsFunc(s.components, func(component string) bool { return strings.HasPrefix(reference+".", component+".") })
 }
 
 // contains reports whether term occurs in the pipeline's contents, other than as part of a longer word.

@@ -73,7 +73,7 @@ func checkName(p pipeline, f *feedback) {
 	case strings.ContainsFunc(name, unicode.IsControl):
 		f.reject(path, name, "must not contain control characters: remove them")
 	case strings.ContainsFunc(name, unicode.IsSpace):
-		f.reject(path, name, "must not contain whitespace: use - or _ instead")
+		f.reject(path, name, "must not contain whitespace: use _ instead")
 	}
 }
 

@@ -4,6 +4,7 @@
 package http
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -33,33 +34,46 @@ type page struct {
 	moreField string
 	// total is the number of records on all pages according to the response, or zero.
 	total int
-	// hasOtherLists is true if the response contains a non-empty list besides the records. The total might then refer to that list.
+	// totalPages is the number of pages according to the response, or zero.
+	totalPages int
+	// hasOtherLists is true if the response contains a non-empty list that might hold other records. The total might then refer to that list.
 	hasOtherLists bool
 }
 
 // pagingObjects matches the path from an object that encloses the records to the fields that describe the pagination.
-const pagingObjects = `(?i)^((_?links|meta|metadata|response_metadata|paging|pagination|page_?info|result_info|@odata)\.)*`
+const pagingObjects = `(?i)^((_?links|meta|metadata|response_metadata|paging|pagination|page|page_?info|result_info|@odata)\.)*`
 
-// These patterns match the field names that common APIs use for the next page and for the total number of records.
+// These patterns match the field names that common APIs use to describe the pagination.
 var (
 	moreField = regexp.MustCompile(pagingObjects + `(next(_?page)?(_?(url|link|cursor|token))?(\.(href|url|link))?|` +
 		`next_?records_?url|continue|continuation_?token|has_?(more|next|next_?page))$`)
-	totalField = regexp.MustCompile(pagingObjects + `(count|total(_?(count|size|results|records|items|elements|entries))?)$`)
+	totalField = regexp.MustCompile(pagingObjects + `(count|total(_?(count|size|results|records|items|elements|entries))?(\.value)?)$`)
+	pagesField = regexp.MustCompile(pagingObjects + `(total_?pages|(page|pages)_?count|num_?pages|last_?page|pages)$`)
+	lastField  = regexp.MustCompile(pagingObjects + `(is_?)?last(_?page)?$`)
+	// linkList matches a list of links, and linkRelation the field that gives the purpose of one of them.
+	linkList     = regexp.MustCompile(pagingObjects + `_?links$`)
+	linkRelation = regexp.MustCompile(pagingObjects + `_?links\[\]\.rel$`)
+	// descriptiveList matches other lists that never hold records.
+	descriptiveList = regexp.MustCompile(pagingObjects + `(sort|schemas|warnings)$`)
 )
 
 // noteField records what a field outside the list of records reveals about other pages.
 func (d *decoder) noteField(enclosing, name string, value any) {
 	number, _ := value.(json.Number)
-	count, _ := strconv.Atoi(string(number))
 	text, _ := value.(string)
+	count, _ := strconv.Atoi(cmp.Or(string(number), text))
 	switch {
+	case value == false && lastField.MatchString(name):
+		d.page.moreField = enclosing + name
 	case text == "" && count <= 0 && value != true:
 	case enclosing+name == d.nextPagePath:
 		d.page.next = value
-	case moreField.MatchString(name):
+	case moreField.MatchString(name), text == "next" && linkRelation.MatchString(name):
 		d.page.moreField = enclosing + name
 	case totalField.MatchString(name):
 		d.page.total = max(d.page.total, count)
+	case pagesField.MatchString(name):
+		d.page.totalPages = max(d.page.totalPages, count)
 	}
 }
 
@@ -118,6 +132,8 @@ func (s *Source) findNextPage(p *progress, response *http.Response, current page
 		return nil, fmt.Errorf("the pages contain only %d of %d records: check whether the records changed during the fetch", p.items, p.total)
 	case link == "" && p.items < p.total:
 		return nil, fmt.Errorf("the server returned only %d of %d records: %s", p.items, p.total, pagingRemedy)
+	case link == "" && p.pages+1 < current.totalPages:
+		return nil, fmt.Errorf("the server returned only %d of %d pages: %s", p.pages+1, current.totalPages, pagingRemedy)
 	case link == "":
 		return nil, nil
 	case p.pages+1 == maxPages:

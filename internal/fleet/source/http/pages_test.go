@@ -44,6 +44,7 @@ func TestAllPagesAreRead(t *testing.T) {
 		"several links":           {link: `</?a=1,2>; rel=prev; title="a, <b>; rel=next", <QUERY>; REL="last next"`, body: `LIST`},
 		"a field":                 {path: "results", nextPagePath: "next", body: `{"count": 6, "next": "NEXT", "results": LIST}`},
 		"a nested field":          {path: "data.hosts", nextPagePath: "links.next", body: `{"data": {"hosts": LIST}, "links": {"next": "QUERY"}}`},
+		"a number of pages":       {path: "results", link: `<NEXT>; rel="next"`, body: `{"total_pages": 3, "results": LIST}`},
 		"a field name with a dot": {path: "value", nextPagePath: "@odata.nextLink", body: `{"value": LIST, "@odata.nextLink": "NEXT"}`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -79,6 +80,14 @@ func TestOnePageOfSeveralIsNotAccepted(t *testing.T) {
 		"a total in a header":        {header: "X-Total-Count", value: "12", fields: `"a": 1`},
 		"a range":                    {header: "Content-Range", value: "0-0/12", fields: `"a": 1`},
 		"a link to another host":     {header: "Link", value: `<https://cmdb.example/?hunter3>; rel="next"`, fields: `"a": 1`},
+		"a number of pages":          {fields: `"pageCount": 4`},
+		"a negated flag":             {fields: `"last": false`},
+		"a total in a page object":   {fields: `"page": {"size": 1, "totalElements": 9}`},
+		"a total as an object":       {fields: `"total": {"relation": "gte", "value": 9}`},
+		"a total as a string":        {fields: `"totalResults": "9"`},
+		"a total beside links":       {fields: `"count": 9, "_links": [{"rel": "self", "href": "/"}]`},
+		"a list of links":            {fields: `"links": [{"rel": "self"}, {"href": "/?hunter3", "rel": "next"}]`},
+		"the only numbered page":     {fields: `"totalPages": 1, "is_last": true, "total": "1", "links": [{"rel": "self"}]`, isComplete: true},
 		"the only page":              {fields: `"count": 1, "next": null, "next_page": 0, "has_more": false`, isComplete: true},
 		"unrelated fields":           {fields: `"next_update": "tomorrow", "sites": {"count": 9, "next": "fra-2"}`, isComplete: true},
 		"the total of several lists": {fields: `"total": 2, "retired": [{}]`, isComplete: true},

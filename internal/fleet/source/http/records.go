@@ -156,13 +156,30 @@ func (d *decoder) readField(enclosing, name string) error {
 		return err
 	case token == json.Delim('{') && len(name) < maxPathLength:
 		return d.readFields(enclosing, name+".")
-	case token == json.Delim('{'), token == json.Delim('['):
-		d.page.hasOtherLists = d.page.hasOtherLists || token == json.Delim('[') && d.More()
+	case token == json.Delim('{'):
 		return d.skipRest()
+	case token == json.Delim('['):
+		return d.readList(enclosing, name)
 	case len(name) <= maxPathLength:
 		d.noteField(enclosing, name, token)
 	}
 	return nil
+}
+
+// readList consumes the rest of a list other than the records.
+func (d *decoder) readList(enclosing, name string) error {
+	if !linkList.MatchString(name) {
+		mightHoldRecords := d.More() && !descriptiveList.MatchString(name)
+		d.page.hasOtherLists = d.page.hasOtherLists || mightHoldRecords
+		return d.skipRest()
+	}
+	for d.More() {
+		if err := d.readField(enclosing, name+"[]"); err != nil {
+			return err
+		}
+	}
+	_, err := d.next()
+	return err
 }
 
 // readFields consumes the remaining fields and the end of the current object.
