@@ -6,12 +6,18 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 case $REPOSITORY in
-k8s-operatorhub/community-operators) catalogs='"latest"' ;;
-redhat-openshift-ecosystem/community-operators-prod) catalogs='"v4.17", "v4.18", "v4.19", "v4.20", "v4.21", "v4.22"' ;;
+k8s-operatorhub/community-operators) is_openshift=false ;;
+redhat-openshift-ecosystem/community-operators-prod) is_openshift=true ;;
 *) echo "unknown REPOSITORY $REPOSITORY: use k8s-operatorhub/community-operators or redhat-openshift-ecosystem/community-operators-prod" >&2; exit 1 ;;
 esac
 operator=$1/operators/candor
 mkdir -p "$operator"
+# A channel must have one head, so the bundle replaces the catalog's latest earlier version by default.
+if [ -z "${PREVIOUS_VERSION:-}" ]; then
+  PREVIOUS_VERSION=$({ ls "$operator"; echo "$VERSION"; } | grep -E '^[0-9]+\.' | sed 's/-/~/' | sort -V | sed 's/~/-/' |
+    awk -v version="$VERSION" '$0 == version { found = 1 } !found { previous = $0 } END { print previous }')
+  export PREVIOUS_VERSION
+fi
 
 digest() { echo "$REGISTRY/$1@$("$CRANE" digest "$REGISTRY/$1:v$VERSION")"; }
 manager=$(digest candor)
@@ -19,9 +25,15 @@ scorecard=$(digest candor-scorecard)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 IMG=$manager SCORECARD_IMG=$scorecard hack/bundle.sh "$work/bundle"
-[ "$REPOSITORY" != redhat-openshift-ecosystem/community-operators-prod ] || hack/console.sh "$work/bundle"
+! $is_openshift || hack/console.sh "$work/bundle"
 rm -rf "${operator:?}/$VERSION"
 mv "$work/bundle" "$operator/$VERSION"
+
+# OperatorHub.io has no file-based catalogs, and its default update graph rejects a bundle that replaces another.
+if ! $is_openshift; then
+  [ -e "$operator/ci.yaml" ] || printf -- '---\nreviewers: [%s]\nupdateGraph: replaces-mode\n' "$REVIEWERS" > "$operator/ci.yaml"
+  exit
+fi
 
 {
   printf -- '---\ncatalog_templates:\n- template_name: basic.yaml\n  channels: [%s]\n  skipRange: ">=0.0.0 <%s"\n' "$DEFAULT_CHANNEL" "$VERSION"
@@ -36,6 +48,6 @@ fbc:
   version_promotion_strategy: review-needed
   catalog_mapping:
   - template_name: basic.yaml
-    catalog_names: [$catalogs]
+    catalog_names: ["v4.17", "v4.18", "v4.19", "v4.20", "v4.21", "v4.22"]
     type: olm.template.basic
 END

@@ -128,17 +128,24 @@ func TestReleaseCanBeInstalledFromTheRegistry(t *testing.T) {
 
 	t.Run("submission to a community catalog", func(t *testing.T) {
 		g, clone := NewWithT(t), t.TempDir()
-		runMake(t, "submission", "VERSION="+version, "REGISTRY="+address, "SUBMISSION="+clone, "REVIEWERS=ada")
 		operator := filepath.Join(clone, "operators/candor")
-		g.Expect(readFile(t, operator, "ci.yaml")).To(ContainSubstring("reviewers: [ada]"))
-		g.Expect(readFile(t, operator, version, "release-config.yaml")).To(ContainSubstring("template_name: basic.yaml"))
+		for _, earlier := range []string{"0.0.9", "0.0.10"} {
+			g.Expect(os.MkdirAll(filepath.Join(operator, earlier), 0o755)).To(Succeed())
+		}
+		runMake(t, "submission", "VERSION="+version, "REGISTRY="+address, "SUBMISSION="+clone, "REVIEWERS=ada")
+		g.Expect(readFile(t, operator, version, "manifests/candor.clusterserviceversion.yaml")).To(ContainSubstring("replaces: candor.v0.0.10\n"))
+		g.Expect(readFile(t, operator, "ci.yaml")).To(Equal("---\nreviewers: [ada]\nupdateGraph: replaces-mode\n"))
+		g.Expect(filepath.Join(operator, version, "release-config.yaml")).NotTo(BeAnExistingFile())
 		g.Expect(readFile(t, operator, version, "manifests/candor.clusterserviceversion.yaml")).To(ContainSubstring("containerImage: " + images[0]))
 
 		download := filepath.Join(operator, version, "manifests/candor-cli-download.yaml")
 		g.Expect(download).NotTo(BeAnExistingFile())
+		g.Expect(os.RemoveAll(operator)).To(Succeed())
 		runMake(t, "submission", "VERSION="+version, "REGISTRY="+address, "SUBMISSION="+clone,
 			"REPOSITORY=redhat-openshift-ecosystem/community-operators-prod")
 		g.Expect(readFile(t, download)).To(ContainSubstring("/v" + version + "/kubectl-candor-linux-s390x.tar.gz"))
+		g.Expect(readFile(t, operator, "ci.yaml")).To(And(ContainSubstring("fbc:\n  enabled: true"), Not(ContainSubstring("updateGraph"))))
+		g.Expect(readFile(t, operator, version, "release-config.yaml")).To(ContainSubstring("template_name: basic.yaml"))
 	})
 
 	t.Run("catalog with digests", func(t *testing.T) {
