@@ -4,13 +4,13 @@ SHELL := bash
 .DEFAULT_GOAL := help
 
 # The version of the next release. "make manifests" updates all other files that contain the version.
-VERSION ?= 0.3.0
+VERSION ?= 0.4.0
 IMAGE := ghcr.io/candor-dev/candor
 IMG ?= $(IMAGE):v$(VERSION)
 SCORECARD_IMG ?= $(IMAGE)-scorecard:v$(VERSION)
 FAKEFLEET_IMG ?= $(IMAGE)-fakefleet:v$(VERSION)
-# The commit from which the end-to-end tests upgrade.
-RELEASED_COMMIT := 068a5459
+# The last release. The end-to-end tests upgrade from it, and verify-compat checks that OLM v1 accepts the upgrade of its CRDs.
+RELEASED_COMMIT := 43a85af1
 # The bundle's OLM channels, the version that the bundle replaces, and the bundle directory.
 CHANNELS ?= candidate
 DEFAULT_CHANNEL ?= candidate
@@ -101,6 +101,8 @@ UNOPTIMIZED := all=-N -l -dwarf=false
 
 render = $(KUSTOMIZE) build config/$1 | sed 's|image: $(IMAGE):.*|image: $(IMG)|'
 control_plane = KUBEBUILDER_ASSETS=$${KUBEBUILDER_ASSETS:-$$(go run -C test/controlplane . | tail -n 1)}; export KUBEBUILDER_ASSETS
+require_released_commit = git cat-file -e '$(RELEASED_COMMIT)^{commit}' || \
+	{ echo 'this clone lacks the commit $(RELEASED_COMMIT): run git fetch --unshallow'; exit 1; }
 
 # All variables passed to hack/bundle.sh except the image references.
 bundle = KUSTOMIZE=$(KUSTOMIZE) OPERATOR_SDK=$(OPERATOR_SDK) VERSION=$(VERSION) PREVIOUS_VERSION=$(PREVIOUS_VERSION) \
@@ -171,8 +173,15 @@ verify: generate manifests docs bundle verify-compat ## Fail if a change is inco
 	if [ -n "$$changed" ]; then git --no-pager diff; printf 'make verify: review and commit the changes in these files:\n%s\n' "$$changed"; exit 1; fi
 
 .PHONY: verify-compat
-verify-compat: manifests docs ## Fail if a CRD, a flag or a metric has changed incompatibly since a release
+verify-compat: manifests docs verify-crd-upgrade ## Fail if a CRD, a flag or a metric has changed incompatibly since a release
 	go run ./hack/compat
+
+.PHONY: verify-crd-upgrade
+verify-crd-upgrade: manifests ## Fail if OLM v1 would refuse to upgrade the CRDs of RELEASED_COMMIT
+	@$(require_released_commit)
+	released=$$(mktemp -d); trap 'rm -rf "$$released"' EXIT; \
+	git archive $(RELEASED_COMMIT):config/crd/bases | tar --extract --directory "$$released"; \
+	go run -C hack/compat/olm . "$$released" "$(CURDIR)/config/crd/bases"
 
 .PHONY: verify-tools
 verify-tools: ## Fail if a go.mod in hack/tools is not tidy; downloads the dependencies of all tools
@@ -198,6 +207,7 @@ test: ## Run the unit and integration tests against a real etcd and API server
 
 .PHONY: test-modules
 test-modules:
+	@go test -C hack/compat/olm $(TESTFLAGS) ./...
 	@go test -C test/controlplane $(TESTFLAGS) ./...
 	@$(control_plane); go test -C test/packaging $(TESTFLAGS) ./...
 
@@ -306,7 +316,7 @@ fakefleet-build: ## Build bin/fakefleet, a fake Fleet Management server for the 
 released-build: bin/released/.$(RELEASED_COMMIT) ## Extract RELEASED_COMMIT to bin/released and build its manager
 
 bin/released/.$(RELEASED_COMMIT):
-	@git cat-file -e '$(RELEASED_COMMIT)^{commit}' || { echo 'this clone lacks the commit $(RELEASED_COMMIT): run git fetch --unshallow'; exit 1; }
+	@$(require_released_commit)
 	rm -rf bin/released && mkdir -p bin/released
 	git archive $(RELEASED_COMMIT) | tar --extract --directory bin/released --exclude '*.md'
 	$(MAKE) -C bin/released build

@@ -9,7 +9,9 @@
 // Each file in hack/compat/released describes one release, so the check does not need the Git history. Deliberate changes are listed in
 // hack/compat/exceptions.yaml. To add a release, pass a name and a directory that contains the release's source:
 //
-//	go run ./hack/compat record v0.3.0 .
+//	go run ./hack/compat record v0.4.0 .
+//
+// Then set RELEASED_COMMIT in the Makefile, which hack/compat/olm compares with by the stricter rules of OLM v1.
 package main
 
 import (

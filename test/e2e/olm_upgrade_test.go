@@ -61,7 +61,7 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 		}
 		scan("recurred", 3, candorv1alpha1.OutcomeRecurred)
 		before := listFindings(ctx, namespace)
-		Expect(before).To(And(HaveLen(4), HaveEach(HaveField("Status.State", BeEmpty()))))
+		Expect(before).To(HaveLen(4))
 		// Events are recorded asynchronously.
 		Eventually(findingEvents).WithContext(ctx).WithArguments(namespace).Should(ConsistOf("Recurred", "Resolved", "Resolved", "Suppressed"))
 
@@ -72,7 +72,8 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 		waitUntilAvailable(ctx)
 		Expect(managerPod(ctx).Spec.Containers[0].Image).To(Equal(image))
 		states := map[string]candorv1alpha1.FindingState{"open": "Open", "suppressed": "Suppressed", "resolved": "Resolved", "recurred": "Open"}
-		for _, f := range before {
+		expectKept := func(f candorv1alpha1.Finding) {
+			GinkgoHelper()
 			after := waitForFinding(ctx, namespace, f.Spec.Source.Name, HaveField("Status.State", states[f.Spec.Source.Name]))
 			Expect(f.Status.FirstSeenTime.IsZero()).To(BeFalse())
 			Expect(after.UID).To(Equal(f.UID))
@@ -81,12 +82,23 @@ var _ = Describe("An upgrade by Subscription from the released commit", Label("u
 				HaveField("VerificationOutcome", f.Status.VerificationOutcome), HaveField("TimesRecurred", f.Status.TimesRecurred),
 				HaveField("Fingerprint", f.Status.Fingerprint),
 			))
+			if f.Spec.History != nil {
+				Expect(after.Spec.History).To(And(HaveField("StartTime", f.Spec.History.StartTime), HaveField("Open", f.Spec.History.Open)))
+			}
+		}
+		for _, f := range before {
+			expectKept(f)
 		}
 
 		By("continuing the history")
 		scan("recurred", 0, candorv1alpha1.OutcomeResolved)
 		Expect(scan("recurred", 3, candorv1alpha1.OutcomeRecurred).Status.TimesRecurred).To(BeEquivalentTo(2))
 		Expect(listFindings(ctx, namespace)).To(HaveLen(4))
+		for _, f := range before { // again, now that the new manager is certainly the leader
+			if f.Spec.Source.Name != "recurred" {
+				expectKept(f)
+			}
+		}
 		Eventually(findingEvents).WithContext(ctx).WithArguments(namespace).Should(
 			Equal([]string{"Recurred", "Recurred", "Resolved", "Resolved", "Resolved", "Suppressed"}), "the upgrade itself causes no event")
 	})
