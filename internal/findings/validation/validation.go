@@ -32,6 +32,10 @@ func SignalPolicy(old, p *candorv1alpha1.SignalPolicy, knownProviders []string) 
 		warnings = append(warnings, "spec.providers: must include \"webhook\" for spec.webhookReceiver to take effect")
 	}
 	warnings = append(warnings, warnIgnored(FieldsWithoutEffect(p))...)
+	if b := p.Spec.PullRequestBudget; b != nil && b.WindowSeconds > candorv1alpha1.MaxPullRequestWindowSeconds {
+		warnings = append(warnings, fmt.Sprintf("spec.pullRequestBudget.windowSeconds: Candor uses the maximum of %d (31 days) instead",
+			candorv1alpha1.MaxPullRequestWindowSeconds))
+	}
 	if old != nil && selectsDifferentEntries(old, p) {
 		warnings = append(warnings, "spec: changing minSeverity, exploitedMinSeverity, ignoreUnfixed or unknownSeverity will change the fingerprints of Findings; "+
 			"Suppressions that select by fingerprint will no longer match, and explanations will be requested again")
