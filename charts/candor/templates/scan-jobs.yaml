@@ -27,8 +27,10 @@ spec:
     expression: "request.operation == 'DELETE' ? oldObject : object"
   validations:
   - expression: >-
-      variables.job.metadata.name.startsWith('candor-scan-') && variables.job.spec.suspend && variables.job.spec.parallelism == 0
-    message: Candor can only create and delete suspended Jobs named candor-scan-* with a parallelism of 0
+      variables.job.metadata.name.startsWith('candor-scan-') && variables.job.spec.parallelism == 0
+    message: Candor can only create and delete Jobs named candor-scan-* with a parallelism of 0
+  - expression: request.operation == 'DELETE' || object.spec.suspend # Kueue resumes the Jobs that it admits
+    message: Candor can only create suspended Jobs
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

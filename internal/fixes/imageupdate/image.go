@@ -19,10 +19,17 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
-// Provider is the provider whose scanner can scan an image that is not running.
-const Provider = "trivy"
+// Provider is the provider that can scan an image that is not running, and Scanner describes its scanner.
+var Provider, Scanner = findScanner()
+
+func findScanner() (string, findings.JobScanner) {
+	types := provider.ReportTypes()
+	reportType := types[slices.IndexFunc(types, func(t findings.ReportType) bool { return t.JobScanner != nil })]
+	return reportType.Provider, *reportType.JobScanner
+}
 
 // maxContainers is the maximum length of an ImageUpdate's spec.containers.
 const maxContainers = 100
@@ -44,6 +51,9 @@ func Hash(fields ...string) string {
 
 // Reference returns the name under which a scanner can pull image. It prefers the digest, because the tag may have been pushed again.
 func Reference(image candorv1alpha1.Artifact) string {
+	if image.Registry == "index.docker.io" { // admission policies compare the text with the name that users write
+		image.Registry = "docker.io"
+	}
 	repository := path.Join(image.Registry, image.Repository)
 	if image.Digest == "" {
 		return repository + ":" + image.Tag

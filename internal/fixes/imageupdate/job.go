@@ -6,6 +6,7 @@ package imageupdate
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -18,11 +19,11 @@ import (
 const (
 	// JobPrefix starts the name of each Job that requests a scan. The admission policy in config/scan-jobs requires it.
 	JobPrefix = "candor-scan-"
-	// CurrentContainer is the name of the Job's container for the running image.
+	// CurrentContainer is the name of the container for the running image.
 	CurrentContainer = "current"
 )
 
-// Containers returns the images to scan, keyed by container name. The result is empty if no candidate needs a scan.
+// Containers returns the images to compare, keyed by container name. The result is empty if no candidate needs a scan.
 func Containers(u *candorv1alpha1.ImageUpdate) map[string]candorv1alpha1.Artifact {
 	images := map[string]candorv1alpha1.Artifact{}
 	for _, c := range u.Status.Candidates {
@@ -35,39 +36,65 @@ func Containers(u *candorv1alpha1.ImageUpdate) map[string]candorv1alpha1.Artifac
 	return images
 }
 
-// ContainerFor returns the name of the Job's container for a candidate.
+// ContainerFor returns the name of the container for a candidate.
 func ContainerFor(c candorv1alpha1.Candidate) string { return "candidate-" + Hash(c.Digest)[:8] }
 
-// ScanHash identifies the scan that u needs. A scan is repeated only if this value changes or a verdict is Unknown.
+// ScanHash changes when all of u's verdicts become outdated. A new candidate does not change it.
 func ScanHash(u *candorv1alpha1.ImageUpdate) string {
-	return Hash(append(slices.Sorted(maps.Keys(Containers(u))), u.Spec.EntriesHash, u.Annotations[candorv1alpha1.AnnotationRetry])...)
+	return Hash(u.Name, u.Spec.EntriesHash, u.Annotations[candorv1alpha1.AnnotationRetry])
 }
 
-// NewJob returns a Job that makes Trivy Operator scan the running image and the candidates with the same database. The Job never starts
-// a pod. It names the workload's ServiceAccount and pull Secrets, from which Trivy Operator takes its credentials.
-func NewJob(u *candorv1alpha1.ImageUpdate, name string, workload corev1.PodSpec) *batchv1.Job {
+// IsScanCurrent reports whether the inputs of u's most recent scan are unchanged.
+func IsScanCurrent(u *candorv1alpha1.ImageUpdate) bool {
+	if u.Status.Scan == nil {
+		return false
+	}
+	// Earlier versions stored a hash that includes the candidates.
+	earlier := Hash(append(slices.Sorted(maps.Keys(Containers(u))), u.Spec.EntriesHash, u.Annotations[candorv1alpha1.AnnotationRetry])...)
+	return u.Status.Scan.InputsHash == ScanHash(u) || u.Status.Scan.InputsHash == earlier
+}
+
+// JobName returns the name of the Job for one container in the scan that has the given ID.
+func JobName(scanID, container string) string { return JobPrefix + scanID + "-" + container }
+
+// ContainerOf returns the container in the result of JobName.
+func ContainerOf(job string) string {
+	_, container, _ := strings.Cut(strings.TrimPrefix(job, JobPrefix), "-")
+	return container
+}
+
+// ScanAnnotations returns those annotations of a workload that change the result of a scan.
+func ScanAnnotations(workload corev1.PodTemplateSpec) map[string]string {
+	annotations := maps.Clone(workload.Annotations)
+	maps.DeleteFunc(annotations, func(key, _ string) bool { return !slices.Contains(Scanner.Annotations, key) })
+	return annotations
+}
+
+// NewJob returns the Job with the given JobName, which makes the scanner scan one image. The scanner would scan several images of a Job in
+// one pod, where they compete for the lock of its cache. The Job never starts a pod. It names the workload's ServiceAccount and pull
+// Secrets, from which the scanner takes its credentials.
+func NewJob(u *candorv1alpha1.ImageUpdate, name string, workload corev1.PodTemplateSpec) *batchv1.Job {
 	// The remaining settings are for admission policies that check pod templates.
 	pod := corev1.PodSpec{
-		ServiceAccountName: workload.ServiceAccountName, ImagePullSecrets: workload.ImagePullSecrets,
+		ServiceAccountName: workload.Spec.ServiceAccountName, ImagePullSecrets: workload.Spec.ImagePullSecrets,
 		RestartPolicy: corev1.RestartPolicyNever, AutomountServiceAccountToken: new(false),
 		SecurityContext: &corev1.PodSecurityContext{
 			RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 		},
 	}
 	resources := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("10m"), corev1.ResourceMemory: resource.MustParse("16Mi")}
-	images := Containers(u)
-	for _, container := range slices.Sorted(maps.Keys(images)) {
-		pod.Containers = append(pod.Containers, corev1.Container{
-			Name: container, Image: Reference(images[container]), Resources: corev1.ResourceRequirements{Requests: resources, Limits: resources},
-			SecurityContext: &corev1.SecurityContext{
-				AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
-				Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
-			},
-		})
-	}
+	container := ContainerOf(name)
+	pod.Containers = []corev1.Container{{
+		Name: container, Image: Reference(Containers(u)[container]), Resources: corev1.ResourceRequirements{Requests: resources, Limits: resources},
+		SecurityContext: &corev1.SecurityContext{
+			AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
+			Capabilities: &corev1.Capabilities{Drop: []corev1.Capability{"ALL"}},
+		},
+	}}
 	return &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: u.Namespace, Name: name, Labels: map[string]string{"app.kubernetes.io/managed-by": "candor"},
+			Annotations: ScanAnnotations(workload),
 			// BlockOwnerDeletion is unset, because OpenShift would require permission to update the owner's finalizers.
 			OwnerReferences: []metav1.OwnerReference{
 				{APIVersion: candorv1alpha1.GroupVersion.String(), Kind: "ImageUpdate", Name: u.Name, UID: u.UID, Controller: new(true)},

@@ -31,7 +31,7 @@ func TestOnlyNewerTagsOfTheSameVariantAreCandidates(t *testing.T) {
 		{"1234566", "Minor", ""},
 		{"", "Minor", ""},
 	} {
-		newer := NewerTags(test.current, tags, candorv1alpha1.UpdateScope(test.scope))
+		newer := NewerTags(candorv1alpha1.Artifact{Tag: test.current}, tags, candorv1alpha1.UpdateScope(test.scope))
 		NewWithT(t).Expect(strings.Join(newer, " ")).To(Equal(test.want), "%s with the scope %s", test.current, test.scope)
 	}
 }
@@ -42,10 +42,62 @@ func TestTheOrderOfTagsDoesNotMatter(t *testing.T) {
 	for i := range tags {
 		tags[i] = fmt.Sprintf("%d.%d.%0*d", random.IntN(3), random.IntN(12), random.IntN(3), random.IntN(12))
 	}
-	want := NewerTags("1.5.5", tags, candorv1alpha1.UpdateScopeMinor)
+	want := NewerTags(candorv1alpha1.Artifact{Tag: "1.5.5"}, tags, candorv1alpha1.UpdateScopeMinor)
 	NewWithT(t).Expect(want).NotTo(BeEmpty())
 	for range 5 {
 		random.Shuffle(len(tags), func(i, j int) { tags[i], tags[j] = tags[j], tags[i] })
-		NewWithT(t).Expect(NewerTags("1.5.5", tags, candorv1alpha1.UpdateScopeMinor)).To(Equal(want))
+		NewWithT(t).Expect(NewerTags(candorv1alpha1.Artifact{Tag: "1.5.5"}, tags, candorv1alpha1.UpdateScopeMinor)).To(Equal(want))
 	}
+}
+
+type tagsTest struct{ image, scope, tags, want string }
+
+func checkNewerTags(t *testing.T, tests []tagsTest) {
+	t.Helper()
+	for _, test := range tests {
+		t.Run(test.image, func(t *testing.T) {
+			repository, tag, _ := strings.Cut(test.image, ":")
+			image := candorv1alpha1.Artifact{Repository: repository, Tag: tag}
+			newer := NewerTags(image, strings.Fields(test.tags), candorv1alpha1.UpdateScope(test.scope))
+			NewWithT(t).Expect(strings.Join(newer, " ")).To(Equal(test.want))
+		})
+	}
+}
+
+func TestAPreReleaseLeadsOnlyToReleases(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"proxy:v2.7.0-rc2", "Minor", "v2.6.9 v2.7.0-rc3 v2.7.0 v2.7.4 v2.8.0-rc2 v2.8.1", "v2.7.4 v2.8.1 v2.7.0"},
+		{"python:3.12.0b4-slim", "Minor", "3.12.1 3.12.1-slim 3.14.0b4-slim 3.12.2rc1-slim", "3.12.1-slim"},
+		{"app:1.4.0-beta.1-alpine", "Patch", "1.4.1-beta.1-alpine 1.4.1-alpine", "1.4.1-alpine"},
+		{"app:5.0.0-SNAPSHOT", "Patch", "5.0.1-SNAPSHOT 5.0.0", "5.0.0"},
+		{"app:5.0.0-M2", "Patch", "5.0.1-M2", ""},
+		{"app:5.0.0.dev3", "Patch", "5.0.1.dev3 5.0.1", "5.0.1"},
+		{"app:nightly-1.4.0", "Patch", "nightly-1.4.1", ""},
+		{"app:1.4.0-dev", "Patch", "1.4.1 1.4.1-dev", "1.4.1-dev"},
+		{"app:1.4.0-premium", "Patch", "1.4.1 1.4.1-premium", "1.4.1-premium"},
+	})
+}
+
+func TestTheSecondNumberIsThePatchVersionOfSomeImages(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"library/postgres:16.4", "", "16 16.3 16.9 16.10 17.2 16.11-alpine", "16.10 16.9"},
+		{"bitnami/postgresql:15.2.0-debian-11-r3", "Minor", "15.2.0-debian-11-r4 15.5.0-debian-11-r0", "15.5.0-debian-11-r0 15.2.0-debian-11-r4"},
+		{"library/postgres:9.5.3", "", "9.5.4 9.6.1", "9.5.4"},
+		{"library/debian:12.4-slim", "", "12.9-slim 13.1-slim", "12.9-slim"},
+		{"library/mysql:8.0", "", "8 8.4", ""},
+		{"library/ubuntu:22.04", "", "22.10", ""},
+		{"postgres-exporter:10.1", "", "10.2", ""},
+	})
+}
+
+func TestBuildNumbersCanChange(t *testing.T) {
+	checkNewerTags(t, []tagsTest{
+		{"temurin:21.0.4_7-jre", "", "21.0.4_6-jre 21.0.4_10-jre 21.0.9_2-jre 21.0.9_3-jdk 21.0.9-jre", "21.0.9_2-jre 21.0.4_10-jre"},
+		{"ubi:9.4-1134", "", "9.4 9.4-949 9.4-1194 9.4-1194.1720000000 9.4-1200-source 9.5-1730000000", "9.4-1194.1720000000 9.4-1194"},
+		{"ubi:9.5-1730000000", "", "9.5-1720000000 9.5-1740000000", "9.5-1740000000"},
+		{"app:4.0.1-ls99", "", "4.0.1-ls100 4.0.2-r1", "4.0.1-ls100"},
+		{"app:1.2.3-4817263", "", "1.2.3-9917263", ""},
+		{"kafka:2.13-2.8", "", "2.13-3.1", ""},
+		{"app:1.2.3-debian-11", "", "1.2.3-debian-12", ""},
+	})
 }

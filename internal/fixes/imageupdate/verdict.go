@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -17,6 +18,26 @@ import (
 
 // maxListed is the maximum length of a VulnerabilitySet's top field.
 const maxListed = 20
+
+// The messages of Unknown verdicts are stored, and HasFailedScan recognizes them.
+const (
+	noReport         = "The scanner wrote no complete report about "
+	noBaselineReport = noReport + "the running image."
+)
+
+// HasFailedScan reports whether c's verdict is Unknown because a report is missing, which another scan may change.
+func HasFailedScan(c candorv1alpha1.Candidate) bool {
+	return c.Verdict == candorv1alpha1.VerdictUnknown && strings.HasPrefix(c.Message, noReport)
+}
+
+// ExplainFailedScan returns the likely cause of the candidates' failed scans, and where to find the actual one.
+func ExplainFailedScan(candidates []candorv1alpha1.Candidate) string {
+	cause := "could not pull the image, or ran out of time or memory"
+	if slices.ContainsFunc(candidates, func(c candorv1alpha1.Candidate) bool { return c.Message == noBaselineReport }) {
+		cause = "does not scan Jobs, is busy, or cannot reach the registry or its database"
+	}
+	return fmt.Sprintf("%s probably %s. Candor retries within an hour. For the cause, run: %s", Scanner.Name, cause, Scanner.LogCommand)
+}
 
 // Baseline is the running image, as the scanner reported it.
 type Baseline struct {
@@ -75,14 +96,17 @@ func (b Baseline) Judge(c candorv1alpha1.Candidate, report *findings.Report) can
 func (b Baseline) explainUnknown(tag string, report *findings.Report) string {
 	switch {
 	case b.Report == nil || b.Report.IsPartial:
-		return "The scanner wrote no complete report about the running image."
+		return noBaselineReport
 	case report == nil || report.IsPartial:
-		return fmt.Sprintf("The scanner wrote no complete report about %s.", tag)
+		return noReport + tag + "."
 	case report.OSFamily != b.Report.OSFamily:
 		return fmt.Sprintf("The scanner detected %s in %s, but %s in the running image.",
 			cmp.Or(report.OSFamily, "no operating system"), tag, cmp.Or(b.Report.OSFamily, "none"))
 	case report.OSFamily == "" && len(report.Entries) == 0:
 		return fmt.Sprintf("The report about %s has no operating system and no entries, so the scanner may not have read the image.", tag)
+	case report.EndOfLifeOS != "" && (len(report.Entries) == 0 || b.Report.EndOfLifeOS == ""):
+		return fmt.Sprintf("%s is based on %s, which has reached its end of life, so the scanner may have no advisories for it.",
+			tag, report.EndOfLifeOS)
 	default:
 		return ""
 	}

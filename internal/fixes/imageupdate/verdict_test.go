@@ -92,3 +92,26 @@ func TestAnOpenPullRequestKeepsItsProposalUntilAScanRejectsIt(t *testing.T) {
 	status.Candidates[0] = judge("good", newReport("alpine", "N/CRITICAL/x"))
 	g.Expect(Choose(status).Tag).To(Equal("best"))
 }
+
+func TestAnEndOfLifeSystemProvesNothing(t *testing.T) {
+	for _, test := range []struct{ running, entries, want string }{
+		{"", "", "Unknown"},
+		{"", "C/LOW/npm", "Unknown"},
+		{"alpine 3.11.2", "", "Unknown"},
+		{"alpine 3.11.2", "B/HIGH/zlib", "Better"},
+	} {
+		baseline, report := newBaseline("alpine"), newReport("alpine", test.entries)
+		baseline.Report.EndOfLifeOS, report.EndOfLifeOS = test.running, "alpine 3.11.9"
+		c := baseline.Judge(candorv1alpha1.Candidate{Tag: "2"}, report)
+		NewWithT(t).Expect(c.Verdict).To(BeEquivalentTo(test.want), "%+v", test)
+		NewWithT(t).Expect(HasFailedScan(c)).To(BeFalse())
+	}
+}
+
+func TestAFailedScanHasALikelyCause(t *testing.T) {
+	for cause, baseline := range map[string]Baseline{"could not pull": newBaseline("alpine"), "does not scan Jobs": {}} {
+		c := baseline.Judge(candorv1alpha1.Candidate{Tag: "2"}, nil)
+		NewWithT(t).Expect(HasFailedScan(c)).To(BeTrue())
+		NewWithT(t).Expect(ExplainFailedScan([]candorv1alpha1.Candidate{c})).To(And(ContainSubstring(cause), ContainSubstring("kubectl")))
+	}
+}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
+	"golang.org/x/sync/singleflight"
 	"golang.org/x/time/rate"
 	lru "k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/clock"
@@ -22,6 +23,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/netguard"
+	"github.com/candor-dev/candor/internal/sizedcache"
 )
 
 const (
@@ -32,16 +34,25 @@ const (
 	retryHint  = " To check again now, set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
 	// maxPauses is the maximum number of accounts for which the Client remembers a rate limit.
 	maxPauses = 1024
+	// maxPageRetries is how often the request for a later page of tags is repeated after HTTP 429.
+	maxPageRetries = 3
 )
 
 // Client sends requests to registries. It limits their rate, and sends none while a registry is rate limiting it.
 type Client struct {
+	// Mirrors must not change after the first call of Open.
+	Mirrors Mirrors
+
 	transport http.RoundTripper
 	clock     clock.PassiveClock
 	count     func(code string)
 	limiter   *rate.Limiter
 	// pauses maps accounts to the time when their rate limit ends.
 	pauses *lru.LRUExpireCache
+	// pageRetryDelay is the time between two requests for a throttled page of tags.
+	pageRetryDelay time.Duration
+	tags           *sizedcache.Cache[string, tagList]
+	listings       singleflight.Group
 }
 
 type account struct {
@@ -51,7 +62,11 @@ type account struct {
 
 // NewClient returns a Client that also uses transport for token servers. It calls count with each status code, or "error".
 func NewClient(transport http.RoundTripper, c clock.PassiveClock, count func(code string)) *Client {
-	return &Client{transport, c, count, rate.NewLimiter(requestsPerSecond, requestBurst), lru.NewLRUExpireCacheWithClock(maxPauses, c)}
+	return &Client{
+		transport: transport, clock: c, count: count, limiter: rate.NewLimiter(requestsPerSecond, requestBurst),
+		pauses: lru.NewLRUExpireCacheWithClock(maxPauses, c), pageRetryDelay: 2 * time.Second,
+		tags: sizedcache.New[string, tagList](maxCachedTagBytes),
+	}
 }
 
 type accountTransport struct {
@@ -64,22 +79,39 @@ func (t accountTransport) RoundTrip(request *http.Request) (*http.Response, erro
 	if until, isPaused := t.pauses.Get(t.account); isPaused {
 		return nil, t.rateLimited(until.(time.Time).Sub(t.clock.Now()))
 	}
-	if err := t.limiter.Wait(request.Context()); err != nil {
+	// ECR Public throttles long lists, and a later search would start at the first page again.
+	isLaterPage := strings.HasSuffix(request.URL.Path, "/tags/list") && request.URL.Query().Has("last")
+	for retries := 0; ; retries++ {
+		response, err := t.send(request)
+		if err != nil || response.StatusCode != http.StatusTooManyRequests {
+			return response, err
+		}
+		_ = response.Body.Close()
+		requested := fault.RetryAfter(response.Header.Get("Retry-After"), t.clock.Now())
+		if !isLaterPage || retries == maxPageRetries || requested > t.pageRetryDelay {
+			delay := cmp.Or(requested, retryDelay)
+			t.pauses.Add(t.account, t.clock.Now().Add(delay), delay)
+			return nil, t.rateLimited(delay)
+		}
+		select {
+		case <-time.After(t.pageRetryDelay):
+		case <-request.Context().Done():
+			return nil, request.Context().Err()
+		}
+	}
+}
+
+func (c *Client) send(request *http.Request) (*http.Response, error) {
+	if err := c.limiter.Wait(request.Context()); err != nil {
 		return nil, err
 	}
-	response, err := t.transport.RoundTrip(request)
+	response, err := c.transport.RoundTrip(request)
 	if err != nil {
-		t.count("error")
+		c.count("error")
 		return nil, err
 	}
-	t.count(strconv.Itoa(response.StatusCode))
-	if response.StatusCode != http.StatusTooManyRequests {
-		return response, nil
-	}
-	_ = response.Body.Close()
-	delay := cmp.Or(fault.RetryAfter(response.Header.Get("Retry-After"), t.clock.Now()), retryDelay)
-	t.pauses.Add(t.account, t.clock.Now().Add(delay), delay)
-	return nil, t.rateLimited(delay)
+	c.count(strconv.Itoa(response.StatusCode))
+	return response, nil
 }
 
 func (t accountTransport) rateLimited(delay time.Duration) error {

@@ -17,22 +17,43 @@ import (
 	"github.com/candor-dev/candor/internal/secrettext"
 )
 
-// findCredentials returns the entry of a .dockerconfigjson file that applies to repository. As in the kubelet, a key can have a scheme,
-// a wildcard in its host and a path, and the most specific key wins. The result is zero if no entry applies.
-func findCredentials(dockerConfig []byte, repository name.Repository) (authn.AuthConfig, error) {
-	if dockerConfig == nil {
-		return authn.AuthConfig{}, nil
-	}
+// PullSecret holds credentials for registries. The zero value stands for anonymous access.
+type PullSecret struct {
+	Name string
+	// DockerConfig holds the contents of a .dockerconfigjson or .dockercfg file.
+	DockerConfig []byte
+}
+
+// parseDockerConfig returns the entries of a .dockerconfigjson or .dockercfg file, or none if the file is invalid. It drops the parser's
+// error, which can quote the file.
+func parseDockerConfig(file []byte) map[string]authn.AuthConfig {
 	var config struct {
 		Auths map[string]authn.AuthConfig `json:"auths"`
 	}
-	if err := json.Unmarshal([]byte(secrettext.Decode(dockerConfig)), &config); err != nil || len(config.Auths) == 0 {
-		// The parser's error can quote the file.
-		return authn.AuthConfig{}, newFault(candorv1alpha1.ReasonRegistryUnauthorized, "The Secret in spec.fixes.registrySecretRef has no "+
-			"valid credentials in .dockerconfigjson. Create the Secret with kubectl create secret docker-registry.")
+	text := []byte(secrettext.Decode(file))
+	err := json.Unmarshal(text, &config)
+	if err == nil && config.Auths == nil { // a .dockercfg file has only the entries
+		err = json.Unmarshal(text, &config.Auths)
+	}
+	if err != nil {
+		return nil
+	}
+	return config.Auths
+}
+
+// findCredentials returns the entry of a pull Secret that applies to repository. As in the kubelet, a key can have a scheme, a wildcard in
+// its host and a path, and the most specific key wins. The result is zero if no entry applies.
+func findCredentials(secret PullSecret, repository name.Repository) (authn.AuthConfig, error) {
+	if secret.Name == "" {
+		return authn.AuthConfig{}, nil
+	}
+	entries := parseDockerConfig(secret.DockerConfig)
+	if len(entries) == 0 {
+		return authn.AuthConfig{}, newFault(candorv1alpha1.ReasonRegistryUnauthorized, "Secret %s has no valid credentials in "+
+			".dockerconfigjson or .dockercfg. Create the Secret with kubectl create secret docker-registry.", secret.Name)
 	}
 	best, bestLength := authn.AuthConfig{}, -1
-	for _, key := range slices.Sorted(maps.Keys(config.Auths)) { // wildcards sort first
+	for _, key := range slices.Sorted(maps.Keys(entries)) { // wildcards sort first
 		host, prefix, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(key, "https://"), "http://"), "/")
 		if prefix = strings.Trim(prefix, "/"); prefix == "v1" || prefix == "v2" {
 			prefix = ""
@@ -43,7 +64,7 @@ func findCredentials(dockerConfig []byte, repository name.Repository) (authn.Aut
 		// A wildcard stands for one label of the host name.
 		isHost, _ := path.Match(strings.ReplaceAll(host, ".", "/"), strings.ReplaceAll(repository.RegistryStr(), ".", "/"))
 		if isHost && (prefix == "" || strings.HasPrefix(repository.RepositoryStr()+"/", prefix+"/")) && len(prefix) >= bestLength {
-			best, bestLength = config.Auths[key], len(prefix)
+			best, bestLength = entries[key], len(prefix)
 		}
 	}
 	return best, nil

@@ -11,9 +11,7 @@ import (
 	"fmt"
 	"net/http"
 	"path"
-	"regexp"
-	"slices"
-	"time"
+	"strings"
 
 	"github.com/google/go-containerregistry/pkg/authn"
 	"github.com/google/go-containerregistry/pkg/name"
@@ -24,74 +22,67 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
-const (
-	// MaxResponseBytes is the maximum size of a response. Some registries return all tags in one page.
-	MaxResponseBytes = 16 << 20
-	// maxTags and maxPages limit the length of a tag list.
-	maxTags, maxPages = 100_000, 1_000
-)
+// MaxResponseBytes is the maximum size of a response. Some registries return all tags in one page.
+const MaxResponseBytes = 16 << 20
 
 // Repository is a connection to one repository. It reuses the registry's token between calls.
 type Repository struct {
-	name   name.Repository
-	puller *remote.Puller
+	// IsAnonymous is true if the pull Secret has no entry for the repository.
+	IsAnonymous bool
+
+	client  *Client
+	name    name.Repository
+	account account
+	puller  *remote.Puller
 }
 
-// Open returns a Repository for image. dockerConfig holds the contents of a .dockerconfigjson file, or is nil for anonymous access.
-// Open and all methods of Repository return errors of type *fault.Fault, which contain no credentials.
-func (c *Client) Open(image candorv1alpha1.Artifact, dockerConfig []byte) (*Repository, error) {
+// Open returns a Repository for image, or for its mirror. It sends no request. Open and all methods of Repository return errors of type
+// *fault.Fault, which contain no credentials.
+func (c *Client) Open(image candorv1alpha1.Artifact, secret PullSecret) (*Repository, error) {
 	repository, err := name.NewRepository(path.Join(image.Registry, image.Repository))
+	if err == nil {
+		repository, err = c.Mirrors.resolve(repository)
+	}
 	if err != nil {
 		return nil, newFault(candorv1alpha1.ReasonRepositoryNotFound, "The scanner reported an invalid repository name: %v.", err)
 	}
-	credentials, err := findCredentials(dockerConfig, repository)
+	credentials, err := findCredentials(secret, repository)
 	if err != nil {
 		return nil, err
 	}
+	r := &Repository{IsAnonymous: credentials == authn.AuthConfig{}, client: c, name: repository}
 	authenticator := authn.Anonymous
-	if credentials != (authn.AuthConfig{}) {
+	if !r.IsAnonymous {
 		authenticator = authn.FromConfig(credentials)
 	}
 	// Registries count requests for each account, so one team's limit must not pause the others.
-	transport := accountTransport{c, account{repository.RegistryStr(), sha256.Sum256(fmt.Append(nil, credentials))}}
-	puller, err := remote.NewPuller(remote.WithAuth(authenticator), remote.WithTransport(transport), remote.WithUserAgent("candor"),
-		remote.WithRetryStatusCodes(), remote.WithRetryPredicate(func(error) bool { return false }))
-	return &Repository{repository, puller}, classify(repository, err)
+	r.account = account{repository.RegistryStr(), sha256.Sum256(fmt.Appendf(nil, "%q", credentials))}
+	r.puller, err = remote.NewPuller(remote.WithAuth(authenticator), remote.WithTransport(accountTransport{c, r.account}),
+		remote.WithUserAgent("candor"), remote.WithRetryStatusCodes(), remote.WithRetryPredicate(func(error) bool { return false }))
+	return r, classify(repository, err)
 }
 
-// ListTags returns all tags.
-func (r *Repository) ListTags(ctx context.Context) ([]string, error) {
-	lister, err := r.puller.Lister(ctx, r.name)
-	if err != nil {
-		return nil, classify(r.name, err)
-	}
-	var tags []string
-	for pages := 1; lister.HasNext(); pages++ {
-		page, err := lister.Next(ctx)
-		if err != nil {
-			return nil, classify(r.name, err)
-		}
-		if tags = append(tags, page.Tags...); len(tags) > maxTags || pages > maxPages {
-			f := newFault(candorv1alpha1.ReasonTooManyTags,
-				"%s has more than %d tags or %d pages of tags. Delete unused tags.", r.name, maxTags, maxPages)
-			f.After = 24 * time.Hour
-			return nil, f
-		}
-	}
-	return slices.DeleteFunc(tags, func(tag string) bool { return !validTag.MatchString(tag) }), nil
-}
-
-var validTag = regexp.MustCompile(`^\w[\w.-]{0,127}$`)
-
-// Resolve returns a tag's digest, or an empty string if the tag does not exist. Docker Hub does not count the request as a pull.
+// Resolve returns a tag's digest, or an empty string if the tag does not exist. It prefers HEAD, which Docker Hub does not count as a pull.
 func (r *Repository) Resolve(ctx context.Context, tag string) (string, error) {
 	descriptor, err := r.puller.Head(ctx, r.name.Tag(tag))
+	if needsGet(err) {
+		var manifest *remote.Descriptor
+		manifest, err = r.puller.Get(ctx, r.name.Tag(tag))
+		if err == nil {
+			descriptor = &manifest.Descriptor
+		}
+	}
 	if statusOf(err) == http.StatusNotFound {
 		return "", nil
 	} else if err != nil {
 		return "", classify(r.name, err)
 	}
 	return descriptor.Digest.String(), nil
+}
+
+// needsGet reports whether a registry does not support HEAD, or omits a header such as the digest. The library has no type for that error.
+func needsGet(err error) bool {
+	return err != nil && (statusOf(err) == http.StatusMethodNotAllowed || strings.Contains(err.Error(), "response did not include"))
 }
 
 // ListPlatforms returns an image's platforms, such as "linux/arm64". The result is empty if the image does not exist.

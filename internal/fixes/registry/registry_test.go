@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -27,18 +28,26 @@ func setUp(t *testing.T) (*registryserver.Server, *Client, *clocktesting.FakeClo
 	return server, NewClient(http.DefaultTransport, clock, func(string) {}), clock
 }
 
+func newSecret(dockerConfig []byte) PullSecret {
+	if dockerConfig == nil {
+		return PullSecret{}
+	}
+	return PullSecret{"pull", dockerConfig}
+}
+
 func listTags(t *testing.T, c *Client, server *registryserver.Server, dockerConfig []byte) ([]string, error) {
 	t.Helper()
-	repository, err := c.Open(candorv1alpha1.Artifact{Registry: server.Host, Repository: "web"}, dockerConfig)
+	repository, err := c.Open(candorv1alpha1.Artifact{Registry: server.Host, Repository: "web"}, newSecret(dockerConfig))
 	if err != nil {
 		return nil, err
 	}
-	return repository.ListTags(t.Context())
+	tags, _, err := repository.ListTags(t.Context())
+	return tags, err
 }
 
 func TestLongTagListsAreReadUpToALimit(t *testing.T) {
 	g := NewWithT(t)
-	server, c, _ := setUp(t)
+	server, c, clock := setUp(t)
 	addTags := func(count int) {
 		tags := make([]string, count)
 		for i := range tags {
@@ -50,6 +59,7 @@ func TestLongTagListsAreReadUpToALimit(t *testing.T) {
 	g.Expect(listTags(t, c, server, nil)).To(HaveLen(20_000))
 	g.Expect(server.Requests()).To(Equal(21))
 	addTags(maxTags + 1)
+	clock.Step(tagsTTL)
 	c.limiter.SetLimit(1e6)
 	_, err := listTags(t, c, server, nil)
 	g.Expect(err).To(HaveField("Reason", candorv1alpha1.ReasonTooManyTags))
@@ -130,8 +140,111 @@ func TestCredentialsAreSelectedLikeInTheKubelet(t *testing.T) {
 	} {
 		repository, err := name.NewRepository(image)
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(findCredentials(config, repository)).To(HaveField("Username", user), image)
+		g.Expect(findCredentials(newSecret(config), repository)).To(HaveField("Username", user), image)
 	}
-	_, err := findCredentials([]byte(`{"auths": hunter2}`), name.Repository{})
+	_, err := findCredentials(newSecret([]byte(`{"auths": hunter2}`)), name.Repository{})
 	g.Expect(err).To(MatchError(And(ContainSubstring("kubectl create secret docker-registry"), Not(ContainSubstring("hunter2")))))
+}
+
+func TestADockercfgFileHasNoEnclosingKey(t *testing.T) {
+	g := NewWithT(t)
+	repository, err := name.NewRepository("registry.example.svc:5000/shop/web")
+	g.Expect(err).NotTo(HaveOccurred())
+	config := []byte(`{"10.0.0.9:5000": {"auth": "b3RoZXI6cHc="}, "registry.example.svc:5000": {"auth": "PHRva2VuPjpqd3Q="}}`)
+	g.Expect(findCredentials(newSecret(config), repository)).To(And(HaveField("Username", "<token>"), HaveField("Password", "jwt")))
+	for _, invalid := range []string{``, `{}`, `{"auths": {}}`, `{"credsStore": "desktop"}`} {
+		g.Expect(findCredentials(newSecret([]byte(invalid)), repository)).Error().To(MatchError(ContainSubstring("Secret pull has no valid")), invalid)
+	}
+}
+
+func TestTagListsAreSharedOnlyWithTheSameCredentials(t *testing.T) {
+	g := NewWithT(t)
+	server, c, clock := setUp(t)
+	server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+		_, password, _ := r.BasicAuth()
+		if password != "right" {
+			w.Header().Set("WWW-Authenticate", `Basic realm="registry"`)
+			w.WriteHeader(http.StatusUnauthorized)
+		}
+		return password != "right"
+	})
+	config := func(password string) []byte {
+		return fmt.Appendf(nil, `{"auths":{%q:{"username":"robot","password":%q}}}`, server.Host, password)
+	}
+	g.Expect(listTags(t, c, server, config("right"))).To(HaveLen(1))
+	server.AddTags("web", "1.0.1")
+	requests := server.Requests()
+	g.Expect(listTags(t, c, server, config("right"))).To(HaveLen(1))
+	g.Expect(server.Requests()).To(Equal(requests))
+	for _, other := range [][]byte{nil, config("wrong")} {
+		g.Expect(listTags(t, c, server, other)).Error().To(HaveField("Reason", candorv1alpha1.ReasonRegistryUnauthorized))
+	}
+	clock.Step(tagsTTL)
+	g.Expect(listTags(t, c, server, config("right"))).To(HaveLen(2))
+}
+
+func TestAThrottledPageIsRequestedAgain(t *testing.T) {
+	for _, refusals := range []int32{maxPageRetries, maxPageRetries + 1} {
+		g := NewWithT(t)
+		server, c, _ := setUp(t)
+		c.pageRetryDelay = 0
+		for i := range 1200 {
+			server.AddTags("web", fmt.Sprint("1.0.", i))
+		}
+		var attempts atomic.Int32
+		server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+			isThrottled := r.FormValue("last") != "" && attempts.Add(1) <= refusals
+			if isThrottled {
+				w.WriteHeader(http.StatusTooManyRequests)
+			}
+			return isThrottled
+		})
+		if refusals > maxPageRetries {
+			g.Expect(listTags(t, c, server, nil)).Error().To(HaveField("Reason", candorv1alpha1.ReasonRegistryRateLimited))
+		} else {
+			g.Expect(listTags(t, c, server, nil)).To(HaveLen(1200))
+		}
+		g.Expect(attempts.Load()).To(BeEquivalentTo(maxPageRetries + 1))
+	}
+}
+
+func TestATagIsResolvedWithGetIfHeadHasNoDigest(t *testing.T) {
+	for _, status := range []int{http.StatusOK, http.StatusMethodNotAllowed} {
+		g := NewWithT(t)
+		server, c, _ := setUp(t)
+		image, err := server.Push("web", "1.0.1", registryserver.Image{})
+		g.Expect(err).NotTo(HaveOccurred())
+		server.Intercept(func(w http.ResponseWriter, r *http.Request) bool {
+			if r.Method == http.MethodHead {
+				w.Header().Set("Content-Type", "application/vnd.oci.image.manifest.v1+json")
+				w.Header().Set("Content-Length", "100")
+				w.WriteHeader(status)
+			}
+			return r.Method == http.MethodHead
+		})
+		repository, err := c.Open(image, PullSecret{})
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(repository.Resolve(t.Context(), "1.0.1")).To(Equal(image.Digest))
+		g.Expect(repository.Resolve(t.Context(), "9.9.9")).To(BeEmpty())
+	}
+}
+
+func TestTheMirrorWithTheLongestSourceIsUsed(t *testing.T) {
+	g := NewWithT(t)
+	mirrors, err := ParseMirrors("docker.io=mirror.example.com/hub/, Quay.io=mirror.example.com:8443, quay.io/shop=shop.example.com/images,")
+	g.Expect(err).NotTo(HaveOccurred())
+	for image, want := range map[string]string{
+		"nginx": "mirror.example.com/hub/library/nginx", "quay.io/shop/web": "shop.example.com/images/web",
+		"quay.io/shopping/web": "mirror.example.com:8443/shopping/web", "quay.io.example.org/web": "quay.io.example.org/web",
+	} {
+		repository, err := name.NewRepository(image)
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(mirrors.resolve(repository)).To(HaveField("Name()", want))
+	}
+	for _, invalid := range []string{
+		"docker.io", "docker.io=", "hub=a.example", "*.io=a.example", "docker.io=https://a.example", "docker.io=user:hunter2@a.example",
+		"docker.io=a.example/Hub", "docker.io=a.example,index.docker.io=b.example",
+	} {
+		g.Expect(ParseMirrors(invalid)).Error().To(MatchError(Not(ContainSubstring("hunter2"))), invalid)
+	}
 }

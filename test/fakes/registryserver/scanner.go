@@ -32,12 +32,12 @@ func (s *Server) Report(namespace, kind, name, container string, artifact candor
 }
 
 // ScanJobs writes the missing reports about the containers of a namespace's Jobs. Like Trivy Operator, it reports no tag for an image
-// that is referenced by digest.
+// that is referenced by digest, and scans only one image of a Job, because the others wait in vain for the lock of Trivy's cache.
 func (s *Server) ScanJobs(ctx context.Context, c client.Client, namespace string) error {
 	var jobs batchv1.JobList
 	errs := []error{c.List(ctx, &jobs, client.InNamespace(namespace))}
 	for _, job := range jobs.Items {
-		for _, container := range job.Spec.Template.Spec.Containers {
+		for _, container := range job.Spec.Template.Spec.Containers[:1] {
 			repository, digest, _ := strings.Cut(strings.TrimPrefix(container.Image, s.Host+"/"), "@")
 			report := s.Report(namespace, "Job", job.Name, container.Name, candorv1alpha1.Artifact{Repository: repository, Digest: digest})
 			if report != nil {

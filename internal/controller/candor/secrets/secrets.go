@@ -31,6 +31,8 @@ const (
 	maxSecrets = 1024
 	// maxValueBytes is the maximum length of a URL, signing key or token.
 	maxValueBytes = 8 << 10
+	// maxPullSecretBytes is larger, because OpenShift repeats a token for each name of its registry.
+	maxPullSecretBytes = 32 << 10
 )
 
 // SecretRecheck is how often signal receiver credentials and misconfigured sinks are rechecked. Polling is necessary because Candor does
@@ -96,8 +98,12 @@ func (s *Secrets) Read(ctx context.Context, name types.NamespacedName, keys ...s
 	}
 	values := map[string][]byte{}
 	for _, key := range keys {
-		if len(secret.Data[key]) > maxValueBytes {
-			secretErr := &SecretError{fmt.Sprintf("The value of key %s in Secret %s exceeds %d KiB.", key, name.Name, maxValueBytes>>10)}
+		limit := maxValueBytes
+		if key == corev1.DockerConfigJsonKey || key == corev1.DockerConfigKey {
+			limit = maxPullSecretBytes
+		}
+		if len(secret.Data[key]) > limit {
+			secretErr := &SecretError{fmt.Sprintf("The value of key %s in Secret %s exceeds %d KiB.", key, name.Name, limit>>10)}
 			s.cache.Add(cacheKey, secretErr, secretErrorTTL)
 			return nil, secretErr
 		}

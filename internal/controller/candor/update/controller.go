@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	lru "k8s.io/apimachinery/pkg/util/cache"
@@ -35,6 +34,7 @@ import (
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/fixes/registry"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/sizedcache"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=imageupdates/status,verbs=update
@@ -54,7 +54,8 @@ type Reconciler struct {
 	Clock    clock.PassiveClock
 	Metrics  *Metrics
 
-	slots scanSlots
+	slots   scanSlots
+	results *sizedcache.Cache[resultKey, scanResult]
 	// images maps namespaces to the []reportedImage in their reports.
 	images *lru.LRUExpireCache
 }
@@ -72,9 +73,11 @@ func (r *Reconciler) Sync(ctx context.Context, u *candorv1alpha1.ImageUpdate) (l
 		return lifecycle.SyncResult{}, lifecycle.ErrPending
 	}
 	if !imageupdate.IsVersioned(u.Spec.Image.Tag) {
-		err := r.withdraw(ctx, u) // the digest may have run under a version tag before
-		u.Status.Candidates, u.Status.RegistryCheck = nil, nil
-		return conclude(u, notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))), err
+		if isPinned, err := r.isPinned(ctx, u); err != nil {
+			return lifecycle.SyncResult{}, err
+		} else if !isPinned {
+			return r.skipUnversioned(ctx, u)
+		}
 	}
 	if !isScanRunning(u) {
 		if err := r.searchRegistry(ctx, u, p.Spec.Fixes); err != nil {
@@ -123,6 +126,15 @@ func conclude(u *candorv1alpha1.ImageUpdate, result lifecycle.SyncResult) lifecy
 	return result
 }
 
+// skipUnversioned handles an image that can have no candidates. Its digest may have run under a version tag before.
+func (r *Reconciler) skipUnversioned(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+	err := r.withdraw(ctx, u)
+	u.Status.Candidates, u.Status.RegistryCheck = nil, nil
+	result := notReady(candorv1alpha1.ReasonTagNotVersioned, describeUnversioned(u.Spec.Image))
+	result.PollAfter = searchInterval // pinning the running digest does not change the ImageUpdate
+	return conclude(u, result), err
+}
+
 // retire withdraws the proposal, and deletes u once it has been obsolete for a while and its pull request is closed.
 func (r *Reconciler) retire(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
 	if err := r.withdraw(ctx, u); err != nil {
@@ -151,7 +163,7 @@ func (r *Reconciler) withdraw(ctx context.Context, u *candorv1alpha1.ImageUpdate
 	if isScanRunning(u) {
 		u.Status.Scan.EndTime, u.Status.Scan.InputsHash = metav1.NewTime(r.Clock.Now()), ""
 	}
-	if err := r.deleteJob(ctx, u); !apierrors.IsForbidden(err) { // the garbage collector deletes the Job with its owner
+	if err := r.deleteJobs(ctx, u); !isRefused(err) { // the garbage collector deletes the Jobs with their owner
 		return err
 	}
 	return nil
@@ -182,9 +194,12 @@ func describeVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) li
 		result.Reason, result.Message = candorv1alpha1.ReasonProposed, imageupdate.Describe(u)
 	case search != nil && search.Status != metav1.ConditionTrue:
 		result.Status, result.Reason, result.Message = metav1.ConditionFalse, search.Reason, search.Message
+	case slices.ContainsFunc(u.Status.Candidates, imageupdate.HasFailedScan):
+		result.Status, result.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonScanIncomplete
+		result.Message = verdicts + " " + imageupdate.ExplainFailedScan(u.Status.Candidates)
 	case hasVerdict(u, candorv1alpha1.VerdictUnknown):
 		result.Status, result.Reason = metav1.ConditionFalse, candorv1alpha1.ReasonScanIncomplete
-		result.Message = verdicts + " Check Trivy Operator's log, and then set the " + candorv1alpha1.AnnotationRetry + " annotation to a new value."
+		result.Message = verdicts + " Compare the images yourself, or wait for a newer tag."
 	case search != nil:
 		result.Message = strings.TrimSpace(verdicts + " " + search.Message)
 	}
@@ -194,6 +209,7 @@ func describeVerdicts(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) li
 // SetupWithManager registers the imageupdate controller.
 func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
 	r.images = lru.NewLRUExpireCacheWithClock(maxCachedNamespaces, r.Clock)
+	r.results = sizedcache.New[resultKey, scanResult](maxResultBytes)
 	updatesIn := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.ImageUpdateList{}, client.InNamespace(o.GetNamespace()))
 	}

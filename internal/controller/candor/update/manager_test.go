@@ -31,8 +31,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/app"
-	"github.com/candor-dev/candor/internal/plugin"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/internal/plugin"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/registryserver"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
@@ -56,6 +56,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	EnforceDefaultTimeoutsWhenUsingContexts()
 	cluster = suite.Start(ctx)
 	Expect(cluster.InstallTrivyCRDs(ctx)).To(Succeed())
+	installAdmissionPolicy(ctx)
 	background, stop := context.WithCancel(context.Background())
 	DeferCleanup(stop)
 	clock, requests, options, sinks = suite.NewRunningClock(background), kube.NewCounter(), suite.NewOptions(), sinkserver.Start(sinkserver.Options{})
@@ -115,8 +116,13 @@ func (t team) pushImage(tag string, image registryserver.Image) candorv1alpha1.A
 }
 
 // run creates a workload or replaces its report.
-func (t team) run(ctx context.Context, name string, image candorv1alpha1.Artifact) {
+func (t team) run(ctx context.Context, name string, image candorv1alpha1.Artifact, change ...func(*appsv1.StatefulSet)) {
 	workload, report := builder.StatefulSet(t.name, name), t.registry.Report(t.name, "StatefulSet", name, "app", image)
+	builder.UpdatedAt(clock.Now().Add(-time.Second))(report)
+	workload.Spec.Template.Spec.Containers[0].Name = "app"
+	for _, c := range change {
+		c(workload)
+	}
 	workload.Spec.Template.Spec.ServiceAccountName = "puller"
 	Expect(client.IgnoreAlreadyExists(cluster.Client.Create(ctx, workload))).To(Succeed())
 	Expect(client.IgnoreNotFound(cluster.Client.Delete(ctx, report.DeepCopy()))).To(Succeed())
@@ -212,8 +218,8 @@ var _ = Describe("An ImageUpdate", func() {
 		t.push("2.0.0")
 		t.run(ctx, "web", image)
 		t.run(ctx, "api", image)
-		Eventually(t.jobs).WithContext(ctx).Should(ConsistOf(HaveField("Spec.Template.Spec", And(
-			HaveField("ServiceAccountName", "puller"), HaveField("Containers", HaveLen(3))))))
+		Eventually(t.jobs).WithContext(ctx).Should(And(HaveLen(3), HaveEach(HaveField("Spec.Template.Spec", And(
+			HaveField("ServiceAccountName", "puller"), HaveField("Containers", HaveLen(1)))))))
 		const proposal = "web 1.0.0 → 1.0.1 removes 2 vulnerabilities and adds none."
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
 		Expect(message).To(Equal(proposal))
@@ -302,13 +308,18 @@ var _ = Describe("An ImageUpdate", func() {
 		t.pushImage("1.0.1", registryserver.Image{})
 		t.pushImage("1.0.2", registryserver.Image{OS: "alpine", IsBroken: true})
 		t.run(ctx, "web", image)
-		Eventually(t.jobs).WithContext(ctx).Should(HaveLen(1))
+		Eventually(t.jobs).WithContext(ctx).Should(HaveLen(3))
 		t.waitFor(ctx, image, candorv1alpha1.ReasonScanning, 0)
 		fence(ctx)
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonScanIncomplete, 5*time.Minute)
 		Expect(message).To(HavePrefix("The scanner wrote no complete report about 1.0.2. The scanner detected no operating system in 1.0.1"))
 		Expect(u.Status).To(And(HaveField("State", candorv1alpha1.UpdateUnknown), HaveField("Proposal", BeNil())))
+		Expect(message).To(And(ContainSubstring("probably could not pull the image"), HaveSuffix("logs deployment/trivy-operator")))
 		Eventually(t.jobs).WithContext(ctx).Should(BeEmpty())
+
+		By("repeating only the failed scan within the hour")
+		clock.Step(31 * time.Minute)
+		Eventually(t.jobs).WithContext(ctx).Should(ConsistOf(scanOf(u.Status.Candidates[0].Digest)))
 	})
 
 	It("requests a scan again that could not start, and cancels it if the tag is no longer a version", func(ctx SpecContext) {
@@ -317,13 +328,13 @@ var _ = Describe("An ImageUpdate", func() {
 		image := t.push("1.0.0", "CVE-2099-1")
 		t.pushImage("1.0.1", registryserver.Image{IsBroken: true})
 		t.run(ctx, "web", image)
-		Eventually(t.jobs).WithContext(ctx).Should(HaveLen(1))
+		Eventually(t.jobs).WithContext(ctx).Should(HaveLen(2))
 		first := t.jobs(ctx)[0].Name
 		running.Stop()
 		t.deleteJobs(ctx)
 		clock.Step(time.Hour)
 		restart(ctx, nil)
-		Eventually(t.jobs).WithContext(ctx).Should(ConsistOf(HaveField("Name", Not(Equal(first)))))
+		Eventually(t.jobs).WithContext(ctx).Should(And(HaveLen(2), HaveEach(HaveField("Name", Not(Equal(first))))))
 		image.Tag = ""
 		t.run(ctx, "web", image)
 		u, message := t.waitFor(ctx, image, candorv1alpha1.ReasonTagNotVersioned, 0)
@@ -332,7 +343,7 @@ var _ = Describe("An ImageUpdate", func() {
 		Expect(t.jobs(ctx)).To(BeEmpty())
 	})
 
-	It("creates one Job even if the manager stops after each write", func(ctx SpecContext) {
+	It("creates one Job for each image even if the manager stops after each write", func(ctx SpecContext) {
 		t := newTeam(ctx)
 		t.allowScans(ctx)
 		image := t.push("1.0.0", "CVE-2099-1")
@@ -371,7 +382,7 @@ var _ = Describe("An ImageUpdate", func() {
 			Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
 			Expect(cluster.Client.Get(ctx, client.ObjectKey{Namespace: t.name, Name: imageupdate.Name(image)}, u)).To(Succeed())
 		}
-		Expect(created.Load()).To(BeEquivalentTo(1))
+		Expect(created.Load()).To(BeEquivalentTo(2))
 		Expect(t.jobs(ctx)).To(BeEmpty())
 	})
 })

@@ -47,18 +47,33 @@ func (r *Reconciler) reportType() findings.ReportType {
 	return reportType
 }
 
-// readScanReports returns the reports about the scan's Job, keyed by container. It skips a report that names another digest, for example
+// readScanReports returns the reports about the scan's Jobs, keyed by container. It skips a report that names another digest, for example
 // because an admission webhook replaced the image.
 func (r *Reconciler) readScanReports(ctx context.Context, u *candorv1alpha1.ImageUpdate) (map[string]*findings.Report, error) {
-	reports, err := r.Cluster.Reports(ctx, r.reportType(), u.Namespace, reader.Ref{Kind: jobKind, Name: u.Status.Scan.Job})
 	images, byContainer := imageupdate.Containers(u), map[string]*findings.Report{}
-	for _, report := range reports {
-		image, isRequested := images[report.Subject.Container]
-		if isRequested && (report.IsPartial || image.Digest == "" || image.Digest == report.Artifact.Digest) {
-			byContainer[report.Subject.Container] = r.annotate(report)
+	for _, job := range jobsOf(u) {
+		reports, err := r.Cluster.Reports(ctx, r.reportType(), u.Namespace, reader.Ref{Kind: jobKind, Name: job})
+		if err != nil {
+			return nil, err
+		}
+		for _, report := range reports {
+			image, isRequested := images[report.Subject.Container]
+			if isRequested && (report.IsPartial || image.Digest == "" || image.Digest == report.Artifact.Digest) {
+				byContainer[report.Subject.Container] = &report
+			}
 		}
 	}
-	return byContainer, err
+	return byContainer, nil
+}
+
+// readFirstRunningReport returns the first report about a workload that runs u's image, or nil.
+func (r *Reconciler) readFirstRunningReport(ctx context.Context, u *candorv1alpha1.ImageUpdate) (*findings.Report, error) {
+	for _, container := range u.Spec.Containers {
+		if report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image); report != nil || err != nil {
+			return report, err
+		}
+	}
+	return nil, nil
 }
 
 // readRunningReport returns the report about a workload's container if a revision that counts has the image. Otherwise, it returns nil.
@@ -70,16 +85,21 @@ func (r *Reconciler) readRunningReport(
 	})
 	for _, report := range view.Reports() {
 		if imageupdate.Name(report.Artifact) == imageupdate.Name(image) {
-			return r.annotate(report), err
+			return r.annotate(&report), err
 		}
 	}
 	return nil, err
 }
 
-func (r *Reconciler) annotate(report findings.Report) *findings.Report {
-	report.Entries = slices.Clone(report.Entries)
-	r.Exploits.Get().AnnotateEntries(report.Entries, nil)
-	return &report
+// annotate returns a copy of report that has exploit data, or nil if report is nil.
+func (r *Reconciler) annotate(report *findings.Report) *findings.Report {
+	if report == nil {
+		return nil
+	}
+	annotated := *report
+	annotated.Entries = slices.Clone(report.Entries)
+	r.Exploits.Get().AnnotateEntries(annotated.Entries, nil)
+	return &annotated
 }
 
 // newBaseline applies the policies and Suppressions to the report about the running image, which may be nil. An ID is wanted if any of the
@@ -121,10 +141,7 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 			tags, byTag[tag] = append(tags, tag), append(byTag[tag], other)
 		}
 	}
-	var current *findings.Report
-	for i := 0; i < len(u.Spec.Containers) && current == nil && err == nil; i++ {
-		current, err = r.readRunningReport(ctx, u.Namespace, u.Spec.Containers[i], u.Spec.Image)
-	}
+	current, err := r.readFirstRunningReport(ctx, u)
 	if current == nil { // the proposal stays during a rescan
 		return err
 	}
@@ -133,7 +150,7 @@ func (r *Reconciler) proposeRunningImage(ctx context.Context, u *candorv1alpha1.
 		return err
 	}
 	var running candorv1alpha1.ImageUpdateStatus
-	for _, tag := range imageupdate.NewerTags(u.Spec.Image.Tag, tags, scope) {
+	for _, tag := range imageupdate.NewerTags(u.Spec.Image, tags, scope) {
 		for _, other := range byTag[tag] {
 			workload, report, err := r.readWorkloadReport(ctx, other)
 			if err != nil {

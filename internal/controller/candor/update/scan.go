@@ -6,12 +6,14 @@ package update
 import (
 	"context"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
+	"strings"
+	"sync"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,17 +21,16 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/fault"
-	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
 const (
-	// scanTimeout is how long Candor waits for reports. Trivy Operator writes neither a report nor an error if a scan fails.
+	// scanTimeout is how long Candor waits for reports. The scanner writes neither a report nor an error if a scan fails.
 	scanTimeout = 15 * time.Minute
-	// rescanDelay is the time until a scan with an Unknown verdict is repeated.
-	rescanDelay = 24 * time.Hour
+	// failedScanDelay is the time from the end of a failed scan until it is repeated.
+	failedScanDelay = 30 * time.Minute
 	// blockedRecheck is the time until Candor checks again whether a Role, quota or Secret has been fixed.
 	blockedRecheck = 2 * time.Minute
 	// waitRecheck is the time until Candor checks again whether a scan can start.
@@ -51,32 +52,64 @@ func hasVerdict(u *candorv1alpha1.ImageUpdate, verdict candorv1alpha1.Verdict) b
 	return slices.ContainsFunc(u.Status.Candidates, func(c candorv1alpha1.Candidate) bool { return c.Verdict == verdict })
 }
 
+// jobsOf returns the Jobs of the most recent scan that have not been deleted.
+func jobsOf(u *candorv1alpha1.ImageUpdate) []string {
+	switch scan := u.Status.Scan; {
+	case scan == nil || scan.Job == "":
+		return nil
+	case len(scan.Jobs) == 0: // earlier versions put all images in one Job
+		return []string{scan.Job}
+	default:
+		return scan.Jobs
+	}
+}
+
 // syncScan advances the scan by one step, and reports whether all candidates have a current verdict. Each step is stored before the next
-// one starts: the Job's name before the Job is created, and the verdicts before it is deleted. A restart therefore repeats no scan.
+// one starts: the Jobs' names before the Jobs are created, and the verdicts before they are deleted. A restart therefore repeats no scan.
 func (r *Reconciler) syncScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, bool, error) {
 	if isScanRunning(u) {
 		return r.continueScan(ctx, u)
 	}
-	if err := r.deleteJob(ctx, u); err != nil {
+	if err := r.deleteJobs(ctx, u); err != nil {
 		result, err := describeRefusal(u, err)
 		return result, false, err
 	}
-	if len(imageupdate.Containers(u)) == 0 {
-		return lifecycle.SyncResult{}, true, nil
-	}
-	if last := u.Status.Scan; last != nil && last.InputsHash == imageupdate.ScanHash(u) && !hasVerdict(u, "") {
-		if !hasVerdict(u, candorv1alpha1.VerdictUnknown) {
-			return lifecycle.SyncResult{}, true, nil
-		} else if remaining := last.EndTime.Add(rescanDelay).Sub(r.Clock.Now()); remaining > 0 {
-			return lifecycle.SyncResult{PollAfter: remaining}, true, nil
+	var due []string
+	var pollAfter time.Duration
+	for _, c := range u.Status.Candidates {
+		switch remaining, isNeeded := timeUntilScan(u, c, r.Clock.Now()); {
+		case isNeeded && remaining > 0:
+			pollAfter = lifecycle.Earliest(pollAfter, remaining)
+		case isNeeded:
+			due = append(due, imageupdate.ContainerFor(c))
 		}
 	}
-	result, err := r.reserveScan(ctx, u)
+	if len(due) == 0 {
+		return lifecycle.SyncResult{PollAfter: pollAfter}, true, nil
+	}
+	result, err := r.reserveScan(ctx, u, due)
 	return result, false, err
 }
 
-// reserveScan records a scan if its Job can be created and deleted, and if the limits allow it.
-func (r *Reconciler) reserveScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, error) {
+// timeUntilScan returns the time until a candidate needs another verdict. The boolean is false if its verdict does not expire.
+func timeUntilScan(u *candorv1alpha1.ImageUpdate, c candorv1alpha1.Candidate, now time.Time) (time.Duration, bool) {
+	switch {
+	case c.MissingPlatforms != "":
+		return 0, false
+	case c.Verdict == "" || !imageupdate.IsScanCurrent(u):
+		return 0, true
+	case imageupdate.HasFailedScan(c):
+		return u.Status.Scan.EndTime.Add(failedScanDelay).Sub(now), true
+	case c.Verdict == candorv1alpha1.VerdictUnknown:
+		return u.Status.Scan.EndTime.Add(resultTTL).Sub(now), true
+	default:
+		return 0, false
+	}
+}
+
+// reserveScan records a scan for the candidates with the given containers, if its Jobs can be created and deleted, and if the limits allow
+// it. An image that has a recent result gets no Job.
+func (r *Reconciler) reserveScan(ctx context.Context, u *candorv1alpha1.ImageUpdate, due []string) (lifecycle.SyncResult, error) {
 	now := r.Clock.Now()
 	if isFree, err := r.slots.acquire(ctx, r.Client, u, now); !isFree || err != nil {
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && isRefusal(ready.Reason) {
@@ -84,22 +117,45 @@ func (r *Reconciler) reserveScan(ctx context.Context, u *candorv1alpha1.ImageUpd
 		}
 		return scanning("The candidates are waiting for other scans to end.", waitRecheck), err
 	}
-	name := imageupdate.JobPrefix + imageupdate.Hash(u.Name, now.String())
-	job, err := r.buildJob(ctx, u, name)
-	if err == nil {
-		err = r.Client.Create(ctx, job, client.DryRunAll, uncached)
-	}
-	if err == nil {
-		err = client.IgnoreNotFound(r.Client.Delete(ctx, job, withDependents, client.DryRunAll, uncached))
-	}
+	jobs, err := r.planJobs(ctx, u, append([]string{imageupdate.CurrentContainer}, due...), imageupdate.Hash(u.Name, now.String()))
 	if err != nil {
 		r.slots.release(u)
 		return describeRefusal(u, err)
 	}
-	u.Status.Scan = &candorv1alpha1.CandidateScan{Job: name, StartTime: metav1.NewTime(now), InputsHash: imageupdate.ScanHash(u)}
-	return scanningJob(u, time.Second), nil
+	clearVerdicts(u, due)
+	u.Status.Scan = &candorv1alpha1.CandidateScan{Jobs: jobs, StartTime: metav1.NewTime(now), InputsHash: imageupdate.ScanHash(u)}
+	if len(jobs) == 0 {
+		return scanning("Candor is comparing the reports from earlier scans.", time.Second), nil
+	}
+	u.Status.Scan.Job = jobs[0]
+	return scanningJobs(u, time.Second), nil
 }
 
+// planJobs returns the names of the Jobs for those containers that have no recent result, after a dry run of each.
+func (r *Reconciler) planJobs(ctx context.Context, u *candorv1alpha1.ImageUpdate, containers []string, scanID string) ([]string, error) {
+	stored, err := r.openResults(ctx, u)
+	if err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, container := range containers {
+		if _, isReusable := stored.get(container); isReusable {
+			continue
+		}
+		job := imageupdate.NewJob(u, imageupdate.JobName(scanID, container), stored.workload.pod)
+		names = append(names, job.Name)
+		if err := r.Client.Create(ctx, job, client.DryRunAll, uncached); err != nil {
+			return nil, err
+		}
+		if err := r.Client.Delete(ctx, job, withDependents, client.DryRunAll, uncached); client.IgnoreNotFound(err) != nil {
+			return nil, err
+		}
+	}
+	return names, nil
+}
+
+// continueScan ends the scan once all reports have arrived or the time is up. A scan that an earlier version started has no list of Jobs,
+// so it ends at once, and the images that still lack a report get their own Jobs.
 func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) (lifecycle.SyncResult, bool, error) {
 	r.slots.release(u) // the cache now counts the scan
 	scan, now := u.Status.Scan, r.Clock.Now()
@@ -107,88 +163,97 @@ func (r *Reconciler) continueScan(ctx context.Context, u *candorv1alpha1.ImageUp
 	if err != nil {
 		return lifecycle.SyncResult{}, false, err
 	}
-	isComplete, remaining := len(reports) == len(imageupdate.Containers(u)), scan.StartTime.Add(scanTimeout).Sub(now)
-	if !isComplete && remaining > 0 {
-		if err := r.ensureJob(ctx, u); err != nil {
-			result, err := describeRefusal(u, err) // the scan stays, because an earlier request may have created the Job
+	waiting := slices.DeleteFunc(slices.Clone(scan.Jobs), func(job string) bool { return reports[imageupdate.ContainerOf(job)] != nil })
+	if remaining := scan.StartTime.Add(scanTimeout).Sub(now); len(waiting) > 0 && remaining > 0 {
+		if err := r.ensureJobs(ctx, u, waiting); err != nil {
+			result, err := describeRefusal(u, err) // the scan stays, because an earlier request may have created a Job
 			return result, false, err
 		}
-		return scanningJob(u, remaining), false, nil
+		return scanningJobs(u, remaining), false, nil
 	}
-	if exists, err := r.hasJob(ctx, u); err != nil {
+	for _, job := range waiting {
+		if exists, err := r.hasJob(ctx, u, job); err != nil {
+			return lifecycle.SyncResult{}, false, err
+		} else if exists { // otherwise, the scanner was never asked
+			reports[imageupdate.ContainerOf(job)] = nil
+		}
+	}
+	if len(scan.Jobs) == 0 && scan.Job != "" {
+		clearVerdicts(u, slices.Collect(maps.Keys(imageupdate.Containers(u)))) // earlier versions kept them during a scan
+	}
+	if err := r.judge(ctx, u, reports); err != nil {
 		return lifecycle.SyncResult{}, false, err
-	} else if !exists && !isComplete { // the scanner was never asked
-		scan.EndTime, scan.InputsHash = metav1.NewTime(now), ""
-		return scanning("The scan did not start, and is requested again.", time.Second), false, nil
-	}
-	baseline, err := r.newBaseline(ctx, u, reports[imageupdate.CurrentContainer])
-	if err != nil {
-		return lifecycle.SyncResult{}, false, err
-	}
-	for i, c := range u.Status.Candidates {
-		u.Status.Candidates[i] = baseline.Judge(c, reports[imageupdate.ContainerFor(c)])
 	}
 	scan.EndTime = metav1.NewTime(now)
-	r.Metrics.countScan(isComplete)
+	if len(reports) > 0 {
+		r.Metrics.countScan(len(waiting) == 0)
+	}
+	if hasVerdict(u, "") {
+		return scanning("Some images have no current report, so their scans are requested again.", time.Second), false, nil
+	}
 	return lifecycle.SyncResult{PollAfter: time.Second}, true, nil
 }
 
-func (r *Reconciler) hasJob(ctx context.Context, u *candorv1alpha1.ImageUpdate) (bool, error) {
-	_, exists, err := r.Cluster.Object(ctx, u.Namespace, reader.Ref{Kind: jobKind, Name: u.Status.Scan.Job})
+// clearVerdicts removes the verdicts of the candidates that have the given containers.
+func clearVerdicts(u *candorv1alpha1.ImageUpdate, containers []string) {
+	for i, c := range u.Status.Candidates {
+		if slices.Contains(containers, imageupdate.ContainerFor(c)) {
+			u.Status.Candidates[i] = candorv1alpha1.Candidate{Tag: c.Tag, Digest: c.Digest}
+		}
+	}
+}
+
+func (r *Reconciler) hasJob(ctx context.Context, u *candorv1alpha1.ImageUpdate, name string) (bool, error) {
+	_, exists, err := r.Cluster.Object(ctx, u.Namespace, reader.Ref{Kind: jobKind, Name: name})
 	return exists, err
 }
 
-// ensureJob creates the Job of a running scan if it does not exist.
-func (r *Reconciler) ensureJob(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
-	if exists, err := r.hasJob(ctx, u); exists || err != nil {
-		return err
+// ensureJobs creates those of the named Jobs that do not exist.
+func (r *Reconciler) ensureJobs(ctx context.Context, u *candorv1alpha1.ImageUpdate, names []string) error {
+	readWorkload := sync.OnceValues(func() (workload, error) { return r.readFirstWorkload(ctx, u) })
+	for _, name := range names {
+		if exists, err := r.hasJob(ctx, u, name); err != nil {
+			return err
+		} else if exists {
+			continue
+		}
+		w, err := readWorkload()
+		if err != nil {
+			return err
+		}
+		if err := r.Client.Create(ctx, imageupdate.NewJob(u, name, w.pod), uncached); client.IgnoreAlreadyExists(err) != nil {
+			return err
+		}
 	}
-	job, err := r.buildJob(ctx, u, u.Status.Scan.Job)
-	if err != nil {
-		return err
-	}
-	return client.IgnoreAlreadyExists(r.Client.Create(ctx, job, uncached))
-}
-
-// deleteJob deletes the Job of a scan that has ended. Trivy Operator's reports are deleted with it.
-func (r *Reconciler) deleteJob(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
-	if u.Status.Scan == nil || u.Status.Scan.Job == "" {
-		return nil
-	}
-	job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: u.Namespace, Name: u.Status.Scan.Job}}
-	if err := r.Client.Delete(ctx, job, withDependents, uncached); client.IgnoreNotFound(err) != nil {
-		return err
-	}
-	u.Status.Scan.Job = ""
 	return nil
 }
 
-// buildJob reads the credentials' names from the first workload that still exists.
-func (r *Reconciler) buildJob(ctx context.Context, u *candorv1alpha1.ImageUpdate, name string) (*batchv1.Job, error) {
-	for _, container := range u.Spec.Containers {
-		resource := reader.Ref{Kind: container.Kind, Name: container.Name}
-		if _, hasTemplate := findings.WorkloadKinds[resource.Kind]; !hasTemplate {
-			report, err := r.readRunningReport(ctx, u.Namespace, container, u.Spec.Image)
-			if err != nil {
-				return nil, err
-			} else if report == nil {
-				continue
-			}
-			resource = reader.Ref{Kind: report.Subject.Kind, Name: report.Subject.Name}
-		}
-		if pod, exists, err := r.Cluster.ReadPodSpec(ctx, u.Namespace, resource); exists || err != nil {
-			return imageupdate.NewJob(u, name, pod), err
+// deleteJobs deletes the Jobs of a scan that has ended. The scanner's reports are deleted with them.
+func (r *Reconciler) deleteJobs(ctx context.Context, u *candorv1alpha1.ImageUpdate) error {
+	for _, name := range jobsOf(u) {
+		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: u.Namespace, Name: name}}
+		if err := r.Client.Delete(ctx, job, withDependents, uncached); client.IgnoreNotFound(err) != nil {
+			return err
 		}
 	}
-	return imageupdate.NewJob(u, name, corev1.PodSpec{}), nil
+	if u.Status.Scan != nil {
+		u.Status.Scan.Job, u.Status.Scan.Jobs = "", nil
+	}
+	return nil
 }
 
 func scanning(message string, pollAfter time.Duration) lifecycle.SyncResult {
 	return lifecycle.SyncResult{Status: metav1.ConditionUnknown, Reason: candorv1alpha1.ReasonScanning, Message: message, PollAfter: pollAfter}
 }
 
-func scanningJob(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) lifecycle.SyncResult {
-	return scanning(fmt.Sprintf("Candor is waiting for Trivy Operator's reports about Job %s.", u.Status.Scan.Job), pollAfter)
+func scanningJobs(u *candorv1alpha1.ImageUpdate, pollAfter time.Duration) lifecycle.SyncResult {
+	jobs := strings.Join(u.Status.Scan.Jobs, ", ")
+	return scanning(fmt.Sprintf("Candor is waiting for %s's reports about these Jobs: %s.", imageupdate.Scanner.Name, jobs), pollAfter)
+}
+
+// isRefused reports whether RBAC, a quota or an admission policy rejected a request.
+func isRefused(err error) bool {
+	return apierrors.IsForbidden(err) || apierrors.IsInvalid(err) || apierrors.IsBadRequest(err)
 }
 
 func isRefusal(reason string) bool {
@@ -203,7 +268,7 @@ var (
 
 // describeRefusal converts an error that a user must fix to a result. It returns other errors unchanged.
 func describeRefusal(u *candorv1alpha1.ImageUpdate, err error) (lifecycle.SyncResult, error) {
-	if !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) && !apierrors.IsBadRequest(err) {
+	if !isRefused(err) {
 		return lifecycle.SyncResult{}, fmt.Errorf("managing the Job for a scan: %w", err)
 	}
 	// Each attempt has another name, which would cause a status update.

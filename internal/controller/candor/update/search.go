@@ -13,14 +13,11 @@ import (
 	"sync"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/fault"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/fixes/imageupdate"
@@ -40,71 +37,80 @@ const (
 func (r *Reconciler) searchRegistry(ctx context.Context, u *candorv1alpha1.ImageUpdate, fixes *candorv1alpha1.Fixes) error {
 	secret, now := ptr.Deref(fixes.RegistrySecretRef, candorv1alpha1.SecretReference{}).Name, r.Clock.Now()
 	inputs := imageupdate.Hash(u.Spec.Image.Tag, string(fixes.Scope), secret, u.Annotations[candorv1alpha1.AnnotationRetry])
-	if last := u.Status.RegistryCheck; last != nil && last.InputsHash == inputs && now.Before(last.NextTime.Time) {
+	last := u.Status.RegistryCheck
+	hasChanged := last != nil && last.InputsHash != inputs
+	if last != nil && !hasChanged && now.Before(last.NextTime.Time) {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
-	condition := metav1.Condition{
-		Type: candorv1alpha1.ConditionRegistryAvailable, Status: metav1.ConditionTrue, Reason: candorv1alpha1.ReasonTagsListed,
-	}
-	delay := searchInterval
-	message, err := r.updateCandidates(ctx, u, fixes.Scope, secret)
-	if f, isFault := errors.AsType[*fault.Fault](err); isFault && !errors.Is(ctx.Err(), context.Canceled) {
-		condition.Status, condition.Reason, message, delay = metav1.ConditionFalse, f.Reason, f.Error(), f.After
-	} else if err != nil {
+	var found search
+	err := r.withRepository(ctx, u, secret, func(repository *registry.Repository) (err error) {
+		if hasChanged { // a user expects the current tags
+			repository.ForgetTags()
+		}
+		if imageupdate.IsVersioned(u.Spec.Image.Tag) {
+			found, err = findNewerTags(ctx, repository, u, fixes.Scope)
+		} else {
+			found, err = findRebuild(ctx, repository, u, now)
+		}
+		return err
+	})
+	condition := metav1.Condition{Type: candorv1alpha1.ConditionRegistryAvailable}
+	var next time.Time
+	switch f, isFault := errors.AsType[*fault.Fault](err); {
+	case err == nil:
+		condition.Status, condition.Reason, condition.Message = metav1.ConditionTrue, candorv1alpha1.ReasonTagsListed, found.message
+		u.Status.Candidates, next = found.candidates, found.listed.Add(searchInterval)
+	case isFault && !errors.Is(ctx.Err(), context.Canceled):
+		condition.Status, condition.Reason, condition.Message, next = metav1.ConditionFalse, f.Reason, f.Error(), now.Add(f.After)
+	default:
 		return err
 	}
-	condition.Message = message
 	lifecycle.SetCondition(u, now, condition)
-	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{NextTime: metav1.NewTime(now.Add(delay)).Rfc3339Copy(), InputsHash: inputs}
+	u.Status.RegistryCheck = &candorv1alpha1.RegistryCheck{NextTime: metav1.NewTime(next).Rfc3339Copy(), InputsHash: inputs}
 	return nil
 }
 
-// updateCandidates sets the candidates, and returns a description of the repository's tags.
-func (r *Reconciler) updateCandidates(
-	ctx context.Context, u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope, secret string,
-) (string, error) {
-	repository, err := r.openRepository(ctx, u, secret)
+// search is the result of a search in the registry.
+type search struct {
+	candidates []candorv1alpha1.Candidate
+	// message describes the repository's tags.
+	message string
+	// listed is the time when the registry listed the tags, possibly for another ImageUpdate.
+	listed time.Time
+}
+
+func findNewerTags(
+	ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, scope candorv1alpha1.UpdateScope,
+) (search, error) {
+	tags, listed, err := repository.ListTags(ctx)
 	if err != nil {
-		return "", err
-	}
-	tags, err := repository.ListTags(ctx)
-	if err != nil {
-		return "", err
+		return search{}, err
 	}
 	image := u.Spec.Image
-	newer := imageupdate.NewerTags(image.Tag, tags, scope)
+	newer := imageupdate.NewerTags(image, tags, scope)
 	message := fmt.Sprintf("The registry has %s with the same prefix and suffix within the scope %s.",
 		findings.FormatCount(len(newer), "newer tag"), cmp.Or(scope, candorv1alpha1.UpdateScopePatch))
-	if len(imageupdate.NewerTags(image.Tag, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
+	if len(imageupdate.NewerTags(image, tags, candorv1alpha1.UpdateScopeMinor)) > len(newer) {
 		message += " To include newer minor versions, set spec.fixes.scope to Minor in the SignalPolicy."
 	}
 	if i := slices.Index(newer, imageupdate.PinnedTag(&u.Status)); i > 0 {
 		newer = slices.Concat(newer[i:i+1], newer[:i], newer[i+1:])
 	}
 	newer = newer[:min(len(newer), maxResolvedTags)]
-	if image.Digest != "" { // the tag may have been pushed again
+	if image.Digest != "" && !imageupdate.IsPreRelease(image.Tag) { // the tag may have been pushed again
 		newer = append(newer, image.Tag)
 	}
 	candidates, err := resolveCandidates(ctx, repository, u, newer)
-	if err == nil {
-		u.Status.Candidates = candidates
-	}
-	return message, err
+	return search{candidates, message, listed}, err
 }
 
-func (r *Reconciler) openRepository(ctx context.Context, u *candorv1alpha1.ImageUpdate, secret string) (*registry.Repository, error) {
-	if secret == "" {
-		return r.Registry.Open(u.Spec.Image, nil)
-	}
-	data, err := r.Secrets.Get(ctx, client.ObjectKey{Namespace: u.Namespace, Name: secret}, corev1.DockerConfigJsonKey)
-	if _, isUserError := errors.AsType[*secrets.SecretError](err); isUserError {
-		return nil, &fault.Fault{Kind: fault.Wait, After: blockedRecheck, Reason: candorv1alpha1.ReasonRegistryUnauthorized, Err: err}
-	} else if err != nil {
-		return nil, err
-	}
-	return r.Registry.Open(u.Spec.Image, data[corev1.DockerConfigJsonKey])
+// findRebuild returns the image that a tag such as "16" or "stable" refers to now, unless it is the running image.
+func findRebuild(ctx context.Context, repository *registry.Repository, u *candorv1alpha1.ImageUpdate, now time.Time) (search, error) {
+	candidates, err := resolveCandidates(ctx, repository, u, []string{u.Spec.Image.Tag})
+	message := fmt.Sprintf("The tag %q is not a version, so the only candidate is a new image with that tag.", u.Spec.Image.Tag)
+	return search{candidates, message, now}, err
 }
 
 // resolveCandidates returns a candidate for each of the first tags that have distinct digests. A digest that is already a candidate keeps

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -21,15 +22,25 @@ const (
 	maxScans = 4
 	// reservationTime is how long a slot stays reserved if the scan is never stored.
 	reservationTime = 30 * time.Second
+	// waiterTimeout is how long a namespace keeps its place in the queue after its last request for a slot.
+	waiterTimeout = 8 * waitRecheck
 	// indexScanning has a single key, "true", which selects the ImageUpdates that have a running scan.
 	indexScanning = "scanning"
 )
 
-// scanSlots limits the number of concurrent scans, so that candidates do not delay the scans of running workloads.
+// scanSlots limits the number of concurrent scans, so that candidates do not delay the scans of running workloads. Namespaces get
+// the slots in the order in which they asked, so one that has many images cannot take its slot back while others wait.
 type scanSlots struct {
 	mu sync.Mutex
 	// reserved holds the ImageUpdates whose scans may not be in the cache yet.
 	reserved map[client.ObjectKey]time.Time
+	queue    []waiter
+}
+
+// waiter is a namespace that waits for a slot.
+type waiter struct {
+	namespace   string
+	lastRequest time.Time
 }
 
 func scanningKeys(o client.Object) []string {
@@ -57,7 +68,7 @@ func (s *scanSlots) acquire(ctx context.Context, c client.Reader, u *candorv1alp
 	for i := range running.Items {
 		namespaces.Insert(running.Items[i].Namespace)
 	}
-	if namespaces.Has(u.Namespace) || namespaces.Len() >= maxScans {
+	if !s.takeTurn(u.Namespace, namespaces, now) {
 		return false, nil
 	}
 	if s.reserved == nil {
@@ -65,6 +76,25 @@ func (s *scanSlots) acquire(ctx context.Context, c client.Reader, u *candorv1alp
 	}
 	s.reserved[key] = now
 	return true, nil
+}
+
+// takeTurn reports whether a slot is free for a namespace after all that have waited longer. Otherwise, the namespace joins the queue,
+// unless it is one of the busy ones that have a slot.
+func (s *scanSlots) takeTurn(namespace string, busy sets.Set[string], now time.Time) bool {
+	if busy.Has(namespace) {
+		return false
+	}
+	s.queue = slices.DeleteFunc(s.queue, func(w waiter) bool { return now.Sub(w.lastRequest) > waiterTimeout })
+	place := slices.IndexFunc(s.queue, func(w waiter) bool { return w.namespace == namespace })
+	if place < 0 {
+		place, s.queue = len(s.queue), append(s.queue, waiter{namespace: namespace})
+	}
+	if place >= maxScans-busy.Len() {
+		s.queue[place].lastRequest = now
+		return false
+	}
+	s.queue = slices.Delete(s.queue, place, place+1)
+	return true
 }
 
 func (s *scanSlots) release(u *candorv1alpha1.ImageUpdate) {

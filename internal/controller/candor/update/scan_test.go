@@ -1,0 +1,201 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package update_test
+
+import (
+	"context"
+	"os"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
+	"github.com/candor-dev/candor/test/builder"
+)
+
+func installAdmissionPolicy(ctx context.Context) {
+	for _, name := range []string{"admission_policy.yaml", "admission_policy_binding.yaml"} {
+		text, err := os.ReadFile("../../../../config/scan-jobs/" + name)
+		Expect(err).NotTo(HaveOccurred())
+		var object unstructured.Unstructured
+		Expect(yaml.Unmarshal(text, &object)).To(Succeed())
+		Expect(cluster.Client.Create(ctx, &object)).To(Succeed())
+	}
+}
+
+// scanOf matches the Job for an image.
+func scanOf(digest string) OmegaMatcher {
+	return HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", HaveSuffix("@"+digest))))
+}
+
+// expectScans waits for exactly one Job for each image, without playing the scanner.
+func (t team) expectScans(ctx context.Context, images ...candorv1alpha1.Artifact) {
+	GinkgoHelper()
+	var matchers []any
+	for _, image := range images {
+		matchers = append(matchers, scanOf(image.Digest))
+	}
+	Eventually(func(g Gomega) {
+		var updates candorv1alpha1.ImageUpdateList
+		g.Expect(cluster.Client.List(ctx, &updates, client.InNamespace(t.name))).To(Succeed())
+		g.Expect(updates.Items).To(ContainElement(HaveField("Status.Scan", And(Not(BeNil()), HaveField("Jobs", HaveLen(len(images)))))))
+		g.Expect(t.jobs(ctx)).To(ConsistOf(matchers...))
+	}).Should(Succeed())
+}
+
+// finish plays the scanner until the image has a proposal with the tag, and the Jobs are deleted.
+func (t team) finish(ctx context.Context, image candorv1alpha1.Artifact, tag string) (u *candorv1alpha1.ImageUpdate) {
+	GinkgoHelper()
+	Eventually(func(g Gomega) {
+		u, _ = t.waitFor(ctx, image, candorv1alpha1.ReasonProposed, 0)
+		g.Expect(u.Status).To(And(HaveField("Proposal.Tag", tag), HaveField("Scan.Job", "")))
+	}).Should(Succeed())
+	Expect(t.jobs(ctx)).To(BeEmpty())
+	return u
+}
+
+// storeEarlierScan turns a proposal into the running scan that earlier versions stored, with all images in one Job.
+func (t team) storeEarlierScan(ctx context.Context, u *candorv1alpha1.ImageUpdate) *batchv1.Job {
+	job := imageupdate.NewJob(u, imageupdate.JobName("0", "current"), corev1.PodTemplateSpec{})
+	job.Name = "candor-scan-00112233aabbccdd"
+	for _, c := range u.Status.Candidates {
+		other := imageupdate.NewJob(u, imageupdate.JobName("0", imageupdate.ContainerFor(c)), corev1.PodTemplateSpec{})
+		job.Spec.Template.Spec.Containers = append(job.Spec.Template.Spec.Containers, other.Spec.Template.Spec.Containers...)
+	}
+	cluster.Create(ctx, job)
+	u.Status.Proposal = nil
+	u.Status.Scan = &candorv1alpha1.CandidateScan{Job: job.Name, StartTime: metav1.NewTime(clock.Now()), InputsHash: earlierHash(u)}
+	Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
+	return job
+}
+
+// earlierHash returns the inputsHash that earlier versions stored for a scan of one candidate.
+func earlierHash(u *candorv1alpha1.ImageUpdate) string {
+	return imageupdate.Hash("candidate-"+imageupdate.Hash(u.Status.Candidates[0].Digest)[:8], "current", u.Spec.EntriesHash, "")
+}
+
+var _ = Describe("A scan of candidates", func() {
+	var t team
+	BeforeEach(func(ctx SpecContext) {
+		t = newTeam(ctx)
+		t.allowScans(ctx)
+	})
+
+	It("is not repeated for another list of candidates on the same day", func(ctx SpecContext) {
+		image, other := t.push("1.0.0", "CVE-2099-1", "CVE-2099-2"), t.push("1.0.1", "CVE-2099-2")
+		t.run(ctx, "web", image)
+		t.finish(ctx, image, "1.0.1")
+
+		By("pushing another tag")
+		best := t.push("1.0.2")
+		clock.Step(6 * time.Hour)
+		t.expectScans(ctx, best)
+		u := t.finish(ctx, image, "1.0.2")
+
+		By("running an image whose own scan and whose candidate's scan have finished")
+		writes, report := t.countWrites("jobs"), t.registry.Report(t.name, "StatefulSet", "api", "app", other)
+		cluster.Create(ctx, builder.StatefulSet(t.name, "api"), report)
+		t.finish(ctx, other, "1.0.2")
+		Expect(t.countWrites("jobs")).To(Equal(writes))
+
+		By("setting the retry annotation")
+		patch := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"candor.dev/retry":"1"}}}`))
+		newest := t.push("1.0.3")
+		Expect(cluster.Client.Patch(ctx, u, patch)).To(Succeed())
+		t.expectScans(ctx, image, other, best, newest)
+	})
+
+	It("is repeated if it may predate a vulnerability of the running image", func(ctx SpecContext) {
+		image, oldest, candidate := t.push("1.0.1", "CVE-2099-1"), t.push("0.9.0", "CVE-2099-1", "CVE-2099-2"), t.push("1.0.2")
+		t.run(ctx, "web", image)
+		t.finish(ctx, image, "1.0.2")
+		clock.Step(time.Minute)
+
+		By("finding a vulnerability in a later scan of a running image that its own report lacks")
+		oldest.Tag = "1.0.0"
+		report := t.registry.Report(t.name, "StatefulSet", "api", "app", oldest)
+		report.Object["report"].(map[string]any)["vulnerabilities"] = []any{builder.Vulnerability("CVE-2099-1", "openssl", "HIGH")}
+		cluster.Create(ctx, builder.StatefulSet(t.name, "api"), report)
+		t.expectScans(ctx, oldest)
+		Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+		t.expectScans(ctx, image, candidate)
+		t.finish(ctx, oldest, "1.0.2")
+
+		By("reporting a new vulnerability in the workload")
+		report = t.registry.Report(t.name, "StatefulSet", "web", "app", image)
+		report.Object["report"].(map[string]any)["vulnerabilities"] = []any{
+			builder.Vulnerability("CVE-2099-1", "openssl", "HIGH"), builder.Vulnerability("CVE-2099-3", "openssl", "HIGH"),
+		}
+		builder.UpdatedAt(clock.Now())(report)
+		Expect(cluster.Client.Delete(ctx, report.DeepCopy())).To(Succeed())
+		cluster.Create(ctx, report)
+		t.expectScans(ctx, image, candidate)
+	})
+
+	It("has the workload's skip annotations, and ends after Kueue has resumed its Jobs", func(ctx SpecContext) {
+		image, better := t.push("1.0.0", "CVE-2099-1"), t.push("1.0.1")
+		annotations := map[string]string{"trivy-operator.aquasecurity.github.io/skip-dirs": "/opt/tools"}
+		t.run(ctx, "web", image, func(s *appsv1.StatefulSet) { s.Annotations = annotations })
+		t.expectScans(ctx, image, better)
+		Eventually(func() error {
+			job := t.jobs(ctx)[0]
+			job.ObjectMeta, job.Spec.Suspend = metav1.ObjectMeta{Namespace: t.name, Name: "candor-scan-resumed"}, new(false)
+			job.Spec.Selector, job.Spec.Template.Labels = nil, nil
+			return running.Client().Create(ctx, &job, client.DryRunAll, client.DisableReadYourWritesConsistency)
+		}).Should(MatchError(ContainSubstring("Candor can only create suspended Jobs")))
+		for _, job := range t.jobs(ctx) {
+			Expect(job.Annotations).To(Equal(annotations))
+			job.Spec.Suspend = new(false)
+			Expect(cluster.Client.Update(ctx, &job)).To(Succeed())
+		}
+		t.finish(ctx, image, "1.0.1")
+	})
+
+	It("continues from the state that earlier versions stored", func(ctx SpecContext) {
+		image, better := t.push("1.0.0", "CVE-2099-1"), t.push("1.0.1")
+		t.run(ctx, "web", image)
+		u := t.finish(ctx, image, "1.0.1")
+		stop := func() {
+			running.Stop()
+			running = nil
+			Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(u), u)).To(Succeed())
+		}
+
+		By("keeping a finished scan")
+		stop()
+		u.Status.Scan.InputsHash = earlierHash(u)
+		Expect(cluster.Client.Status().Update(ctx, u)).To(Succeed())
+		writes := t.countWrites("jobs")
+		restart(ctx, nil)
+		fence(ctx)
+		Expect(t.countWrites("jobs")).To(Equal(writes))
+
+		By("replacing a Job in which only the running image was scanned")
+		stop()
+		t.storeEarlierScan(ctx, u)
+		Expect(t.registry.ScanJobs(ctx, cluster.Client, t.name)).To(Succeed())
+		restart(ctx, nil)
+		t.expectScans(ctx, better)
+		t.finish(ctx, image, "1.0.1")
+	})
+
+	It("covers the new digest of a floating tag that is pinned", func(ctx SpecContext) {
+		image, rebuilt := t.push("16", "CVE-2099-1"), t.push("16")
+		t.push("17")
+		t.run(ctx, "web", image, func(s *appsv1.StatefulSet) {
+			s.Spec.Template.Spec.Containers[0].Image = t.registry.Host + "/web:16@" + image.Digest
+		})
+		Expect(t.finish(ctx, image, "16").Status.Candidates).To(ConsistOf(HaveField("Digest", rebuilt.Digest)))
+	})
+})

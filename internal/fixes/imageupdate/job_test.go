@@ -1,0 +1,26 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package imageupdate
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
+
+func TestAJobHasOneImageAndTheAnnotationsThatChangeItsScan(t *testing.T) {
+	const skipDirs, skipFiles = "trivy-operator.aquasecurity.github.io/skip-dirs", "trivy-operator.aquasecurity.github.io/skip-files"
+	g, u := NewWithT(t), &candorv1alpha1.ImageUpdate{}
+	u.Spec.Image = candorv1alpha1.Artifact{Registry: "index.docker.io", Repository: "library/redis", Tag: "7.2.1", Digest: "sha256:1"}
+	u.Status.Candidates = []candorv1alpha1.Candidate{{Tag: "7.2.2", Digest: "sha256:2"}}
+	var workload corev1.PodTemplateSpec
+	workload.Annotations = map[string]string{skipDirs: "/opt", skipFiles: "/bin/gosu", "argocd.argoproj.io/tracking-id": "shop"}
+	job := NewJob(u, JobName("0a", ContainerFor(u.Status.Candidates[0])), workload)
+	g.Expect(job.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "docker.io/library/redis@sha256:2")))
+	g.Expect(job.Annotations).To(Equal(map[string]string{skipDirs: "/opt", skipFiles: "/bin/gosu"}))
+	g.Expect(workload.Annotations).To(HaveLen(3))
+}
