@@ -32,6 +32,19 @@ build_trivy_operator() {
   mv "$program.new" "$program"
 }
 
+# The cluster would build Flux during the test. Its go.mod is not tidy, so Go needs a copy that it can change.
+build_flux() {
+  local name program
+  cp "$cluster_dir"/flux/go.{mod,sum} "$logs"
+  chmod u+w "$logs"/go.{mod,sum}
+  for name in source-controller kustomize-controller; do
+    program=$cluster_cache/flux-$(cluster_version FLUX)/$name
+    [ ! -x "$program" ] || continue
+    GOGC=400 go build -C "$logs" -mod=mod -buildvcs=false -gcflags "$unoptimized" -ldflags '-s -w' -o "$program.new" "github.com/fluxcd/$name"
+    mv "$program.new" "$program"
+  done
+}
+
 stop_cluster() { [ -z "$cluster_started" ] || cluster down || true; }
 
 start_cluster() {
@@ -88,6 +101,7 @@ run_on_cluster() {
     E2E_SCORECARD_IMG=localhost/candor-scorecard:e2e E2E_SCORECARD="-u localhost/untar:1" \
     E2E_LOAD='bash "$CLUSTER" image "$1" "/${2##*/}" "$2=/${2##*/}"' E2E_CATALOG='bash "$CLUSTER" catalog "$@"' \
     E2E_PUSH='bash "$CLUSTER" app "$@"' E2E_ADVISORIES='bash "$CLUSTER" advisories "$1"' E2E_RESCAN='bash "$CLUSTER" rescan "$1"' \
+    E2E_PUSH_LARGE='bash "$CLUSTER" large "$@"' E2E_FLUX='bash "$CLUSTER" flux' \
     E2E_EXPOSE='. .ci/cluster.sh; expose_to_pods "$1"' \
     make "$target"
 }

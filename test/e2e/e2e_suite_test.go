@@ -25,6 +25,9 @@
 //	E2E_RESCAN      a Bash command that makes Trivy Operator scan the namespace $1 again, and waits. Required with E2E_PUSH.
 //	E2E_EXPOSE      a Bash command that lets pods connect to the local address $1, which is HOST:PORT. It prints the HOST:PORT for pods,
 //	                and runs until its standard input is closed. If unset, the test for pull requests is skipped.
+//	E2E_PUSH_LARGE  like E2E_PUSH, but for an image of more than 100 MB. If unset, the test for pull requests is skipped.
+//	E2E_FLUX        a Bash command that starts Flux's source and kustomize controllers, unless they are running. If unset, the test for
+//	                pull requests is skipped.
 //	E2E_KEEP        if set, the tests do not clean up
 //
 // For example:

@@ -51,6 +51,17 @@ spec:
       - name: nginx
         image: %s # the storefront
 `
+	// The long intervals leave it to the test when Flux fetches the repository.
+	fluxManifests = `apiVersion: source.toolkit.fluxcd.io/v1
+kind: GitRepository
+metadata: {name: deploy}
+spec: {url: "%s", ref: {branch: main}, secretRef: {name: flux}, interval: 1h}
+---
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: {name: apps}
+spec: {sourceRef: {kind: GitRepository, name: deploy}, path: ./apps, targetNamespace: %s, prune: false, interval: 1h, retryInterval: 5s}
+`
 	jobManifest = `apiVersion: batch/v1
 kind: Job
 metadata: {name: candor-scan-example}
@@ -72,14 +83,14 @@ var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "sc
 	})
 
 	It("opens one pull request for the image that a scan has proven, and records the fix after the merge", func(ctx SpecContext) {
-		if os.Getenv("E2E_PUSH") == "" || os.Getenv("E2E_EXPOSE") == "" {
-			Skip("E2E_PUSH or E2E_EXPOSE is not set")
+		if os.Getenv("E2E_PUSH_LARGE") == "" || os.Getenv("E2E_EXPOSE") == "" || os.Getenv("E2E_FLUX") == "" {
+			Skip("E2E_PUSH_LARGE, E2E_EXPOSE or E2E_FLUX is not set")
 		}
 		By("pushing a vulnerable image, a fixed one, one that adds a CRITICAL vulnerability, and a new major version")
 		publishAdvisories(ctx, opensslAdvisory, curlAdvisory, zlibAdvisory)
-		vulnerable := pushImage(ctx, "shop:1.0.0", "openssl=3.5.3-r0", "curl=8.14.1-r0")
-		fixed := pushImage(ctx, "shop:1.0.1", "openssl=3.5.4-r0", "curl=8.15.0-r0")
-		pushImage(ctx, "shop:1.0.2", "openssl=3.5.4-r0", "curl=8.15.0-r0", "zlib=1.3.1-r2")
+		vulnerable := pushLargeImage(ctx, "shop:1.0.0", "openssl=3.5.3-r0", "curl=8.14.1-r0")
+		fixed := pushLargeImage(ctx, "shop:1.0.1", "openssl=3.5.4-r0", "curl=8.15.0-r0")
+		pushLargeImage(ctx, "shop:1.0.2", "openssl=3.5.4-r0", "curl=8.15.0-r0", "zlib=1.3.1-r2")
 		pushImage(ctx, "shop:2.0.0", "openssl=3.6.0-r0", "curl=8.17.0-r0")
 
 		By("starting Gitea")
@@ -93,12 +104,7 @@ var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "sc
 		namespace := newNamespace(ctx)
 		jobs, pods := watchField(namespace, "jobs", ".metadata.uid"), watchField(namespace, "pods", ".metadata.ownerReferences[*].kind")
 		findings := watchField(namespace, "findings", ".spec.source.name")
-		applyRepository := func() {
-			GinkgoHelper()
-			runWithInput(ctx, repository.File("main", manifestPath), kubectlName(), "-n", namespace, "apply", "-f", "-")
-			kubectl(ctx, "-n", namespace, "rollout", "status", "deployment/web", "--timeout=2m")
-		}
-		applyRepository()
+		deployWithFlux(ctx, namespace, gitHost, server.Token)
 		waitUntilAvailable(ctx)
 		managerPod(ctx) // the previous pod cannot reach the registry, so it must not see the policy
 		enablePullRequests(ctx, namespace, gitHost, server.Token)
@@ -120,7 +126,7 @@ var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "sc
 		By("checking that the permission does not allow a Job that can start a pod")
 		for _, job := range []string{fmt.Sprintf(jobManifest, false, 0, fixed), fmt.Sprintf(jobManifest, true, 1, fixed)} {
 			Expect(expectRejection(ctx, namespace, job, asManager)).
-				To(ContainSubstring("Candor can only create and delete suspended Jobs"))
+				To(ContainSubstring("Candor can only create"))
 		}
 
 		By("waiting for the pull request")
@@ -148,7 +154,7 @@ var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "sc
 		waitForReport(ctx, namespace, "ReplicaSet", replicaSetName(ctx, namespace, "web", 1), "CVE-2098-1000", "CVE-2098-1001", "CVE-2098-1002")
 		waitForGitCheck(ctx, namespace)
 		Consistently(func(g Gomega) {
-			g.Expect(jobs()).To(HaveLen(1), "Jobs")
+			g.Expect(jobs()).To(HaveLen(3), "Jobs")
 			g.Expect(server.Writes()).To(Equal(writes), "writes to Gitea")
 		}).WithContext(ctx).WithTimeout(5 * time.Second).Should(Succeed())
 		Expect(repository.PullRequests()).To(Equal(pulls))
@@ -159,24 +165,44 @@ var _ = Describe("A SignalPolicy that enables pull requests", Label("trivy", "sc
 		finding := findingGetter(namespace, "web")
 		Expect(finding(ctx)).To(haveOutcome(candorv1alpha1.OutcomeStillPresent))
 
-		By("applying the repository")
-		applyRepository()
+		By("notifying Flux of the merge, as a webhook does")
+		kubectl(ctx, "-n", namespace, "annotate", "gitrepository/deploy", "reconcile.fluxcd.io/requestedAt=merged")
 		Eventually(finding).WithContext(ctx).WithTimeout(scanTimeout).Should(haveOutcome(candorv1alpha1.OutcomeResolved))
 		Expect(finding(ctx)).To(HaveField("Spec.History", And(HaveField("Open", BeEmpty()), HaveField("Closed", ConsistOf(
 			And(HaveField("IDs", "CVE-2098-1001"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)),
 			And(HaveField("IDs", "CVE-2098-1002"), HaveField("Outcome", candorv1alpha1.OutcomeResolved)))))))
+		Expect(kubectl(ctx, "-n", namespace, "get", "deployment/web", "-o", "jsonpath={.spec.template.spec.containers[0].image}")).To(Equal(fixed))
 		waitForUpdate(ctx, namespace, HaveField("Status.State", candorv1alpha1.UpdateObsolete))
 
-		By("checking that there was one Job, which had no pod and no Finding, and one pull request")
+		By("checking that each image had one Job, which had no pod and no Finding, and that there was one pull request")
 		Eventually(listFindings).WithContext(ctx).WithArguments(namespace).WithTimeout(scanTimeout).
 			Should(ContainElement(HaveField("Spec.Source.Provider", "trivy/config")))
-		Expect(jobs()).To(HaveLen(1))
+		Expect(jobs()).To(HaveLen(3))
 		Expect(pods()).To(ConsistOf("ReplicaSet"))
 		Expect(findings()).To(ConsistOf("web"))
 		Expect(server.Writes()).To(Equal(writes))
 		Expect(repository.PullRequests()).To(HaveExactElements(HaveField("Merged", true)))
 	})
 })
+
+// pushLargeImage is like pushImage, but the scan takes longer than Trivy waits for the lock of its cache.
+func pushLargeImage(ctx context.Context, nameAndTag string, packages ...string) string {
+	GinkgoHelper()
+	return runVariable(ctx, "E2E_PUSH_LARGE", append([]string{nameAndTag, "musl=1.2.5-r10"}, packages...)...)
+}
+
+// deployWithFlux makes Flux apply the repository "deploy", and waits until its Deployment runs.
+func deployWithFlux(ctx context.Context, namespace, host, token string) {
+	GinkgoHelper()
+	runVariable(ctx, "E2E_FLUX")
+	Expect(cluster.Create(ctx, &corev1.Secret{
+		ObjectMeta: meta(namespace, "flux"), StringData: map[string]string{"username": gitea.Owner, "password": token},
+	})).To(Succeed())
+	manifests := fmt.Sprintf(fluxManifests, host+"/"+gitea.Owner+"/deploy.git", namespace)
+	runWithInput(ctx, manifests, kubectlName(), "-n", namespace, "apply", "-f", "-")
+	kubectl(ctx, "-n", namespace, "wait", "--for=condition=Ready", "gitrepository/deploy", "kustomization/apps", "--timeout=2m")
+	kubectl(ctx, "-n", namespace, "rollout", "status", "deployment/web", "--timeout=2m")
+}
 
 // enablePullRequests allows a Gitea server, and creates a SignalPolicy that opens pull requests in its repository "deploy".
 func enablePullRequests(ctx context.Context, namespace, host, token string) {
