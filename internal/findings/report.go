@@ -39,6 +39,8 @@ type ReportType struct {
 	IsCombined bool
 	// Scan is set if the tool writes a separate report for each check in a scan, including the checks that pass. It requires IsCombined.
 	Scan *ScanType
+	// JobScanner is set if the tool can scan the candidates of an ImageUpdate.
+	JobScanner *JobScanner
 	// CopySource is the value of Entry.Source in copies of these reports, which an adapter writes in a format shared by several tools. It
 	// is empty if there are no such copies.
 	CopySource string

@@ -30,7 +30,7 @@ var ObjectKinds = []string{DeploymentKind, jobKind, replicaSetKind, replicationC
 
 // ObjectFields lists the paths that ObjectOf reads in addition to the name, labels, annotations, owners and creation time.
 var ObjectFields = []string{
-	"metadata.deletionTimestamp", "spec.replicas", "spec.suspend", "spec.parallelism", "status.replicas", "status.active",
+	"metadata.deletionTimestamp", "spec.replicas", "spec.parallelism", "status.replicas", "status.active",
 }
 
 // Ref identifies a resource within a namespace.
@@ -64,10 +64,9 @@ func ObjectOf(resource *unstructured.Unstructured) Object {
 		o.HasReplicas = o.HasReplicas || count > 0
 	}
 	if o.Kind == jobKind && o.Owner.Kind == "ImageUpdate" && !o.HasReplicas {
-		// Tenants can copy an owner reference, so the Job is ignored only while it cannot start a pod.
-		isSuspended, _, _ := unstructured.NestedBool(resource.Object, "spec", "suspend")
+		// Tenants can copy an owner reference, so the Job is ignored only while it cannot start a pod. Kueue may resume it.
 		parallelism, isSet, _ := unstructured.NestedNumberAsFloat64(resource.Object, "spec", "parallelism")
-		o.IsScanRequest = isSuspended && isSet && parallelism == 0
+		o.IsScanRequest = isSet && parallelism == 0
 	}
 	if o.Kind == DeploymentKind { // a Deployment is a workload even if an operator controls it
 		o.Owner, o.Number = readKnativeRevision(resource)

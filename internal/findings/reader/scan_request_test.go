@@ -18,7 +18,8 @@ func TestOnlyAJobThatCannotStartIsAScanRequest(t *testing.T) {
 	}{
 		{"ImageUpdate", `"spec": {"suspend": true, "parallelism": 0}`, true},
 		{"ImageUpdate", `"spec": {"suspend": true, "parallelism": 1}`, false},
-		{"ImageUpdate", `"spec": {"suspend": false, "parallelism": 0}`, false},
+		{"ImageUpdate", `"spec": {"suspend": false, "parallelism": 0}`, true},
+		{"ImageUpdate", `"spec": {"suspend": true}`, false},
 		{"ImageUpdate", `"spec": {"suspend": true, "parallelism": 0}, "status": {"active": 1}`, false},
 		{"CronJob", `"spec": {"suspend": true, "parallelism": 0}`, false},
 	} {

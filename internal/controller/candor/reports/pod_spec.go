@@ -15,27 +15,28 @@ import (
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
-// ReadPodSpec reads a pod's spec or a workload's pod template from the API server. The boolean is false if the resource does not exist or
-// cannot be read.
-func (c *Cluster) ReadPodSpec(ctx context.Context, namespace string, resource reader.Ref) (corev1.PodSpec, bool, error) {
+// ReadPodSpec reads a pod's spec or a workload's pod template from the API server, with the annotations of the resource itself. The boolean
+// is false if the resource does not exist or cannot be read.
+func (c *Cluster) ReadPodSpec(ctx context.Context, namespace string, resource reader.Ref) (corev1.PodTemplateSpec, bool, error) {
 	var object unstructured.Unstructured
-	var spec corev1.PodSpec
+	var pod corev1.PodTemplateSpec
 	if state, err := c.get(ctx, namespace, resource, findings.WorkloadKinds[resource.Kind], &object); state != WorkloadExists {
-		return spec, false, err
+		return pod, false, err
 	}
+	pod.Annotations = object.GetAnnotations()
 	fields := object.Object
 	for _, field := range []string{"spec", "jobTemplate", "spec", "template", "spec"} { // a pod has only the first, and a CronJob has all
 		if nested, ok := fields[field].(map[string]any); ok {
 			fields = nested
 		}
 	}
-	isValid := runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &spec) == nil
-	return spec, isValid && len(spec.Containers) > 0, nil
+	isValid := runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &pod.Spec) == nil
+	return pod, isValid && len(pod.Spec.Containers) > 0, nil
 }
 
 // LacksContainer implements reader.Cluster.
 func (c *Cluster) LacksContainer(ctx context.Context, namespace string, resource reader.Ref, container string) (bool, error) {
-	spec, exists, err := c.ReadPodSpec(ctx, namespace, resource)
+	pod, exists, err := c.ReadPodSpec(ctx, namespace, resource)
 	isContainer := func(other corev1.Container) bool { return other.Name == container }
-	return exists && !slices.ContainsFunc(slices.Concat(spec.Containers, spec.InitContainers), isContainer), err
+	return exists && !slices.ContainsFunc(slices.Concat(pod.Spec.Containers, pod.Spec.InitContainers), isContainer), err
 }

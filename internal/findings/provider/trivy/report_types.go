@@ -28,8 +28,13 @@ const (
 // Vulnerabilities returns the report type for the "trivy" provider. Each entry is a vulnerability in a package. Each container in a
 // workload has its own report.
 func Vulnerabilities() findings.ReportType {
-	return newReportType("trivy", findings.ClassVulnerability, "VulnerabilityReport", "vulnerabilityreports", sourceVulnerability,
+	reportType := newReportType("trivy", findings.ClassVulnerability, "VulnerabilityReport", "vulnerabilityreports", sourceVulnerability,
 		"vulnerability", "vulnerabilities", vulnerability)
+	reportType.JobScanner = &findings.JobScanner{
+		Name: "Trivy Operator", LogCommand: "kubectl -n trivy-system logs deployment/trivy-operator",
+		Annotations: []string{"trivy-operator.aquasecurity.github.io/skip-dirs", "trivy-operator.aquasecurity.github.io/skip-files"},
+	}
+	return reportType
 }
 
 // ConfigAudits returns the report type for the "trivy/config" provider. Each entry is a failed configuration check on a workload or another
