@@ -69,7 +69,7 @@ func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time)
 	}
 	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
 	if exhausted != nil && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) {
-		labels := t.addCommonLabels("CandorBudgetExhausted", map[string]string{
+		labels := addCommonLabels("CandorBudgetExhausted", t.Cluster, map[string]string{
 			"namespace": t.Policy.Namespace, "policy": t.Policy.Name, "severity": "warning",
 		})
 		annotations := map[string]string{"summary": "The LLM budget for namespace " + t.Policy.Namespace + " is exhausted."}
@@ -90,23 +90,26 @@ func (t Target) alertMessages(findings []*candorv1alpha1.Finding, now time.Time)
 	return messages
 }
 
-// entriesAlert returns a short-lived alert for the changed entries in m. A changed annotation on a Finding's own alert would notify no one.
-// The key label makes each message a new alert.
-func (m Message) entriesAlert() Alert {
-	var ids []string
-	var severity findings.Rank
-	for _, c := range groupEntries(m.Events).Entries {
-		ids, severity = append(ids, c.ID), max(severity, findings.RankOf(string(c.Severity)))
+// alertsBody returns m's alerts. Any other message becomes one short-lived alert, because a changed annotation on a Finding's own alert
+// would notify no one. The key label makes each message a new alert.
+func (m Message) alertsBody() []Alert {
+	if len(m.Alerts) > 0 {
+		return m.Alerts
 	}
-	labels := map[string]string{
-		"alertname": "CandorEntriesChanged", "cluster": m.Cluster, "namespace": m.Namespace, "severity": strings.ToLower(severity.String()), "key": m.Key,
-	}
-	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
 	wording := m.describe(maxChatItems)
-	annotations := map[string]string{
-		"summary": wording.title, "description": wording.text(), "ids": strings.Join(ids[:min(len(ids), maxEventEntries)], ", "),
+	annotations := map[string]string{"summary": wording.title, "description": wording.text()}
+	name, severity := "CandorUpdateProposed", "info" // a proposal must page no one
+	if m.Kind == KindEntries {
+		var ids []string
+		var highest findings.Rank
+		for _, c := range groupEntries(m.Events).Entries {
+			ids, highest = append(ids, c.ID), max(highest, findings.RankOf(string(c.Severity)))
+		}
+		name, severity = "CandorEntriesChanged", strings.ToLower(highest.String())
+		annotations["ids"] = strings.Join(ids[:min(len(ids), maxEventEntries)], ", ")
 	}
-	return firingAlert(labels, annotations, m.Time, m.Time)
+	labels := addCommonLabels(name, m.Cluster, map[string]string{"namespace": m.Namespace, "severity": severity, "key": m.Key})
+	return []Alert{firingAlert(labels, annotations, m.Time, m.Time)}
 }
 
 func firingAlert(labels, annotations map[string]string, since, now time.Time) Alert {
@@ -126,7 +129,7 @@ func resolvedAlert(labels, annotations map[string]string, end, now time.Time) Al
 
 func (t Target) findingLabels(f *candorv1alpha1.Finding, severity candorv1alpha1.Severity) map[string]string {
 	source := f.Spec.Source
-	return t.addCommonLabels("CandorFinding", map[string]string{
+	return addCommonLabels("CandorFinding", t.Cluster, map[string]string{
 		"namespace": f.Namespace, "finding": f.Name, "severity": strings.ToLower(string(severity)), "provider": source.Provider,
 		"resource_kind": source.Kind, "resource_name": source.Name, "container": source.Container,
 	})
@@ -154,8 +157,8 @@ func findingAnnotations(f *candorv1alpha1.Finding) map[string]string {
 }
 
 // addCommonLabels adds the alertname and cluster labels, and drops any label with an empty value.
-func (t Target) addCommonLabels(name string, labels map[string]string) map[string]string {
-	labels["alertname"], labels["cluster"] = name, t.Cluster
+func addCommonLabels(name, cluster string, labels map[string]string) map[string]string {
+	labels["alertname"], labels["cluster"] = name, cluster
 	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
 	return labels
 }

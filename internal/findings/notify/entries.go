@@ -88,7 +88,7 @@ func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.
 	if waitStart := summarized.Add(-maxSummaryDelay); f.Spec.History != nil && f.Spec.History.StartTime.Time.Before(waitStart) {
 		summarized = waitStart
 	}
-	h, hasOwnAlert := f.Spec.History, t.Sink.Type == candorv1alpha1.SinkAlertmanager && t.subscribesTo(candorv1alpha1.EventCreated)
+	h, hasOwnAlert := f.Spec.History, FormatOf(t.Sink).IsStateless && t.subscribesTo(candorv1alpha1.EventCreated)
 	if h != nil && hasOwnAlert && h.StartTime.After(summarized) {
 		return h.StartTime.Time // the Finding's own alert announces its first entries
 	}

@@ -26,9 +26,9 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 			f.Spec.Source.Provider)
 	case f.Status.VerificationOutcome == candorv1alpha1.OutcomeOutOfPolicy:
 		return false, "No SignalPolicy selects the Finding."
-	case t.Sink.Type == candorv1alpha1.SinkAlertmanager && isFailing:
+	case FormatOf(t.Sink).IsStateless && isFailing:
 		return false, ready.Message
-	case t.Sink.Type == candorv1alpha1.SinkAlertmanager:
+	case FormatOf(t.Sink).IsStateless:
 		if parseSeverity(StateOf(&f.Status)) == "" || !t.isRelevant(f) || !t.subscribesTo(candorv1alpha1.EventCreated) {
 			return false, t.describeSkipReason(f)
 		}

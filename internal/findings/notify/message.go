@@ -174,8 +174,8 @@ func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
 
 // eventMessages puts events into as few messages as the sink's format allows.
 func (t Target) eventMessages(events []Event, now time.Time) []Message {
-	isSingle := t.Sink.Type == candorv1alpha1.SinkCloudEvents || t.Sink.Name == candorv1alpha1.WebhookSinkName
-	listsAll := t.Sink.Type == candorv1alpha1.SinkCloudEvents || t.Sink.Type == candorv1alpha1.SinkWebhook
+	format := FormatOf(t.Sink)
+	isSingle := format.isSingle || t.Sink.Name == candorv1alpha1.WebhookSinkName
 	var batches [][]Event
 	var batch []Event
 	listed, changes, ids := 0, 0, sets.New[string]()
@@ -185,7 +185,7 @@ func (t Target) eventMessages(events []Event, now time.Time) []Message {
 			continue
 		}
 		isFull := listed == maxEvents || changes+len(e.entries) > maxChanges || len(ids)+len(e.entries) > maxIDs
-		if len(batch) == maxFindings || listsAll && isFull {
+		if len(batch) == maxFindings || format.isComplete && isFull {
 			batches, batch, listed, changes, ids = append(batches, batch), nil, 0, 0, sets.New[string]()
 		}
 		for _, c := range e.entries {

@@ -5,6 +5,7 @@ package notify
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
@@ -26,11 +27,58 @@ const (
 	HeaderSignature = "X-Candor-Signature"
 )
 
+const contentTypeJSON = "application/json"
+
+// Format holds all that depends on a sink's type.
+type Format struct {
+	// IsStateless is true if the sink forgets a Finding that is not resent. It receives all open Findings instead of a summary and events.
+	IsStateless bool
+	// HasReplicas is true if each replica of the sink needs every request.
+	HasReplicas bool
+	// isComplete is true if a message lists all its events and IDs, which limits their number. isSingle allows only one event.
+	isComplete, isSingle bool
+
+	encode            func(Message) any
+	contentType, path string
+	// advice replaces the commonAdvice for an HTTP status.
+	advice map[int]string
+}
+
+var sinkFormats = map[candorv1alpha1.SinkType]Format{
+	candorv1alpha1.SinkWebhook:     {encode: Message.webhookBody, isComplete: true},
+	candorv1alpha1.SinkCloudEvents: {encode: asAny(Message.cloudEvent), isComplete: true, isSingle: true, contentType: "application/cloudevents+json"},
+	candorv1alpha1.SinkSlack: {encode: asAny(Message.slackBody), advice: map[int]string{
+		http.StatusUnauthorized: slackDenied, http.StatusForbidden: slackDenied,
+		http.StatusGone: "The channel is archived, so unarchive it or create a webhook for another channel.",
+	}},
+	candorv1alpha1.SinkTeams: {encode: asAny(Message.teamsBody), advice: map[int]string{http.StatusUnauthorized: teamsDenied, http.StatusForbidden: teamsDenied}},
+	candorv1alpha1.SinkAlertmanager: {encode: asAny(Message.alertsBody), IsStateless: true, HasReplicas: true, path: "/api/v2/alerts", advice: map[int]string{
+		http.StatusNotFound: "Set the URL to Alertmanager's base URL, including its route prefix if it has one.",
+	}},
+}
+
 const (
-	contentTypeJSON        = "application/json"
-	contentTypeCloudEvents = "application/cloudevents+json"
-	alertmanagerPath       = "/api/v2/alerts"
+	slackDenied = "Check that the webhook URL is complete and that the webhook is allowed to post to the channel."
+	teamsDenied = "Check that the webhook URL is complete and that the workflow's trigger accepts requests from anyone."
 )
+
+var commonAdvice = map[int]string{
+	http.StatusUnauthorized: "Store valid credentials in the sink's Secret, and set tokenKey or headersKey.",
+	http.StatusForbidden:    "Check that the sink has credentials (tokenKey or headersKey) and that they have permission to post to the URL.",
+	http.StatusNotFound:     "Check that the URL is correct and that the webhook still exists.",
+	http.StatusGone:         "The endpoint was removed, so replace the URL or remove the sink.",
+}
+
+func asAny[Body any](encode func(Message) Body) func(Message) any {
+	return func(m Message) any { return encode(m) }
+}
+
+// FormatOf returns the format of a sink.
+func FormatOf(sink candorv1alpha1.Sink) Format { return sinkFormats[sink.Type] }
+
+// Advice returns the remedy for an HTTP status, or "" if retrying can be enough. The response body would be more specific, but showing it
+// would let tenants read the responses of internal services.
+func (f Format) Advice(status int) string { return cmp.Or(f.advice[status], commonAdvice[status]) }
 
 // Request is the HTTP POST request for a message.
 type Request struct {
@@ -42,29 +90,12 @@ type Request struct {
 
 // Request returns the HTTP request that delivers the message in the sink's format.
 func (m Message) Request() (Request, error) {
-	r := Request{ContentType: contentTypeJSON, Key: m.Key}
-	var content any
-	switch m.Sink.Type {
-	case candorv1alpha1.SinkWebhook:
-		content = m.webhookBody()
-	case candorv1alpha1.SinkSlack:
-		content = m.slackBody()
-	case candorv1alpha1.SinkTeams:
-		content = m.teamsBody()
-	case candorv1alpha1.SinkCloudEvents:
-		content, r.ContentType = m.cloudEvent(), contentTypeCloudEvents
-	case candorv1alpha1.SinkAlertmanager:
-		if content, r.path = m.Alerts, alertmanagerPath; m.Kind == KindEntries {
-			content = []Alert{m.entriesAlert()}
-		} else if m.Kind == KindUpdates {
-			content = []Alert{m.updatesAlert()}
-		}
-	default:
-		return r, fmt.Errorf("unknown sink type %q", m.Sink.Type)
+	format := FormatOf(m.Sink)
+	if format.encode == nil {
+		return Request{}, fmt.Errorf("unknown sink type %q", m.Sink.Type)
 	}
-	var err error
-	r.Body, err = encodeJSON(content)
-	return r, err
+	body, err := encodeJSON(format.encode(m))
+	return Request{ContentType: cmp.Or(format.contentType, contentTypeJSON), Body: body, Key: m.Key, path: format.path}, err
 }
 
 func encodeJSON(content any) ([]byte, error) {

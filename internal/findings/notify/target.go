@@ -61,7 +61,7 @@ type Target struct {
 // Findings. From then on, the sink is notified of changes.
 func (t Target) DueMessages(findings []*candorv1alpha1.Finding, now time.Time) ([]Message, time.Duration) {
 	status := StatusOf(t.Policy, t.Sink.Name)
-	if t.Sink.Type == candorv1alpha1.SinkAlertmanager {
+	if FormatOf(t.Sink).IsStateless {
 		if status.SummaryTime.IsZero() { // an empty summary is not sent, but it sets the time after which entries are new
 			return append([]Message{t.summaryMessage(nil, now)}, t.alertMessages(findings, now)...), alertInterval
 		}
@@ -179,7 +179,7 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.EventType, candorv1alpha1.NotifiedState) {
 	// A stored state can be older than the summary if the policy was recreated. The summary does not replace the events since that state.
 	known, isRecorded := t.lastNotifiedState(f, summarized)
-	if !isRecorded && !f.Status.LastChangeTime.After(summarized) || t.Sink.Type == candorv1alpha1.SinkAlertmanager {
+	if !isRecorded && !f.Status.LastChangeTime.After(summarized) || FormatOf(t.Sink).IsStateless {
 		return "", ""
 	}
 	event, severity := eventSince(known, f, t.subscribesTo), f.Status.Severity
@@ -219,7 +219,7 @@ func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Tim
 // StatesBeforeDelivery returns the last delivered state of each Finding that has a pending event, unless that state is already stored.
 func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []FindingState {
 	status := StatusOf(t.Policy, t.Sink.Name)
-	if t.Sink.Type == candorv1alpha1.SinkAlertmanager || status.SummaryTime.IsZero() {
+	if FormatOf(t.Sink).IsStateless || status.SummaryTime.IsZero() {
 		return nil
 	}
 	isFailing, stateKey := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady), StateKey(t.Policy, t.Sink.Name)
@@ -271,7 +271,7 @@ func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.Sig
 // appear in the delivered messages. Sinks are never notified of a decrease, but the caller stores the returned states so that a later
 // increase counts as an escalation.
 func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Message) []FindingState {
-	if t.Sink.Type == candorv1alpha1.SinkAlertmanager {
+	if FormatOf(t.Sink).IsStateless {
 		return nil
 	}
 	var states []FindingState

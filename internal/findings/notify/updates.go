@@ -6,7 +6,6 @@ package notify
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 
@@ -127,14 +126,4 @@ func (m Message) describeUpdates(maxItems int) (string, []section) {
 		sections = append(sections, section{{plain("And %d more.", omitted)}})
 	}
 	return findings.FormatCount(len(m.Updates), "image update"), sections
-}
-
-// updatesAlert returns a short-lived alert. Its severity is info, so that a proposal pages no one.
-func (m Message) updatesAlert() Alert {
-	labels := map[string]string{
-		"alertname": "CandorUpdateProposed", "cluster": m.Cluster, "namespace": m.Namespace, "severity": "info", "key": m.Key,
-	}
-	maps.DeleteFunc(labels, func(_, value string) bool { return value == "" })
-	wording := m.describe(maxChatItems)
-	return firingAlert(labels, map[string]string{"summary": wording.title, "description": wording.text()}, m.Time, m.Time)
 }

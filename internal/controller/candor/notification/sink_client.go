@@ -97,7 +97,7 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.Timeout)
 	defer cancel()
-	if message.Sink.Type == candorv1alpha1.SinkAlertmanager { // its replicas do not share alerts
+	if notify.FormatOf(message.Sink).HasReplicas {
 		ctx = egress.WithReplicas(ctx, egress.Replicas{Address: c.Replicas[egress.HostPort(to.url)], Grace: c.Timeout / 5})
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, content.URL(to.url).String(), bytes.NewReader(content.Body))
@@ -117,39 +117,13 @@ func (c *SinkClient) Send(ctx context.Context, to Destination, message notify.Me
 	if status >= 200 && status <= 299 {
 		return nil
 	}
-	advice := adviseOnStatus(message.Sink.Type, status)
+	advice := notify.FormatOf(message.Sink).Advice(status)
 	statusText := strings.TrimSpace(fmt.Sprintf("%d %s", status, http.StatusText(status)))
 	failure := newDeliveryError("The sink responded with status %s. %s", statusText, cmp.Or(advice, "Candor will retry."))
 	failure.NeedsUserAction = advice != ""
 	failure.RetryAfter = fault.RetryAfter(response.Header.Get("Retry-After"), c.Clock.Now())
 	failure.IsRejection = status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge || status == http.StatusUnprocessableEntity
 	return failure
-}
-
-// adviseOnStatus returns the remedy for an HTTP status, or "" if retrying can be enough. The response body would be more specific, but
-// showing it would let tenants read the responses of internal services.
-func adviseOnStatus(sink candorv1alpha1.SinkType, status int) string {
-	isDenied := status == http.StatusUnauthorized || status == http.StatusForbidden
-	switch {
-	case isDenied && sink == candorv1alpha1.SinkSlack:
-		return "Check that the webhook URL is complete and that the webhook is allowed to post to the channel."
-	case isDenied && sink == candorv1alpha1.SinkTeams:
-		return "Check that the webhook URL is complete and that the workflow's trigger accepts requests from anyone."
-	case status == http.StatusUnauthorized:
-		return "Store valid credentials in the sink's Secret, and set tokenKey or headersKey."
-	case status == http.StatusForbidden:
-		return "Check that the sink has credentials (tokenKey or headersKey) and that they have permission to post to the URL."
-	case status == http.StatusNotFound && sink == candorv1alpha1.SinkAlertmanager:
-		return "Set the URL to Alertmanager's base URL, including its route prefix if it has one."
-	case status == http.StatusNotFound:
-		return "Check that the URL is correct and that the webhook still exists."
-	case status == http.StatusGone && sink == candorv1alpha1.SinkSlack:
-		return "The channel is archived, so unarchive it or create a webhook for another channel."
-	case status == http.StatusGone:
-		return "The endpoint was removed, so replace the URL or remove the sink."
-	default:
-		return ""
-	}
 }
 
 // convertConnectionError converts an error from the HTTP client to a SinkError. It does not wrap err, which contains the sink's URL.

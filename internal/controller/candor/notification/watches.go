@@ -121,7 +121,8 @@ func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[
 			continue
 		}
 		for _, sink := range notify.SinksOf(&p) {
-			if key := (SinkKey{p.Namespace, p.Name, sink.Name}); sink.Type == candorv1alpha1.SinkAlertmanager {
+			key := SinkKey{p.Namespace, p.Name, sink.Name}
+			if notify.FormatOf(sink).IsStateless {
 				queue.AddAfter(key, r.GroupingDelay)
 			} else {
 				queue.AddAfter(key, delay)
