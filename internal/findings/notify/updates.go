@@ -14,7 +14,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 const (
@@ -38,10 +37,11 @@ type Update struct {
 }
 
 // UpdateMessages returns the messages about the proposals that the sink has not received, and the time until postponed ones are due. The
-// caller passes the ImageUpdates in the policy's namespaces.
-func (t Target) UpdateMessages(updates []candorv1alpha1.ImageUpdate, now time.Time) ([]Message, time.Duration) {
-	isSelected := t.subscribesTo(candorv1alpha1.EventUpdateProposed) && slices.Contains(t.Policy.Spec.Providers, imageupdate.Provider)
-	if status := StatusOf(t.Policy, t.Sink.Name); !isSelected || status.SummaryTime.IsZero() {
+// caller passes the ImageUpdates that the policy governs, and a function that summarizes a proposal in one sentence.
+func (t Target) UpdateMessages(
+	updates []candorv1alpha1.ImageUpdate, describe func(*candorv1alpha1.ImageUpdate) string, now time.Time,
+) ([]Message, time.Duration) {
+	if status := StatusOf(t.Policy, t.Sink.Name); !t.subscribesTo(candorv1alpha1.EventUpdateProposed) || status.SummaryTime.IsZero() {
 		return nil, maxWait
 	}
 	var pending []Update
@@ -57,7 +57,7 @@ func (t Target) UpdateMessages(updates []candorv1alpha1.ImageUpdate, now time.Ti
 		if ready := meta.FindStatusCondition(u.Status.Conditions, candorv1alpha1.ConditionReady); ready != nil && ready.LastTransitionTime.Time.Before(oldest) {
 			oldest = ready.LastTransitionTime.Time
 		}
-		pending = append(pending, newUpdate(u))
+		pending = append(pending, newUpdate(u, describe(u)))
 	}
 	if len(pending) == 0 {
 		return nil, maxWait
@@ -95,9 +95,9 @@ func highestRank(counts candorv1alpha1.SeverityCounts) findings.Rank {
 	return highest
 }
 
-func newUpdate(u *candorv1alpha1.ImageUpdate) Update {
+func newUpdate(u *candorv1alpha1.ImageUpdate, summary string) Update {
 	update := Update{
-		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(imageupdate.Describe(u), maxSummary),
+		Namespace: u.Namespace, Name: u.Name, UID: u.UID, Summary: findings.Clean(summary, maxSummary),
 		Image: u.Spec.Image, Proposal: u.Status.Proposal, Containers: u.Spec.Containers,
 	}
 	if pr := u.Status.PullRequest; pr.IsOpen() && pr.Digest == u.Status.Proposal.Digest {

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/fixes/imageupdate"
 )
 
 func newProposal(name string, at time.Time) candorv1alpha1.ImageUpdate {
@@ -37,7 +38,7 @@ func TestEverySinkTypeReceivesTheProposal(t *testing.T) {
 	g, now := NewWithT(t), time.Unix(1_800_000_000, 0)
 	for _, sinkType := range []candorv1alpha1.SinkType{"Webhook", "Slack", "Teams", "Alertmanager", "CloudEvents"} {
 		updates := []candorv1alpha1.ImageUpdate{newProposal("nginx", now.Add(-time.Minute)), newProposal("<!channel>", now)}
-		messages, _ := newUpdateTarget(sinkType, now).UpdateMessages(updates, now)
+		messages, _ := newUpdateTarget(sinkType, now).UpdateMessages(updates, imageupdate.Describe, now)
 		g.Expect(messages).To(HaveLen(1))
 		request, err := messages[0].Request()
 		g.Expect(err).NotTo(HaveOccurred())
@@ -53,7 +54,7 @@ func TestProposalsWaitForOtherScansAndAreSentOnce(t *testing.T) {
 	target := newUpdateTarget(candorv1alpha1.SinkSlack, now)
 	updates := []candorv1alpha1.ImageUpdate{newProposal("nginx", now), {Status: candorv1alpha1.ImageUpdateStatus{State: "Scanning"}}}
 	countAfter := func(delay time.Duration) int {
-		messages, _ := target.UpdateMessages(updates, now.Add(delay))
+		messages, _ := target.UpdateMessages(updates, imageupdate.Describe, now.Add(delay))
 		return len(messages)
 	}
 	g.Expect(countAfter(time.Minute)).To(BeZero())

@@ -30,6 +30,9 @@ import (
 
 // addUpdateMessages adds the messages about image updates to a delivery.
 func (r *Reconciler) addUpdateMessages(ctx context.Context, p *storedPolicy, target notify.Target, m *sinkMemory, d *delivery) error {
+	if !slices.Contains(p.Spec.Providers, imageupdate.Provider) {
+		return nil
+	}
 	var list candorv1alpha1.ImageUpdateList
 	if err := r.Client.List(ctx, &list, client.InNamespace(p.Namespace), client.UnsafeDisableDeepCopy); err != nil {
 		return fmt.Errorf("listing ImageUpdates: %w", err)
@@ -42,7 +45,7 @@ func (r *Reconciler) addUpdateMessages(ctx context.Context, p *storedPolicy, tar
 		_, isUnrecorded := m.updates[u.UID]
 		return isUnrecorded || !isGoverned(u.Namespace)
 	})
-	messages, wait := target.UpdateMessages(updates, d.startTime)
+	messages, wait := target.UpdateMessages(updates, imageupdate.Describe, d.startTime)
 	d.remaining, d.wait = append(d.remaining, messages...), min(d.wait, wait)
 	return nil
 }
