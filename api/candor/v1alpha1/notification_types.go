@@ -24,7 +24,7 @@ const (
 )
 
 // EventType is a type of event that Candor sends notifications about.
-// +kubebuilder:validation:Enum=Created;Escalated;Recurred;Resolved;SuppressionEnded;Exploited;DueSoon;Overdue;BudgetExhausted;Digest;NewEntries;FixAvailable;EntriesFixed;UpdateProposed
+// +kubebuilder:validation:Enum=Created;Escalated;Recurred;Resolved;SuppressionEnded;Exploited;DueSoon;Overdue;BudgetExhausted;Digest;NewEntries;FixAvailable;EntriesFixed;UpdateProposed;Suppressed
 type EventType string
 
 // Event types.
@@ -57,6 +57,9 @@ const (
 	EventEntriesFixed EventType = "EntriesFixed"
 	// EventUpdateProposed means that a scan has shown that another image removes vulnerabilities.
 	EventUpdateProposed EventType = "UpdateProposed"
+	// EventSuppressed means that a Suppression hides entries of an open Finding. It is sent only to the sinks of ClusterSignalPolicies.
+	// Webhook, CloudEvents and Alertmanager sinks must list it.
+	EventSuppressed EventType = "Suppressed"
 )
 
 // WebhookSinkName is the name of the sink defined by spec.webhook.
@@ -114,7 +117,8 @@ type Sink struct {
 	// +optional
 	MinSeverity Severity `json:"minSeverity,omitempty"`
 
-	// events lists the types of events to send. If empty, all events except EntriesFixed are sent.
+	// events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The Slack and Teams
+	// sinks of a ClusterSignalPolicy then also receive Suppressed.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -158,6 +162,11 @@ type SinkStatus struct {
 	// this sink.
 	// +optional
 	BudgetExhaustedTime metav1.Time `json:"budgetExhaustedTime,omitzero"`
+
+	// suppressedEventsStartTime is the time from which the sink receives Suppressed events. Entries that were suppressed earlier are not
+	// announced.
+	// +optional
+	SuppressedEventsStartTime metav1.Time `json:"suppressedEventsStartTime,omitzero"`
 
 	DeprecatedSinkStatus `json:",inline"`
 }

@@ -1816,6 +1816,7 @@ func (in *SinkStatus) DeepCopyInto(out *SinkStatus) {
 	in.SummaryTime.DeepCopyInto(&out.SummaryTime)
 	in.LastDigestTime.DeepCopyInto(&out.LastDigestTime)
 	in.BudgetExhaustedTime.DeepCopyInto(&out.BudgetExhaustedTime)
+	in.SuppressedEventsStartTime.DeepCopyInto(&out.SuppressedEventsStartTime)
 	in.DeprecatedSinkStatus.DeepCopyInto(&out.DeprecatedSinkStatus)
 }
 

@@ -400,8 +400,9 @@ spec:
                   description: Sink is a destination for notifications.
                   properties:
                     events:
-                      description: events lists the types of events to send. If empty,
-                        all events except EntriesFixed are sent.
+                      description: |-
+                        events lists the types of events to send. If empty, all events except EntriesFixed and Suppressed are sent. The Slack and Teams
+                        sinks of a ClusterSignalPolicy then also receive Suppressed.
                       items:
                         description: EventType is a type of event that Candor sends
                           notifications about.
@@ -420,6 +421,7 @@ spec:
                         - FixAvailable
                         - EntriesFixed
                         - UpdateProposed
+                        - Suppressed
                         type: string
                       maxItems: 32
                       type: array
@@ -922,6 +924,13 @@ spec:
                       description: |-
                         summaryTime is the time when Candor sent the initial summary of existing Findings to the sink. Candor sends individual notifications
                         only for Findings that have changed since then.
+                      format: date-time
+                      pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                      type: string
+                    suppressedEventsStartTime:
+                      description: |-
+                        suppressedEventsStartTime is the time from which the sink receives Suppressed events. Entries that were suppressed earlier are not
+                        announced.
                       format: date-time
                       pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                       type: string
