@@ -98,8 +98,11 @@ func (m Message) alertsBody() []Alert {
 	}
 	wording := m.describe(maxChatItems)
 	annotations := map[string]string{"summary": wording.title, "description": wording.text()}
-	name, severity := "CandorUpdateProposed", "info" // a proposal must page no one
-	if m.Kind == KindEntries {
+	name, severity := "CandorUpdateProposed", "info" // proposals and Suppressions page no one
+	switch m.Kind {
+	case KindEvents:
+		name = "CandorSuppressed"
+	case KindEntries:
 		var ids []string
 		var highest findings.Rank
 		for _, c := range groupEntries(m.Events).Entries {

@@ -133,6 +133,7 @@ var eventNames = []struct {
 	{candorv1alpha1.EventCreated, "new"},
 	{candorv1alpha1.EventEscalated, "more severe"},
 	{candorv1alpha1.EventRecurred, "recurred"},
+	{candorv1alpha1.EventSuppressed, "suppressed"},
 	{candorv1alpha1.EventSuppressionEnded, "no longer suppressed"},
 	{candorv1alpha1.EventExploited, "exploited"},
 	{candorv1alpha1.EventOverdue, "overdue"},
@@ -227,7 +228,12 @@ func (e Event) describe(namespace string) section {
 	if e.Outcome == candorv1alpha1.OutcomeWorkloadGone {
 		name += " because the workload was deleted"
 	}
-	lines := section{{bold(severity), plain(" %s", name)}, resource, {code(e.Summary, maxChatSummary)}}
+	lines := section{{bold(severity), plain(" %s", name)}, resource}
+	if e.Suppressed != nil {
+		lines = append(lines, e.Suppressed.describe()...)
+	} else {
+		lines = append(lines, line{code(e.Summary, maxChatSummary)})
+	}
 	if e.Upgrade != "" {
 		lines = append(lines, line{plain("First step: "), code(e.Upgrade, 2*maxChatName)})
 	}

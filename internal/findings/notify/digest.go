@@ -106,11 +106,12 @@ func (t Target) buildDigest(findings []*candorv1alpha1.Finding, since, now time.
 			d.Stale++
 		}
 		// A Finding that has been both created and resolved since the last digest counts as two changes.
-		if f.Status.FirstSeenTime.After(since) {
+		if f.Status.FirstSeenTime.After(since) && !isInherited(f) {
 			d.Changes[candorv1alpha1.EventCreated]++
 		}
 		event := eventSince(f.Status.PreviousState, f, func(candorv1alpha1.EventType) bool { return true })
-		if f.Status.LastChangeTime.After(since) && event != "" && (event != candorv1alpha1.EventCreated || f.Status.PreviousState != "") {
+		isCreation := event == candorv1alpha1.EventCreated && f.Status.PreviousState == ""
+		if event != "" && f.Status.LastChangeTime.After(since) && !isCreation && !isInheritedAndGone(f) {
 			d.Changes[event]++
 		}
 	}
@@ -125,7 +126,8 @@ func (t Target) countEntries(list []*candorv1alpha1.Finding, since, now time.Tim
 	}
 	for _, f := range list {
 		isOverdue := meta.IsStatusConditionTrue(f.Status.Conditions, candorv1alpha1.ConditionOverdue)
-		if !t.selects(f) || f.Spec.History == nil || !isOverdue && !EntriesTime(f).After(since) {
+		hasCounts := isOverdue || EntriesTime(f).After(since)
+		if !hasCounts || !t.selects(f) || f.Spec.History == nil {
 			continue
 		}
 		details, isRead := t.Read(f)
@@ -137,7 +139,9 @@ func (t Target) countEntries(list []*candorv1alpha1.Finding, since, now time.Tim
 			if !t.selectsItem(f, item, f.Spec.Evidence != nil && !item.ExploitedStart(f.Spec.Evidence.Exploited).IsZero()) {
 				continue
 			}
-			if isNew(item.Change) && item.ChangeTime.After(since) || item.Change != "" && item.FirstSeenTime.After(since) {
+			hasOpened := isNew(item.Change) && item.ChangeTime.After(since)
+			hasOpenedAndChanged := item.Change != "" && item.FirstSeenTime.After(since)
+			if hasOpened || hasOpenedAndChanged {
 				counts.New++
 			}
 			if item.IsFixed() && item.ClosedTime.After(since) {
@@ -163,7 +167,7 @@ func isSuppressed(f *candorv1alpha1.Finding) bool {
 func (t Target) summaryMessage(findings []*candorv1alpha1.Finding, now time.Time) Message {
 	s := t.summarize(findings)
 	m := t.newMessage(KindSummary, now, fmt.Sprint(s))
-	m.Summary = &s
+	m.Summary, m.startsSuppressedEvents = &s, t.subscribesTo(candorv1alpha1.EventSuppressed)
 	return m
 }
 

@@ -79,6 +79,9 @@ func (e Event) isAboutEntries() bool {
 	return e.Type == candorv1alpha1.EventNewEntries || e.Type == candorv1alpha1.EventFixAvailable || e.Type == candorv1alpha1.EventEntriesFixed
 }
 
+// isSilent reports whether e announces nothing. Its delivery only records the Finding's state.
+func (e Event) isSilent() bool { return e.isAboutEntries() && e.entriesSince.IsZero() }
+
 // entriesNotifiedUntil returns the time up to which the sink is assumed to know the changes to f's entries.
 func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.Time) time.Time {
 	if _, until, _ := t.storedState(f); !until.IsZero() {
@@ -88,11 +91,11 @@ func (t Target) entriesNotifiedUntil(f *candorv1alpha1.Finding, summarized time.
 	if waitStart := summarized.Add(-maxSummaryDelay); f.Spec.History != nil && f.Spec.History.StartTime.Time.Before(waitStart) {
 		summarized = waitStart
 	}
-	h, hasOwnAlert := f.Spec.History, FormatOf(t.Sink).IsStateless && t.subscribesTo(candorv1alpha1.EventCreated)
-	if h != nil && hasOwnAlert && h.StartTime.After(summarized) {
-		return h.StartTime.Time // the Finding's own alert announces its first entries
+	hasOwnAlert := FormatOf(t.Sink).IsStateless && t.subscribesTo(candorv1alpha1.EventCreated)
+	if start := firstScanTime(f); hasOwnAlert && start.After(summarized) {
+		return start // the Finding's own alert announces its first entries
 	}
-	return summarized
+	return sinceFirstScan(f, summarized)
 }
 
 // pendingEntryEvent returns the most important type of change to f's entries after since, and its time. The result is empty if there is no
@@ -133,6 +136,9 @@ func (t Target) addDetails(e *Event) bool {
 	if !isRead || !EntriesTime(details.Finding).Equal(EntriesTime(f)) {
 		return false
 	}
+	if !e.lessSevereSince.IsZero() && hasOnlyOlderEntries(details.Finding, e.Severity, e.lessSevereSince) {
+		*e = t.withoutEscalation(*e)
+	}
 	plan := details.Finding.Spec.UpgradePlan
 	if plan != nil && len(plan.Steps) > 0 && verify.IsOpen(e.Outcome) {
 		e.Upgrade = describeStep(plan, 0)
@@ -153,7 +159,8 @@ func (t Target) addDetails(e *Event) bool {
 }
 
 func (e Event) needsDetails() bool {
-	return !e.entriesSince.IsZero() || e.Type != candorv1alpha1.EventResolved && e.source.Spec.UpgradePlan != nil
+	namesUpgrade := e.Type != candorv1alpha1.EventResolved && !e.isSilent() && e.source.Spec.UpgradePlan != nil
+	return namesUpgrade || !e.entriesSince.IsZero() || !e.lessSevereSince.IsZero()
 }
 
 // isStatusBehind reports whether f's status lags behind the spec. The next status may result in an event that belongs in the same message.
@@ -186,9 +193,13 @@ func (t Target) changedEntries(details Details, e *Event) []EntryChange {
 	for _, entry := range details.Entries {
 		reported[history.Key(entry.ID)] = append(reported[history.Key(entry.ID)], entry)
 	}
+	isWanted := func(c candorv1alpha1.Change) bool {
+		isKnown := e.omitsReturned && c == candorv1alpha1.ChangeReturned
+		return !isKnown && t.subscribesTo(eventFor(c))
+	}
 	var changes []EntryChange
 	for _, item := range slices.Concat(history.OpenEntries(f.Spec.History), history.ClosedEntries(f.Spec.History)) {
-		change, changed := item.ChangeSince(e.entriesSince, func(c candorv1alpha1.Change) bool { return t.subscribesTo(eventFor(c)) })
+		change, changed := item.ChangeSince(e.entriesSince, isWanted)
 		if change == "" {
 			continue
 		}

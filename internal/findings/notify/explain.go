@@ -43,6 +43,11 @@ func (t Target) DescribeDelivery(f *candorv1alpha1.Finding) (isNotified bool, re
 		}
 		return false, "Candor will send a summary to the sink when the first scan of the namespace has finished."
 	}
+	isUnchanged := f.Status.PreviousState == "" && EntriesTime(f).Equal(firstScanTime(f))
+	isNoNews := isUnchanged || isInheritedAndGone(f)
+	if isNoNews && isInherited(f) && FormatOf(t.Sink).isChat {
+		return false, fmt.Sprintf("The IDs were already known from Finding %s. A chat sink is notified only of later changes.", f.Spec.Tracking.InheritedFrom)
+	}
 	if pending := t.pendingEvents([]*candorv1alpha1.Finding{f}, status); len(pending) > 0 {
 		if isFailing {
 			return false, ready.Message

@@ -67,6 +67,8 @@ type Message struct {
 
 	// replacesDigest is true if this message is sent instead of a scheduled digest.
 	replacesDigest bool
+	// startsSuppressedEvents is true if the sink receives Suppressed events from this message on.
+	startsSuppressedEvents bool
 }
 
 // Event is a change to a Finding. Its JSON encoding is part of the Webhook and CloudEvents formats.
@@ -95,6 +97,10 @@ type Event struct {
 	DueTime *time.Time `json:"dueTime,omitempty"`
 	// Upgrade describes the first step of the Finding's upgrade plan.
 	Upgrade string `json:"upgrade,omitempty"`
+	// Inherited is true if the event is about a known image under a new name.
+	Inherited bool `json:"inherited,omitempty"`
+	// Suppressed is set in a Suppressed event.
+	Suppressed *SuppressedEntries `json:"suppressed,omitempty"`
 	// entriesUpgrade describes the first step of the plan that concerns the changed entries.
 	entriesUpgrade string
 	// Key is the idempotency key, which stays the same if the event is sent again.
@@ -114,6 +120,14 @@ type Event struct {
 	entriesSince   time.Time
 	entries        []EntryChange
 	omittedEntries int
+	// omitsReturned is true if the sink assumes that the IDs that have returned were never gone.
+	omitsReturned bool
+	// lessSevereSince is set in an Escalated event that may only undo a decrease. The sink knows the IDs from before this time.
+	lessSevereSince time.Time
+	// stateKey is the key in status.notifiedStates under which the delivery is recorded.
+	stateKey string
+	// suppressedUntil is set if the event covers the Finding's suppressed entries up to this time, instead of its state.
+	suppressedUntil time.Time
 }
 
 // Resource identifies the resource that a Finding refers to.
@@ -138,6 +152,7 @@ func (t Target) newEvent(f *candorv1alpha1.Finding, event candorv1alpha1.EventTy
 		Summary: findings.Clean(f.Spec.Summary, maxSummary), Fingerprint: f.Status.Fingerprint,
 		Key: hash(string(f.UID), t.policyID(), t.Sink.Name, string(withEntriesTime(state, EntriesTime(f)))), source: f,
 		Time: f.Status.LastChangeTime.UTC(), Type: event, NotifiedState: known, State: state, counts: findings.Brief(f.Spec.Evidence),
+		stateKey: StateKey(t.Policy, t.Sink.Name),
 	}
 	if event == candorv1alpha1.EventEscalated { // a Finding can reach the same severity more than once
 		e.Key = hash(e.Key, parseState(known).lastDecrease)
@@ -172,31 +187,37 @@ func (t Target) newMessage(kind Kind, now time.Time, key ...string) Message {
 	}
 }
 
-// eventMessages puts events into as few messages as the sink's format allows.
+// eventMessages puts events into as few messages as the sink's format allows. Silent events come last, in a message that is empty.
 func (t Target) eventMessages(events []Event, now time.Time) []Message {
 	format := FormatOf(t.Sink)
 	isSingle := format.isSingle || t.Sink.Name == candorv1alpha1.WebhookSinkName
 	var batches [][]Event
-	var batch []Event
+	var batch, silent []Event
 	listed, changes, ids := 0, 0, sets.New[string]()
 	for _, e := range events {
+		if e.isSilent() {
+			silent = append(silent, e)
+			continue
+		}
 		if isSingle && !e.isAboutEntries() {
 			batches = append(batches, []Event{e})
 			continue
 		}
-		isFull := listed == maxEvents || changes+len(e.entries) > maxChanges || len(ids)+len(e.entries) > maxIDs
-		if len(batch) == maxFindings || format.isComplete && isFull {
+		isTooLong := listed == maxEvents || changes+len(e.entries) > maxChanges || len(ids)+len(e.entries) > maxIDs
+		isFull := format.isComplete && isTooLong
+		if isFull || len(batch) == maxFindings {
 			batches, batch, listed, changes, ids = append(batches, batch), nil, 0, 0, sets.New[string]()
 		}
 		for _, c := range e.entries {
 			ids.Insert(c.ID)
 		}
-		if batch, changes = append(batch, e), changes+len(e.entries); !e.isAboutEntries() {
+		batch, changes = append(batch, e), changes+len(e.entries)
+		if !e.isAboutEntries() {
 			listed++
 		}
 	}
 	var messages []Message
-	for _, batch := range append(batches, batch) {
+	for _, batch := range append(batches, batch, silent) {
 		if len(batch) > 0 {
 			messages = append(messages, t.newMessage(KindEvents, now).withEvents(batch))
 		}
@@ -248,6 +269,9 @@ func (m Message) Record(status *candorv1alpha1.SinkStatus) {
 	if m.replacesDigest {
 		status.LastDigestTime = now
 	}
+	if m.startsSuppressedEvents {
+		status.SuppressedEventsStartTime = now
+	}
 	switch m.Kind {
 	case KindSummary:
 		status.SummaryTime, status.LastDigestTime = now, now
@@ -263,13 +287,22 @@ type FindingState struct {
 	Namespace string
 	Name      string
 	UID       types.UID
+	Key       string
 	State     candorv1alpha1.NotifiedState
+}
+
+func (e Event) stateToStore(state candorv1alpha1.NotifiedState) FindingState {
+	return FindingState{e.Namespace, e.Finding, e.UID, e.stateKey, state}
 }
 
 // StatesAfterDelivery returns the notified state to store for each Finding once m has been delivered.
 func (m Message) StatesAfterDelivery() []FindingState {
 	var states []FindingState
 	for _, e := range m.Events {
+		if !e.suppressedUntil.IsZero() {
+			states = append(states, e.stateToStore(candorv1alpha1.NotifiedState(formatTime(e.suppressedUntil))))
+			continue
+		}
 		known, current := parseState(e.NotifiedState), parseState(e.State)
 		if current.severity() != "" {
 			current.lastDecrease = known.lastDecrease
@@ -278,7 +311,7 @@ func (m Message) StatesAfterDelivery() []FindingState {
 			}
 		}
 		state := withEntriesTime(candorv1alpha1.NotifiedState(current.String()), EntriesTime(e.source))
-		states = append(states, FindingState{e.Namespace, e.Finding, e.UID, state})
+		states = append(states, e.stateToStore(state))
 	}
 	return states
 }

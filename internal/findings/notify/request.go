@@ -37,6 +37,8 @@ type Format struct {
 	HasReplicas bool
 	// isComplete is true if a message lists all its events and IDs, which limits their number. isSingle allows only one event.
 	isComplete, isSingle bool
+	// isChat is true if people read each message.
+	isChat bool
 
 	encode            func(Message) any
 	contentType, path string
@@ -47,11 +49,13 @@ type Format struct {
 var sinkFormats = map[candorv1alpha1.SinkType]Format{
 	candorv1alpha1.SinkWebhook:     {encode: Message.webhookBody, isComplete: true},
 	candorv1alpha1.SinkCloudEvents: {encode: asAny(Message.cloudEvent), isComplete: true, isSingle: true, contentType: "application/cloudevents+json"},
-	candorv1alpha1.SinkSlack: {encode: asAny(Message.slackBody), advice: map[int]string{
+	candorv1alpha1.SinkSlack: {encode: asAny(Message.slackBody), isChat: true, advice: map[int]string{
 		http.StatusUnauthorized: slackDenied, http.StatusForbidden: slackDenied,
 		http.StatusGone: "The channel is archived, so unarchive it or create a webhook for another channel.",
 	}},
-	candorv1alpha1.SinkTeams: {encode: asAny(Message.teamsBody), advice: map[int]string{http.StatusUnauthorized: teamsDenied, http.StatusForbidden: teamsDenied}},
+	candorv1alpha1.SinkTeams: {encode: asAny(Message.teamsBody), isChat: true, advice: map[int]string{
+		http.StatusUnauthorized: teamsDenied, http.StatusForbidden: teamsDenied,
+	}},
 	candorv1alpha1.SinkAlertmanager: {encode: asAny(Message.alertsBody), IsStateless: true, HasReplicas: true, path: "/api/v2/alerts", advice: map[int]string{
 		http.StatusNotFound: "Set the URL to Alertmanager's base URL, including its route prefix if it has one.",
 	}},

@@ -76,6 +76,10 @@ func StateKeysToRemove(policies []candorv1alpha1.SignalPolicy, f *candorv1alpha1
 				removed.Delete(key)
 				kept = append(kept, key)
 			}
+			if key := suppressedKey(&policies[i], sink.Name); policy.IsCluster(&policies[i]) && removed.Has(key) {
+				removed.Delete(key)
+				kept = append(kept, key)
+			}
 		}
 	}
 	isNamespaced := func(key string) bool { return strings.Contains(key, "/") }

@@ -48,10 +48,19 @@ type state struct {
 const entriesPrefix = ";entries="
 
 // storedState returns the two parts of the sink's value in f's status.notifiedStates. The boolean is false if there is no such value.
+// Times that lie in the future are dropped, because they would hide all changes until then.
 func (t Target) storedState(f *candorv1alpha1.Finding) (candorv1alpha1.NotifiedState, time.Time, bool) {
 	key, isRecorded := findStateKey(f, t.Policy, t.Sink.Name)
 	known, text, _ := strings.Cut(string(f.Status.NotifiedStates[key]), entriesPrefix)
 	until, _ := time.Parse(time.RFC3339, text)
+	if until.After(EntriesTime(f)) {
+		until = time.Time{}
+	}
+	s, latest := parseState(candorv1alpha1.NotifiedState(known)), f.Status.LastChangeTime.UTC().AddDate(0, 0, 1)
+	if s.exploited > f.Status.ExploitedDate && s.exploited > latest.Format(time.DateOnly) {
+		s.exploited = ""
+		known = s.String()
+	}
 	return candorv1alpha1.NotifiedState(known), until, isRecorded
 }
 
@@ -71,11 +80,32 @@ func EntriesTime(f *candorv1alpha1.Finding) time.Time {
 	return f.Spec.History.ChangeTime.Time
 }
 
+// firstScanTime returns the time when f's history began. Earlier times in the history were inherited. The result is the zero time if the
+// stored time cannot be right.
+func firstScanTime(f *candorv1alpha1.Finding) time.Time {
+	if h := f.Spec.History; h != nil && !h.StartTime.After(h.ChangeTime.Time) {
+		return h.StartTime.Time
+	}
+	return time.Time{}
+}
+
+// sinceFirstScan returns since, or the moment before f's first scan if that is later.
+func sinceFirstScan(f *candorv1alpha1.Finding, since time.Time) time.Time {
+	if start := firstScanTime(f); start.After(since) {
+		return start.Add(-time.Second)
+	}
+	return since
+}
+
 // eventSince is like eventBetween for f's current state. A Finding that was resolved is new again if none of its entries has returned.
 func eventSince(known candorv1alpha1.NotifiedState, f *candorv1alpha1.Finding, isSubscribed func(candorv1alpha1.EventType) bool) candorv1alpha1.EventType {
-	current := StateOf(&f.Status)
-	if h := f.Spec.History; h != nil && h.ReopenedAsNew && parseState(known).status == statusResolved && parseSeverity(current) != "" {
+	current, wasResolved := StateOf(&f.Status), parseState(known).status == statusResolved
+	if h := f.Spec.History; h != nil && h.ReopenedAsNew && wasResolved && parseSeverity(current) != "" {
 		known = ""
+	}
+	endedSuppressed := parseState(current).status == statusResolved && f.Status.PreviousState == statusSuppressed
+	if endedSuppressed && wasResolved && parseState(known).recurrences != "" {
+		return "" // the sink was not notified that the Finding was back
 	}
 	return eventBetween(known, current, isSubscribed)
 }
@@ -140,7 +170,9 @@ func eventBetween(knownText, currentText candorv1alpha1.NotifiedState, isSubscri
 	wasOpen, isOpen := known.severity() != "", current.severity() != ""
 	hasRecurred := current.recurrences != known.recurrences
 	if !isOpen {
-		if current.status == statusResolved && (wasOpen || known.status == statusResolved && hasRecurred) && isSubscribed(candorv1alpha1.EventResolved) {
+		cameAndWent := known.status == statusResolved && hasRecurred
+		hasEnded := current.status == statusResolved && (wasOpen || cameAndWent)
+		if hasEnded && isSubscribed(candorv1alpha1.EventResolved) {
 			return candorv1alpha1.EventResolved
 		}
 		return ""

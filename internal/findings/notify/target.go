@@ -17,6 +17,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/provider"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -55,49 +56,70 @@ type Target struct {
 	Policies policy.Set
 	// Read is called only for the Findings in a message that is due. If it returns false, those changes are postponed.
 	Read func(*candorv1alpha1.Finding) (Details, bool)
+	// Rules returns the rules that apply in a namespace. It is called only for Suppressed events. If it returns false, they are postponed.
+	Rules func(namespace string) (suppression.Rules, bool)
 }
 
 // DueMessages returns the messages to send now and the time to wait before checking again. A new sink first receives a summary of the open
 // Findings. From then on, the sink is notified of changes.
 func (t Target) DueMessages(findings []*candorv1alpha1.Finding, now time.Time) ([]Message, time.Duration) {
 	status := StatusOf(t.Policy, t.Sink.Name)
-	if FormatOf(t.Sink).IsStateless {
-		if status.SummaryTime.IsZero() { // an empty summary is not sent, but it sets the time after which entries are new
-			return append([]Message{t.summaryMessage(nil, now)}, t.alertMessages(findings, now)...), alertInterval
-		}
-		messages, wait := t.dueEventMessages(findings, status, now)
-		return append(t.alertMessages(findings, now), messages...), min(wait, alertInterval)
+	needsSummary := status.SummaryTime.IsZero() || status.SummaryTime.After(now) // a time in the future means that the clock was wrong
+	isStateless := FormatOf(t.Sink).IsStateless
+	if needsSummary && isStateless { // an empty summary is not sent, but it sets the time after which entries are new
+		return append([]Message{t.summaryMessage(nil, now)}, t.alertMessages(findings, now)...), alertInterval
 	}
-	if status.SummaryTime.IsZero() || status.SummaryTime.After(now) { // a time in the future means that the clock was wrong
+	if needsSummary {
 		ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady)
 		isOverdue := ready != nil && now.Sub(ready.LastTransitionTime.Time) > maxSummaryDelay
-		if wait := t.summaryDelay(findings, now); wait > quietPeriod || wait > 0 && !isOverdue {
+		wait := t.summaryDelay(findings, now)
+		awaitsProvider, awaitsQuiet := wait > quietPeriod, wait > 0 && !isOverdue
+		if awaitsProvider || awaitsQuiet {
 			return nil, wait
 		}
 		return []Message{t.summaryMessage(findings, now)}, quietPeriod
 	}
 
 	messages, wait := t.dueEventMessages(findings, status, now)
-	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
-	if exhausted != nil && exhausted.Status == metav1.ConditionTrue && t.subscribesTo(candorv1alpha1.EventBudgetExhausted) &&
-		exhausted.LastTransitionTime.Sub(status.BudgetExhaustedTime.Time) >= budgetInterval {
-		messages = append(messages, t.budgetMessage(exhausted.LastTransitionTime.Time, now))
+	suppressed, suppressedWait := t.dueSuppressedMessages(findings, status, now)
+	wait = min(wait, suppressedWait)
+	if isStateless {
+		return slices.Concat(t.alertMessages(findings, now), messages, suppressed), min(wait, alertInterval)
+	}
+	if exhausted := t.unannouncedExhaustion(status, now); !exhausted.IsZero() {
+		messages = append(messages, t.budgetMessage(exhausted, now))
 	}
 	if t.DigestInterval > 0 && t.subscribesTo(candorv1alpha1.EventDigest) {
+		isFailing := meta.IsStatusConditionFalse(status.Conditions, candorv1alpha1.ConditionReady)
 		if delay := timeRemaining(status.LastDigestTime.Time, t.DigestInterval, now); delay > 0 {
 			wait = min(wait, delay)
-		} else if ready := meta.FindStatusCondition(status.Conditions, candorv1alpha1.ConditionReady); len(messages) > 0 && ready != nil && ready.Status == metav1.ConditionFalse {
-			messages[0].replacesDigest = true // deliveries have been failing, and this message already covers the changes
+		} else if isFailing && len(messages) > 0 && !messages[0].IsEmpty() {
+			messages[0].replacesDigest = true // this message already covers the changes
 		} else if digest, isComplete := t.digestMessage(findings, status.LastDigestTime.Time, now); isComplete {
 			messages = append(messages, digest)
 		} else {
 			wait = min(wait, quietPeriod)
 		}
 	}
+	messages = append(messages, suppressed...)
 	if len(messages) > 0 {
 		wait = min(wait, quietPeriod) // Findings can change during delivery
 	}
 	return messages, wait
+}
+
+// unannouncedExhaustion returns the time when the LLM budget was exhausted, or the zero time if no message about it is due.
+func (t Target) unannouncedExhaustion(status candorv1alpha1.SinkStatus, now time.Time) time.Time {
+	exhausted := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionBudgetExhausted)
+	if exhausted == nil || exhausted.Status != metav1.ConditionTrue || !t.subscribesTo(candorv1alpha1.EventBudgetExhausted) {
+		return time.Time{}
+	}
+	current, announced := exhausted.LastTransitionTime.Time, status.BudgetExhaustedTime.Time
+	wasClockWrong := announced.After(now) && announced.After(current)
+	if current.Sub(announced) < budgetInterval && !wasClockWrong {
+		return time.Time{}
+	}
+	return current
 }
 
 // dueEventMessages is like DueMessages for the changes to Findings.
@@ -111,6 +133,7 @@ func (t Target) dueEventMessages(
 	var events []Event
 	wait := maxWait
 	for _, e := range pending {
+		e = t.withoutInherited(e, findings)
 		if t.addDetails(&e) {
 			events = append(events, e)
 		} else {
@@ -123,7 +146,9 @@ func (t Target) dueEventMessages(
 // summaryDelay returns the time to wait for the first scan of the namespace to finish.
 func (t Target) summaryDelay(findings []*candorv1alpha1.Finding, now time.Time) time.Duration {
 	available := meta.FindStatusCondition(t.Policy.Status.Conditions, candorv1alpha1.ConditionProviderAvailable)
-	if available == nil || available.Status == metav1.ConditionUnknown || available.Status == metav1.ConditionFalse && len(findings) == 0 {
+	isStarting := available == nil || available.Status == metav1.ConditionUnknown
+	hasNoScanner := !isStarting && available.Status == metav1.ConditionFalse && len(findings) == 0
+	if isStarting || hasNoScanner {
 		return maxWait // a condition change or the first Finding triggers the next check
 	}
 	lastChange := available.LastTransitionTime
@@ -150,7 +175,8 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 	var events []Event
 	for _, f := range list {
 		outcome := f.Status.VerificationOutcome
-		if !t.selects(f) || !verify.IsOpen(outcome) && !verify.HasEnded(outcome) {
+		isCertain := verify.IsOpen(outcome) || verify.HasEnded(outcome)
+		if !isCertain || !t.selects(f) {
 			continue
 		}
 		since := t.entriesNotifiedUntil(f, summarized)
@@ -166,12 +192,18 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 		if event == "" {
 			e.Time = changed.UTC()
 		}
+		if event == candorv1alpha1.EventEscalated {
+			e.lessSevereSince = t.lessSevereSince(e, since)
+		}
 		events = append(events, e)
 	}
-	slices.SortStableFunc(events, func(a, b Event) int {
-		return cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity)))
-	})
+	slices.SortStableFunc(events, compareSeverity)
 	return events
+}
+
+// compareSeverity puts the most severe event first.
+func compareSeverity(a, b Event) int {
+	return cmp.Compare(findings.RankOf(string(b.Severity)), findings.RankOf(string(a.Severity)))
 }
 
 // pendingFindingEvent returns the event about f as a whole that the sink has not been notified about yet, if any. It also returns the last
@@ -179,7 +211,8 @@ func (t Target) pendingEvents(list []*candorv1alpha1.Finding, status candorv1alp
 func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.EventType, candorv1alpha1.NotifiedState) {
 	// A stored state can be older than the summary if the policy was recreated. The summary does not replace the events since that state.
 	known, isRecorded := t.lastNotifiedState(f, summarized)
-	if !isRecorded && !f.Status.LastChangeTime.After(summarized) || FormatOf(t.Sink).IsStateless {
+	isInSummary := !isRecorded && !f.Status.LastChangeTime.After(summarized)
+	if isInSummary || FormatOf(t.Sink).IsStateless {
 		return "", ""
 	}
 	event, severity := eventSince(known, f, t.subscribesTo), f.Status.Severity
@@ -187,12 +220,16 @@ func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.T
 		known = f.Status.PreviousState
 		event = eventSince(known, f, t.subscribesTo)
 	}
+	if FormatOf(t.Sink).isChat && isInheritedAndGone(f) {
+		return "", known
+	}
 	if event == candorv1alpha1.EventResolved {
 		severity = cmp.Or(parseSeverity(known), severity)
 	}
 	// A sink that was notified about a problem must also be notified when the problem is resolved, even if the severity has since
 	// decreased.
-	isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && (parseSeverity(known) != "" || known == statusResolved)
+	mayKnowProblem := parseSeverity(known) != "" || known == statusResolved
+	isFollowUp := event == candorv1alpha1.EventResolved && isRecorded && mayKnowProblem
 	if !isFollowUp && findings.RankOf(string(severity)) < t.minRank(f) {
 		return "", known
 	}
@@ -203,8 +240,9 @@ func (t Target) pendingFindingEvent(f *candorv1alpha1.Finding, summarized time.T
 // entry for the sink. The sink's summary is assumed to include all changes up to the time given by the summarized parameter.
 func (t Target) lastNotifiedState(f *candorv1alpha1.Finding, summarized time.Time) (candorv1alpha1.NotifiedState, bool) {
 	known, _, isRecorded := t.storedState(f)
+	isUnconfirmed := known == "" || known == statusSuppressed
 	switch {
-	case isRecorded && (known == "" || known == statusSuppressed) && verify.HasEnded(f.Status.VerificationOutcome):
+	case isRecorded && isUnconfirmed && verify.HasEnded(f.Status.VerificationOutcome):
 		// The sink may have received the Created or SuppressionEnded event even though the delivery was never confirmed.
 		return candorv1alpha1.NotifiedState(f.Status.Severity), true
 	case isRecorded:
@@ -241,7 +279,7 @@ func (t Target) StatesBeforeDelivery(findings []*candorv1alpha1.Finding) []Findi
 			state = statusResolved // omit the recurrence count to record that the sink may have been notified of the recurrence
 		}
 		if _, hasCurrentKey := e.source.Status.NotifiedStates[stateKey]; !hasCurrentKey || state != stored || !since.Equal(until) {
-			states = append(states, FindingState{e.Namespace, e.Finding, e.UID, withEntriesTime(state, since)})
+			states = append(states, e.stateToStore(withEntriesTime(state, since)))
 		}
 	}
 	return states
@@ -255,16 +293,24 @@ func KeepNotifiedStates(f *candorv1alpha1.Finding, policies []candorv1alpha1.Sig
 			if !isStateChanged && !meta.IsStatusConditionFalse(StatusOf(&policies[i], sink.Name).Conditions, candorv1alpha1.ConditionReady) {
 				continue
 			}
-			states := Target{Policy: &policies[i], Sink: sink}.StatesBeforeDelivery([]*candorv1alpha1.Finding{f})
-			if len(states) == 0 || len(f.Status.NotifiedStates) >= maxNotifiedStates {
+			state, isNeeded := Target{Policy: &policies[i], Sink: sink}.stateToKeep(f)
+			if !isNeeded || len(f.Status.NotifiedStates) >= maxNotifiedStates {
 				continue
 			}
 			if f.Status.NotifiedStates == nil {
 				f.Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
 			}
-			f.Status.NotifiedStates[StateKey(&policies[i], sink.Name)] = states[0].State
+			f.Status.NotifiedStates[StateKey(&policies[i], sink.Name)] = state
 		}
 	}
+}
+
+// stateToKeep returns the state that KeepNotifiedStates stores for the sink, if any.
+func (t Target) stateToKeep(f *candorv1alpha1.Finding) (candorv1alpha1.NotifiedState, bool) {
+	if states := t.StatesBeforeDelivery([]*candorv1alpha1.Finding{f}); len(states) > 0 {
+		return states[0].State, true
+	}
+	return f.Status.PreviousState, t.wouldRepeatOnReturn(f)
 }
 
 // SeverityDecreases returns the state of each Finding that has become less severe since the sink was last notified. It skips Findings that
@@ -280,13 +326,16 @@ func (t Target) SeverityDecreases(list []*candorv1alpha1.Finding, delivered []Me
 		known := parseState(stored)
 		if findings.RankOf(string(f.Status.Severity)) < findings.RankOf(known.status) && parseSeverity(StateOf(&f.Status)) != "" {
 			known.status, known.lastDecrease = string(f.Status.Severity), formatTime(f.Status.LastChangeTime.Time)
-			states = append(states, FindingState{f.Namespace, f.Name, f.UID, withEntriesTime(candorv1alpha1.NotifiedState(known.String()), until)})
+			state := withEntriesTime(candorv1alpha1.NotifiedState(known.String()), until)
+			states = append(states, FindingState{f.Namespace, f.Name, f.UID, StateKey(t.Policy, t.Sink.Name), state})
 		}
 	}
 	sent := sets.New[types.UID]()
 	for _, message := range delivered {
 		for _, e := range message.Events {
-			sent.Insert(e.UID)
+			if e.suppressedUntil.IsZero() {
+				sent.Insert(e.UID)
+			}
 		}
 	}
 	return slices.DeleteFunc(states, func(s FindingState) bool { return sent.Has(s.UID) })
@@ -313,11 +362,11 @@ func (t Target) remainingGroupingDelay(events []Event, now time.Time) time.Durat
 	return min(delay, timeRemaining(oldest.Time, maxStormDelay, now))
 }
 
-// selects reports whether the SignalPolicy selects f's provider. It returns false if f is being deleted or is not managed.
+// selects reports whether the SignalPolicy selects f's provider. It returns false if f is not managed.
 func (t Target) selects(f *candorv1alpha1.Finding) bool {
 	verified := meta.FindStatusCondition(f.Status.Conditions, candorv1alpha1.ConditionVerified)
 	isManaged := verified == nil || verified.Reason != candorv1alpha1.ReasonNotManaged
-	return isManaged && f.DeletionTimestamp.IsZero() && slices.Contains(t.Policy.Spec.Providers, f.Spec.Source.Provider)
+	return isManaged && slices.Contains(t.Policy.Spec.Providers, f.Spec.Source.Provider)
 }
 
 // policyID distinguishes a ClusterSignalPolicy from a SignalPolicy of the same name in idempotency keys.
@@ -338,7 +387,16 @@ func (t Target) resourceNamespace(f *candorv1alpha1.Finding) string {
 }
 
 func (t Target) subscribesTo(event candorv1alpha1.EventType) bool {
-	return len(t.Sink.Events) == 0 && event != candorv1alpha1.EventEntriesFixed || slices.Contains(t.Sink.Events, event)
+	switch {
+	case event == candorv1alpha1.EventSuppressed && !policy.IsCluster(t.Policy):
+		return false
+	case len(t.Sink.Events) > 0:
+		return slices.Contains(t.Sink.Events, event)
+	case event == candorv1alpha1.EventSuppressed: // a program may reject an event that it does not know
+		return FormatOf(t.Sink).isChat
+	default:
+		return event != candorv1alpha1.EventEntriesFixed
+	}
 }
 
 // minRank returns the minimum severity at which the sink is notified about f. If the sink sets no minimum, the SignalPolicy's minimum

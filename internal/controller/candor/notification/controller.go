@@ -113,7 +113,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 		notify.SetSinkStatus(target.Policy, *m.status)
 	}
 	// A Finding that cannot be written must not hold up the others.
-	recordErr := errors.Join(r.recordDelivery(ctx, target, m, slices.Collect(maps.Values(m.states))), r.recordUpdates(ctx, target, m, nil))
+	recordErr := errors.Join(r.recordDelivery(ctx, m, slices.Collect(maps.Values(m.states))), r.recordUpdates(ctx, target, m, nil))
 	if now := r.Clock.Now(); now.Before(m.retryTime) && len(notify.StatusOf(target.Policy, key.Sink).Conditions) > 0 {
 		// During a backoff, the finding controller stores the states that a change would overwrite.
 		if err := errors.Join(recordErr, r.storeSinkStatus(ctx, p, m)); err != nil {
@@ -123,17 +123,18 @@ func (r *Reconciler) Reconcile(ctx context.Context, key SinkKey) (ctrl.Result, e
 	}
 	var findings []*candorv1alpha1.Finding
 	if m.delivery == nil {
-		if target.Policies, findings, err = r.listFindings(ctx, p); err != nil {
+		target.Policies, findings, err = r.listFindings(ctx, p)
+		if err != nil {
 			return ctrl.Result{}, err
 		}
-		m.addUnrecordedStates(findings, notify.StateKey(target.Policy, key.Sink))
+		m.addUnrecordedStates(findings)
 		// Before sending, store each Finding's last delivered state, unless the finding controller has done so. The only copy of that state
 		// might be in status.previousState, which is overwritten when the Finding next changes.
 		states := target.StatesBeforeDelivery(findings)
-		failed, err := r.storeNotifiedStates(ctx, target, states)
+		failed, err := r.storeNotifiedStates(ctx, states)
 		for _, state := range states {
 			if !failed.Has(state.UID) {
-				delete(m.states, state.UID)
+				delete(m.states, stateID{state.UID, state.Key})
 			}
 		}
 		findings = slices.DeleteFunc(findings, func(f *candorv1alpha1.Finding) bool { return failed.Has(f.UID) })
@@ -156,7 +157,18 @@ func (r *Reconciler) listFindings(ctx context.Context, p *storedPolicy) (policy.
 	if p.cluster != nil {
 		findings = slices.DeleteFunc(findings, policies.Excludes(p.cluster))
 	}
-	return policies, findings, err
+	return policies, slices.DeleteFunc(findings, func(f *candorv1alpha1.Finding) bool { return r.goesWithNamespace(ctx, f) }), err
+}
+
+// goesWithNamespace reports whether f is being deleted together with its namespace. Any other terminating Finding stays live, because a
+// finalizer can hold it forever.
+func (r *Reconciler) goesWithNamespace(ctx context.Context, f *candorv1alpha1.Finding) bool {
+	if f.DeletionTimestamp.IsZero() {
+		return false
+	}
+	namespace := cache.NamespaceType()
+	err := r.Client.Get(ctx, client.ObjectKey{Name: f.Namespace}, namespace)
+	return apierrors.IsNotFound(err) || !namespace.GetDeletionTimestamp().IsZero()
 }
 
 // notifySink sends any messages that are due and updates the sink's status. It returns the time until the next check.
@@ -205,7 +217,7 @@ func (r *Reconciler) notifySink(
 	if failure != nil && !failure.IsRejection {
 		return wait, nil
 	}
-	return wait, r.recordDelivery(ctx, target, m, d.decreases)
+	return wait, r.recordDelivery(ctx, m, d.decreases)
 }
 
 func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, findings []*candorv1alpha1.Finding, now time.Time) *delivery {
@@ -217,6 +229,7 @@ func (r *Reconciler) newDelivery(ctx context.Context, target notify.Target, find
 		}
 		return r.readDetails(ctx, f)
 	}
+	target.Rules = r.ruleReader(ctx)
 	messages, wait := target.DueMessages(findings, now)
 	return &delivery{startTime: now, remaining: messages, decreases: target.SeverityDecreases(findings, messages), wait: wait}
 }
@@ -235,13 +248,11 @@ func (r *Reconciler) storeSinkStatus(ctx context.Context, p *storedPolicy, m *si
 
 // storeNotifiedStates sets the sink's entry in each Finding's status.notifiedStates. It returns the Findings that it could not update, and
 // the first error.
-func (r *Reconciler) storeNotifiedStates(
-	ctx context.Context, target notify.Target, updates []notify.FindingState,
-) (failed sets.Set[types.UID], firstErr error) {
-	failed, stateKey := sets.New[types.UID](), notify.StateKey(target.Policy, target.Sink.Name)
+func (r *Reconciler) storeNotifiedStates(ctx context.Context, updates []notify.FindingState) (failed sets.Set[types.UID], firstErr error) {
+	failed = sets.New[types.UID]()
 	policies := map[string][]candorv1alpha1.SignalPolicy{}
 	for _, update := range updates {
-		if err := r.storeNotifiedState(ctx, stateKey, update, policies); err != nil {
+		if err := r.storeNotifiedState(ctx, update, policies); err != nil {
 			failed.Insert(update.UID)
 			firstErr = cmp.Or(firstErr, fmt.Errorf("recording the notification for Finding %s/%s: %w", update.Namespace, update.Name, err))
 		}
@@ -252,20 +263,21 @@ func (r *Reconciler) storeNotifiedStates(
 // storeNotifiedState writes one entry unless it is up to date. It also prunes entries for sinks that no longer exist. policies holds the
 // policies that earlier calls have read, by namespace.
 func (r *Reconciler) storeNotifiedState(
-	ctx context.Context, stateKey string, update notify.FindingState, policies map[string][]candorv1alpha1.SignalPolicy,
+	ctx context.Context, update notify.FindingState, policies map[string][]candorv1alpha1.SignalPolicy,
 ) error {
 	var f candorv1alpha1.Finding
 	err := r.Client.Get(ctx, client.ObjectKey{Namespace: update.Namespace, Name: update.Name}, &f, client.UnsafeDisableDeepCopy)
-	notified, isRecorded := f.Status.NotifiedStates[stateKey]
-	if err != nil || f.UID != update.UID || isRecorded && notified == update.State {
+	notified, isRecorded := f.Status.NotifiedStates[update.Key]
+	isUpToDate := isRecorded && notified == update.State
+	if err != nil || f.UID != update.UID || isUpToDate {
 		return client.IgnoreNotFound(err)
 	}
-	states := map[string]any{stateKey: update.State}
-	if len(notify.StateKeysToRemove(policies[f.Namespace], &f, stateKey)) > 0 {
+	states := map[string]any{update.Key: update.State}
+	if len(notify.StateKeysToRemove(policies[f.Namespace], &f, update.Key)) > 0 {
 		// Read the current policies, because a sink may have been added during a slow delivery. On an error, a later delivery prunes.
 		if current, err := cache.LoadPolicies(ctx, r.Client, f.Namespace); err == nil {
 			policies[f.Namespace] = current.All()
-			for _, removed := range notify.StateKeysToRemove(policies[f.Namespace], &f, stateKey) {
+			for _, removed := range notify.StateKeysToRemove(policies[f.Namespace], &f, update.Key) {
 				states[removed] = nil
 			}
 		}

@@ -537,3 +537,20 @@ func TestFailedWriteDoesNotResetTheBackoff(t *testing.T) {
 
 // restart discards the reconciler's in-memory state.
 func (n *notificationTest) restart() { n.memories.Clear() }
+
+func TestTerminatingFindingStaysLiveUnlessItsNamespaceIsTerminating(t *testing.T) {
+	n := newNotificationTest(t, 1)
+	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "team-a", Finalizers: []string{"example.com/hold"}}}
+	n.Expect(n.Client.Create(n.Context(), namespace)).To(Succeed())
+	n.reconcileAfter(time.Minute)
+	f := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "f0"}}
+	hold := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":["example.com/hold"]}}`))
+	n.Expect(n.Client.Patch(n.Context(), f, hold)).To(Succeed())
+	n.Expect(n.Client.Delete(n.Context(), f)).To(Succeed())
+	n.updateFinding("f0", func(s *candorv1alpha1.FindingStatus) { s.Severity = candorv1alpha1.SeverityCritical })
+	n.reconcileAfter(time.Minute)
+	n.Expect(n.Client.Delete(n.Context(), namespace)).To(Succeed())
+	n.updateFinding("f0", func(s *candorv1alpha1.FindingStatus) { s.ExploitedDate = "2026-03-01" })
+	n.reconcileAfter(time.Minute)
+	n.Expect(n.receivedMessages()).To(Equal([]string{"Summary", "f0 FindingEscalated"}))
+}

@@ -40,9 +40,15 @@ type sinkMemory struct {
 	delivery *delivery
 	// states, updates and status hold the deliveries that the API server has not stored yet. Without them, each retry would repeat the
 	// messages.
-	states  map[types.UID]notify.FindingState
+	states  map[stateID]notify.FindingState
 	updates map[types.UID]notify.Update
 	status  *candorv1alpha1.SinkStatus
+}
+
+// stateID identifies a value in a Finding's status.notifiedStates.
+type stateID struct {
+	uid types.UID
+	key string
 }
 
 // delivery holds the messages that were due at one time.
@@ -74,13 +80,20 @@ func (r *Reconciler) memoryOf(key SinkKey, p *storedPolicy) *sinkMemory {
 }
 
 // addUnrecordedStates replaces each Finding that has an unrecorded delivery with a copy that has the delivered state.
-func (m *sinkMemory) addUnrecordedStates(findings []*candorv1alpha1.Finding, stateKey string) {
+func (m *sinkMemory) addUnrecordedStates(findings []*candorv1alpha1.Finding) {
+	unrecorded := map[types.UID][]notify.FindingState{}
+	for id, state := range m.states {
+		unrecorded[id.uid] = append(unrecorded[id.uid], state)
+	}
 	for i, f := range findings {
-		if state, ok := m.states[f.UID]; ok {
-			findings[i] = new(*f)
-			findings[i].Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
-			maps.Copy(findings[i].Status.NotifiedStates, f.Status.NotifiedStates)
-			findings[i].Status.NotifiedStates[stateKey] = state.State
+		if len(unrecorded[f.UID]) == 0 {
+			continue
+		}
+		findings[i] = new(*f)
+		findings[i].Status.NotifiedStates = map[string]candorv1alpha1.NotifiedState{}
+		maps.Copy(findings[i].Status.NotifiedStates, f.Status.NotifiedStates)
+		for _, state := range unrecorded[f.UID] {
+			findings[i].Status.NotifiedStates[state.Key] = state.State
 		}
 	}
 }
@@ -139,21 +152,21 @@ func (r *Reconciler) deliverMessage(
 	}
 	message.Record(status)
 	m.status = status
-	return errors.Join(r.recordDelivery(ctx, target, m, message.StatesAfterDelivery()), r.recordUpdates(ctx, target, m, message.Updates))
+	return errors.Join(r.recordDelivery(ctx, m, message.StatesAfterDelivery()), r.recordUpdates(ctx, target, m, message.Updates))
 }
 
 // recordDelivery stores delivered states in the Findings, and remembers those that it cannot store.
-func (r *Reconciler) recordDelivery(ctx context.Context, target notify.Target, m *sinkMemory, states []notify.FindingState) error {
-	failed, err := r.storeNotifiedStates(ctx, target, states)
+func (r *Reconciler) recordDelivery(ctx context.Context, m *sinkMemory, states []notify.FindingState) error {
+	failed, err := r.storeNotifiedStates(ctx, states)
 	for _, state := range states {
 		if !failed.Has(state.UID) {
-			delete(m.states, state.UID)
+			delete(m.states, stateID{state.UID, state.Key})
 			continue
 		}
 		if m.states == nil {
-			m.states = map[types.UID]notify.FindingState{}
+			m.states = map[stateID]notify.FindingState{}
 		}
-		m.states[state.UID] = state
+		m.states[stateID{state.UID, state.Key}] = state
 	}
 	return err
 }

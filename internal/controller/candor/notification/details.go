@@ -13,6 +13,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -47,4 +48,22 @@ func (r *Reconciler) readEntries(ctx context.Context, f *candorv1alpha1.Finding)
 	}
 	r.Exploits.Get().AnnotateEntries(entries, f.Spec.Evidence)
 	return entries, nil
+}
+
+// ruleReader returns a function that reads the rules of each namespace once. It logs errors, because they must not delay the other
+// namespaces.
+func (r *Reconciler) ruleReader(ctx context.Context) func(namespace string) (suppression.Rules, bool) {
+	byNamespace := map[string]suppression.Rules{}
+	return func(namespace string) (suppression.Rules, bool) {
+		if rules, isRead := byNamespace[namespace]; isRead {
+			return rules, true
+		}
+		rules, err := cache.ListRules(ctx, r.Client, namespace)
+		if err != nil {
+			logf.FromContext(ctx).Error(err, "Failed to read the Suppressions for a notification", "findingNamespace", namespace)
+			return nil, false
+		}
+		byNamespace[namespace] = rules
+		return rules, true
+	}
 }

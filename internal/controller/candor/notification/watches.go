@@ -106,9 +106,11 @@ func sinkKeys(_ context.Context, o client.Object) []SinkKey {
 // enqueueSinks enqueues the sinks of a Finding's policies of one kind when the Finding's state or entries change.
 func (r *Reconciler) enqueueSinks(ctx context.Context, e event.TypedUpdateEvent[*candorv1alpha1.Finding], queue sinkQueue, isCluster bool) {
 	before, after := &e.ObjectOld.Status, &e.ObjectNew.Status
-	hasSameState := before.VerificationOutcome == after.VerificationOutcome && notify.StateOf(before) == notify.StateOf(after) &&
-		(!isCluster || slices.Equal(before.ClusterPolicies, after.ClusterPolicies))
-	if hasSameState && notify.EntriesTime(e.ObjectOld).Equal(notify.EntriesTime(e.ObjectNew)) {
+	hasSameState := before.VerificationOutcome == after.VerificationOutcome && notify.StateOf(before) == notify.StateOf(after)
+	hasSamePolicies := !isCluster || slices.Equal(before.ClusterPolicies, after.ClusterPolicies)
+	hasSameEntries := notify.EntriesTime(e.ObjectOld).Equal(notify.EntriesTime(e.ObjectNew))
+	isHistoryAdded := e.ObjectOld.Spec.History == nil && e.ObjectNew.Spec.History != nil
+	if hasSameState && hasSamePolicies && hasSameEntries && !isHistoryAdded {
 		return
 	}
 	// Each reconciliation checks all of a sink's Findings, so wait until the change is due.

@@ -1,0 +1,112 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package notify
+
+import (
+	"cmp"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// isInherited reports whether f is about a known image under a new name, such as one run of a Workflow.
+func isInherited(f *candorv1alpha1.Finding) bool { return f.Spec.Tracking.InheritedFrom != "" }
+
+func isInheritedAndGone(f *candorv1alpha1.Finding) bool {
+	return isInherited(f) && f.Status.VerificationOutcome == candorv1alpha1.OutcomeWorkloadGone
+}
+
+// withoutInherited reduces an event about an inherited Finding to the changes that the sink does not know from the earlier Findings in
+// list. A program tracks each Finding, so it still receives Created and Resolved, with a mark.
+func (t Target) withoutInherited(e Event, list []*candorv1alpha1.Finding) Event {
+	if !isInherited(e.source) || e.isAboutEntries() {
+		return e
+	}
+	isChat, known, current := FormatOf(t.Sink).isChat, parseState(e.NotifiedState), parseState(e.State)
+	switch {
+	case e.Type == candorv1alpha1.EventResolved:
+		e.Inherited = true
+	case known.status == "" && e.Type == candorv1alpha1.EventCreated && !isChat:
+		current.deadline = t.inheritedState(e.source, list).deadline // a deadline that has passed since the last run gets its own event
+		e.State = candorv1alpha1.NotifiedState(current.String())
+		e = t.withKnownState(e, known)
+		e.Inherited = true
+	case known.status == "":
+		e = t.withKnownState(e, t.inheritedState(e.source, list))
+		e.omitsReturned = true
+	case isChat && known.severity() != "" && known.recurrences != current.recurrences: // the sink was not notified of the deletion
+		known.recurrences = current.recurrences
+		e = t.withKnownState(e, known)
+		e.omitsReturned = true
+	}
+	return e
+}
+
+// withKnownState returns the event that remains of e for a sink that knows the given state. The result is silent if nothing remains.
+func (t Target) withKnownState(e Event, known state) Event {
+	text := candorv1alpha1.NotifiedState(known.String())
+	event := cmp.Or(eventBetween(text, e.State, t.subscribesTo), candorv1alpha1.EventNewEntries)
+	remaining := t.newEvent(e.source, event, text, e.State)
+	remaining.entriesSince = e.entriesSince
+	return remaining
+}
+
+// inheritedState returns the part of f's state that the sink knows from earlier Findings for the same image repository. If none of them is
+// left, that is all of it.
+func (t Target) inheritedState(f *candorv1alpha1.Finding, list []*candorv1alpha1.Finding) state {
+	current := parseState(StateOf(&f.Status))
+	known := state{recurrences: current.recurrences, suppressionEnd: current.suppressionEnd}
+	var latestTime time.Time
+	isLatestSuppressed := false
+	for _, earlier := range list {
+		if !isEarlierRun(earlier, f) {
+			continue
+		}
+		if earlier.Status.FirstSeenTime.After(latestTime) {
+			latestTime, isLatestSuppressed = earlier.Status.FirstSeenTime.Time, lastOpenState(earlier).status == statusSuppressed
+		}
+		other := t.knownOpenState(earlier)
+		if findings.RankOf(other.status) > findings.RankOf(known.status) {
+			known.status = other.status
+		}
+		known.exploited = max(known.exploited, min(other.exploited, current.exploited))
+		isLaterAndOverdue := other.isOverdue() && other.deadline > current.deadline
+		if other.deadline == current.deadline || isLaterAndOverdue {
+			known.deadline = current.deadline
+		}
+	}
+	switch {
+	case isLatestSuppressed:
+		known.status = statusSuppressed
+	case known.status == "":
+		return current
+	}
+	return known
+}
+
+func isEarlierRun(earlier, f *candorv1alpha1.Finding) bool {
+	a, b := earlier.Spec.Evidence, f.Spec.Evidence
+	if earlier.Namespace != f.Namespace || earlier.Spec.Source.Provider != f.Spec.Source.Provider || a == nil || b == nil {
+		return false
+	}
+	return a.Artifact.Repository == b.Artifact.Repository && earlier.Status.FirstSeenTime.Before(&f.Status.FirstSeenTime)
+}
+
+// knownOpenState returns the last state that the sink knows of f from before its end.
+func (t Target) knownOpenState(f *candorv1alpha1.Finding) state {
+	stored, _, isRecorded := t.storedState(f)
+	if known := parseState(stored); isRecorded && known.status != statusResolved {
+		return known
+	}
+	return lastOpenState(f)
+}
+
+func lastOpenState(f *candorv1alpha1.Finding) state {
+	if verify.IsOpen(f.Status.VerificationOutcome) {
+		return parseState(StateOf(&f.Status))
+	}
+	return parseState(f.Status.PreviousState)
+}
