@@ -3,7 +3,12 @@
 
 package findings
 
-import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+import (
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+)
 
 // Rank is a sortable severity level. The zero value means that the scanner did not report a severity.
 type Rank int
@@ -27,6 +32,14 @@ func RankOf(severity string) Rank {
 		}
 	}
 	return Unknown
+}
+
+// RankOfCheck is like RankOf for the severity that the author of a rule has written. It ignores case, and counts "info" as Low.
+func RankOfCheck(severity string) Rank {
+	if strings.EqualFold(severity, "info") {
+		return Low
+	}
+	return Rank(max(0, slices.IndexFunc(rankNames[:], func(name string) bool { return strings.EqualFold(name, severity) })))
 }
 
 // String returns the severity in uppercase, such as "HIGH".

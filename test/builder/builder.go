@@ -100,11 +100,15 @@ func podTemplate(name string) corev1.PodTemplateSpec {
 
 // Vulnerability returns an entry for a VulnerabilityReport.
 func Vulnerability(id, pkg, severity string) map[string]any {
-	return map[string]any{
+	entry := map[string]any{
 		"vulnerabilityID": id, "resource": pkg, "installedVersion": "1.0.0", "fixedVersion": "1.0.1", "severity": severity,
 		"title": "A title that says nothing", "primaryLink": "https://avd.aquasec.com/nvd/" + strings.ToLower(id),
 		"score": 7.5, "publishedDate": "", "lastModifiedDate": "", "links": []any{}, "target": "",
 	}
+	if severity == "UNKNOWN" || severity == "" {
+		delete(entry, "score") // a score would rate the vulnerability
+	}
+	return entry
 }
 
 // Vulnerabilities returns n entries with the same severity and different IDs.

@@ -27,8 +27,6 @@ var (
 	version    = schema.GroupVersion{Group: "compliance.openshift.io", Version: "v1alpha1"}
 	resultKind = version.WithKind("ComplianceCheckResult")
 	scanKind   = version.WithKind("ComplianceScan")
-
-	ranks = map[string]findings.Rank{"high": findings.High, "medium": findings.Medium, "low": findings.Low, "info": findings.Low}
 )
 
 // CheckResults returns the report type for the "compliance" provider. The subject is a ComplianceScan, and each entry is a failed check.
@@ -62,7 +60,7 @@ func read(result *unstructured.Unstructured) ([]findings.Report, *findings.Drop)
 	unusable := []findings.Report{findings.Unusable(report.Subject, report.Name)}
 	item := untrusted.NewItem(result.Object)
 	title, _, _ := strings.Cut(strings.TrimSpace(item.Hint("description")), "\n")
-	entry := findings.Entry{ID: ruleName(item.Required("id")), Rank: ranks[item.Text("severity")], Message: untrusted.Clean(title)}
+	entry := findings.Entry{ID: ruleName(item.Required("id")), Rank: findings.RankOfCheck(item.Text("severity")), Message: untrusted.Clean(title)}
 	status := item.Required("status")
 	if item.Problem() != "" {
 		return unusable, findings.NewDrop(findings.DropMalformed, item.Problem())

@@ -29,6 +29,8 @@ func TestStatusAndSeverityDetermineTheEntry(t *testing.T) {
 		want             []findings.Entry
 	}{
 		{"FAIL", "high", []findings.Entry{{Rank: findings.High, ID: id, Message: title}}},
+		{"FAIL", "High", []findings.Entry{{Rank: findings.High, ID: id, Message: title}}},
+		{"FAIL", "critical", []findings.Entry{{Rank: findings.Critical, ID: id, Message: title}}},
 		{"FAIL", "medium", []findings.Entry{{Rank: findings.Medium, ID: id, Message: title}}},
 		{"FAIL", "low", []findings.Entry{{Rank: findings.Low, ID: id, Message: title}}},
 		{"FAIL", "info", []findings.Entry{{Rank: findings.Low, ID: id, Message: title}}},

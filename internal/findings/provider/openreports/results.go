@@ -48,7 +48,7 @@ func readResult(item any, source string) result {
 	if !canQuoteSecrets(source, rule) {
 		r.entry.Message = findings.Truncate(f.Text("message"), maxMessageBytes)
 	}
-	severity := ranks[strings.ToLower(f.Text("severity"))]
+	severity := findings.RankOfCheck(f.Text("severity"))
 	// The severity of a rule does not apply to an error or an unknown result.
 	switch outcome := strings.ToLower(f.Text("result")); {
 	case outcome == "skip" && r.entry.IsEvent: // falcosidekick writes "skip" for the priorities up to Notice
@@ -70,11 +70,6 @@ func readResult(item any, source string) result {
 // lines, and those of secret scanners, such as "Trivy ExposedSecrets", contain the line with the secret.
 func canQuoteSecrets(source, rule string) bool {
 	return strings.EqualFold(source, falcoSource) || strings.Contains(strings.ToLower(source), "secret") || trivy.QuotesSecrets(rule)
-}
-
-// ranks maps severities to ranks. Unlisted severities are treated as Unknown.
-var ranks = map[string]findings.Rank{
-	"critical": findings.Critical, "high": findings.High, "medium": findings.Medium, "low": findings.Low, "info": findings.Low,
 }
 
 // ruleID returns the ID of a rule. It strips the prefix that Kyverno adds when generating workload rules from pod rules. If the prefix were

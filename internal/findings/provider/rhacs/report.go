@@ -92,11 +92,14 @@ func describeMissingScanData(image map[string]any) string {
 	if len(scan) == 0 || hasNote(image, "MISSING_SCAN_DATA") {
 		return "RHACS has not scanned the image"
 	}
-	for _, note := range []string{"OS_CVES_UNAVAILABLE", "LANGUAGE_CVES_UNAVAILABLE", "PARTIAL_SCAN_DATA"} {
-		// RHACS also calls the scan of an image without an operating system partial, although such an image has nothing more to scan.
-		if hasNote(scan, note) && (note != "PARTIAL_SCAN_DATA" || !hasNote(scan, "OS_UNAVAILABLE")) {
+	for _, note := range []string{"OS_CVES_UNAVAILABLE", "LANGUAGE_CVES_UNAVAILABLE"} {
+		if hasNote(scan, note) {
 			return "the scan is incomplete (" + note + ")"
 		}
+	}
+	// RHACS also calls a scan partial if the image has no operating system, or if Red Hat has not certified the scan.
+	if hasNote(scan, "PARTIAL_SCAN_DATA") && !hasNote(scan, "OS_UNAVAILABLE") && !hasNote(scan, "CERTIFIED_RHEL_SCAN_UNAVAILABLE") {
+		return "the scan is incomplete (PARTIAL_SCAN_DATA)"
 	}
 	return ""
 }

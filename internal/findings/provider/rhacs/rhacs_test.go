@@ -101,6 +101,10 @@ func TestIncompleteScanIsPartial(t *testing.T) {
 		"no data for languages":  {withNotes("OS_UNAVAILABLE", "LANGUAGE_CVES_UNAVAILABLE"), findings.DropNotScanned},
 		"partial data":           {withNotes("PARTIAL_SCAN_DATA"), findings.DropNotScanned},
 		"an image without an OS": {withNotes("OS_UNAVAILABLE", "PARTIAL_SCAN_DATA"), ""},
+		"an uncertified scan":    {withNotes("CERTIFIED_RHEL_SCAN_UNAVAILABLE", "PARTIAL_SCAN_DATA"), ""},
+		"an uncertified scan without data for the OS": {
+			withNotes("CERTIFIED_RHEL_SCAN_UNAVAILABLE", "OS_CVES_UNAVAILABLE", "PARTIAL_SCAN_DATA"), findings.DropNotScanned,
+		},
 		"no ID": {
 			func(c *rhacsserver.Container) {
 				c.Scan.Vulnerabilities = []rhacsserver.Vulnerability{{Package: "zlib"}}

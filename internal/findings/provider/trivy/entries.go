@@ -21,16 +21,35 @@ type entryReader struct {
 var vulnerability = entryReader{
 	list: "vulnerabilities",
 	fields: []string{
-		"severity", "vulnerabilityID", "resource", "installedVersion", "fixedVersion", "packagePURL", "class", "packagePath", "target",
+		"severity", "score", "vulnerabilityID", "resource", "installedVersion", "fixedVersion", "packagePURL", "class", "packagePath", "target",
 	},
 	read: func(item untrusted.Item) (findings.Entry, bool) {
 		entry := findings.Entry{
-			Rank: findings.RankOf(item.Text("severity")), ID: item.Required("vulnerabilityID"), Package: item.Text("resource"),
+			Rank: rateVulnerability(item), ID: item.Required("vulnerabilityID"), Package: item.Text("resource"),
 			Installed: item.Text("installedVersion"), Fixed: item.Text("fixedVersion"), Ecosystem: findings.EcosystemOf(item.Hint("packagePURL")),
 		}
 		entry.Part, entry.File = locatePackage(item, entry.Ecosystem)
 		return entry, true
 	},
+}
+
+// rateVulnerability returns a vulnerability's severity. If there is none, it returns the CVSS v3 rating of the score.
+func rateVulnerability(item untrusted.Item) findings.Rank {
+	if severity := item.Text("severity"); severity != "" && severity != findings.Unknown.String() {
+		return findings.RankOf(severity)
+	}
+	switch score := item.Number("score"); {
+	case score <= 0 || score > 10:
+		return findings.Unknown
+	case score < 4:
+		return findings.Low
+	case score < 7:
+		return findings.Medium
+	case score < 9:
+		return findings.High
+	default:
+		return findings.Critical
+	}
 }
 
 // groupTargets lists the targets under which Trivy groups the installed packages of a language. They are not files.

@@ -77,3 +77,25 @@ func TestAPackageInSeveralFilesIsOneEntryWithTheSameDigest(t *testing.T) {
 	g.Expect(located.Entries).To(ConsistOf(HaveField("File", "opt/api, opt/worker")))
 	g.Expect(findings.Evidence{Entries: located.Entries}.Digest()).To(Equal(findings.Evidence{Entries: plain.Entries}.Digest()))
 }
+
+func TestTheScoreRatesAVulnerabilityWithoutASeverity(t *testing.T) {
+	for _, test := range []struct {
+		severity, score any
+		want            findings.Rank
+	}{
+		{"UNKNOWN", 3.9, findings.Low},
+		{"UNKNOWN", int64(4), findings.Medium},
+		{"", 7.0, findings.High},
+		{nil, 8.9, findings.High},
+		{"UNKNOWN", int64(9), findings.Critical},
+		{"LOW", 9.8, findings.Low},
+		{"NEGLIGIBLE", 9.8, findings.Unknown},
+		{"UNKNOWN", nil, findings.Unknown},
+		{"UNKNOWN", "9.8", findings.Unknown},
+		{"UNKNOWN", int64(98), findings.Unknown},
+	} {
+		object := newWebReport(newVulnerabilities(map[string]any{"severity": test.severity, "score": test.score})[1:])
+		NewWithT(t).Expect(readReport(trivy.Vulnerabilities(), reports.Decode(t, trivy.Vulnerabilities(), object))).To(
+			HaveField("Entries", ConsistOf(HaveField("Rank", test.want))), "%v", test)
+	}
+}

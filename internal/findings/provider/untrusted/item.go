@@ -60,6 +60,15 @@ func (i Item) Hint(key string) string {
 	return text
 }
 
+// Number reads a number. A value of another type counts as 0, and does not make the item invalid.
+func (i Item) Number(key string) float64 {
+	if integer, ok := i.object[key].(int64); ok {
+		return float64(integer)
+	}
+	number, _ := i.object[key].(float64)
+	return number
+}
+
 // Required reads a string that must not be empty.
 func (i Item) Required(key string) string {
 	text := i.Text(key)
