@@ -10,7 +10,10 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/test/builder"
 )
@@ -23,6 +26,8 @@ const (
 	realistic = "realistic"
 	// overload is like realistic, with too little memory for the reports. Only some images have CRITICAL vulnerabilities.
 	overload = "overload"
+	// policyReports gives each workload a PolicyReport whose messages name that workload.
+	policyReports = "policyreports"
 )
 
 const (
@@ -30,6 +35,8 @@ const (
 	maxCVE            = 99_999
 	workloadsPerImage = 10
 	poolSize          = 5000
+	resultsPerReport  = 20
+	oldReplicaSets    = 3
 )
 
 func cveID(i int) string { return fmt.Sprintf("CVE-2026-%05d", i) }
@@ -40,6 +47,9 @@ func (b *bench) namespace(i int) string { return fmt.Sprintf("team-%02d", i%b.si
 
 // report returns the report for the workload with index i. Each report has a CRITICAL vulnerability, unless the data is overload.
 func (b *bench) report(i int, additional ...any) *unstructured.Unstructured {
+	if b.size.data == policyReports {
+		return b.policyReport(i)
+	}
 	if i < len(b.latencies) {
 		additional = append(additional, updatedVulnerability())
 	}
@@ -53,11 +63,63 @@ func (b *bench) report(i int, additional ...any) *unstructured.Unstructured {
 		entries = slices.DeleteFunc(entries, func(e any) bool { return e.(map[string]any)["severity"] == "CRITICAL" })
 	}
 	report := builder.VulnerabilityReport(b.namespace(i), "ReplicaSet", workload(i)+"-1", "nginx", append(entries, additional...))
-	repository := fmt.Sprintf("shop/service-%04d", image)
-	report.Object["report"].(map[string]any)["artifact"] = map[string]any{
-		"repository": repository, "tag": "1.27", "digest": fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(repository))),
-	}
+	repository, digest := imageOf(i)
+	report.Object["report"].(map[string]any)["artifact"] = map[string]any{"repository": repository, "tag": "1.27", "digest": digest}
 	return report
+}
+
+func imageOf(workload int) (repository, digest string) {
+	repository = fmt.Sprintf("shop/service-%04d", workload/workloadsPerImage)
+	return repository, fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(repository)))
+}
+
+// policyReport returns results of which about half have failed. The first is a CRITICAL failure.
+func (b *bench) policyReport(i int) *unstructured.Unstructured {
+	severities := []string{"critical", "high", "medium", "low"}
+	random, results := rand.New(rand.NewPCG(3, uint64(i/workloadsPerImage))), make([]any, resultsPerReport)
+	for n := range results {
+		outcome := "fail"
+		if n > 0 && random.IntN(2) == 0 {
+			outcome = "pass"
+		}
+		result := builder.Result("kyverno", fmt.Sprint("policy-", n), fmt.Sprint("autogen-rule-", n), outcome, severities[n%len(severities)])
+		result["message"] = fmt.Sprintf("validation of %s: rule rule-%d has the result %s at path /spec/template/spec/", workload(i), n, outcome)
+		results[n] = result
+	}
+	return builder.PolicyReport(b.namespace(i), workload(i), results, builder.Scope("Deployment", workload(i)))
+}
+
+// dependents returns the resources that belong to the stored Deployment with index i, except for a Pod.
+func (b *bench) dependents(i int, owner *appsv1.Deployment) []client.Object {
+	if b.size.data == policyReports {
+		return []client.Object{b.report(i)}
+	}
+	objects := []client.Object{builder.ReplicaSet(owner, owner.Namespace, owner.Name+"-1", oldReplicaSets+1), b.report(i)}
+	for revision := 1; revision <= oldReplicaSets && b.size.data == realistic; revision++ {
+		old := builder.ReplicaSet(owner, owner.Namespace, fmt.Sprint(owner.Name, "-old", revision), revision)
+		old.Spec.Replicas = new(int32(0))
+		objects = append(objects, old)
+	}
+	return objects
+}
+
+// runningPod returns the Pod of the workload with index i. The API server drops its status, unless it is written to etcd.
+func runningPod(i int, replicaSet client.Object) *corev1.Pod {
+	pod := builder.Pod(replicaSet.GetNamespace(), replicaSet.GetName()+"-x7k2p", replicaSet, "ReplicaSet")
+	repository, digest := imageOf(i)
+	pod.Labels, pod.Spec.Containers[0].Image = map[string]string{"app": workload(i)}, repository+":1.27"
+	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{
+		Name: "nginx", Image: repository + ":1.27", ImageID: repository + "@" + digest, Ready: true,
+		State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}},
+	}}}
+	return pod
+}
+
+func (s size) provider() string {
+	if s.data == policyReports {
+		return "policyreport"
+	}
+	return "trivy"
 }
 
 // uniformEntries returns vulnerabilities of which one third are HIGH or CRITICAL.

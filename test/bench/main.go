@@ -32,14 +32,17 @@ type size struct {
 	// affected is the number of workloads that the database update changes.
 	affected                    int
 	data, steps, manager, pprof string
-	writesToEtcd                bool
+	// restarts lists the binaries whose restarts are compared. If it is set, no other step runs.
+	restarts     string
+	writesToEtcd bool
 }
 
 // optionalSteps lists the values of --steps for each value of --data. The load and the first start always run.
 var optionalSteps = map[string][]string{
-	uniform:   {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database"},
-	realistic: {"baseline", "restart", "rescan", "updates", "database"},
-	overload:  {"restart"},
+	uniform:       {"baseline", "restart", "rescan", "updates", "explanations", "exploits", "database"},
+	realistic:     {"baseline", "restart", "rescan", "updates", "database"},
+	overload:      {"restart"},
+	policyReports: {"restart"},
 }
 
 func (s size) includes(step string) bool {
@@ -49,7 +52,10 @@ func (s size) includes(step string) bool {
 func (s size) validate() error {
 	known, isKnown := optionalSteps[s.data]
 	if !isKnown {
-		return fmt.Errorf("--data=%s: must be %s, %s or %s", s.data, uniform, realistic, overload)
+		return fmt.Errorf("--data=%s: must be %s, %s, %s or %s", s.data, uniform, realistic, overload, policyReports)
+	}
+	if s.restarts != "" && (s.data != realistic && s.data != policyReports || s.collectors > 0) {
+		return fmt.Errorf("--restarts requires --data=%s or --data=%s, and no --collectors", realistic, policyReports)
 	}
 	for step := range strings.SplitSeq(s.steps, ",") {
 		if s.steps != "all" && s.steps != "" && !slices.Contains(known, step) {
@@ -82,10 +88,12 @@ func main() {
 	flag.IntVar(&s.collectors, "collectors", 0, "number of collectors in Fleet Management; 0 selects the benchmark for Findings")
 	flag.IntVar(&s.affected, "affected", 5000, "number of workloads that the database step changes")
 	flag.StringVar(&s.data, "data", uniform,
-		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory")
+		"uniform: each report is different; realistic: ten workloads share each image; overload: realistic, with too little memory; "+
+			"policyreports: a PolicyReport with 20 results for each workload")
 	flag.StringVar(&s.steps, "steps", "all", "steps after the first start: all, or some of "+strings.Join(optionalSteps[uniform], ","))
 	flag.BoolVar(&s.writesToEtcd, "etcd", false, "write workloads and reports directly to etcd, which is faster")
 	flag.StringVar(&s.manager, "manager", "", "path of the manager's binary; by default, the benchmark builds it")
+	flag.StringVar(&s.restarts, "restarts", "", "paths of manager binaries, oldest first and separated by commas; measures only a restart of each")
 	flag.StringVar(&s.pprof, "pprof", "", "address of Candor's pprof endpoint; by default, a free port")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
@@ -101,6 +109,22 @@ func run(ctx context.Context, s size) error {
 	if err := s.validate(); err != nil {
 		return err
 	}
+	return withBench(ctx, s, func(b *bench) error {
+		if s.restarts != "" {
+			return b.printRestarts(ctx)
+		}
+		if err := b.build(ctx); err != nil {
+			return err
+		}
+		if s.collectors > 0 {
+			return b.runFleet(ctx)
+		}
+		return b.runFindings(ctx)
+	})
+}
+
+// withBench starts an API server, and stops it after do has returned.
+func withBench(ctx context.Context, s size, do func(*bench) error) error {
 	// By default, the API server rereads all reports every five minutes to check its cache. This check adds about 20 seconds of CPU time to
 	// whichever step is running.
 	cluster, err := kube.Start(kube.Options{Scheme: app.NewScheme(), FeatureGates: "DetectCacheInconsistency=false"})
@@ -108,13 +132,14 @@ func run(ctx context.Context, s size) error {
 		return err
 	}
 	defer func() { _ = cluster.Stop() }()
-	if err := cluster.InstallManagerRBAC(ctx); err != nil {
-		return err
+	err = cluster.InstallManagerRBAC(ctx)
+	if s.data == policyReports {
+		err = errors.Join(err, cluster.InstallOpenReportsCRDs(ctx))
+	} else if s.collectors == 0 {
+		err = errors.Join(err, cluster.InstallTrivyCRDs(ctx))
 	}
-	if s.collectors == 0 {
-		if err := cluster.InstallTrivyCRDs(ctx); err != nil {
-			return err
-		}
+	if err != nil {
+		return err
 	}
 	dir, err := os.MkdirTemp("", "candor-bench-")
 	if err != nil {
@@ -130,13 +155,10 @@ func run(ctx context.Context, s size) error {
 		return fmt.Errorf("creating a client: %w", err)
 	}
 	b := &bench{cluster: cluster, managerClient: managerClient, size: s, dir: dir}
-	if err := b.build(ctx); err != nil {
+	if err := cluster.ManagerKubeconfig(ctx, b.kubeconfig()); err != nil {
 		return err
 	}
-	if s.collectors > 0 {
-		return b.runFleet(ctx)
-	}
-	return b.runFindings(ctx)
+	return do(b)
 }
 
 type step struct {

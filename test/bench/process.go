@@ -31,7 +31,7 @@ type process struct {
 	exited chan error
 }
 
-// build compiles Candor and writes a kubeconfig for the manager's ServiceAccount.
+// build compiles Candor, unless --manager names a binary.
 func (b *bench) build(ctx context.Context) error {
 	if b.size.manager == "" {
 		build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags", "-s -w", "-o", b.binary(), "./cmd")
@@ -39,7 +39,7 @@ func (b *bench) build(ctx context.Context) error {
 			return fmt.Errorf("building Candor: %w: %s", err, out)
 		}
 	}
-	return b.cluster.ManagerKubeconfig(ctx, b.kubeconfig())
+	return nil
 }
 
 func (b *bench) binary() string     { return cmp.Or(b.size.manager, filepath.Join(b.dir, "manager")) }

@@ -98,7 +98,7 @@ func (b *bench) printStep(ctx context.Context, name string, duration time.Durati
 	return nil
 }
 
-// printHeap prints the manager's live heap. The share of a report includes its Finding, Deployment and ReplicaSet.
+// printHeap prints the manager's live heap. The share of a report includes its Finding, Deployment and ReplicaSets.
 func (b *bench) printHeap(ctx context.Context) error {
 	if b.manager == nil {
 		return nil

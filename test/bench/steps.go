@@ -76,6 +76,16 @@ func (b *bench) runInParallel(n int, do func(i int) error) error {
 }
 
 func (b *bench) load(ctx context.Context) error {
+	if err := b.createPolicies(ctx); err != nil {
+		return err
+	}
+	if err := b.measureIdleHeap(ctx); err != nil {
+		return err
+	}
+	return b.runInParallel(b.size.reports, func(i int) error { return b.createWorkload(ctx, i) })
+}
+
+func (b *bench) createPolicies(ctx context.Context) error {
 	namespaces := []string{baselineNamespace, quietNamespace}
 	for i := range b.size.namespaces {
 		namespaces = append(namespaces, b.namespace(i))
@@ -86,26 +96,29 @@ func (b *bench) load(ctx context.Context) error {
 		}
 	}
 	for i := range b.size.namespaces {
-		if err := b.cluster.Client.Create(ctx, builder.Policy(b.namespace(i), "default", []string{"trivy"}, b.addSinks)); err != nil {
+		if err := b.cluster.Client.Create(ctx, builder.Policy(b.namespace(i), "default", []string{b.size.provider()}, b.addSinks)); err != nil {
 			return fmt.Errorf("creating a policy: %w", err)
 		}
 	}
-	if err := b.measureIdleHeap(ctx); err != nil {
-		return err
+	return nil
+}
+
+// createWorkload creates the Deployment with index i, its report and the resources that it owns.
+func (b *bench) createWorkload(ctx context.Context, i int) error {
+	owner := builder.Deployment(b.namespace(i), workload(i))
+	if err := b.create(ctx, owner); err != nil {
+		return fmt.Errorf("creating a Deployment: %w", err)
 	}
-	return b.runInParallel(b.size.reports, func(i int) error {
-		owner := builder.Deployment(b.namespace(i), workload(i))
-		if err := b.create(ctx, owner); err != nil {
-			return fmt.Errorf("creating a Deployment: %w", err)
+	dependents := b.dependents(i, owner)
+	for _, object := range dependents {
+		if err := b.create(ctx, object); err != nil {
+			return fmt.Errorf("creating %s: %w", object.GetName(), err)
 		}
-		if err := b.create(ctx, builder.ReplicaSet(owner, b.namespace(i), workload(i)+"-1", 1)); err != nil {
-			return fmt.Errorf("creating a ReplicaSet: %w", err)
-		}
-		if err := b.create(ctx, b.report(i)); err != nil {
-			return fmt.Errorf("creating a report: %w", err)
-		}
+	}
+	if b.size.data != realistic {
 		return nil
-	})
+	}
+	return b.create(ctx, runningPod(i, dependents[0]))
 }
 
 // measureIdleHeap starts Candor before any reports exist, and records its live heap.
@@ -210,7 +223,7 @@ func (b *bench) restart(ctx context.Context) (err error) {
 	if b.manager, err = b.startWithSinks(ctx); err != nil {
 		return err
 	}
-	err = b.manager.waitForMetric(ctx, `candor_reports_ingested_total{provider="trivy",result="unchanged"`, float64(b.size.findings()))
+	err = b.manager.waitForMetric(ctx, `candor_reports_ingested_total{provider="`+b.size.provider()+`",result="unchanged"`, float64(b.size.findings()))
 	if err != nil {
 		return err
 	}
