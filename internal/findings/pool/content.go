@@ -4,7 +4,6 @@
 package pool
 
 import (
-	"slices"
 	"strings"
 	"sync"
 
@@ -75,13 +74,13 @@ func (t *contents) costOf(value string) int {
 	return textBytes + len(value)
 }
 
-// use adds a user that needs the entries at or above floor. s must be the scan that c was made from.
-func (t *contents) use(c *content, s scan, floor findings.Rank) {
-	c.users[floor]++
-	if len(c.entries) >= int(c.counts[floor]) {
+// use adds a user that needs all entries. s must be the scan that c was made from.
+func (t *contents) use(c *content, s scan) {
+	c.users[findings.Unknown]++
+	if len(c.entries) == len(s.entries) {
 		return
 	}
-	entries := make([]entry, c.counts[floor])
+	entries := make([]entry, len(s.entries))
 	for i := copy(entries, c.entries); i < len(entries); i++ {
 		entries[i] = entry{t.useText(s.entries[i].id), t.useText(s.entries[i].rest)}
 	}
@@ -102,7 +101,7 @@ func (t *contents) useText(value string) *text {
 // can still hold a deleted report.
 func (t *contents) release(c *content, floor findings.Rank) {
 	c.users[floor]--
-	lowest := slices.IndexFunc(c.users[:], func(users int32) bool { return users > 0 })
+	lowest := lowestUsed(c.users)
 	if lowest < 0 {
 		delete(t.byHash, c.hash)
 		t.forgetList(c)

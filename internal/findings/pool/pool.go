@@ -3,17 +3,16 @@
 
 // Package pool holds the manager's reports in memory. It stores the entries of each image once, and each ID and package once.
 //
-// The pool has a memory limit for the cluster and one for each namespace. Above a limit, it omits the least severe entries from all of the
-// affected reports. If even the CRITICAL entries do not fit, it omits the reports that arrive last. A report with omitted entries is
-// partial, so it cannot prove that a problem was fixed.
+// The pool has a memory limit for the cluster and one for each namespace. Above a limit, it first omits the namespaces that no policy
+// selects, and then the least severe entries from all of the affected reports. If even the CRITICAL entries do not fit, it omits the
+// reports that arrive last. A report with omitted entries is partial, so it cannot prove that a problem was fixed.
 package pool
 
 import (
-	"maps"
-	"slices"
 	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
 )
@@ -25,13 +24,19 @@ var namespaceLimit, clusterLimit = new(findings.DropNamespaceLimit), new(finding
 
 // Pool holds the latest version of each report, by provider, namespace and name. It is safe for concurrent use.
 type Pool struct {
+	// IsSelected reports whether a policy applies to a namespace. The Pool calls it for a namespace's first report, and in Recover. Replace
+	// it only before the first Add.
+	IsSelected func(namespace string) bool
+
 	mu         sync.RWMutex
 	contents   contents
 	unpacked   unpacked
 	cluster    budget
 	namespaces map[string]*namespace
-	version    uint64
-	handlers   []func(namespace string)
+	// spare holds the namespaces that no policy selects and that are not omitted yet.
+	spare    sets.Set[*namespace]
+	version  uint64
+	handlers []func(namespace string)
 }
 
 type namespace struct {
@@ -39,13 +44,16 @@ type namespace struct {
 	name string
 	budget
 	reports map[key]*Report
+	// isOmitted is true if no policy selects the namespace, and the cluster has needed its memory.
+	isOmitted bool
 }
 
 // New returns a Pool with a limit in bytes. The limit includes an estimate for the reports' Findings and workloads.
 func New(limit int) *Pool {
 	return &Pool{
 		contents: contents{byHash: map[findings.Content]*content{}, byList: map[findings.Content]*content{}, texts: map[string]*text{}},
-		cluster:  budget{limit: limit, users: map[*content]int32{}}, namespaces: map[string]*namespace{},
+		cluster:  newBudget(limit), namespaces: map[string]*namespace{}, spare: sets.New[*namespace](),
+		IsSelected: func(string) bool { return true },
 	}
 }
 
@@ -75,13 +83,15 @@ func (p *Pool) Add(reportType findings.ReportType, object *unstructured.Unstruct
 		PartialObjectMetadata: emptyMetadata, key: key{reportType.Provider, object.GetName()},
 		resourceVersion: object.GetResourceVersion(), drop: drop,
 	}
+	name := object.GetNamespace()
+	p.mu.RLock()
+	isKnown := p.namespaces[name] != nil
+	p.mu.RUnlock()
+	isSpare := !isKnown && !p.IsSelected(name)
 	p.update(func() []string {
-		name := object.GetNamespace()
 		if p.namespaces[name] == nil {
-			p.namespaces[name] = &namespace{
-				pool: p, name: name, reports: map[key]*Report{},
-				budget: budget{limit: p.cluster.limit / namespaceShares, users: map[*content]int32{}},
-			}
+			p.namespaces[name] = &namespace{pool: p, name: name, reports: map[key]*Report{}, budget: newBudget(p.cluster.limit / namespaceShares)}
+			p.setSelected(p.namespaces[name], !isSpare)
 		}
 		r.namespace = p.namespaces[name]
 		changed := p.store(r, scans, reportType.IsCombined && len(scans) > 1)
@@ -93,60 +103,24 @@ func (p *Pool) Add(reportType findings.ReportType, object *unstructured.Unstruct
 
 // store sets r's content and makes room for it. It returns the namespaces whose other reports have lost entries.
 func (p *Pool) store(r *Report, scans []scan, canOmitSubjects bool) (changed []string) {
-	n, previous := r.namespace, Report{}
+	n, parts := r.namespace, make([]part, len(scans))
+	for i, s := range scans {
+		parts[i] = part{s.subject, s.updated, p.contents.get(s)}
+		p.contents.use(parts[i].content, s)
+	}
 	if old := n.reports[r.key]; old != nil {
 		p.count(old, -1)
-		previous.parts, previous.floor = old.parts, old.floor
-		delete(n.reports, r.key)
+		p.releaseContents(old)
 	}
-	r.parts, r.floor, r.missingBytes = make([]part, len(scans)), findings.Unknown, 0
-	for i, s := range scans {
-		c := p.contents.get(s)
-		p.contents.use(c, s, nothing) // keeps c while other reports release it
-		r.parts[i] = part{s.subject, s.updated, c}
-	}
-	held := Report{parts: slices.Clone(r.parts), floor: nothing}
-	if p.count(r, 1); len(scans) > 0 && (n.isFull() || p.cluster.isFull()) {
-		p.reject(r, canOmitSubjects)
-	}
-	changed = p.raiseFloors(n)
-	if r.floor != nothing {
-		if floor, limit := n.effectiveFloor(); r.countBelow(floor) > 0 {
-			r.floor, r.limit = floor, limit
-		}
-		for i, s := range scans {
-			p.contents.use(r.parts[i].content, s, r.floor)
-		}
-	}
-	p.releaseContents(&held)
-	p.releaseContents(&previous)
-	p.version++
-	r.version, n.reports[r.key] = p.version, r
-	return changed
-}
-
-// reject omits all entries of a report that has just been counted. The subjects are kept if possible, so that the report's absence cannot
-// be mistaken for a fix.
-func (p *Pool) reject(r *Report, canOmitSubjects bool) {
-	if r.limit = clusterLimit; r.namespace.isFull() {
-		r.limit = namespaceLimit
-	}
-	needed := r.namespace.need[findings.Critical]
-	p.count(r, -1)
-	for i := range r.parts {
-		r.parts[i].content = nil
-	}
-	if canOmitSubjects {
-		r.parts = nil
-	}
+	r.parts, r.floor, r.missingBytes, n.reports[r.key] = parts, findings.Unknown, 0, r
 	p.count(r, 1)
-	r.floor, r.missingBytes = nothing, needed-r.namespace.need[findings.Critical]
+	p.markChanged(r)
+	return p.makeRoom(r, canOmitSubjects)
 }
 
-// count changes the budgets. A namespace gains nothing from sharing with other namespaces, so its limit does not depend on other tenants.
-func (p *Pool) count(r *Report, sign int) {
-	r.namespace.count(r, sign, func(c *content) *usage { return &c.alone })
-	p.cluster.count(r, sign, func(c *content) *usage { return &c.added })
+func (p *Pool) markChanged(r *Report) {
+	p.version++
+	r.version = p.version
 }
 
 func (p *Pool) releaseContents(r *Report) {
@@ -157,41 +131,12 @@ func (p *Pool) releaseContents(r *Report) {
 	}
 }
 
-// raiseFloors omits entries until n and the cluster are within their limits. It returns the namespaces that have lost entries.
-func (p *Pool) raiseFloors(n *namespace) (changed []string) {
-	var affected []*namespace
-	if n.raiseFloor() {
-		affected = []*namespace{n}
-	}
-	if p.cluster.raiseFloor() {
-		affected = slices.Collect(maps.Values(p.namespaces))
-	}
-	for _, n := range affected {
-		floor, limit := n.effectiveFloor()
-		before := p.version
-		for _, r := range n.reports {
-			if r.floor >= floor || r.countBelow(floor) == 0 {
-				continue
-			}
-			for _, part := range r.parts {
-				part.content.users[floor]++
-			}
-			p.releaseContents(r)
-			p.version++
-			r.floor, r.limit, r.version = floor, limit, p.version
-		}
-		if p.version != before {
-			changed = append(changed, n.name)
-		}
-	}
-	return changed
-}
-
-func (n *namespace) effectiveFloor() (floor findings.Rank, limit *string) {
-	if n.floor >= n.pool.cluster.floor {
-		return n.floor, namespaceLimit
-	}
-	return n.pool.cluster.floor, clusterLimit
+// CountRevisions adds n cached revisions without replicas, such as a Deployment's old ReplicaSets, to the cluster's usage. n is negative
+// after revisions are deleted.
+func (p *Pool) CountRevisions(n int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.cluster.need.add(nothing, n*revisionBytes)
 }
 
 // Release frees a deleted report. It does nothing if the Pool has another resourceVersion of that report.
@@ -223,29 +168,8 @@ func (p *Pool) remove(r *Report) {
 	p.releaseContents(r)
 	if delete(r.namespace.reports, r.key); len(r.namespace.reports) == 0 {
 		delete(p.namespaces, r.namespace.name)
+		p.spare.Delete(r.namespace)
 	}
-}
-
-// Recover accepts less severe entries again where memory has become free. It returns the reports whose omitted entries would now fit.
-// Read them again, and pass them to Restore or Add.
-func (p *Pool) Recover() []*Report {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	var reports []*Report
-	freeInCluster := p.cluster.lowerFloor()
-	for _, n := range p.namespaces {
-		free := n.lowerFloor()
-		floor, _ := n.effectiveFloor()
-		for _, r := range n.reports {
-			if r.floor == nothing && r.missingBytes <= min(free, freeInCluster) {
-				free, freeInCluster = free-r.missingBytes, freeInCluster-r.missingBytes
-				reports = append(reports, r)
-			} else if r.floor != nothing && r.countBelow(r.floor) > r.countBelow(floor) {
-				reports = append(reports, r)
-			}
-		}
-	}
-	return reports
 }
 
 // Restore replaces r's entries with those in object, as far as they fit. It returns false if r has been replaced, or if object has another
@@ -263,9 +187,10 @@ func (p *Pool) Restore(reportType findings.ReportType, r *Report, object *unstru
 
 // Usage is the state of a Pool's limits.
 type Usage struct {
-	// Needed is the estimated number of bytes that all entries would need, except for those of reports that are omitted as a whole.
+	// Needed is the estimated number of bytes that all entries would need, except for those that a namespace's limit omits and those of
+	// reports that are omitted as a whole.
 	Needed, Limit int
-	// Incomplete counts the reports with omitted entries, by the reason of their Drop.
+	// Incomplete counts the reports with omitted entries, by the reason of their Drop. It skips the namespaces that no policy selects.
 	Incomplete map[string]int
 }
 
@@ -276,7 +201,7 @@ func (p *Pool) Usage() Usage {
 	u := Usage{p.cluster.need[findings.Unknown], p.cluster.limit, map[string]int{*namespaceLimit: 0, *clusterLimit: 0}}
 	for _, n := range p.namespaces {
 		for _, r := range n.reports {
-			if r.floor != findings.Unknown {
+			if r.floor != findings.Unknown && !n.isOmitted && !p.spare.Has(n) {
 				u.Incomplete[*r.limit]++
 			}
 		}

@@ -152,6 +152,7 @@ func TestARecreatedReportReplacesTheUsageOfItsPredecessor(t *testing.T) {
 
 func TestRandomChangesKeepTheLimitsAndLeaveNothingBehind(t *testing.T) {
 	g, p, random := NewWithT(t), New(200<<10), rand.New(rand.NewPCG(1, 1))
+	p.IsSelected = func(namespace string) bool { return namespace != "team-0" || random.IntN(2) == 0 }
 	stored, objects := map[int]*Report{}, map[*Report]*unstructured.Unstructured{}
 	for range 3000 {
 		switch i, image := random.IntN(60), random.IntN(12); {
@@ -177,5 +178,5 @@ func TestRandomChangesKeepTheLimitsAndLeaveNothingBehind(t *testing.T) {
 	}
 	p.ReleaseAll("trivy")
 	g.Expect(p.cluster.need).To(BeZero())
-	g.Expect([]any{p.namespaces, p.cluster.users, p.contents.byHash, p.contents.texts}).To(HaveEach(BeEmpty()))
+	g.Expect([]any{p.namespaces, p.cluster.users, p.spare, p.contents.byHash, p.contents.texts}).To(HaveEach(BeEmpty()))
 }

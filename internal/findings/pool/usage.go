@@ -3,7 +3,11 @@
 
 package pool
 
-import "github.com/candor-dev/candor/internal/findings"
+import (
+	"slices"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
 
 // A floor is the lowest rank whose entries are kept. At findings.Unknown, all entries are kept.
 const (
@@ -20,8 +24,10 @@ const (
 	// findingBytes is counted for each subject that has entries.
 	findingBytes = 4096
 	contentBytes = 640
-	entryBytes   = 16
-	textBytes    = 80
+	// revisionBytes is counted for each cached ReplicaSet or ReplicationController without replicas.
+	revisionBytes = 512
+	entryBytes    = 16
+	textBytes     = 80
 )
 
 // usage is the number of bytes that are needed at each floor.
@@ -38,33 +44,46 @@ func (u *usage) add(rank findings.Rank, bytes int) {
 type budget struct {
 	limit int
 	// need does not depend on the current floor, so it shows whether a lower floor would fit.
-	need  usage
-	users map[*content]int32
+	need usage
+	// users counts the subjects that share a content, by the lowest floor that they are counted for.
+	users map[*content][floors]int32
 	floor findings.Rank
 }
 
-// count adds a report to the budget if sign is 1, and removes it if sign is -1.
-func (b *budget) count(r *Report, sign int, costOf func(*content) *usage) {
+func newBudget(limit int) budget { return budget{limit: limit, users: map[*content][floors]int32{}} }
+
+// count adds a report to the budget if sign is 1, and removes it if sign is -1. It ignores the entries below from.
+func (b *budget) count(r *Report, sign int, from findings.Rank, costOf func(*content) *usage) {
 	b.need.add(nothing, sign*(reportBytes+len(r.parts)*subjectBytes))
 	for _, part := range r.parts {
 		c := part.content
 		if c == nil {
 			continue
 		}
-		isOnlyUser := b.users[c] == 0
-		if b.users[c] += int32(sign); b.users[c] == 0 {
+		users := b.users[c]
+		before := lowestUsed(users)
+		users[from] += int32(sign)
+		after := lowestUsed(users)
+		if b.users[c] = users; after < 0 {
 			delete(b.users, c)
-			isOnlyUser = true
 		}
-		for floor, bytes := range costOf(c) {
-			if isOnlyUser {
-				b.need[floor] += sign * bytes
+		for floor := range floors {
+			if before >= 0 {
+				b.need[floor] -= costOf(c)[max(floor, before)]
 			}
-			if c.counts[floor] > 0 {
+			if after >= 0 {
+				b.need[floor] += costOf(c)[max(floor, after)]
+			}
+			if c.counts[max(findings.Rank(floor), from)] > 0 {
 				b.need[floor] += sign * findingBytes
 			}
 		}
 	}
+}
+
+// lowestUsed returns the lowest floor that has users, or -1.
+func lowestUsed(users [floors]int32) int {
+	return slices.IndexFunc(users[:], func(n int32) bool { return n > 0 })
 }
 
 // lowestFloor returns the lowest floor that needs at most the given number of bytes, or findings.Critical if there is none.
@@ -76,19 +95,14 @@ func (b *budget) lowestFloor(bytes int) findings.Rank {
 	return floor
 }
 
-// raiseFloor raises the floor until the reports fit, and reports whether it has changed.
-func (b *budget) raiseFloor() bool {
-	previous := b.floor
-	b.floor = max(b.floor, b.lowestFloor(b.limit))
-	return b.floor != previous
-}
+// raisedFloor returns the floor at which the reports fit. It is not below the current floor.
+func (b *budget) raisedFloor() findings.Rank { return max(b.floor, b.lowestFloor(b.limit)) }
 
-// lowerFloor lowers the floor as far as possible, and returns the number of bytes that are free for CRITICAL entries. It leaves a tenth of
-// the limit unused, so that small changes do not move the floor back and forth.
-func (b *budget) lowerFloor() (free int) {
+// loweredFloor returns the lowest possible floor, and the number of bytes that are free for CRITICAL entries. It leaves a tenth of the
+// limit unused, so that small changes do not move the floor back and forth.
+func (b *budget) loweredFloor() (floor findings.Rank, free int) {
 	target := b.limit - b.limit/10
-	b.floor = min(b.floor, b.lowestFloor(target))
-	return target - b.need[findings.Critical]
+	return min(b.floor, b.lowestFloor(target)), target - b.need[findings.Critical]
 }
 
 func (b *budget) isFull() bool { return b.need[findings.Critical] > b.limit }
