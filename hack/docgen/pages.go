@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/provider"
@@ -41,6 +42,20 @@ func providersPage() (string, error) {
 		cluster.String(), nil
 }
 
+// providerPurposes returns the purposes of the providers' permissions, with the keys of permissions.yaml.
+func providerPurposes() map[string]string {
+	purposes := map[string]string{}
+	for _, t := range provider.ReportTypes().Watched() {
+		reports, _ := meta.UnsafeGuessKindToResource(t.Kind)
+		purposes[reports.Group+"/"+reports.Resource+" get,list,watch"] = "Read reports for the " + t.Provider + " provider."
+		if t.Scan != nil {
+			scans, _ := meta.UnsafeGuessKindToResource(t.Scan.Kind)
+			purposes[scans.Group+"/"+scans.Resource+" get"] = "Check whether a scan has finished or was deleted."
+		}
+	}
+	return purposes
+}
+
 func rbacPage() (string, error) {
 	body := "The manager's ServiceAccount has the following permissions.\n\n" +
 		"With `config/default`, the manager can read only the Secret that stores its webhook certificate. With\n" +
@@ -51,6 +66,7 @@ func rbacPage() (string, error) {
 	if err != nil {
 		return "", err
 	}
+	generated := providerPurposes()
 	for _, file := range []string{"rbac/role", "rbac/leader_election_role", "rbac/metrics_auth_role", "own-certificate/role", "own-certificate/cluster_role"} {
 		var role rbacv1.ClusterRole // Roles have the same fields
 		if err := readYAML("config/"+file+".yaml", &role); err != nil {
@@ -69,7 +85,11 @@ func rbacPage() (string, error) {
 					if withRole := role.Name + " " + key; purposes.has(withRole) {
 						key = withRole
 					}
-					t = append(t, []string{group, inlineCode(resource), strings.Join(rule.ResourceNames, ", "), verbs, purposes.take(key)})
+					purpose, isGenerated := generated[key]
+					if !isGenerated {
+						purpose = purposes.take(key)
+					}
+					t = append(t, []string{group, inlineCode(resource), strings.Join(rule.ResourceNames, ", "), verbs, purpose})
 				}
 			}
 		}

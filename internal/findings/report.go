@@ -32,6 +32,8 @@ type ReportType struct {
 	Fetch FetchFunc
 	// Install describes how to install a tool that writes these reports.
 	Install string
+	// OLMPackage and OLMVersions are set if the tool is in an OLM catalog. Candor's bundle then lists it as an optional dependency.
+	OLMPackage, OLMVersions string
 	// One and Many are the singular and plural nouns for an entry, such as "vulnerability" and "vulnerabilities".
 	One, Many string
 	// IsCombined controls whether Candor merges all reports about a workload and its pods. Set it if several tools can report on the same

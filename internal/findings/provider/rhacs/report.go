@@ -25,8 +25,9 @@ var kind = schema.GroupVersionKind{Version: "v1", Kind: "ImageScan"}
 func Vulnerabilities() findings.ReportType {
 	return findings.ReportType{
 		Provider: "rhacs", Class: findings.ClassVulnerability, Kind: kind, Fetch: fetch, One: "vulnerability", Many: "vulnerabilities",
-		Install: "create the candor-rhacs Secret in the manager's namespace with the keys url, token and cluster",
-		Read:    read,
+		Install:    "create the candor-rhacs Secret in the manager's namespace with the keys url, token and cluster",
+		OLMPackage: "rhacs-operator", OLMVersions: ">=4.5.0", // the first version with the export API
+		Read: read,
 	}
 }
 
