@@ -85,7 +85,6 @@ func (o *PollerOptions) connect(caFiles []*egress.CAFile) (findings.Connection, 
 
 // addPollers adds a Poller for each provider whose reports are not Kubernetes resources.
 func (b *builder) addPollers(r *report.Reconciler) error {
-	b.providers.Pollers = map[string]*reports.Poller{}
 	for _, reportType := range b.providers.ReportTypes.Polled() {
 		options := b.options.Pollers[reportType.Provider]
 		poller := &reports.Poller{
@@ -94,7 +93,7 @@ func (b *builder) addPollers(r *report.Reconciler) error {
 			OnChange: func(ctx context.Context, change reports.ReportChange) { r.HandleReportChange(ctx, reportType, change) },
 			Log:      b.mgr.GetLogger().WithName("poller").WithValues("provider", reportType.Provider),
 		}
-		b.providers.Pollers[reportType.Provider] = poller
+		b.providers.Sources[reportType.Provider] = poller
 		if err := b.mgr.Add(poller); err != nil {
 			return fmt.Errorf("adding the poller for the %s provider: %w", reportType.Provider, err)
 		}

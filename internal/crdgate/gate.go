@@ -5,7 +5,6 @@ package crdgate
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -20,7 +19,6 @@ import (
 	"k8s.io/client-go/metadata"
 	"k8s.io/client-go/metadata/metadatainformer"
 	toolscache "k8s.io/client-go/tools/cache"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -59,12 +57,10 @@ type Gate struct {
 	Metadata metadata.Interface
 	// Live is used to read the full CRD from the API server, because the metadata watch does not include the Established condition.
 	Live client.Reader
-	// NewCache returns a cache for Kind. The Gate calls NewCache each time the watch starts. The cache must call onError whenever a list or
-	// watch request fails.
-	NewCache func(onError func(error)) (cache.Cache, error)
-	// Activate adds indexes and event handlers to a cache before the cache starts. ctx is canceled when the watch ends.
-	Activate func(ctx context.Context, c cache.Cache) error
-	// Deactivate, if set, is called after a cache has stopped.
+	// NewInformer returns an informer for Kind. The Gate calls NewInformer each time the watch starts, and cancels ctx when the watch ends.
+	// The informer must call onError whenever a list or watch request fails.
+	NewInformer func(ctx context.Context, onError func(error)) (toolscache.SharedIndexInformer, error)
+	// Deactivate, if set, is called after an informer has stopped.
 	Deactivate func()
 	Log        logr.Logger
 
@@ -82,10 +78,10 @@ type Gate struct {
 
 // activation is a running watch on a CRD's custom resources.
 type activation struct {
-	crd   types.UID
-	cache cache.Cache
-	stop  context.CancelFunc
-	done  chan struct{}
+	crd      types.UID
+	informer toolscache.SharedIndexInformer
+	stop     context.CancelFunc
+	done     chan struct{}
 }
 
 // AddEventHandler registers a function to be called after each state change. The handler is not called for the current state.
@@ -112,14 +108,14 @@ func (g *Gate) SetIdle(isIdle bool) {
 	}
 }
 
-// Cache returns the cache of custom resources. The second result is false until the cache has synced.
-func (g *Gate) Cache() (cache.Cache, bool) {
+// Indexer returns the cache of custom resources, or nil until the cache has synced.
+func (g *Gate) Indexer() toolscache.Indexer {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if g.active == nil || g.state.Phase != Serving {
-		return nil, false
+		return nil
 	}
-	return g.active.cache, true
+	return g.active.informer.GetIndexer()
 }
 
 // Start implements manager.Runnable. It returns when ctx is canceled.
@@ -233,34 +229,27 @@ func (g *Gate) establishedCRD(ctx context.Context) (types.UID, error) {
 func (g *Gate) activate(parent context.Context, crd types.UID) error {
 	ctx, stop := context.WithCancel(parent)
 	active := &activation{crd: crd, stop: stop, done: make(chan struct{})}
-	c, err := g.NewCache(func(err error) { g.watchFailed(active, err) })
-	if err == nil {
-		err = g.Activate(ctx, c)
-	}
+	informer, err := g.NewInformer(ctx, func(err error) { g.watchFailed(active, err) })
 	if err != nil {
 		stop()
 		g.setState(nil, State{Phase: Unreachable, Err: err})
 		return fmt.Errorf("starting the watch for %s: %w", g.CRD, err)
 	}
-	active.cache = c
+	active.informer = informer
 	g.mu.Lock()
 	g.active = active
 	g.mu.Unlock()
 	g.setState(active, State{Phase: Starting})
-	go g.run(ctx, active)
 	go func() {
-		if c.WaitForCacheSync(ctx) && g.setState(active, State{Phase: Serving}) {
+		defer close(active.done)
+		informer.RunWithContext(ctx)
+	}()
+	go func() {
+		if toolscache.WaitForCacheSync(ctx.Done(), informer.HasSynced) && g.setState(active, State{Phase: Serving}) {
 			g.Log.Info("Watching reports", "crd", g.CRD)
 		}
 	}()
 	return nil
-}
-
-func (g *Gate) run(ctx context.Context, active *activation) {
-	defer close(active.done)
-	if err := active.cache.Start(ctx); err != nil && !errors.Is(err, context.Canceled) {
-		g.Log.Error(err, "Stopped watching reports", "crd", g.CRD)
-	}
 }
 
 // watchFailed records err in the gate's state. Once the initial list has completed, only permanent errors are recorded.

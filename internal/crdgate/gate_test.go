@@ -17,8 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	metadatafake "k8s.io/client-go/metadata/fake"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
-	"sigs.k8s.io/controller-runtime/pkg/cache/informertest"
+	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/candor-dev/candor/test/match"
@@ -35,31 +34,33 @@ type fakeCluster struct {
 	// uid is the CRD's UID, or an empty string if the CRD is not installed.
 	uid         types.UID
 	established apiextensionsv1.ConditionStatus
-	// readErr, newCacheErr and activateErr are returned by Get, NewCache and Activate, respectively.
-	readErr, newCacheErr, activateErr error
-	states                            []State
-	caches                            []*fakeCache
+	// readErr and newInformerErr are returned by Get and NewInformer, respectively.
+	readErr, newInformerErr error
+	states                  []State
+	caches                  []*fakeCache
 }
 
 type fakeCache struct {
-	informertest.FakeInformers
+	toolscache.SharedIndexInformer
+	indexer toolscache.Indexer
 	onError func(error)
 	synced  chan struct{}
 	stopped chan struct{}
 	ctx     context.Context
 }
 
-func (c *fakeCache) Start(ctx context.Context) error {
+func (c *fakeCache) RunWithContext(ctx context.Context) {
 	<-ctx.Done()
 	close(c.stopped)
-	return nil
 }
 
-func (c *fakeCache) WaitForCacheSync(ctx context.Context) bool {
+func (c *fakeCache) GetIndexer() toolscache.Indexer { return c.indexer }
+
+func (c *fakeCache) HasSynced() bool {
 	select {
 	case <-c.synced:
 		return true
-	case <-ctx.Done():
+	default:
 		return false
 	}
 }
@@ -69,14 +70,13 @@ func newFakeCluster(t *testing.T) *fakeCluster {
 	cluster := &fakeCluster{established: apiextensionsv1.ConditionTrue}
 	cluster.Gate = &Gate{
 		CRD: crdName, Log: logr.Discard(), Live: cluster,
-		NewCache: func(onError func(error)) (cache.Cache, error) {
-			c := &fakeCache{onError: onError, synced: make(chan struct{}), stopped: make(chan struct{})}
+		NewInformer: func(ctx context.Context, onError func(error)) (toolscache.SharedIndexInformer, error) {
+			c := &fakeCache{
+				ctx: ctx, onError: onError, synced: make(chan struct{}), stopped: make(chan struct{}),
+				indexer: toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, nil),
+			}
 			cluster.caches = append(cluster.caches, c)
-			return c, cluster.newCacheErr
-		},
-		Activate: func(ctx context.Context, c cache.Cache) error {
-			c.(*fakeCache).ctx = ctx
-			return cluster.activateErr
+			return c, cluster.newInformerErr
 		},
 	}
 	cluster.AddEventHandler(func(s State) {
@@ -129,8 +129,7 @@ func (cluster *fakeCluster) phases() []Phase {
 }
 
 func (cluster *fakeCluster) hasCache() bool {
-	_, ok := cluster.Cache()
-	return ok
+	return cluster.Indexer() != nil
 }
 
 // serve installs the CRD and waits until the Gate reaches the Serving phase.
@@ -190,9 +189,7 @@ func TestInstalledCRDIsServedAfterTheFirstList(t *testing.T) {
 
 	close(cluster.caches[0].synced)
 	g.Eventually(cluster.State).Should(Equal(State{Phase: Serving}))
-	c, ok := cluster.Cache()
-	g.Expect(ok).To(BeTrue())
-	g.Expect(c).To(BeIdenticalTo(cluster.caches[0]))
+	g.Expect(cluster.Indexer()).To(BeIdenticalTo(cluster.caches[0].indexer))
 	cluster.caches[0].onError(errUnavailable)
 	g.Expect(cluster.State()).To(Equal(State{Phase: Serving}), "the watch is retried without a state change")
 	for range 3 {
@@ -209,7 +206,7 @@ func TestDeletedCRDStopsTheWatch(t *testing.T) {
 	cluster.setCRD("")
 	g.Expect(cluster.reconcile(t.Context())).To(Succeed())
 	g.Expect(first.stopped).To(BeClosed())
-	g.Expect(first.ctx.Err()).To(MatchError(context.Canceled), "the context passed to Activate is canceled")
+	g.Expect(first.ctx.Err()).To(MatchError(context.Canceled), "the context passed to NewInformer is canceled")
 	g.Expect(cluster.State()).To(Equal(State{Phase: Absent}))
 	g.Expect(cluster.hasCache()).To(BeFalse())
 
@@ -263,8 +260,7 @@ func TestUnavailableAPIServerDoesNotMeanAbsent(t *testing.T) {
 
 func TestFailedWatchIsRetried(t *testing.T) {
 	for name, change := range map[string]func(*fakeCluster, error){
-		"NewCache fails": func(cluster *fakeCluster, err error) { cluster.newCacheErr = err },
-		"Activate fails": func(cluster *fakeCluster, err error) { cluster.activateErr = err },
+		"NewInformer fails": func(cluster *fakeCluster, err error) { cluster.newInformerErr = err },
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

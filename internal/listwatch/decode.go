@@ -27,9 +27,12 @@ var metadataFields = []string{
 }
 
 // Unstructured returns a Decode function that produces unstructured objects. It decodes only the paths in metadataFields and in the
-// `fields` argument, such as "report.artifact".
-func Unstructured(kind schema.GroupVersionKind, fields []string) Decode {
+// `fields` argument, such as "report.artifact". The adjust functions can change the tree of these paths.
+func Unstructured(kind schema.GroupVersionKind, fields []string, adjust ...func(sparse.Fields)) Decode {
 	selected := sparse.Of(slices.Concat(metadataFields, fields)...)
+	for _, change := range adjust {
+		change(selected)
+	}
 	return func(d *jsontext.Decoder) (client.Object, error) {
 		value, err := selected.Decode(d)
 		if err != nil {

@@ -51,8 +51,8 @@ func (m *Manager) HasCurrentRevisions(ctx context.Context) bool {
 
 // IsWatching reports whether the manager caches a provider's reports.
 func (m *Manager) IsWatching(provider string) bool {
-	_, isServing := m.manager.Providers.Cache(provider)
-	return isServing
+	source := m.manager.Providers.Sources[provider]
+	return source != nil && source.Indexer() != nil
 }
 
 // HasCurrentReports reports whether the manager's caches contain the current versions of all reports that a policy selects.

@@ -87,20 +87,26 @@ func (c *Cache) List(_ context.Context, list client.ObjectList, options ...clien
 // Client returns a client that can only read from c.
 func (c *Cache) Client() client.Client { return readOnlyClient{cache: c} }
 
-// Gate returns a gate that serves c.
-func (c *Cache) Gate() Gate { return Gate{c} }
+// Source is a reports.Source that is always serving.
+type Source struct{ indexer toolscache.Indexer }
 
-// Gate is a gate that is always serving.
-type Gate struct{ cache *Cache }
+// Source returns a source for the objects in the informer that kind selects. It adds the indexers that the informer lacks.
+func (c *Cache) Source(kind client.Object, indexers toolscache.Indexers) Source {
+	delete(indexers, toolscache.NamespaceIndex)
+	if err := c.indexer(kind).AddIndexers(indexers); err != nil {
+		panic(err)
+	}
+	return Source{c.indexer(kind)}
+}
 
-// Cache returns the gate's cache.
-func (g Gate) Cache() (cache.Cache, bool) { return g.cache, true }
+// Indexer returns the source's objects.
+func (s Source) Indexer() toolscache.Indexer { return s.indexer }
 
 // State returns the Serving phase.
-func (Gate) State() crdgate.State { return crdgate.State{Phase: crdgate.Serving} }
+func (Source) State() crdgate.State { return crdgate.State{Phase: crdgate.Serving} }
 
 // AddEventHandler does nothing, because the state never changes.
-func (Gate) AddEventHandler(func(crdgate.State)) {}
+func (Source) AddEventHandler(func(crdgate.State)) {}
 
 type readOnlyClient struct {
 	client.Client

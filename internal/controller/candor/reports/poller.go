@@ -15,7 +15,6 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/clock"
 
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/pool"
@@ -64,25 +63,11 @@ func (p *Poller) State() crdgate.State {
 	return p.state
 }
 
-// List returns the reports that have the given key in an index. The caller must not modify them.
-func (p *Poller) List(index, key string) ([]*pool.Report, error) {
+// Indexer implements Source.
+func (p *Poller) Indexer() toolscache.Indexer {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.index == nil {
-		return nil, nil
-	}
-	items, err := p.index.ByIndex(index, key)
-	return cache.AsObjects[*pool.Report](items), err
-}
-
-// ListAll is like List, but returns all reports.
-func (p *Poller) ListAll() []*pool.Report {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.index == nil {
-		return nil
-	}
-	return cache.AsObjects[*pool.Report](p.index.List())
+	return p.index
 }
 
 // Start implements manager.Runnable. It returns when ctx is canceled.
@@ -154,9 +139,7 @@ func (p *Poller) recordFailure(ctx context.Context, err error, outage time.Durat
 
 // replace replaces all reports at once, and then sets the state.
 func (p *Poller) replace(ctx context.Context, reports map[types.NamespacedName]*pool.Report, state crdgate.State) error {
-	indexers := ReportIndexers()
-	indexers[toolscache.NamespaceIndex] = toolscache.MetaNamespaceIndexFunc
-	index := toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers)
+	index := toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, ReportIndexers())
 	for _, report := range reports {
 		if err := index.Add(report); err != nil {
 			return fmt.Errorf("indexing %s: %w", report.GetName(), err)

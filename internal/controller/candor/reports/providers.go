@@ -12,7 +12,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	toolscache "k8s.io/client-go/tools/cache"
-	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 
 	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/crdgate"
@@ -21,22 +20,21 @@ import (
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
-// Gate provides the cache of one provider's reports. A *crdgate.Gate implements it.
-type Gate interface {
-	Cache() (ctrlcache.Cache, bool)
+// Source caches the reports of one provider. A *crdgate.Gate and a *Poller implement it.
+type Source interface {
+	// Indexer holds the *pool.Reports, with the ReportIndexers. It is nil until the reports have been listed.
+	Indexer() toolscache.Indexer
 	State() crdgate.State
 	AddEventHandler(handler func(crdgate.State))
 }
 
-// Providers holds the report types that Candor can read, and the gates and pollers that cache their reports.
+// Providers holds the report types that Candor can read, and the sources that cache their reports.
 type Providers struct {
 	ReportTypes findings.ReportTypes
 	// ClusterNamespace stores the Findings about cluster-scoped resources. It can be empty if the manager runs outside a cluster.
 	ClusterNamespace string
-	// Gates maps each provider's name to the gate that watches its CRD. It is empty if the report controller is disabled.
-	Gates map[string]Gate
-	// Pollers maps the name of each provider that has no CRD to its Poller. It is empty if the report controller is disabled.
-	Pollers map[string]*Poller
+	// Sources maps each provider's name to its source. It is empty if the report controller is disabled.
+	Sources map[string]Source
 	// Pool holds the entries of the cached reports.
 	Pool *pool.Pool
 	// Rejections holds the providers' Findings that could not be written.
@@ -70,34 +68,26 @@ func (p *Providers) CallReportHandlers(reportType findings.ReportType, report *p
 	}
 }
 
-// Cache returns the cache of a provider's reports. The second result is false until the cache has synced.
-func (p *Providers) Cache(provider string) (ctrlcache.Cache, bool) {
-	gate, ok := p.Gates[provider]
-	if !ok {
-		return nil, false
+// indexer returns the cache of a provider's reports, or nil.
+func (p *Providers) indexer(provider string) toolscache.Indexer {
+	if source, exists := p.Sources[provider]; exists {
+		return source.Indexer()
 	}
-	return gate.Cache()
+	return nil
 }
 
 // State returns the state of a provider. The second result is false if the provider is unknown or the report controller is disabled.
 func (p *Providers) State(provider string) (crdgate.State, bool) {
-	if poller, isPolled := p.Pollers[provider]; isPolled {
-		return poller.State(), true
+	if source, exists := p.Sources[provider]; exists {
+		return source.State(), true
 	}
-	gate, ok := p.Gates[provider]
-	if !ok {
-		return crdgate.State{}, false
-	}
-	return gate.State(), true
+	return crdgate.State{}, false
 }
 
 // AddStateHandler registers a function to call after a provider's state has changed.
 func (p *Providers) AddStateHandler(handler func(provider string, state crdgate.State)) {
-	for provider, gate := range p.Gates {
-		gate.AddEventHandler(func(state crdgate.State) { handler(provider, state) })
-	}
-	for provider, poller := range p.Pollers {
-		poller.AddEventHandler(func(state crdgate.State) { handler(provider, state) })
+	for provider, source := range p.Sources {
+		source.AddEventHandler(func(state crdgate.State) { handler(provider, state) })
 	}
 }
 
@@ -110,9 +100,12 @@ var anyPod = reader.Ref{Kind: reader.PodKind}
 // unlisted is the placeholder subject of the reports whose subjects did not fit in memory.
 var unlisted = reader.Ref{}
 
-// ReportIndexers returns the indexers that a cache of reports needs in addition to the namespace index.
+// ReportIndexers returns the indexers that a cache of reports needs.
 func ReportIndexers() toolscache.Indexers {
-	return toolscache.Indexers{indexSubject: func(o any) ([]string, error) { return subjectKeys(o.(*pool.Report)), nil }}
+	return toolscache.Indexers{
+		toolscache.NamespaceIndex: toolscache.MetaNamespaceIndexFunc,
+		indexSubject:              func(o any) ([]string, error) { return subjectKeys(o.(*pool.Report)), nil },
+	}
 }
 
 func subjectKeys(report *pool.Report) []string {
@@ -132,43 +125,30 @@ func subjectKeys(report *pool.Report) []string {
 }
 
 // List returns the cached reports that have the given key in an index. The result is empty if the provider's CRD is not installed.
-func (p *Providers) List(ctx context.Context, reportType findings.ReportType, index, key string) ([]*pool.Report, error) {
-	if poller, isPolled := p.Pollers[reportType.Provider]; isPolled {
-		return poller.List(index, key)
-	}
-	reportCache, isServing := p.Cache(reportType.Provider)
-	if !isServing {
+func (p *Providers) List(_ context.Context, reportType findings.ReportType, index, key string) ([]*pool.Report, error) {
+	indexer := p.indexer(reportType.Provider)
+	if indexer == nil {
 		return nil, nil
 	}
-	reports, err := cache.ListByIndex[*pool.Report](ctx, reportCache, EmptyReportObject(reportType), index, key)
+	items, err := indexer.ByIndex(index, key)
 	if err != nil {
 		return nil, fmt.Errorf("listing the %ss for %s: %w", reportType.Kind.Kind, key, err)
 	}
-	return reports, nil
+	return cache.AsObjects[*pool.Report](items), nil
 }
 
 // ListAll is like List, but returns all of a provider's reports.
-func (p *Providers) ListAll(ctx context.Context, reportType findings.ReportType) ([]*pool.Report, error) {
-	if poller, isPolled := p.Pollers[reportType.Provider]; isPolled {
-		return poller.ListAll(), nil
+func (p *Providers) ListAll(_ context.Context, reportType findings.ReportType) ([]*pool.Report, error) {
+	if indexer := p.indexer(reportType.Provider); indexer != nil {
+		return cache.AsObjects[*pool.Report](indexer.List()), nil
 	}
-	reportCache, isServing := p.Cache(reportType.Provider)
-	if !isServing {
-		return nil, nil
-	}
-	indexer, err := cache.GetIndexer(ctx, reportCache, EmptyReportObject(reportType))
-	if err != nil {
-		return nil, fmt.Errorf("listing the %ss: %w", reportType.Kind.Kind, err)
-	}
-	return cache.AsObjects[*pool.Report](indexer.List()), nil
+	return nil, nil
 }
 
 // IsStarting reports whether a provider's reports may exist but have not been listed yet.
 func (p *Providers) IsStarting(provider string) bool {
 	state, isWatched := p.State(provider)
-	_, isServing := p.Cache(provider)
-	isServing = isServing || p.Pollers[provider] != nil && state.Phase == crdgate.Serving
-	return isWatched && !isServing && state.Phase != crdgate.Absent
+	return isWatched && state.Phase != crdgate.Absent && (state.Phase != crdgate.Serving || p.indexer(provider) == nil)
 }
 
 // Reports implements reader.Cluster.
@@ -201,8 +181,7 @@ func (p *Providers) ListAbout(ctx context.Context, reportType findings.ReportTyp
 	return append(reports, others...), err
 }
 
-// EmptyReportObject returns the value that selects the informer for a type of report. The informer holds pool.Reports, so it cannot be
-// read through a client.
+// EmptyReportObject returns an object into which a client can read a report of the given type.
 func EmptyReportObject(reportType findings.ReportType) *unstructured.Unstructured {
 	report := &unstructured.Unstructured{}
 	report.SetGroupVersionKind(reportType.Kind)
