@@ -124,6 +124,7 @@ help: ## Show this list
 .PHONY: manifests
 manifests: $(CONTROLLER_GEN) ## Generate the CRDs, the manager's ClusterRole, the webhook configuration, config/signals, config/fleet and parts of the Helm chart
 	$(CONTROLLER_GEN) crd paths=./api/... output:dir=config/crd/bases
+	go run ./hack/providers
 	$(CONTROLLER_GEN) rbac:roleName=manager-role webhook paths=./internal/...
 	go run ./hack/variants
 
@@ -225,7 +226,7 @@ golden: ## Recreate the testdata/messages.golden files
 
 .PHONY: test-long
 test-long: ## Run the load, crash and shutdown tests
-	@$(control_plane); go test $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./internal/app ./internal/controller/candor/... ./test/integration/...
+	@$(control_plane); go test $(TESTFLAGS) -skip=$(PARALLEL_SUITES) ./internal/app ./internal/controller/candor/... ./test/integration/... ./test/bench
 	@$(control_plane); go test $(TESTFLAGS) -run=$(PARALLEL_SUITES) ./internal/controller/candor ./internal/controller/fleetmanagement -ginkgo.label-filter=long
 
 .PHONY: test-race

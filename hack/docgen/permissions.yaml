@@ -1,5 +1,5 @@
 # The purpose of each of the manager's permissions, in the form "<API group>/<resource> <verbs>: <purpose>". If two roles have the same
-# permission, prefix the key with the role name.
+# permission, prefix the key with the role name. The purposes of the permissions that only providers need are generated.
 /pods get,list,watch: Find the workload that owns a Pod referenced in a report, check which images run before a problem is resolved, and notice rollbacks.
 /replicationcontrollers get,list,watch: Find the DeploymentConfig that a report belongs to, and the revisions that have replicas.
 apps/deployments get,list,watch: Find the Knative Service that a report belongs to, and check whether a Finding's workload still exists.
@@ -9,21 +9,7 @@ batch/cronjobs get: Check whether a Finding's workload and container still exist
 apps/replicasets get,list,watch: Find the Deployment that a report belongs to, and the revisions that have replicas.
 batch/jobs get,list,watch: Find the CronJob that a report belongs to, and the Jobs that are running.
 events.k8s.io/events create,patch: Record events on custom resources and on the manager's pod.
-aquasecurity.github.io/vulnerabilityreports get,list,watch: Read reports for the trivy provider.
-aquasecurity.github.io/configauditreports get,list,watch: Read reports for the trivy/config provider.
-aquasecurity.github.io/rbacassessmentreports get,list,watch: Read reports for the trivy/rbac provider.
-aquasecurity.github.io/exposedsecretreports get,list,watch: Read reports for the trivy/secrets provider.
-aquasecurity.github.io/infraassessmentreports get,list,watch: Read reports for the trivy/infra provider.
-aquasecurity.github.io/clustervulnerabilityreports get,list,watch: Read reports for the trivy/cluster provider.
-aquasecurity.github.io/clusterconfigauditreports get,list,watch: Read reports for the trivy/cluster-config provider.
-aquasecurity.github.io/clusterrbacassessmentreports get,list,watch: Read reports for the trivy/cluster-rbac provider.
-aquasecurity.github.io/clusterinfraassessmentreports get,list,watch: Read reports for the trivy/cluster-infra provider.
-openreports.io/clusterreports get,list,watch: Read reports for the openreports/cluster provider.
-wgpolicyk8s.io/clusterpolicyreports get,list,watch: Read reports for the policyreport/cluster provider.
 openreports.io/reports create,delete,get,list,update,watch: Read reports for the openreports provider. Publish Findings if --enable-openreports-controller is set.
-wgpolicyk8s.io/policyreports get,list,watch: Read reports for the policyreport provider.
-compliance.openshift.io/compliancecheckresults get,list,watch: Read reports for the compliance provider.
-compliance.openshift.io/compliancescans get: Check whether a scan has finished or was deleted.
 apiextensions.k8s.io/customresourcedefinitions get,list,watch: Detect when the CRDs for reports and Pipelines are installed, so that Candor can start watching those resources.
 candor.dev/findings create,delete,get,list,patch,watch: Create and update Findings, and delete them when they exceed --finding-retention or --max-closed-findings.
 candor.dev/findings/status patch,update: Report the state of Findings and record which notifications were sent.

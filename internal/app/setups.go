@@ -10,9 +10,6 @@ import (
 	"fmt"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/metadata"
-	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -150,7 +147,7 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 	}
 	b := &builder{
 		mgr: mgr, options: options, deps: deps, fleet: fleet, caFiles: caFiles,
-		providers: &reports.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Gates: map[string]reports.Gate{}, Pool: list},
+		providers: &reports.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
 		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list),
 		exploits:  &exploits.Store{},
 		ledger:    &model.Ledger{APIReader: mgr.GetAPIReader()},
@@ -231,21 +228,8 @@ func addReports(b *builder, workers int) error {
 	if err := r.SetupWithManager(b.mgr, options); err != nil {
 		return err
 	}
-	metadataClient, err := metadata.NewForConfigAndClient(b.mgr.GetConfig(), b.mgr.GetHTTPClient())
-	if err != nil {
-		return fmt.Errorf("creating a metadata client: %w", err)
-	}
-	selection := report.SelectionReconciler{Client: b.mgr.GetClient(), Gates: map[string]*crdgate.Gate{}}
-	for _, reportType := range b.providers.ReportTypes.Watched() {
-		gate := b.newGate(reportType, r, metadataClient)
-		gate.SetIdle(true)
-		b.providers.Gates[reportType.Provider], selection.Gates[reportType.Provider] = gate, gate
-		if err := b.mgr.Add(gate); err != nil {
-			return fmt.Errorf("adding the gate for %s: %w", reportType.CRD, err)
-		}
-	}
 	restore := manager.RunnableFunc(func(ctx context.Context) error { return r.RestoreReports(ctx, b.deps.Clock) })
-	if err := errors.Join(selection.SetupWithManager(b.mgr, b.controllerOptions(1)), b.mgr.Add(restore), b.addPollers(r)); err != nil {
+	if err := errors.Join(b.addSources(r), b.mgr.Add(restore)); err != nil {
 		return err
 	}
 	for _, name := range b.providers.ReportTypes.Providers() {
@@ -255,18 +239,6 @@ func addReports(b *builder, workers int) error {
 		b.metrics.SetProviderUp(name, state.Phase == crdgate.Serving && state.Err == nil || state.Phase == crdgate.Idle)
 	})
 	return nil
-}
-
-func (b *builder) newGate(reportType findings.ReportType, r *report.Reconciler, metadataClient metadata.Interface) *crdgate.Gate {
-	return &crdgate.Gate{
-		CRD: reportType.CRD, Kind: reportType.Kind, Metadata: metadataClient, Live: b.mgr.GetAPIReader(), Log: b.mgr.GetLogger().WithName("gate"),
-		NewCache: func(failed func(error)) (ctrlcache.Cache, error) {
-			add := func(o any) (any, error) { return b.providers.Pool.Add(reportType, o.(*unstructured.Unstructured)), nil }
-			return crdgate.NewCache(b.mgr, reportType.Kind, reportType.Fields, add, failed)
-		},
-		Activate:   func(ctx context.Context, c ctrlcache.Cache) error { return r.WatchReports(ctx, reportType, c) },
-		Deactivate: func() { b.providers.Pool.ReleaseAll(reportType.Provider) },
-	}
 }
 
 func addFindings(b *builder, workers int) error {

@@ -62,21 +62,6 @@ func TestAtLeastOneControllerMustBeEnabled(t *testing.T) {
 	NewWithT(t).Expect(o.Validate()).To(MatchError(golden.Message(t)))
 }
 
-func TestEveryProviderHasInstallInstructions(t *testing.T) {
-	g := NewWithT(t)
-	g.Expect(provider.ReportTypes().Providers()).To(Equal([]string{
-		"trivy", "trivy/config", "trivy/rbac", "trivy/secrets", "trivy/infra", "openreports", "policyreport", "fleet", "compliance", "rhacs",
-		"trivy/cluster", "trivy/cluster-config", "trivy/cluster-rbac", "trivy/cluster-infra", "openreports/cluster", "policyreport/cluster",
-	}))
-	for _, reportType := range provider.ReportTypes() {
-		if reportType.Fetch == nil {
-			g.Expect(reportType.CRD).To(HaveSuffix("." + reportType.Kind.Group))
-		}
-		g.Expect(reportType.Install).To(golden.Message(t, reportType.Provider))
-		g.Expect(reportType.Many).NotTo(BeEmpty())
-	}
-}
-
 // The fleet provider reads Pipelines as unstructured objects, so the compiler would not catch a renamed field.
 func TestFleetProviderReadsPipelineStatus(t *testing.T) {
 	g := NewWithT(t)

@@ -183,9 +183,11 @@ func (c informers) GetInformer(_ context.Context, o client.Object, _ ...ctrlcach
 	return informer{items: c.byKind[o.GetObjectKind().GroupVersionKind().Kind]}, nil
 }
 
-type servingGate struct{ cache ctrlcache.Cache }
+type servingGate struct{ cache informers }
 
-func (g servingGate) Cache() (ctrlcache.Cache, bool)    { return g.cache, true }
+func (g servingGate) Indexer() toolscache.Indexer {
+	return informer{items: g.cache.byKind["VulnerabilityReport"]}.GetIndexer()
+}
 func (servingGate) State() crdgate.State                { return crdgate.State{Phase: crdgate.Serving} }
 func (servingGate) AddEventHandler(func(crdgate.State)) {}
 

@@ -47,7 +47,7 @@ type task struct {
 }
 
 func (s *simulation) startManager() {
-	providers := &reports.Providers{ReportTypes: provider.ReportTypes(), Gates: map[string]reports.Gate{"trivy": servingGate{s.informers}}}
+	providers := &reports.Providers{ReportTypes: provider.ReportTypes(), Sources: map[string]reports.Source{"trivy": servingGate{s.informers}}}
 	cluster, recorder := reports.NewCluster(providers, s.informers, s.api.stored, s.clock), &events.FakeRecorder{}
 	s.manager = &manager{
 		started: s.clock.Now(),

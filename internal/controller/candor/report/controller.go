@@ -28,14 +28,6 @@ import (
 	"github.com/candor-dev/candor/internal/lifecycle"
 )
 
-// +kubebuilder:rbac:groups=aquasecurity.github.io,resources=vulnerabilityreports;configauditreports;rbacassessmentreports;exposedsecretreports,verbs=get;list;watch
-// +kubebuilder:rbac:groups=aquasecurity.github.io,resources=infraassessmentreports;clustervulnerabilityreports;clusterconfigauditreports;clusterrbacassessmentreports;clusterinfraassessmentreports,verbs=get;list;watch
-// +kubebuilder:rbac:groups=openreports.io,resources=reports;clusterreports,verbs=get;list;watch
-// +kubebuilder:rbac:groups=wgpolicyk8s.io,resources=policyreports;clusterpolicyreports,verbs=get;list;watch
-// +kubebuilder:rbac:groups=compliance.openshift.io,resources=compliancecheckresults,verbs=get;list;watch
-// +kubebuilder:rbac:groups=compliance.openshift.io,resources=compliancescans,verbs=get
-// +kubebuilder:rbac:groups=fleetmanagement.grafana.com,resources=pipelines,verbs=get;list;watch
-// +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=infraassessmentreports.aquasecurity.github.io;clustervulnerabilityreports.aquasecurity.github.io;clusterconfigauditreports.aquasecurity.github.io;clusterrbacassessmentreports.aquasecurity.github.io;clusterinfraassessmentreports.aquasecurity.github.io;clusterreports.openreports.io;clusterpolicyreports.wgpolicyk8s.io;vulnerabilityreports.aquasecurity.github.io;configauditreports.aquasecurity.github.io;rbacassessmentreports.aquasecurity.github.io;exposedsecretreports.aquasecurity.github.io;reports.openreports.io;policyreports.wgpolicyk8s.io;compliancecheckresults.compliance.openshift.io;pipelines.fleetmanagement.grafana.com,verbs=get;list;watch
 // +kubebuilder:rbac:groups=candor.dev,resources=findings,verbs=get;list;watch;create;patch;delete
 // +kubebuilder:rbac:groups=candor.dev,resources=suppressions;operatingpolicies,verbs=get;list;watch
 

@@ -39,7 +39,8 @@ func statefulSet(i int) findings.Identity {
 func newLargeNamespace(t *testing.T) largeNamespace {
 	n := largeNamespace{cache: fakecache.New(), reportType: openreports.PolicyReports()}
 	providers := &reports.Providers{
-		ReportTypes: findings.ReportTypes{n.reportType}, Gates: map[string]reports.Gate{"policyreport": n.cache.Gate()}, Pool: pool.New(1 << 30),
+		ReportTypes: findings.ReportTypes{n.reportType}, Pool: pool.New(1 << 30),
+		Sources: map[string]reports.Source{"policyreport": n.cache.Source(reports.EmptyReportObject(n.reportType), reports.ReportIndexers())},
 	}
 	clock := clocktesting.NewFakeClock(time.Time{})
 	n.Reconciler = &Reconciler{
@@ -50,8 +51,6 @@ func newLargeNamespace(t *testing.T) largeNamespace {
 	t.Cleanup(n.queue.ShutDown)
 	NewWithT(t).Expect(cache.AddIndexes(t.Context(), n.cache)).To(Succeed())
 	NewWithT(t).Expect(reports.AddObjectIndexes(t.Context(), n.cache)).To(Succeed())
-	informer, _ := n.cache.GetInformer(t.Context(), reports.EmptyReportObject(n.reportType))
-	NewWithT(t).Expect(informer.AddIndexers(reports.ReportIndexers())).To(Succeed())
 	for i := range 500 {
 		id := statefulSet(i)
 		n.cache.Add(&candorv1alpha1.Finding{}, &candorv1alpha1.Finding{

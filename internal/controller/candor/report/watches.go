@@ -11,10 +11,8 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/equality"
-	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
-	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -101,36 +99,6 @@ func vexSourceChanged(before, after client.Object) bool {
 	a, b := &before.(*candorv1alpha1.VEXSource).Status, &after.(*candorv1alpha1.VEXSource).Status
 	return generationChanged(before, after) || !a.ExpirationTime.Equal(b.ExpirationTime) ||
 		!equality.Semantic.DeepEqual(a.Statements, b.Statements)
-}
-
-// WatchReports starts a watch on the reports of the given type. The watch runs until ctx is canceled. c must be a dedicated cache for
-// these reports.
-func (r *Reconciler) WatchReports(ctx context.Context, reportType findings.ReportType, c ctrlcache.Cache) error {
-	informer, err := c.GetInformer(ctx, reports.EmptyReportObject(reportType), ctrlcache.BlockUntilSynced(false))
-	if err == nil {
-		err = informer.AddIndexers(reports.ReportIndexers())
-	}
-	if err == nil {
-		_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerDetailedFuncs{
-			AddFunc: func(added any, isInitial bool) {
-				r.HandleReportChange(ctx, reportType, reports.ReportChange{New: added.(*pool.Report), IsInitial: isInitial})
-			},
-			UpdateFunc: func(old, updated any) {
-				r.HandleReportChange(ctx, reportType, reports.ReportChange{Old: old.(*pool.Report), New: updated.(*pool.Report)})
-			},
-			DeleteFunc: func(deleted any) {
-				if tombstone, ok := deleted.(toolscache.DeletedFinalStateUnknown); ok {
-					deleted = tombstone.Obj
-				}
-				r.Cluster.Pool.Release(deleted.(*pool.Report))
-				r.HandleReportChange(ctx, reportType, reports.ReportChange{Old: deleted.(*pool.Report)})
-			},
-		})
-	}
-	if err != nil {
-		return fmt.Errorf("watching %s: %w", reportType.Kind.Kind, err)
-	}
-	return nil
 }
 
 // HandleReportChange enqueues the identities that a change to a report affects.

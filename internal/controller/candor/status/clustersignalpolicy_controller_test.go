@@ -27,7 +27,9 @@ func TestClusterPolicyReadsOnlyTheReportsOfChangedNamespaces(t *testing.T) {
 	g, cached, reportType, reportPool := NewWithT(t), fakecache.New(), trivy.Vulnerabilities(), pool.New(1<<30)
 	r := ClusterSignalPolicyReconciler{Cache: cached, SignalPolicyReconciler: &SignalPolicyReconciler{
 		Client: cached.Client(), Clock: clocktesting.NewFakeClock(time.Time{}), Exploits: &exploits.Store{},
-		Providers: &reports.Providers{ReportTypes: findings.ReportTypes{reportType}, Gates: map[string]reports.Gate{"trivy": cached.Gate()}},
+		Providers: &reports.Providers{ReportTypes: findings.ReportTypes{reportType}, Sources: map[string]reports.Source{
+			"trivy": cached.Source(reports.EmptyReportObject(reportType), reports.ReportIndexers()),
+		}},
 	}}
 	r.Exploits.Set(exploits.Data{ReadAttempted: true})
 	scan := func(team string, workload, unrated int) {
