@@ -78,7 +78,7 @@ var _ = Describe("An upgrade", func() {
 			}
 			Expect(cluster.Client.Create(ctx, manifest, client.DryRunAll, strict)).To(Succeed())
 		}
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"))
+	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"))
 
 	// In each file, the namespace shop has a sink whose URL is in a Secret, and the sink has not yet received the Finding for the workload
 	// "waiting". The namespace private opts out of explanations, and the namespace capped has the default budget of zero requests.
@@ -149,7 +149,7 @@ var _ = Describe("An upgrade", func() {
 		shop.scan(ctx, "announced", []any{})
 		Eventually(shop.notificationKinds(sinkserver.Webhook)).Should(Equal([]string{"FindingCreated", "FindingResolved"}))
 		Expect(shop.findings(ctx)).To(HaveLen(8))
-	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"))
+	}, Entry(nil, "fa67a2f"), Entry(nil, "068a5459"), Entry(nil, "43a85af1"))
 
 	It("applies signals to Findings of fa67a2f that the leader has not migrated yet", func(ctx SpecContext) {
 		t := newTeam(ctx, "webhook")
@@ -215,7 +215,7 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	Expect(json.Unmarshal([]byte(storedNames.Replace(string(text))), &before)).To(Succeed())
 	Expect(f.UID).To(Equal(before.UID))
 	Expect(f.Spec.Summary).To(Equal(before.Spec.Summary))
-	if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent { // the only addition to the evidence
+	if f.Spec.Observed == candorv1alpha1.OutcomeStillPresent && before.Spec.Evidence.VersionlessDigest == "" { // the only addition
 		entries := findings.Evidence{Entries: findings.StoredEntries(before.Spec.Evidence.Top)}
 		rebuilt := findings.Spec(trivy.Vulnerabilities(), findings.IdentityOf(f), findings.Report{}, entries)
 		before.Spec.Evidence.VersionlessDigest = rebuilt.Evidence.VersionlessDigest
@@ -227,6 +227,13 @@ func expectUnchanged(stored *unstructured.Unstructured, f *candorv1alpha1.Findin
 	Expect(f.Status.FirstSeenTime.Time).To(BeTemporally("==", before.Status.FirstSeenTime.Time))
 	Expect(f.Status.Hypotheses).To(Equal(before.Status.Hypotheses))
 	Expect(f.Status.DeprecatedFindingStatus).To(BeZero())
+	if before.Spec.History == nil { // commits before 43a85af1 stored no history
+		return
+	}
+	Expect(f.Spec.History).To(BeComparableTo(before.Spec.History))
+	Expect(f.Status.DueTime).To(BeComparableTo(before.Status.DueTime))
+	Expect(f.Status.State).To(Equal(before.Status.State))
+	Expect(f.Status.Explanation).To(Equal(before.Status.Explanation))
 }
 
 var storedNames = strings.NewReplacer(`"firstSeen":`, `"firstSeenTime":`, `"installed":`, `"installedVersion":`, `"fixed":`, `"fixedVersion":`,

@@ -89,7 +89,7 @@ var _ = It("opens a pull request with the manager's permissions once the host an
 			case r.URL.Query().Has("moved"):
 				next.ServeHTTP(w, r)
 			default:
-				http.Redirect(w, r, target(r)+"?moved", http.StatusMovedPermanently)
+				http.Redirect(w, r, target(r)+"?moved&"+r.URL.RawQuery, http.StatusMovedPermanently)
 			}
 		})
 	}
