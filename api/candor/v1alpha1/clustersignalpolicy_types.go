@@ -61,6 +61,12 @@ type ClusterSignalPolicySpec struct {
 	// +optional
 	IgnoreUnfixed bool `json:"ignoreUnfixed,omitempty"`
 
+	// ignoreSuppressions controls whether namespaced Suppressions have no effect on the Findings of this policy's providers and namespaces.
+	// The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
+	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Ignore namespaced Suppressions",xDescriptors={"urn:alm:descriptor:com.tectonic.ui:booleanSwitch"}
+	// +optional
+	IgnoreSuppressions bool `json:"ignoreSuppressions,omitempty"`
+
 	// deadlines defines the number of days allowed to resolve Findings of each severity. If several policies select a Finding, the
 	// earliest deadline applies.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Deadlines"

@@ -10,6 +10,9 @@ import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 // according to the manager's clock.
 const AnnotationCreationTime = "candor.dev/creation-time"
 
+// LabelImport holds the --name of the `kubectl candor import` command that generated a Suppression or ClusterSuppression.
+const LabelImport = "candor.dev/import"
+
 // SuppressionCategory is the result of triage.
 // +kubebuilder:validation:Enum=FalsePositive;AcceptedRisk;NotAffected
 type SuppressionCategory string
@@ -65,7 +68,8 @@ type SuppressionSpec struct {
 	// +kubebuilder:validation:items:MaxLength=64
 	VulnerabilityIDs []string `json:"vulnerabilityIDs,omitempty"`
 
-	// packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0.
+	// packages selects entries by package name, such as openssl, or by name and installed version, such as openssl@3.0.1-r0. A package
+	// URL such as pkg:npm/lodash also selects the type, and pkg:npm/* selects all packages of that type.
 	// +operator-sdk:csv:customresourcedefinitions:type=spec,displayName="Packages"
 	// +optional
 	// +listType=set
@@ -133,6 +137,15 @@ type SuppressionStatus struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
+	// ignoredProviders lists the providers on whose Findings the Suppression has no effect, because a ClusterSignalPolicy sets
+	// spec.ignoreSuppressions. This field is unset for a ClusterSuppression.
+	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Ignored providers"
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=63
+	IgnoredProviders []string `json:"ignoredProviders,omitempty"`
 
 	// findings is the number of Findings that are fully or partially suppressed.
 	// +operator-sdk:csv:customresourcedefinitions:type=status,displayName="Findings"

@@ -184,6 +184,11 @@ spec:
                 - HIGH
                 - CRITICAL
                 type: string
+              ignoreSuppressions:
+                description: |-
+                  ignoreSuppressions controls whether namespaced Suppressions have no effect on the Findings of this policy's providers and namespaces.
+                  The setting also affects other policies that select these Findings. ClusterSuppressions and VEXSources still apply.
+                type: boolean
               ignoreUnfixed:
                 description: |-
                   ignoreUnfixed controls whether Candor excludes vulnerabilities for which no fixed version is available. This field has no effect on

@@ -481,6 +481,18 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        dueTime:
+                          description: dueTime is the deadline that the ID had when
+                            it was closed. This field is unset for open IDs, and if
+                            no deadline applied.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        exploited:
+                          description: exploited is true if the ID was known to be
+                            exploited when it was closed. This field is unset for
+                            open IDs.
+                          type: boolean
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -593,6 +605,18 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        dueTime:
+                          description: dueTime is the deadline that the ID had when
+                            it was closed. This field is unset for open IDs, and if
+                            no deadline applied.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        exploited:
+                          description: exploited is true if the ID was known to be
+                            exploited when it was closed. This field is unset for
+                            open IDs.
+                          type: boolean
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -835,6 +859,41 @@ spec:
                   uses an LLM to write the summary.
                 maxLength: 1024
                 type: string
+              tracking:
+                description: tracking is Candor's own bookkeeping.
+                properties:
+                  inheritedFrom:
+                    description: |-
+                      inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
+                      this Finding was created.
+                    maxLength: 253
+                    type: string
+                  renamedIDs:
+                    description: renamedIDs lists the IDs that have replaced another
+                      ID for the same flaw, newest first.
+                    items:
+                      description: RenamedID records that a scanner reports a flaw
+                        under another ID, such as a GHSA that was assigned a CVE.
+                      properties:
+                        formerID:
+                          description: formerID is the previous ID. Its Suppressions
+                            apply to the current ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        id:
+                          description: id is the current ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                      required:
+                      - formerID
+                      - id
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               upgradePlan:
                 description: |-
                   upgradePlan lists the most effective package upgrades. This field is unset if no unsuppressed vulnerability has a fix and the base
