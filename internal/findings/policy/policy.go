@@ -28,13 +28,37 @@ type Filter struct {
 	UnknownRank findings.Rank
 	// DuplicateSources lists the sources whose entries are excluded because a selected provider reads the original reports.
 	DuplicateSources []string
+	// IsUnratedExploitCritical makes vulnerabilities with known exploits but no rating count as Critical, although MinRank is lower.
+	IsUnratedExploitCritical bool
 }
 
 var reportTypes = provider.ReportTypes()
 
-// FilterFor returns a Filter that combines all policies that select the named provider. It uses the most inclusive value of each setting.
-// The boolean is false if no policy selects that provider.
+// FilterFor returns a Filter that combines all policies that select the named provider. It uses the most inclusive value of each setting,
+// so a SignalPolicy hides nothing from a ClusterSignalPolicy. The boolean is false if no policy selects that provider.
 func FilterFor(policies []candorv1alpha1.SignalPolicy, name string) (Filter, bool) {
+	filter, isSelected := merge(policies, name)
+	isCluster := func(p candorv1alpha1.SignalPolicy) bool { return IsCluster(&p) }
+	isTeam := func(p candorv1alpha1.SignalPolicy) bool { return !IsCluster(&p) }
+	if !slices.ContainsFunc(policies, isCluster) || !slices.ContainsFunc(policies, isTeam) {
+		return filter, isSelected
+	}
+	cluster, isSelectedByCluster := merge(slices.DeleteFunc(slices.Clone(policies), isTeam), name)
+	if !isSelectedByCluster {
+		return filter, isSelected
+	}
+	// The Finding for the original reports would have neither the cluster's sinks nor its deadlines.
+	filter.DuplicateSources = cluster.DuplicateSources
+	// A severity that selects no unrated entry would only let a report without ratings close the Finding.
+	if filter.UnknownRank < filter.MinRank {
+		filter.UnknownRank = cluster.UnknownRank
+	}
+	// An unrated vulnerability with known exploits counts as MinRank, so a lower minimum would lower its severity.
+	filter.IsUnratedExploitCritical = cluster.MinRank == findings.Critical && max(filter.MinRank, filter.UnknownRank) < findings.Critical
+	return filter, true
+}
+
+func merge(policies []candorv1alpha1.SignalPolicy, name string) (Filter, bool) {
 	filter, selected := Filter{MinRank: findings.Critical, IgnoreUnfixed: true}, false
 	for i := range policies {
 		p := &policies[i]
@@ -149,6 +173,8 @@ func (f Filter) Rank(entry findings.Entry) findings.Rank {
 	switch {
 	case entry.Rank != findings.Unknown:
 		return entry.Rank
+	case entry.Exploit != nil && f.IsUnratedExploitCritical:
+		return findings.Critical
 	case entry.Exploit != nil:
 		return max(findings.High, f.UnknownRank, f.MinRank)
 	default:
