@@ -25,6 +25,9 @@ func DetectFormat(text []byte) string {
 	}
 	var marks struct {
 		Context  json.RawMessage `json:"@context"`
+		Metadata struct {
+			Context json.RawMessage `json:"@context"`
+		} `json:"metadata"`
 		Document struct {
 			CSAFVersion string `json:"csaf_version"`
 		} `json:"document"`
@@ -35,7 +38,7 @@ func DetectFormat(text []byte) string {
 	}
 	_ = json.Unmarshal(text, &marks) // a field of another type is not a mark
 	switch {
-	case bytes.Contains(marks.Context, []byte("openvex.dev")):
+	case bytes.Contains(marks.Context, []byte("openvex.dev")), bytes.Contains(marks.Metadata.Context, []byte("openvex.dev")):
 		return FormatOpenVEX
 	case marks.Document.CSAFVersion != "":
 		return FormatCSAF

@@ -36,9 +36,16 @@ type Document struct {
 	FirstUnsupported string
 }
 
+type rawHeader struct {
+	Author    string `json:"author"`
+	Timestamp string `json:"timestamp"`
+}
+
 type rawDocument struct {
-	Author     string            `json:"author"`
-	Timestamp  string            `json:"timestamp"`
+	rawHeader
+
+	// Metadata is where Canonical puts the header. Other publishers may use the name for other data.
+	Metadata   json.RawMessage   `json:"metadata"`
 	Statements []json.RawMessage `json:"statements"`
 }
 
@@ -99,9 +106,11 @@ func Parse(content []byte) (*Document, error) {
 	case len(raw.Statements) > maxItems:
 		return nil, fmt.Errorf("the document has more than %d statements; split it into several documents", maxItems)
 	}
-	document := &Document{Author: findings.Clean(raw.Author, 128)}
+	var wrapped rawHeader
+	_ = json.Unmarshal(raw.Metadata, &wrapped) // a statement without a timestamp is rejected below
+	document := &Document{Author: findings.Clean(cmp.Or(raw.Author, wrapped.Author), 128)}
 	for i, data := range raw.Statements {
-		statement, unsupported, err := parseStatement(data, raw.Timestamp)
+		statement, unsupported, err := parseStatement(data, cmp.Or(raw.Timestamp, wrapped.Timestamp))
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("statements[%d]: %w", i, err)
@@ -112,7 +121,10 @@ func Parse(content []byte) (*Document, error) {
 			document.Statements = append(document.Statements, statement)
 		}
 	}
-	if stored, err := json.Marshal(document.Statements); err != nil || len(stored) > maxStoredBytes {
+	if !fits(document.Statements) {
+		document.Statements = mergeStatements(document.Statements)
+	}
+	if !fits(document.Statements) {
 		return nil, fmt.Errorf("the supported statements take more than %d KiB; split them into several documents", maxStoredBytes>>10)
 	}
 	return document, nil
@@ -156,16 +168,19 @@ func parseStatement(data []byte, documentTime string) (s candorv1alpha1.VEXState
 	if len(raw.Products)+len(raw.Subcomponents) > maxItems || len(raw.Products)*len(raw.Subcomponents) > maxItems {
 		return s, "", fmt.Errorf("there are more than %d products and subcomponents; split the statement", maxItems)
 	}
-	for _, item := range raw.Products {
+	for _, item := range dropBuildQualifiers(raw.Products) {
 		item.Subcomponents = append(item.Subcomponents, raw.Subcomponents...)
 		if len(item.Subcomponents) > maxItems {
 			return s, "", fmt.Errorf("a product has more than %d subcomponents; split the statement", maxItems)
 		}
-		if product, err := parseProduct(item, CanSuppress(s.Status)); err != nil {
+		if products, err := parseProducts(item, CanSuppress(s.Status)); err != nil {
 			unsupported = cmp.Or(unsupported, err.Error())
 		} else {
-			s.Products = append(s.Products, product)
+			s.Products = append(s.Products, products...)
 		}
+	}
+	if len(s.Products) > maxItems {
+		return s, "", fmt.Errorf("there are more than %d products; split the statement", maxItems)
 	}
 	if len(s.Products) == 0 {
 		return s, cmp.Or(unsupported, "the statement has no products"), nil
@@ -180,7 +195,7 @@ func CanSuppress(status candorv1alpha1.VEXStatus) bool {
 
 // parseTime returns whole seconds, like the API server. A time without a zone is in UTC.
 func parseTime(text string) (metav1.Time, error) {
-	normalized := strings.Replace(strings.ToUpper(strings.TrimSpace(text)), " ", "T", 1)
+	normalized := strings.Replace(strings.TrimSuffix(strings.ToUpper(strings.TrimSpace(text)), " UTC"), " ", "T", 1)
 	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04:05Z0700", "2006-01-02T15:04:05", time.DateOnly} {
 		if t, err := time.Parse(layout, normalized); err == nil && t.UTC().Year() > 1 && t.UTC().Year() <= 9999 {
 			return metav1.NewTime(t.UTC().Truncate(time.Second)), nil

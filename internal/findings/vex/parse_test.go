@@ -54,11 +54,11 @@ func TestParse_KeepsTheSubcomponentsOfOldDocuments(t *testing.T) {
 func TestParse_CountsUnsupportedStatements(t *testing.T) {
 	notAffected := func(product string) string { return statement("not_affected", product) }
 	for text, cause := range map[string]string{
-		notAffected(`{"@id": "pkg:golang/example.com/tool", "subcomponents": [{"@id": "pkg:golang/example.com/lib"}]}`): "subcomponents",
-		notAffected(`{"@id": "pkg:oci/app?arch=arm64"}`):                                                                "arch",
-		notAffected(`{"@id": "pkg:deb/debian/curl?distro=debian-11"}`):                                                  "distro",
-		notAffected(`{"@id": "pkg:oci/app", "subcomponents": [{"@id": "curl"}]}`):                                       "not a package URL",
-		notAffected(`{"identifiers": {"cpe23": "cpe:2.3:a:vendor:app"}}`):                                               "not a package URL",
+		notAffected(`{"@id": "pkg:npm/tool", "subcomponents": [{"@id": "pkg:npm/lib"}]}`): "subcomponents",
+		notAffected(`{"@id": "pkg:oci/app?arch=arm64"}`):                                  "arch",
+		notAffected(`{"@id": "pkg:deb/debian/curl?distro=debian-11"}`):                    "distro",
+		notAffected(`{"@id": "pkg:oci/app", "subcomponents": [{"@id": "curl"}]}`):         "not a package URL",
+		notAffected(`{"identifiers": {"cpe23": "cpe:2.3:a:vendor:app"}}`):                 "not a package URL",
 		notAffected(""): "no products",
 		`{"vulnerability": "CVE-2030-0001", "status": "not_affected", "products": ["pkg:oci/app"]}`: "justification",
 	} {
@@ -97,4 +97,43 @@ func TestParse_RejectsInvalidDocuments(t *testing.T) {
 		_, err := Parse([]byte(content))
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(cause)))
 	}
+}
+
+func TestParse_ReadsCanonicalsDocuments(t *testing.T) {
+	g := NewWithT(t)
+	parsed, err := Parse([]byte(`{
+		"metadata": {"@context": "https://openvex.dev/ns/v0.2.0", "author": "Canonical Ltd.", "timestamp": "2031-03-02T05:00:00.123456"},
+		"statements": [{"vulnerability": {"name": "CVE-2031-0001"}, "timestamp": "2031-02-01 14:15:00 UTC", "status": "fixed", "products": [
+			{"@id": "pkg:deb/ubuntu/tea@1:2.0+dfsg-1ubuntu3?arch=source&distro=esm-apps/noble"},
+			{"@id": "pkg:deb/ubuntu/libtea2@1:2.0+dfsg-1ubuntu3?arch=amd64&distro=noble"},
+			{"@id": "pkg:deb/ubuntu/libtea2@1:2.0+dfsg-1ubuntu3?arch=arm64&distro=noble"},
+			{"@id": "pkg:deb/ubuntu/libtea2@1:2.0+dfsg-1ubuntu3?arch=s390x&distro=noble"},
+			{"@id": "pkg:deb/ubuntu/tea-doc@1:2.0+dfsg-1ubuntu3?arch=all"},
+			{"@id": "pkg:deb/ubuntu/tea-simd@1:2.0+dfsg-1ubuntu3?arch=arm64"}
+		]}, {"vulnerability": {"name": "CVE-2031-0002"}, "status": "affected", "products": [{"@id": "pkg:deb/ubuntu/tea@2?arch=amd64"}]}]}`))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(parsed.Author).To(Equal("Canonical Ltd."))
+	g.Expect(parsed.Statements).To(HaveExactElements(
+		HaveField("Time.Time", time.Date(2031, 2, 1, 14, 15, 0, 0, time.UTC)), HaveField("Time.Time", time.Date(2031, 3, 2, 5, 0, 0, 0, time.UTC))))
+	g.Expect(parsed.Statements[0].Products).To(Equal([]candorv1alpha1.VEXProduct{
+		{Packages: []candorv1alpha1.VEXPackage{{Type: "deb", Name: "libtea2", Version: "1:2.0+dfsg-1ubuntu3"}}},
+		{Packages: []candorv1alpha1.VEXPackage{{Type: "deb", Name: "tea-doc", Version: "1:2.0+dfsg-1ubuntu3"}}},
+	}))
+}
+
+func TestParse_MergesRepeatedStatementsThatWouldNotFit(t *testing.T) {
+	g := NewWithT(t)
+	about := func(id, version int, status string) string {
+		return fmt.Sprintf(`{"vulnerability": {"name": "CVE-2031-%04d", "aliases": ["GO-2031-%04[1]d"]}, "status": %q,
+			"justification": "vulnerable_code_not_in_execute_path", "impact_statement": "The program does not call the vulnerable function.",
+			"products": [{"@id": "pkg:golang/example.com/tool", "subcomponents": [{"@id": "pkg:golang/stdlib@v1.24.%d"}]}]}`, id, status, version)
+	}
+	statements := []string{about(0, 0, "affected")}
+	for i := range 3000 {
+		statements = append(statements, about(i/20, i%20, "not_affected"))
+	}
+	parsed, err := Parse([]byte(document(statements...)))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(parsed.Statements[:21]).To(HaveEach(HaveField("Products", HaveLen(1))), "the times of conflicting statements matter")
+	g.Expect(parsed.Statements[21:]).To(And(HaveLen(149), HaveEach(HaveField("Products", HaveLen(20)))))
 }

@@ -16,6 +16,24 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
 
+// parseProducts converts a product to the images and packages that it covers. See parseProduct for isStrict.
+func parseProducts(item identified, isStrict bool) ([]candorv1alpha1.VEXProduct, error) {
+	product, err := parseProduct(item, isStrict)
+	if err != nil {
+		return nil, err
+	}
+	purl, _ := parsePURL(item)
+	if purl.Type != packageurl.TypeGolang || purl.Version == "" {
+		return []candorv1alpha1.VEXProduct{product}, nil
+	}
+	// Reports do not name the main module of a Go program, so the image's tag stands for its version.
+	if len(item.Subcomponents) == 0 { // the module is either a library or the program
+		return []candorv1alpha1.VEXProduct{product, {Tag: purl.Version}}, nil
+	}
+	product.Tag = purl.Version
+	return []candorv1alpha1.VEXProduct{product}, nil
+}
+
 // parseProduct converts a product. If isStrict is true, a condition that Candor cannot check is an error. Otherwise, the condition is
 // dropped, which is safe only for a statement that cannot suppress.
 func parseProduct(item identified, isStrict bool) (candorv1alpha1.VEXProduct, error) {
@@ -41,6 +59,7 @@ func parseProduct(item identified, isStrict bool) (candorv1alpha1.VEXProduct, er
 		}
 	case len(packages) == 0:
 		packages = []identified{item}
+	case isGoProgram(purl, packages): // the VEXSource names the images that contain the program
 	case isStrict:
 		return product, errors.New("the product is a package with subcomponents, and reports do not show which package contains another")
 	}
@@ -58,6 +77,47 @@ func parseProduct(item identified, isStrict bool) (candorv1alpha1.VEXProduct, er
 		return product, unsupported
 	}
 	return product, nil
+}
+
+// isGoProgram reports whether a product is a Go module without further conditions, and its subcomponents are Go modules too.
+func isGoProgram(product packageurl.PackageURL, subcomponents []identified) bool {
+	if product.Type != packageurl.TypeGolang || findOtherQualifier(product) != "" {
+		return false
+	}
+	return !slices.ContainsFunc(subcomponents, func(component identified) bool {
+		purl, err := parsePURL(component)
+		return err == nil && purl.Type != packageurl.TypeGolang
+	})
+}
+
+// dropBuildQualifiers replaces the builds of a Debian package, which Canonical lists one by one, with the package and its version. Reports
+// contain neither the architecture nor the release. The version stands for the release, and the builds must cover amd64 and arm64.
+func dropBuildQualifiers(products []identified) []identified {
+	packages, architectures := make([]string, len(products)), map[string][]string{}
+	for i, item := range products {
+		purl, err := parsePURL(item)
+		isBuild := err == nil && purl.Type == packageurl.TypeDebian && purl.Version != "" && len(item.Subcomponents) == 0
+		if !isBuild || findOtherQualifier(purl, "arch", "distro") != "" {
+			continue
+		}
+		architecture := cmp.Or(purl.Qualifiers.Map()["arch"], "all")
+		purl.Qualifiers = nil
+		packages[i] = purl.ToString()
+		architectures[packages[i]] = append(architectures[packages[i]], architecture)
+	}
+	var result []identified
+	isAdded := map[string]bool{}
+	for i, item := range products {
+		listed := architectures[packages[i]]
+		isOnBoth := slices.Contains(listed, "amd64") && slices.Contains(listed, "arm64")
+		switch {
+		case !isOnBoth && !slices.Contains(listed, "all"):
+			result = append(result, item)
+		case !isAdded[packages[i]]:
+			result, isAdded[packages[i]] = append(result, identified{ID: packages[i]}), true
+		}
+	}
+	return result
 }
 
 func parsePURL(item identified) (packageurl.PackageURL, error) {
