@@ -90,6 +90,23 @@ func (s Set) NamespaceFilter(p *candorv1alpha1.ClusterSignalPolicy) func(namespa
 	}
 }
 
+// IgnoredProviders returns the known providers for which a ClusterSignalPolicy ignores the Suppressions in a namespace, in sorted order.
+func (s Set) IgnoredProviders(namespace string) []string {
+	var providers []string
+	for i := range s.Cluster {
+		p := &s.Cluster[i]
+		if p.Spec.IgnoreSuppressions && p.DeletionTimestamp.IsZero() && s.NamespaceFilter(p)(namespace) {
+			providers = append(providers, p.Spec.Providers...)
+		}
+	}
+	providers = slices.DeleteFunc(providers, func(name string) bool {
+		_, isKnown := reportTypes.ByProvider(name)
+		return !isKnown && name != findings.ProviderWebhook
+	})
+	slices.Sort(providers)
+	return slices.Compact(providers)
+}
+
 // IsBuiltInRole reports whether id names a role or a binding that Kubernetes creates. Reports do not include the label that marks these
 // resources, so the name decides. Tenants choose the names in their own namespaces, so those never count.
 func IsBuiltInRole(id findings.Identity) bool {

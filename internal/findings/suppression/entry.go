@@ -5,7 +5,6 @@ package suppression
 
 import (
 	"slices"
-	"strings"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -13,17 +12,23 @@ import (
 
 // entrySelector holds a Suppression's IDs and packages in the form in which they are compared. An empty list selects all entries.
 type entrySelector struct {
-	ids, packages []string
+	ids           []string
+	packages      []candorv1alpha1.VEXPackage
 	isUnfixedOnly bool
 }
 
-func newEntrySelector(spec *candorv1alpha1.SuppressionSpec) entrySelector {
+func newEntrySelector(spec *candorv1alpha1.SuppressionSpec, renamed []candorv1alpha1.RenamedID) entrySelector {
 	selector := entrySelector{isUnfixedOnly: spec.UntilFixAvailable}
 	for _, id := range spec.VulnerabilityIDs {
 		selector.ids = append(selector.ids, findings.NormalizeID(id))
 	}
+	for _, r := range slices.Backward(renamed) { // oldest first, because an ID can be replaced twice
+		if selector.hasID(r.FormerID) {
+			selector.ids = append(selector.ids, findings.NormalizeID(r.ID))
+		}
+	}
 	for _, name := range spec.Packages {
-		selector.packages = append(selector.packages, strings.TrimSpace(name))
+		selector.packages = append(selector.packages, ParsePackage(name))
 	}
 	return selector
 }
@@ -38,27 +43,16 @@ func (s entrySelector) matches(entry findings.Entry) bool {
 	if len(s.ids) > 0 && !s.hasID(entry.ID) && (truncated.ID == entry.ID || !s.hasID(truncated.ID)) {
 		return false
 	}
-	return len(s.packages) == 0 || entry.Package != "" && slices.ContainsFunc(s.packages, func(pattern string) bool {
-		return matchesPackage(pattern, entry.Package, entry.Installed) || matchesPackage(pattern, truncated.Package, truncated.InstalledVersion)
-	})
+	if len(s.packages) == 0 || s.hasPackage(entry) {
+		return true
+	}
+	isTruncated := truncated.Package != entry.Package || truncated.InstalledVersion != entry.Installed
+	entry.Package, entry.Installed = truncated.Package, truncated.InstalledVersion
+	return isTruncated && s.hasPackage(entry)
 }
 
 func (s entrySelector) hasID(id string) bool { return slices.Contains(s.ids, findings.NormalizeID(id)) }
 
-// matchesPackage reports whether pattern is NAME or NAME@VERSION, in any letter case. The name itself can contain "@".
-func matchesPackage(pattern, name, version string) bool {
-	if len(pattern) < len(name) || !strings.EqualFold(pattern[:len(name)], name) {
-		return false
-	}
-	rest := pattern[len(name):]
-	wanted, hasVersion := strings.CutPrefix(rest, "@")
-	return rest == "" || hasVersion && strings.EqualFold(trimV(wanted), trimV(version))
-}
-
-// trimV removes the "v" from a version such as v1.2.3.
-func trimV(version string) string {
-	if len(version) > 1 && (version[0] == 'v' || version[0] == 'V') && version[1] >= '0' && version[1] <= '9' {
-		return version[1:]
-	}
-	return version
+func (s entrySelector) hasPackage(entry findings.Entry) bool {
+	return entry.Package != "" && slices.ContainsFunc(s.packages, func(p candorv1alpha1.VEXPackage) bool { return selectsPackage(p, entry) })
 }

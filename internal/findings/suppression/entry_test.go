@@ -42,3 +42,22 @@ func TestForEntries_AcceptsOtherSpellings(t *testing.T) {
 		expectSuppressed(image, want, func(s *candorv1alpha1.SuppressionSpec) { s.ImageRepositories = []string{image} })
 	}
 }
+
+func TestForEntries_AppliesTheRulesOfFormerIDs(t *testing.T) {
+	g, f := NewWithT(t), newFinding()
+	renamed := findings.Entry{ID: "CVE-2031-0007", Package: "libcurl4", Installed: "8"}
+	other := findings.Entry{ID: "CVE-2031-0008", Package: "libcurl4", Installed: "8"}
+	entries := []findings.Entry{renamed, other}
+	byID := func(id string) Rules {
+		return rulesOf(newSuppression("accepted", func(s *candorv1alpha1.SuppressionSpec) { s.VulnerabilityIDs = []string{id} }))
+	}
+	source := newSource(g, newStatement("not_affected", 1, "pkg:oci/nginx"))
+	for _, rules := range []Rules{byID("ghsa-2222-3333-4444"), byID("GO-2030-1"), NewRules(Resources{VEXSources: []candorv1alpha1.VEXSource{source}}, 0)} {
+		f.Spec.Tracking.RenamedIDs = nil
+		g.Expect(ForEntries(rules, f, entries, now).Remaining).To(Equal(entries))
+		f.Spec.Tracking.RenamedIDs = []candorv1alpha1.RenamedID{
+			{ID: renamed.ID, FormerID: "GHSA-2222-3333-4444"}, {ID: "GHSA-2222-3333-4444", FormerID: "GO-2030-1"},
+		}
+		g.Expect(ForEntries(rules, f, entries, now).Remaining).To(ConsistOf(other))
+	}
+}

@@ -34,6 +34,8 @@ type Rule struct {
 	Source *candorv1alpha1.VEXSource
 	// Expiration is zero if the rule never expires.
 	Expiration time.Time
+	// IgnoredProviders lists the providers whose Findings a Suppression never selects, because a ClusterSignalPolicy ignores it.
+	IgnoredProviders []string
 
 	isDeleted bool
 }
@@ -136,6 +138,9 @@ func (s *Subject) hasFingerprint(fingerprint string) bool {
 // IsSelectedBy is like Rule.Selects.
 func (s *Subject) IsSelectedBy(r *Rule) bool {
 	f := s.Finding
+	if slices.Contains(r.IgnoredProviders, f.Spec.Source.Provider) {
+		return false
+	}
 	if r.NamespaceSelector != nil && f.Spec.Source.ClusterScoped { // the resource is not in the namespace that stores f
 		return false
 	}
@@ -165,7 +170,8 @@ type Resources struct {
 // Rules is a list of rules in the order in which a Finding names them: Suppressions come first, then the other kinds.
 type Rules []Rule
 
-// NewRules returns the rules that the resources define, including expired ones.
+// NewRules returns the rules that the resources define, including expired ones. It takes IgnoredProviders from the status of each
+// Suppression, because most users cannot read the ClusterSignalPolicies.
 func NewRules(resources Resources, maxAge time.Duration) Rules {
 	rules := make(Rules, 0, len(resources.Suppressions)+len(resources.ClusterSuppressions)+len(resources.VEXSources))
 	rules = appendRules(rules, resources.Suppressions, maxAge)
@@ -179,10 +185,23 @@ func appendRules[T any, P interface {
 }](rules Rules, resources []T, maxAge time.Duration) Rules {
 	start := len(rules)
 	for i := range resources {
-		rules = append(rules, RuleOf(P(&resources[i]), maxAge))
+		rule := RuleOf(P(&resources[i]), maxAge)
+		if s, isNamespaced := any(&resources[i]).(*candorv1alpha1.Suppression); isNamespaced {
+			rule.IgnoredProviders = s.Status.IgnoredProviders
+		}
+		rules = append(rules, rule)
 	}
 	slices.SortFunc(rules[start:], func(a, b Rule) int { return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name)) })
 	return rules
+}
+
+// SetIgnoredProviders replaces the IgnoredProviders of each Suppression. The rules must belong to one namespace.
+func (rules Rules) SetIgnoredProviders(providers []string) {
+	for i := range rules {
+		if rules[i].Kind == KindSuppression {
+			rules[i].IgnoredProviders = providers
+		}
+	}
 }
 
 // NeedLabels reports whether the result of In depends on the labels.

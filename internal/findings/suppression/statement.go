@@ -14,14 +14,8 @@ import (
 
 // matchStatements applies VEXSources to the entries of an image. Only a source's newest statements about an entry count. The entry is
 // suppressed if those statements agree, in all sources.
-func matchStatements(sources []*Rule, image candorv1alpha1.Artifact, entries []findings.Entry) []Match {
-	byID := make(map[string][]int, len(entries))
-	for i := range entries {
-		if entries[i].Installed != "" { // secrets and checks are not vulnerabilities
-			id := findings.NormalizeID(entries[i].ID)
-			byID[id] = append(byID[id], i)
-		}
-	}
+func matchStatements(sources []*Rule, f *candorv1alpha1.Finding, entries []findings.Entry) []Match {
+	image, byID := f.Spec.Evidence.Artifact, indexByID(entries, f.Spec.Tracking.RenamedIDs)
 	var matches []Match
 	isDisputed := make([]bool, len(entries))
 	for _, source := range sources {
@@ -35,6 +29,24 @@ func matchStatements(sources []*Rule, image candorv1alpha1.Artifact, entries []f
 		}
 	}
 	return slices.DeleteFunc(matches, func(m Match) bool { return isDisputed[m.Entry] })
+}
+
+// indexByID returns the positions of the vulnerabilities, by their current and former IDs.
+func indexByID(entries []findings.Entry, renamed []candorv1alpha1.RenamedID) map[string][]int {
+	byID := make(map[string][]int, len(entries))
+	for i := range entries {
+		if entries[i].Installed != "" { // secrets and checks are not vulnerabilities
+			id := findings.NormalizeID(entries[i].ID)
+			byID[id] = append(byID[id], i)
+		}
+	}
+	for _, r := range renamed { // newest first, because an ID can be replaced twice
+		former := findings.NormalizeID(r.FormerID)
+		positions := slices.Concat(byID[former], byID[findings.NormalizeID(r.ID)])
+		slices.Sort(positions)
+		byID[former] = slices.Compact(positions)
+	}
+	return byID
 }
 
 // verdict is the effect of a statement on one entry.
@@ -73,7 +85,7 @@ func matchProducts(
 	products []candorv1alpha1.VEXProduct, image candorv1alpha1.Artifact, names []string, entry findings.Entry,
 ) (isMatch, isVersioned bool) {
 	for _, p := range products {
-		if p.Digest != "" && !strings.EqualFold(p.Digest, image.Digest) || p.Tag != "" && p.Tag != image.Tag {
+		if p.Digest != "" && !strings.EqualFold(p.Digest, image.Digest) || !matchesTag(p, image.Tag) {
 			continue
 		}
 		if p.Image != "" && !slices.ContainsFunc(names, func(name string) bool { return matchesProductName(p, name) }) {
@@ -83,12 +95,20 @@ func matchProducts(
 			isMatch, isVersioned = true, isVersioned || p.Digest != ""
 		}
 		for _, pkg := range p.Packages {
-			if matchesVEXPackage(pkg, entry) {
+			if matchesPackage(pkg, entry) {
 				isMatch, isVersioned = true, isVersioned || p.Digest != "" || pkg.Version != ""
 			}
 		}
 	}
 	return isMatch, isVersioned
+}
+
+// matchesTag reports whether a product has no tag, or the given one.
+func matchesTag(p candorv1alpha1.VEXProduct, tag string) bool {
+	if p.Image == "" { // the tag is the version of a Go program, which always starts with "v"
+		return matchesVersion(p.Tag, tag)
+	}
+	return p.Tag == "" || p.Tag == tag
 }
 
 // originalNames returns the image's name as REGISTRY/REPOSITORY, and the names of the images that it is a copy of.
@@ -120,23 +140,4 @@ func matchesProductName(p candorv1alpha1.VEXProduct, name string) bool {
 	// Trivy expects repository_url to include the image's name, and Grype expects it not to.
 	url, short := normalizeRegistry(p.RepositoryURL), strings.Replace(name, "docker.io/library/", "docker.io/", 1)
 	return url == "" || url == name || url == short || url+"/"+p.Image == name || url+"/"+p.Image == short
-}
-
-var pythonSeparators = strings.NewReplacer("_", "-", ".", "-")
-
-// matchesVEXPackage ignores the package type if the entry has none. Entries lose their type when they are read from a Finding, and a
-// suppression must not end because a report is temporarily missing.
-func matchesVEXPackage(p candorv1alpha1.VEXPackage, entry findings.Entry) bool {
-	if entry.Ecosystem != findings.EcosystemUnknown && entry.Ecosystem.String() != p.Type {
-		return false
-	}
-	name, installed := entry.Package, entry.Installed
-	if p.Type == findings.EcosystemPyPI.String() {
-		p.Name, name = pythonSeparators.Replace(p.Name), pythonSeparators.Replace(name)
-	}
-	if _, withoutEpoch, hasEpoch := strings.Cut(installed, ":"); hasEpoch && !strings.Contains(p.Version, ":") {
-		installed = withoutEpoch
-	}
-	return strings.EqualFold(p.Name, name) &&
-		(p.Version == "" || strings.EqualFold(trimV(strings.TrimPrefix(p.Version, "0:")), trimV(strings.TrimPrefix(installed, "0:"))))
 }

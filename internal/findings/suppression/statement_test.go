@@ -119,3 +119,26 @@ func TestStatements_AreLimitedByTheSource(t *testing.T) {
 	source.Status.ExpirationTime = &metav1.Time{Time: now}
 	g.Expect(isSuppressed(libcurl, source)).To(BeFalse())
 }
+
+func TestStatements_AboutAGoProgramApplyToTheImagesOfTheSource(t *testing.T) {
+	g := NewWithT(t)
+	library := findings.Entry{ID: libcurl.ID, Package: "example.com/lib", Installed: "v0.3.0", Ecosystem: findings.EcosystemGo}
+	for products, want := range map[string]bool{
+		"pkg:golang/example.com/tool pkg:golang/example.com/lib":            true,
+		"pkg:golang/example.com/tool pkg:golang/example.com/lib@v0.3.0":     true,
+		"pkg:golang/example.com/tool pkg:golang/example.com/lib@v0.4.0":     false,
+		"pkg:golang/example.com/tool pkg:golang/example.com/other":          false,
+		"pkg:golang/example.com/tool@v1.25 pkg:golang/example.com/lib":      true,
+		"pkg:golang/example.com/tool@v1.24 pkg:golang/example.com/lib":      false,
+		"pkg:golang/example.com/tool?goos=plan9 pkg:golang/example.com/lib": false,
+		"pkg:golang/example.com/tool@v1.25":                                 true,
+		"pkg:golang/example.com/tool@v1.24":                                 false,
+		"pkg:golang/example.com/tool":                                       false,
+	} {
+		purls := strings.Fields(products)
+		source := newSource(g, newStatement("not_affected", 1, purls[0], purls[1:]...))
+		g.Expect(isSuppressed(library, source)).To(Equal(want), products)
+		source.Spec.ImageRepositories = []string{"example.com/tool"}
+		g.Expect(isSuppressed(library, source)).To(BeFalse(), products)
+	}
+}

@@ -53,7 +53,7 @@ func MatchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Ent
 		case r.Source != nil:
 			sources = append(sources, r)
 		default:
-			selector := newEntrySelector(r.Spec)
+			selector := newEntrySelector(r.Spec, f.Spec.Tracking.RenamedIDs)
 			for j := range entries {
 				if selector.matches(entries[j]) {
 					matches = append(matches, Match{Entry: j, Rule: r})
@@ -64,7 +64,7 @@ func MatchEntries(rules Rules, f *candorv1alpha1.Finding, entries []findings.Ent
 	if len(sources) == 0 {
 		return matches
 	}
-	return append(matches, matchStatements(sources, f.Spec.Evidence.Artifact, entries)...)
+	return append(matches, matchStatements(sources, f, entries)...)
 }
 
 // EntryResult is the result of ForEntries.

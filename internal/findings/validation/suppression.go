@@ -61,6 +61,9 @@ func Suppression(resource metav1.Object, maxAge time.Duration, now time.Time) []
 		if trimmed == "" || strings.Count(strings.TrimPrefix(trimmed, "@"), "@") > 1 || strings.HasSuffix(trimmed, "@") {
 			warn(fmt.Sprintf("packages[%d]", i), "%q appears to be invalid: use NAME or NAME@VERSION", name)
 		}
+		if strings.HasPrefix(trimmed, "pkg:") && findings.EcosystemOf(trimmed) == findings.EcosystemUnknown {
+			warn(fmt.Sprintf("packages[%d]", i), "%q has an unknown package type: use the name alone, or a type such as deb, maven or npm", name)
+		}
 	}
 	for i, image := range s.Spec.ImageRepositories {
 		if hint := CheckImage(strings.TrimSpace(image)); hint != "" {

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -41,12 +42,26 @@ type SuppressionReconciler struct {
 
 // Sync implements lifecycle.Syncer.
 func (r *SuppressionReconciler) Sync(ctx context.Context, s *candorv1alpha1.Suppression) (lifecycle.SyncResult, error) {
-	return syncSuppression(ctx, r.Client, s, &s.Status, r.Clock.Now())
+	policies, err := cache.LoadPolicies(ctx, r.Client, s.Namespace)
+	if err != nil {
+		return lifecycle.SyncResult{}, err
+	}
+	ignored := policies.IgnoredProviders(s.Namespace)
+	result, err := syncSuppression(ctx, r.Client, s, &s.Status, ignored, r.Clock.Now())
+	if err != nil || len(ignored) == 0 || result.Reason == candorv1alpha1.ReasonExpired {
+		return result, err
+	}
+	if result.Reason == candorv1alpha1.ReasonNoMatch {
+		result.Reason, result.Message = candorv1alpha1.ReasonIgnored, "The Suppression has no effect."
+	}
+	result.Message += fmt.Sprintf(" A ClusterSignalPolicy ignores Suppressions for %s, so ask an administrator for a ClusterSuppression.",
+		strings.Join(ignored, ", "))
+	return result, nil
 }
 
 // syncSuppression updates the status of a Suppression or ClusterSuppression, and records its creation time.
 func syncSuppression(
-	ctx context.Context, c client.Client, s lifecycle.Object, status *candorv1alpha1.SuppressionStatus, now time.Time,
+	ctx context.Context, c client.Client, s lifecycle.Object, status *candorv1alpha1.SuppressionStatus, ignoredProviders []string, now time.Time,
 ) (lifecycle.SyncResult, error) {
 	operatingPolicy, err := cache.GetOperatingPolicy(ctx, c)
 	if err != nil {
@@ -63,6 +78,7 @@ func syncSuppression(
 	}
 	maxAge := suppression.MaxAge(operatingPolicy)
 	rule := suppression.RuleOf(s, maxAge)
+	rule.IgnoredProviders, status.IgnoredProviders = ignoredProviders, ignoredProviders
 	status.Findings, status.ExampleFinding, status.ExpirationTime = 0, "", nil
 	if !rule.Expiration.IsZero() {
 		status.ExpirationTime = new(metav1.NewTime(rule.Expiration).Rfc3339Copy()) // the API server stores whole seconds
@@ -116,13 +132,20 @@ func expiredCondition(rule suppression.Rule, maxAge time.Duration, now time.Time
 
 // SetupWithManager registers the suppression controller.
 func (r *SuppressionReconciler) SetupWithManager(mgr manager.Manager, options controller.Options) error {
+	all := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SuppressionList{})
+	})
+	inNamespace := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, namespace client.Object) []reconcile.Request {
+		return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SuppressionList{}, client.InNamespace(namespace.GetName()))
+	})
+	specChanged := builder.WithPredicates(predicate.GenerationChangedPredicate{})
 	b := lifecycle.BuilderFor(mgr, options, "suppression", &candorv1alpha1.Suppression{}, predicate.AnnotationChangedPredicate{}).
 		Watches(&candorv1alpha1.Finding{}, handler.EnqueueRequestsFromMapFunc(r.requestsForFinding), builder.WithPredicates(predicate.Funcs{
 			UpdateFunc: func(e event.UpdateEvent) bool { return e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() },
 		})).
-		Watches(&candorv1alpha1.OperatingPolicy{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
-			return lifecycle.Requests(ctx, r.Client, &candorv1alpha1.SuppressionList{})
-		}), builder.WithPredicates(predicate.GenerationChangedPredicate{}))
+		Watches(&candorv1alpha1.OperatingPolicy{}, all, specChanged).
+		Watches(&candorv1alpha1.ClusterSignalPolicy{}, all, specChanged).
+		Watches(cache.NamespaceType(), inNamespace, builder.WithPredicates(cache.NamespaceRelabeled))
 	return lifecycle.CompleteWithCondition(b, mgr, r.Clock, r, candorv1alpha1.ConditionReady)
 }
 
