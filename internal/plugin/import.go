@@ -38,8 +38,10 @@ func (o *options) newImportCommand() *cobra.Command {
 		Args: cobra.ExactArgs(1),
 		Long: `Convert a .trivyignore, .trivyignore.yaml or .grype.yaml file of up to 2 MiB to Suppressions, and print the manifests.
 
-The command does not access the cluster. It skips and names each rule that a Suppression cannot express. If FILE is -, the command reads
-standard input.`,
+The command does not change the cluster. It skips and names each rule that a Suppression cannot express. If the cluster is reachable, it also
+names each rule that matches no open Finding. If FILE is -, the command reads standard input.
+
+The manifests have the label candor.dev/import with the value of --name, for kubectl apply --prune.`,
 		Example: "  kubectl candor import .trivyignore -n team-a --image-repository=registry.example.com/team-a/web > suppressions.yaml\n" +
 			"  kubectl candor import .grype.yaml --cluster --all-images --name=platform",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -53,7 +55,7 @@ standard input.`,
 			}
 			conversion := ignorelist.Convert(list, in.images, in.reason, o.clock.Now())
 			printWarnings(cmd, "", conversion.Warnings)
-			if conversion.Imported == 0 {
+			if len(conversion.Imported) == 0 {
 				return fmt.Errorf("%s has the %s format, but contains no rule that can be imported", args[0], list.Format)
 			}
 			for _, suffix := range slices.Sorted(maps.Keys(conversion.Specs)) {
@@ -65,7 +67,8 @@ standard input.`,
 					return err
 				}
 			}
-			cmd.PrintErrf("Imported %d of %s.\n", conversion.Imported, findings.FormatCount(len(list.Rules), "rule"))
+			printWarnings(cmd, "", o.checkImportedRules(cmd.Context(), &in, conversion.Imported))
+			cmd.PrintErrf("Imported %d of %s.\n", len(conversion.Imported), findings.FormatCount(len(list.Rules), "rule"))
 			return nil
 		},
 	}
@@ -100,7 +103,9 @@ func (in *importOptions) validate() error {
 
 func (in *importOptions) newResource(suffix string, spec candorv1alpha1.SuppressionSpec) any {
 	kind := metav1.TypeMeta{APIVersion: candorv1alpha1.GroupVersion.String(), Kind: suppression.KindSuppression}
-	metadata := metav1.ObjectMeta{Namespace: in.namespace, Name: in.name + "-" + suffix}
+	metadata := metav1.ObjectMeta{
+		Namespace: in.namespace, Name: in.name + "-" + suffix, Labels: map[string]string{candorv1alpha1.LabelImport: in.name},
+	}
 	if !in.isCluster {
 		return candorv1alpha1.Suppression{TypeMeta: kind, ObjectMeta: metadata, Spec: spec}
 	}

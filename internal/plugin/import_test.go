@@ -5,6 +5,7 @@ package plugin
 
 import (
 	"bytes"
+	"os"
 	"strings"
 	"testing"
 
@@ -20,7 +21,7 @@ func runImport(input string, args ...string) (manifests, messages string, err er
 	cmd.SetIn(strings.NewReader(input))
 	cmd.SetOut(&out)
 	cmd.SetErr(&errOut)
-	cmd.SetArgs(append([]string{"import", "-"}, args...))
+	cmd.SetArgs(append([]string{"import", "-", "--kubeconfig=" + os.DevNull}, args...))
 	err = cmd.Execute()
 	return out.String(), errOut.String(), err
 }
@@ -33,6 +34,8 @@ func TestImportPrintsManifestsAndNamesSkippedRules(t *testing.T) {
 	var s candorv1alpha1.Suppression
 	g.Expect(yaml.UnmarshalStrict([]byte(manifests), &s)).To(Succeed())
 	g.Expect(s.Kind + " " + s.Namespace + "/" + s.Name).To(HavePrefix("Suppression team-a/imported-"))
+	g.Expect(s.Labels).To(Equal(map[string]string{"candor.dev/import": "imported"}))
+	g.Expect(messages).To(ContainSubstring("not compared with the Findings"))
 	g.Expect(s.Spec).To(Equal(candorv1alpha1.SuppressionSpec{
 		VulnerabilityIDs: []string{"CVE-2030-0001"}, ImageRepositories: []string{"example.com/web"}, Reason: "Reviewed.",
 	}))
@@ -47,7 +50,7 @@ func TestImportRejectsInvalidInput(t *testing.T) {
 		"": "--image-repository", "--all-images --image-repository=web": "either", "--image-repository=web:1": "remove the tag",
 		"--all-images --cluster -n=a": "no namespace", "--all-images --name=A": "--name", "--all-images": ".grype.yaml format",
 	} {
-		manifests, _, err := runImport("ignore: [{package: {type: npm}}]", strings.Fields(args)...)
+		manifests, _, err := runImport("ignore: [{package: {type: binary}}]", strings.Fields(args)...)
 		g := NewWithT(t)
 		g.Expect(err).To(MatchError(ContainSubstring(cause)))
 		g.Expect(manifests).To(BeEmpty())

@@ -29,8 +29,8 @@ var idFormat = regexp.MustCompile(`^\w[\w.:/+-]{0,63}$`)
 type Conversion struct {
 	// Specs holds the Suppressions by a suffix for their names. Adding an ID to a file or removing one does not change the suffixes.
 	Specs map[string]candorv1alpha1.SuppressionSpec
-	// Imported is the number of rules in Specs.
-	Imported int
+	// Imported holds the rules in Specs.
+	Imported []Rule
 	// Warnings names each rule that was skipped or may have no effect.
 	Warnings []string
 }
@@ -41,16 +41,15 @@ func Convert(list List, images []string, reason string, now time.Time) Conversio
 	c := Conversion{Specs: map[string]candorv1alpha1.SuppressionSpec{}}
 	groups := map[string]candorv1alpha1.SuppressionSpec{}
 	for _, rule := range list.Rules {
-		warn := func(text string) {
-			c.Warnings = append(c.Warnings, strings.TrimSpace(fmt.Sprintf("line %d: %.80s", rule.Line, rule.ID))+" "+text)
-		}
+		warn := func(text string) { c.Warnings = append(c.Warnings, rule.String()+" "+text) }
 		if problem := cmp.Or(rule.Unsupported, findProblem(rule, images)); problem != "" {
 			warn("skipped: " + problem + ".")
 			continue
 		}
-		spec := candorv1alpha1.SuppressionSpec{
-			Packages: sets.List(sets.New(rule.Packages...)), ImageRepositories: sets.List(sets.New(images...)),
-			Reason: cmp.Or(findings.Clean(rule.Reason, maxReasonBytes), findings.Clean(reason, maxReasonBytes), "Imported from "+list.Format),
+		spec := rule.Selectors(images)
+		spec.Reason = cmp.Or(findings.Clean(rule.Reason, maxReasonBytes), findings.Clean(reason, maxReasonBytes), "Imported from "+list.Format)
+		if rule.Difference != "" {
+			warn(rule.Difference)
 		}
 		if !rule.ExpiresAt.IsZero() {
 			spec.ExpiresAt = &metav1.Time{Time: rule.ExpiresAt}
@@ -62,12 +61,12 @@ func Convert(list List, images []string, reason string, now time.Time) Conversio
 			warn("may not match, because Trivy reports the CVE ID if there is one.")
 		}
 		key := fmt.Sprintf("%q %q %q %d %t", spec.Packages, spec.ImageRepositories, spec.Reason, rule.ExpiresAt.Unix(), rule.ID == "")
-		if rule.ID != "" {
-			spec.VulnerabilityIDs = groups[key].VulnerabilityIDs
-			spec.VulnerabilityIDs = append(spec.VulnerabilityIDs, rule.ID)
+		if spec.UntilFixAvailable {
+			key += " unfixed"
 		}
+		spec.VulnerabilityIDs = slices.Concat(groups[key].VulnerabilityIDs, spec.VulnerabilityIDs)
 		groups[key] = spec
-		c.Imported++
+		c.Imported = append(c.Imported, rule)
 	}
 	for _, key := range slices.Sorted(maps.Keys(groups)) {
 		spec := groups[key]
@@ -80,12 +79,28 @@ func Convert(list List, images []string, reason string, now time.Time) Conversio
 	return c
 }
 
+// String returns the rule's line and ID for a warning.
+func (r Rule) String() string { return strings.TrimSpace(fmt.Sprintf("line %d: %.80s", r.Line, r.ID)) }
+
+// Selectors returns a spec that selects the rule's entries in the given images. It has neither a reason nor an expiration time.
+func (r Rule) Selectors(images []string) candorv1alpha1.SuppressionSpec {
+	spec := candorv1alpha1.SuppressionSpec{
+		Packages: sets.List(sets.New(r.Packages...)), ImageRepositories: sets.List(sets.New(images...)), UntilFixAvailable: r.FixState != "",
+	}
+	if r.ID != "" {
+		spec.VulnerabilityIDs = []string{r.ID}
+	}
+	return spec
+}
+
 func findProblem(rule Rule, images []string) string {
 	switch {
 	case rule.ID != "" && !idFormat.MatchString(rule.ID):
 		return "the ID must be one word of up to 64 letters, digits and the characters . : / + - _"
 	case len(rule.Packages) > maxItems || slices.ContainsFunc(rule.Packages, func(p string) bool { return len(p) > maxPackageBytes }):
 		return fmt.Sprintf("a Suppression can list up to %d packages of up to %d bytes", maxItems, maxPackageBytes)
+	case rule.ID == "" && len(rule.Packages) == 0 && len(images) == 0:
+		return "a Suppression needs a vulnerability, a package or an image; use --image-repository, or set ignoreUnfixed in the policy"
 	case rule.IsCheck && len(images) > 0:
 		return "a configuration check is not about an image; import the rule with --all-images"
 	default:

@@ -1,8 +1,8 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package ignorelist converts the ignore files of Trivy and Grype to Suppressions. It skips a rule if a Suppression would match more than
-// the rule does.
+// Package ignorelist converts the ignore files of Trivy and Grype to Suppressions. It skips a rule that a Suppression cannot express, and
+// warns if a Suppression matches slightly more than its rule.
 package ignorelist
 
 import (
@@ -35,10 +35,14 @@ type Rule struct {
 	Line int
 	// ID is empty if the rule covers all vulnerabilities in Packages.
 	ID string
-	// Packages holds NAME or NAME@VERSION.
+	// Packages holds items for spec.packages.
 	Packages  []string
 	Reason    string
 	ExpiresAt time.Time
+	// FixState is set if the rule covers only vulnerabilities in one of Grype's unfixedStates.
+	FixState string
+	// Difference describes a condition of the rule that its Suppression lacks.
+	Difference string
 	// IsCheck is true if ID is known to be a configuration check.
 	IsCheck bool
 	// Unsupported is the reason why no Suppression is equivalent to the rule. It is empty if there is one.

@@ -27,6 +27,9 @@ func convert(g Gomega, content string, images ...string) (specs, warnings []stri
 		if spec.ExpiresAt != nil {
 			expiry = spec.ExpiresAt.Format(time.RFC3339)
 		}
+		if spec.UntilFixAvailable {
+			expiry += "/fix"
+		}
 		specs = append(specs, fmt.Sprint(spec.VulnerabilityIDs, spec.Packages, " "+expiry+" "+spec.Reason))
 	}
 	return specs, c.Warnings
@@ -84,25 +87,53 @@ ignore:
 		"[CVE-2030-0001] [curl@8.10] never Imported from .grype.yaml", "[] [curl@8.10] never Imported from .grype.yaml"))
 }
 
+func TestGrype_ReadsFixStatesAndPackageTypes(t *testing.T) {
+	const content = `ignore:
+- {fix-state: not-fixed, reason: A}
+- {fix-state: wont-fix, reason: A}
+- {fix-state: unknown, reason: A}
+- {vulnerability: CVE-2031-0001, fix-state: wont-fix, reason: A}
+- {vulnerability: CVE-2031-0002, reason: A}
+- {package: {type: java-archive}, reason: A}
+- {vulnerability: CVE-2031-0003, package: {type: python, name: zope.event, version: 5.0}, reason: A}
+`
+	g := NewWithT(t)
+	specs, warnings := convert(g, content, "example.com/web")
+	g.Expect(specs).To(ConsistOf("[] [] never/fix A", "[CVE-2031-0001] [] never/fix A", "[CVE-2031-0002] [] never A",
+		"[] [pkg:maven/*] never A", "[CVE-2031-0003] [pkg:pypi/zope.event@5.0] never A"))
+	g.Expect(warnings).To(ConsistOf(HavePrefix("line 5: CVE-2031-0001 also applies to the fix-state not-fixed and unknown")))
+	_, warnings = convert(g, content)
+	g.Expect(warnings).To(ContainElement(MatchRegexp("^line 2: skipped: .*--image-repository")))
+}
+
+func TestTrivyIgnoreYAML_ReadsPackageURLsFromReports(t *testing.T) {
+	g := NewWithT(t)
+	specs, warnings := convert(g, "vulnerabilities: [{id: CVE-1, purls: ['pkg:rpm/redhat/tar@1.34-6.el9?arch=x86_64&distro=redhat-9.4&epoch=2']}]")
+	g.Expect(specs).To(ConsistOf(HavePrefix("[CVE-1] [tar@2:1.34-6.el9] ")))
+	g.Expect(warnings).To(ConsistOf(HavePrefix("line 1: CVE-1 applies to every architecture")))
+}
+
 func TestConvert_NeverWidensARule(t *testing.T) {
 	for content, cause := range map[string]string{
-		"vulnerabilities: [{id: CVE-1, paths: [usr/bin/*]}]":                        "paths",
-		"vulnerabilities: [{id: CVE-1, expires_at: 2031-01-01}]":                    "expires_at",
-		"vulnerabilities: [{id: CVE-1, expired_at: 03/02/2031}]":                    "expired_at",
-		"vulnerabilities: [{id: CVE-1, purls: ['pkg:deb/debian/curl?arch=arm64']}]": "qualifiers",
-		"vulnerabilities: [{id: CVE-1, purls: ['pkg:oci/nginx']}]":                  "an image",
-		"vulnerabilities: [{id: CVE-1, purls: [curl]}]":                             "package URL",
-		"vulnerabilities: [{id: CVE-1, purls: pkg:npm/a}]":                          "wrong type",
-		"vulnerabilities: [{statement: Unused.}]":                                   "id is missing",
-		"vulnerabilities: [CVE-1]":                                                  "mapping",
-		"{secrets: [], vulns: [{id: CVE-1}]}":                                       "vulns",
-		"licenses: [{id: MIT}]":                                                     "licenses",
-		"ignore: [{vulnerability: CVE-1, fix-state: wont-fix}]":                     "fix-state",
-		"ignore: [{vulnerability: CVE-1, package: {type: npm}}]":                    "package.type",
-		"ignore: [{vulnerability: CVE-1, package: curl}]":                           "mapping",
-		"ignore: [{vulnerability: CVE-1, package: {version: 1}}]":                   "package.version",
-		"ignore: [{package: {name: lib.*}}]":                                        "regular expression",
-		"ignore: [{reason: Unused.}]":                                               "neither",
+		"vulnerabilities: [{id: CVE-1, paths: [usr/bin/*]}]":                           "paths",
+		"vulnerabilities: [{id: CVE-1, expires_at: 2031-01-01}]":                       "expires_at",
+		"vulnerabilities: [{id: CVE-1, expired_at: 03/02/2031}]":                       "expired_at",
+		"vulnerabilities: [{id: CVE-1, purls: ['pkg:deb/debian/curl?file_path=bin']}]": "file_path",
+		"vulnerabilities: [{id: CVE-1, purls: ['pkg:oci/nginx']}]":                     "an image",
+		"vulnerabilities: [{id: CVE-1, purls: [curl]}]":                                "package URL",
+		"vulnerabilities: [{id: CVE-1, purls: pkg:npm/a}]":                             "wrong type",
+		"vulnerabilities: [{statement: Unused.}]":                                      "id is missing",
+		"vulnerabilities: [CVE-1]":                                                     "mapping",
+		"{secrets: [], vulns: [{id: CVE-1}]}":                                          "vulns",
+		"licenses: [{id: MIT}]":                                                        "licenses",
+		"ignore: [{vulnerability: CVE-1, fix-state: fixed}]":                           "fix-state",
+		"ignore: [{vulnerability: CVE-1, package: {type: binary}}]":                    "package.type",
+		"ignore: [{vulnerability: CVE-1, package: curl}]":                              "mapping",
+		"ignore: [{vulnerability: CVE-1, package: {version: 1}}]":                      "package.version",
+		"ignore: [{package: {name: lib.*}}]":                                           "regular expression",
+		"ignore: [{fix-state: wont-fix}]":                                              "both fix-state",
+		"ignore: [{fix-state: wont-fix, package: {type: deb}}]":                        "both fix-state",
+		"ignore: [{reason: Unused.}]":                                                  "neither",
 	} {
 		g := NewWithT(t)
 		specs, warnings := convert(g, content)

@@ -70,6 +70,7 @@ func parseYAML(text []byte) (List, error) {
 			list.Rules = append(list.Rules, rule)
 		}
 	}
+	compareFixStates(list.Rules)
 	slices.SortStableFunc(list.Rules, func(a, b Rule) int { return cmp.Compare(a.Line, b.Line) })
 	return list, nil
 }
@@ -124,37 +125,20 @@ func parseTrivyRule(section string, node yaml.Node, rule *Rule) error {
 		if purl.Type == packageurl.TypeOCI || purl.Type == packageurl.TypeDocker {
 			return fmt.Errorf("%.80q names an image instead of a package", text)
 		}
-		if len(purl.Qualifiers) > 0 || purl.Subpath != "" {
-			return fmt.Errorf("a Suppression has no equivalent of the qualifiers or subpath in %.80q", text)
+		if purl.Subpath != "" {
+			return fmt.Errorf("a Suppression has no equivalent of the subpath in %.80q", text)
+		}
+		for _, qualifier := range purl.Qualifiers {
+			switch qualifier.Key {
+			case "epoch":
+			case "arch", "distro":
+				rule.Difference = "applies to every architecture and distribution, because a Suppression cannot select them."
+			default:
+				return fmt.Errorf("a Suppression has no equivalent of the qualifier %.40s in %.80q", qualifier.Key, text)
+			}
 		}
 		p := vex.PackageOf(purl)
 		rule.Packages = append(rule.Packages, formatPackage(p.Name, p.Version))
-	}
-	return nil
-}
-
-func parseGrypeRule(_ string, node yaml.Node, rule *Rule) error {
-	var pkg yaml.Node
-	var name, version string
-	// Ignoring include-aliases makes the rule narrower.
-	err := decodeFields(node, "", map[string]any{
-		"vulnerability": &rule.ID, "reason": &rule.Reason, "package": &pkg, "include-aliases": new(string),
-	})
-	if pkg.Kind != 0 {
-		err = cmp.Or(err, decodeFields(pkg, "package.", map[string]any{"name": &name, "version": &version}))
-	}
-	rule.ID, name, version = strings.TrimSpace(rule.ID), strings.TrimSpace(name), strings.TrimSpace(version)
-	switch {
-	case err != nil:
-		return err
-	case strings.ContainsAny(name, `^$*+?[]{}()|\`):
-		return errors.New("package.name is a regular expression")
-	case name == "" && version != "":
-		return errors.New("a Suppression cannot select package.version without package.name")
-	case name == "" && rule.ID == "":
-		return errors.New("the rule has neither vulnerability nor package.name")
-	case name != "":
-		rule.Packages = []string{formatPackage(name, version)}
 	}
 	return nil
 }
