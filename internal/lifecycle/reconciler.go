@@ -93,7 +93,7 @@ type Reconciler[T Object] struct {
 
 // Reconcile implements reconcile.ObjectReconciler.
 func (r *Reconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, error) {
-	if !obj.GetDeletionTimestamp().IsZero() {
+	if r.hasEnded(ctx, obj) {
 		return r.finalize(ctx, obj)
 	}
 	before := obj.DeepCopyObject().(T)
@@ -107,6 +107,15 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, obj T) (ctrl.Result, erro
 		return ctrl.Result{RequeueAfter: result.PollAfter}, nil
 	}
 	return r.recordResult(ctx, before, obj, newStatusUpdate(result, err))
+}
+
+// hasEnded reports whether a deletion has ended the calls to Sync.
+func (r *Reconciler[T]) hasEnded(ctx context.Context, obj T) bool {
+	_, isDeleter := r.Syncer.(Deleter[T])
+	if isWrittenByCandor := obj.ObservedGeneration() == nil; isWrittenByCandor && !isDeleter {
+		return !IsLive(ctx, r.Client, obj)
+	}
+	return !obj.GetDeletionTimestamp().IsZero()
 }
 
 // EnsureFinalizer adds finalizer to obj and persists the change. Call it immediately before the first write outside the cluster. That way,

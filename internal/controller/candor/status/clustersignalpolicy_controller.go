@@ -72,7 +72,7 @@ func (r ClusterSignalPolicyReconciler) Sync(ctx context.Context, c *candorv1alph
 	if err != nil {
 		return lifecycle.SyncResult{}, fmt.Errorf("listing Findings: %w", err)
 	}
-	updateFindingCounts(p, slices.DeleteFunc(findings, policies.Excludes(c)))
+	r.updateFindingCounts(ctx, p, slices.DeleteFunc(findings, policies.Excludes(c)))
 	updateFieldsWithoutEffect(p, validation.FieldsWithoutExploitData(p, operatingPolicy), r.Clock.Now())
 	recheck, err := r.updateOmitted(p, func() (policy.Omissions, error) {
 		if err := r.updateExcludedRoles(ctx, c, policies, p.Spec.Providers); err != nil {

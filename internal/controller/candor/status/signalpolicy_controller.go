@@ -75,7 +75,7 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 	if err != nil {
 		return lifecycle.SyncResult{}, err
 	}
-	pendingNames := updateFindingCounts(p, findings)
+	pendingNames := r.updateFindingCounts(ctx, p, findings)
 	budgetReset, budgetExhausted, err := r.updateBudget(ctx, p, findings, pendingNames)
 	if err != nil {
 		return lifecycle.SyncResult{}, err
@@ -107,12 +107,17 @@ func (r *SignalPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.Sig
 
 // updateFindingCounts updates the counts of Findings and pending Explanations in p's status. It counts only the Findings that p selects. It
 // returns the names of the pending Explanations.
-func updateFindingCounts(p *candorv1alpha1.SignalPolicy, list []*candorv1alpha1.Finding) sets.Set[string] {
+func (r *SignalPolicyReconciler) updateFindingCounts(
+	ctx context.Context, p *candorv1alpha1.SignalPolicy, list []*candorv1alpha1.Finding,
+) sets.Set[string] {
 	p.Status.Findings, p.Status.OpenFindings, p.Status.OverdueFindings = 0, 0, 0
 	pending := sets.New[string]()
 	for _, f := range list {
 		minRank := policy.MinRankFor(p, f)
 		if !slices.Contains(p.Spec.Providers, f.Spec.Source.Provider) || findings.RankOf(string(f.Spec.Severity)) < minRank {
+			continue
+		}
+		if !lifecycle.IsLive(ctx, r.Client, f) {
 			continue
 		}
 		p.Status.Findings++
@@ -336,7 +341,7 @@ var findingCountChanged = predicate.Funcs{
 		before, after := e.ObjectOld.(*candorv1alpha1.Finding), e.ObjectNew.(*candorv1alpha1.Finding)
 		return before.Spec.Severity != after.Spec.Severity || before.Status.Severity != after.Status.Severity ||
 			before.Status.VerificationOutcome != after.Status.VerificationOutcome ||
-			before.Status.ExploitedDate != after.Status.ExploitedDate ||
+			before.Status.ExploitedDate != after.Status.ExploitedDate || !before.DeletionTimestamp.Equal(after.DeletionTimestamp) ||
 			conditionReason(before, candorv1alpha1.ConditionOverdue) != conditionReason(after, candorv1alpha1.ConditionOverdue) ||
 			conditionReason(before, candorv1alpha1.ConditionSuppressed) != conditionReason(after, candorv1alpha1.ConditionSuppressed) ||
 			conditionReason(before, candorv1alpha1.ConditionExplained) != conditionReason(after, candorv1alpha1.ConditionExplained)
