@@ -237,6 +237,11 @@ func TestAlertsFireInEachScenario(t *testing.T) {
 				`CandorNotificationsFailing{namespace="candor-system", sink_type="Webhook", reason="SinkMisconfigured", severity="warning"}`,
 			},
 		},
+		"a VEXSource fails for two hours": {
+			healthySeries(`candor_vex_sources{reason="DocumentInvalid"} 0x60 1x200`, `candor_vex_sources{reason="NoMatch"} 2x400`), 3 * time.Hour,
+			[]string{`CandorVEXSourceFailing{namespace="candor-system", reason="DocumentInvalid", severity="warning"}`},
+		},
+		"a VEXSource fails briefly":   {healthySeries(`candor_vex_sources{reason="DocumentUnavailable"} 0x60 1x30 0x99`), 90 * time.Minute, nil},
 		"a sink fails for 20 minutes": {healthySeries(`candor_notification_sinks{sink_type="Slack", reason="DeliveryFailed"} _x60 2x20 _x100`), 81 * time.Minute, nil},
 		"sinks are ready or waiting for the first scan": {
 			healthySeries(`candor_notification_sinks{sink_type="Slack", reason="Delivering"} 5x400`, `candor_notification_sinks{sink_type="Slack", reason="SummaryPending"} 5x400`), 3 * time.Hour, nil,

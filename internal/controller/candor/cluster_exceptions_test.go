@@ -244,6 +244,8 @@ var _ = Describe("VEXSources", func() {
 		content.Store(`{"bomFormat": "CycloneDX"}`)
 		Eventually(after(time.Hour, condition(ctx, s, "Ready"))).Should(Equal("False/DocumentInvalid"))
 		Expect(readyMessage(s)).To(ContainSubstring("CycloneDX"))
+		Eventually(metric("candor_vex_sources", "reason", "DocumentInvalid")).Should(BeEquivalentTo(1))
+		Expect(metric("candor_vex_sources", "reason", "Active")()).To(BeZero())
 		server.Close()
 		Expect(t.writesDuring(ctx, func() { restartManager(ctx) })).To(BeEmpty())
 		Eventually(condition(ctx, s, "Ready")).Should(Equal("False/DocumentUnavailable"))

@@ -48,6 +48,7 @@ type Metrics struct {
 	policies                                     *policiesCollector
 	explanations                                 *explanationsCollector
 	memory                                       *memoryCollector
+	vex                                          *vexCollector
 }
 
 // NewMetrics returns the controllers' metrics. Finding counts are computed from the given cache at scrape time.
@@ -90,6 +91,12 @@ func NewMetrics(c ctrlcache.Cache) *Metrics {
 			providerSelected: prometheus.NewDesc("candor_provider_selected",
 				"1 if a SignalPolicy or ClusterSignalPolicy selects the provider, 0 otherwise.", []string{"provider"}, nil),
 		},
+		vex: &vexCollector{
+			cache: c,
+			byReason: prometheus.NewDesc("candor_vex_sources",
+				"Number of VEXSources, by the reason in the Ready condition: Active, NoMatch, DocumentUnavailable or DocumentInvalid.",
+				[]string{"reason"}, nil),
+		},
 		memory: &memoryCollector{
 			usage: prometheus.NewDesc("candor_report_memory_ratio",
 				"Estimated memory that all reports and their Findings need, divided by the limit. Above 1, Candor omits entries.", nil, nil),
@@ -123,7 +130,7 @@ func (m *Metrics) WithPool(reports *pool.Pool) *Metrics {
 func (m *Metrics) Collectors() []prometheus.Collector {
 	return []prometheus.Collector{
 		m.reportsIngested, m.reportsDropped, m.transitions, m.resolutionTime, m.entriesNew, m.entriesFixed, m.fixTime,
-		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory,
+		m.providerUp, m.findings, m.notifications, m.policies, m.explanations, m.memory, m.vex,
 	}
 }
 
