@@ -13,6 +13,7 @@ resources:
 - ../webhook
 - ../certmanager
 - ../scan-jobs
+- ../records
 
 patches:
 - path: manager_webhook_patch.yaml

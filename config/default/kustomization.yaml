@@ -14,6 +14,7 @@ resources:
 - ../webhook
 - ../own-certificate
 - ../scan-jobs
+- ../records
 
 patches:
 - path: manager_certificate_patch.yaml

@@ -1,0 +1,64 @@
+{{- $prefix := include "candor.fullname" . }}
+# Findings and ImageUpdates are Candor's record. RBAC cannot allow labels and annotations without also allowing the spec, so without this
+# policy, users with the edit role could move their deadlines.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: {{ $prefix }}-records-policy
+  labels:
+    {{- include "candor.labels" . | nindent 4 }}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [candor.dev]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE, DELETE]
+      resources: [findings, imageupdates]
+  variables:
+  - name: record
+    expression: "request.operation == 'DELETE' ? oldObject : object"
+  - name: access
+    expression: >-
+      authorizer.group('candor.dev').resource(request.resource.resource).namespace(request.namespace).name(variables.record.metadata.name)
+  - name: canWriteStatus
+    expression: >-
+      variables.access.subresource('status').check('update').allowed() || variables.access.subresource('status').check('patch').allowed()
+  - name: dropsFields
+    expression: >-
+      request.operation == 'UPDATE' && request.resource.resource == 'findings' && (
+      has(oldObject.spec.history) && !has(object.spec.history) ||
+      has(oldObject.spec.tracking) && !has(object.spec.tracking) ||
+      oldObject.spec.?history.?closed.orValue([]).exists(g, has(g.dueTime)) &&
+      !object.spec.?history.?closed.orValue([]).exists(g, has(g.dueTime)))
+  validations:
+  # An owner reference would let the garbage collector delete the resource.
+  - expression: >-
+      request.operation != 'UPDATE' || variables.canWriteStatus || (object.spec == oldObject.spec &&
+      object.metadata.?finalizers.orValue([]) == oldObject.metadata.?finalizers.orValue([]) &&
+      object.metadata.?ownerReferences.orValue([]) == oldObject.metadata.?ownerReferences.orValue([]))
+    reason: Forbidden
+    message: >-
+      only users who can write the status can change the spec, the finalizers or the owner references; to change labels or annotations,
+      send a patch
+  - expression: request.operation != 'CREATE' || variables.canWriteStatus
+    reason: Forbidden
+    message: only users who can write the status can create this resource
+  # The namespace controller cannot write the status.
+  - expression: request.operation != 'DELETE' || variables.canWriteStatus || has(namespaceObject.metadata.deletionTimestamp)
+    reason: Forbidden
+    message: only users who can write the status can delete this resource; to accept a risk, create a Suppression
+  # An update by a client with older Go types drops the newer fields. The manager lacks the update verb, and only sends patches.
+  - expression: "!variables.dropsFields || !variables.access.check('update').allowed()"
+    reason: Forbidden
+    message: the update would remove fields in spec.history or spec.tracking; upgrade the client's API types, or send a patch
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: {{ $prefix }}-records-policy
+  labels:
+    {{- include "candor.labels" . | nindent 4 }}
+spec:
+  policyName: {{ $prefix }}-records-policy
+  validationActions: [Deny]

@@ -1,0 +1,215 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package candor_test
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/test/builder"
+)
+
+func clientOf(user string) client.Client {
+	GinkgoHelper()
+	config := rest.CopyConfig(cluster.Config)
+	config.Impersonate.UserName = user
+	c, err := client.New(config, client.Options{Scheme: cluster.Client.Scheme()})
+	Expect(err).NotTo(HaveOccurred())
+	return c
+}
+
+func patchAs(ctx context.Context, c client.Client, o client.Object, patch string, options ...client.PatchOption) error {
+	return c.Patch(ctx, o.DeepCopyObject().(client.Object), client.RawPatch("application/merge-patch+json", []byte(patch)), options...)
+}
+
+var _ = Describe("The admission policy for records", func() {
+	const garbageCollector = "system:serviceaccount:kube-system:generic-garbage-collector"
+	const namespaceController = "system:serviceaccount:kube-system:namespace-controller"
+	const moveDates, addFinalizer = `{"spec": {"history": {"startTime": "2040-01-01T00:00:00Z"}}}`, `{"metadata": {"finalizers": ["a.io/b"]}}`
+	beDenied := func(cause string) types.GomegaMatcher {
+		return MatchError(And(ContainSubstring("ValidatingAdmissionPolicy 'records-policy'"), ContainSubstring(cause)))
+	}
+	var t *team
+	var editor client.Client
+	var f *candorv1alpha1.Finding
+
+	BeforeEach(func(ctx SpecContext) {
+		t, editor = newTeam(ctx), clientOf("editor")
+		named := metav1.ObjectMeta{Namespace: t.name, Name: "like-olm"} // OLM grants all verbs on the resources, and none on their status
+		t.apply(ctx, &rbacv1.Role{ObjectMeta: named, Rules: []rbacv1.PolicyRule{
+			{APIGroups: []string{"candor.dev"}, Resources: []string{"findings", "imageupdates"}, Verbs: []string{"*"}},
+		}}, &rbacv1.RoleBinding{
+			ObjectMeta: named, RoleRef: rbacv1.RoleRef{Kind: "Role", Name: named.Name}, Subjects: []rbacv1.Subject{{Kind: "User", Name: "editor"}},
+		})
+		t.scanPackages(ctx, "web", "")
+		f = t.finding(ctx, "web")()
+		edit := func() error { return patchAs(ctx, editor, f, moveDates, client.DryRunAll) }
+		Eventually(edit).Should(Succeed())
+		for _, file := range []string{"admission_policy", "admission_policy_binding"} {
+			var object unstructured.Unstructured
+			readManifest("records/"+file+".yaml", &object.Object)
+			create(ctx, &object)
+		}
+		Eventually(edit).Should(beDenied("can change the spec"))
+	})
+
+	It("lets a team change only the labels and annotations of a Finding", func(ctx SpecContext) {
+		Expect(patchAs(ctx, editor, f, addFinalizer)).To(beDenied("finalizers"))
+		Expect(patchAs(ctx, editor, f, `{"metadata": {"ownerReferences": [{"apiVersion": "v1", "kind": "Pod", "name": "a", "uid": "1"}]}}`)).
+			To(beDenied("owner references"))
+		Expect(editor.Delete(ctx, f)).To(beDenied("can delete"))
+		Expect(editor.DeleteAllOf(ctx, f, client.InNamespace(t.name))).To(beDenied("can delete"))
+		Expect(editor.Create(ctx, &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, GenerateName: "a-"}, Spec: f.Spec})).
+			To(beDenied("can create"))
+
+		Expect(patchAs(ctx, editor, f, `{"metadata": {"labels": {"ticket": "a"}, "annotations": {"note": "b"}}}`)).To(Succeed())
+		Eventually(func() error {
+			f = t.finding(ctx, "web")()
+			f.Labels["ticket"] = "c"
+			return editor.Update(ctx, f)
+		}).Should(Succeed())
+
+		By("letting the manager create and change Findings")
+		t.scanPackages(ctx, "api", "")
+		t.scan(ctx, "web", builder.Vulnerabilities(3, "HIGH"))
+		Eventually(t.finding(ctx, "web")).Should(HaveField("Status.Severity", candorv1alpha1.SeverityHigh))
+	})
+
+	It("protects an ImageUpdate", func(ctx SpecContext) {
+		u := &unstructured.Unstructured{}
+		readManifest("manifests/examples/imageupdate.yaml", &u.Object)
+		u.SetNamespace(t.name)
+		u.SetFinalizers([]string{"example.com/keep"}) // the manager deletes an ImageUpdate that no workload needs
+		Expect(editor.Create(ctx, u.DeepCopy())).To(beDenied("can create"))
+		cluster.Create(ctx, u)
+		DeferCleanup(cluster.DeleteAll, t.name, u.GroupVersionKind())
+		Expect(patchAs(ctx, editor, u, `{"spec": {"image": {"repository": "other/ledger"}}}`)).To(beDenied("can change the spec"))
+		Expect(patchAs(ctx, editor, u, `{"metadata": {"finalizers": null}}`)).To(beDenied("finalizers"))
+		Expect(patchAs(ctx, editor, u, `{"metadata": {"annotations": {"candor.dev/retry": "1"}}}`)).To(Succeed())
+	})
+
+	It("refuses an update with older Go types, even from an administrator", func(ctx SpecContext) {
+		for _, c := range []client.Client{editor, cluster.Client} {
+			Eventually(func() error {
+				old := t.finding(ctx, "web")()
+				old.Labels["ticket"], old.Spec.History = "a", nil
+				return c.Update(ctx, old)
+			}).Should(beDenied("send a patch"))
+		}
+	})
+
+	It("allows restores, garbage collection and the deletion of a namespace", func(ctx SpecContext) {
+		restored := &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: "restored"}, Spec: f.Spec}
+		cluster.Create(ctx, restored)
+		Expect(patchAs(ctx, clientOf(garbageCollector), restored, addFinalizer, client.DryRunAll)).To(Succeed())
+		Expect(clientOf(garbageCollector).Delete(ctx, restored)).To(Succeed())
+
+		deleteAll := func() error { return clientOf(namespaceController).DeleteAllOf(ctx, f, client.InNamespace(t.name)) }
+		Expect(deleteAll()).To(beDenied("can delete"))
+		t.delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.name}})
+		Eventually(deleteAll).Should(Succeed())
+		Expect(t.findings(ctx)).To(BeEmpty())
+	})
+})
+
+var _ = Describe("A terminating Finding", func() {
+	It("stays live until its namespace is deleted", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		p := builder.Policy(t.name, "default", nil)
+		openFindings := func() int32 {
+			clock.Step(time.Minute) // counts are delayed
+			condition(ctx, p, "Ready")()
+			return p.Status.OpenFindings
+		}
+		t.scan(ctx, "web", builder.Vulnerabilities(1, "HIGH"))
+		Eventually(t.finding(ctx, "web")).Should(And(Not(BeNil()), HaveField("Status.Severity", candorv1alpha1.SeverityHigh)))
+		f := t.finding(ctx, "web")()
+		Expect(patchAs(ctx, cluster.Client, f, `{"metadata": {"finalizers": ["example.com/keep"]}}`)).To(Succeed())
+		t.delete(ctx, f)
+
+		t.scan(ctx, "web", builder.Vulnerabilities(2, "CRITICAL"))
+		Eventually(t.finding(ctx, "web")).Should(HaveField("Status.Severity", candorv1alpha1.SeverityCritical))
+		Eventually(openFindings).Should(BeEquivalentTo(1))
+
+		t.delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: t.name}})
+		Eventually(func() bool { return lifecycle.IsLive(ctx, manager.Client(), t.finding(ctx, "web")()) }).Should(BeFalse())
+		Expect(patchAs(ctx, cluster.Client, p, `{"spec": {"minSeverity": "MEDIUM"}}`)).To(Succeed())
+		Eventually(openFindings).Should(BeZero())
+	})
+})
+
+var _ = Describe("A ClusterSignalPolicy that ignores Suppressions", func() {
+	It("ends a team's Suppressions in the selected namespaces, and the plugin agrees", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.grantEdit(ctx, "tenant")
+		t.scanPackages(ctx, "web", "")
+		t.scanPackages(ctx, "batch", "")
+		entry := builder.Suppression(t.name, "entry", "", func(s *candorv1alpha1.Suppression) { s.Spec.Packages = []string{"curl"} })
+		whole := builder.Suppression(t.name, "whole", "", func(s *candorv1alpha1.Suppression) {
+			s.Spec.Workload = &candorv1alpha1.WorkloadReference{Kind: "StatefulSet", Name: "batch"}
+		})
+		t.apply(ctx, entry, whole)
+		createClusterScoped(ctx, newClusterSuppression("zlib", candorv1alpha1.SuppressionSpec{Packages: []string{"zlib"}}))
+		strict := builder.ClusterPolicy("strict", []string{"trivy"}, func(s *candorv1alpha1.ClusterSignalPolicySpec) {
+			s.IgnoreSuppressions, s.NamespaceSelector = true, &metav1.LabelSelector{MatchLabels: map[string]string{"exceptions": t.name}}
+		})
+		createClusterScoped(ctx, strict)
+		plan := func() string {
+			output, _ := runPlugin(ctx, "fix", t.finding(ctx, "web")().Name, "-n", t.name, "--as=tenant")
+			return output
+		}
+		batch := condition(ctx, t.finding(ctx, "batch")(), candorv1alpha1.ConditionSuppressed)
+		Eventually(t.suppressedBy(ctx, "web")).Should(ConsistOf("entry", "ClusterSuppression/zlib"))
+		Eventually(batch).Should(Equal("True/Suppressed"))
+		Expect(plan()).NotTo(ContainSubstring("curl"))
+
+		t.setTier(ctx, t.name)
+		Eventually(t.suppressedBy(ctx, "web")).Should(ConsistOf("ClusterSuppression/zlib"))
+		Eventually(batch).Should(Equal("False/SuppressionEnded"))
+		Eventually(condition(ctx, entry, "Ready")).Should(Equal("True/Ignored"))
+		Eventually(condition(ctx, whole, "Ready")).Should(Equal("True/Ignored"))
+		Expect(whole.Status).To(And(HaveField("IgnoredProviders", ConsistOf("trivy")), HaveField("Findings", BeZero())))
+		Expect(plan()).To(ContainSubstring("curl"))
+
+		Expect(patchAs(ctx, cluster.Client, strict, `{"spec": {"providers": ["trivy/config"]}}`)).To(Succeed())
+		Eventually(t.suppressedBy(ctx, "web")).Should(ConsistOf("entry", "ClusterSuppression/zlib"))
+		Eventually(batch).Should(Equal("True/Suppressed"))
+		Eventually(condition(ctx, whole, "Ready")).Should(Equal("True/Active"))
+		Expect(readyMessage(whole)).To(ContainSubstring("ignores Suppressions for trivy/config"))
+	})
+})
+
+var _ = Describe("kubectl candor import", func() {
+	It("names the rules that match nothing, also beyond the entries that a Finding lists", func(ctx SpecContext) {
+		t := newTeam(ctx)
+		t.scan(ctx, "web", append(builder.Vulnerabilities(30, "CRITICAL"),
+			builder.PackageVulnerability("CVE-2033-0009", "HIGH", "maven", "org.example:codec", "2.1", "")))
+		Eventually(t.finding(ctx, "web")).ShouldNot(BeNil())
+		file := filepath.Join(GinkgoT().TempDir(), ".grype.yaml")
+		Expect(os.WriteFile(file, []byte(`ignore:
+- {vulnerability: CVE-2033-0009, package: {name: codec, type: java-archive}}
+- {vulnerability: CVE-2033-0010, package: {name: codec, type: java-archive}}
+- {package: {type: gem}}
+`), 0o600)).To(Succeed())
+		_, messages := runPlugin(ctx, "import", file, "-n", t.name, "--image-repository=nginx")
+		Expect(strings.Split(strings.TrimSpace(messages), "\n")).To(HaveExactElements(
+			HavePrefix("Warning: line 3: CVE-2033-0010 matches no open Finding"), HavePrefix("Warning: line 4: matches no open Finding"),
+			"Imported 3 of 3 rules."))
+	})
+})
