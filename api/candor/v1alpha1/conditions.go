@@ -83,6 +83,9 @@ const (
 const (
 	// ReasonNoMatch means that the resource does not match any Findings. The condition is still True.
 	ReasonNoMatch = "NoMatch"
+	// ReasonIgnored means that a ClusterSignalPolicy ignores the Suppression for some providers, and that no other Findings match. The
+	// condition is still True.
+	ReasonIgnored = "Ignored"
 	// ReasonExpired means that the Suppression or ClusterSuppression has expired. The Ready condition is still True.
 	ReasonExpired = "Expired"
 	// ReasonInvalidSelector means that spec.namespaceSelector is invalid, so it selects no namespaces.

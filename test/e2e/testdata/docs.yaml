@@ -192,6 +192,9 @@ pages:
     finding NAME: finding $FINDING
   after: kubectl delete clustersuppressions,vexsources --all
 
+- files: docs/operations/security.md
+  after: kubectl delete -k config/records
+
 - files: docs/get-started/fleet-management.md
   before:
     kubectl create secret: echo "$FAKE_PASSWORD" > token.txt

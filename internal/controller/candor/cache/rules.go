@@ -36,6 +36,13 @@ func ListRules(ctx context.Context, reader client.Reader, namespace string) (sup
 	}
 	resources := suppression.Resources{Suppressions: own.Items, ClusterSuppressions: shared.Items, VEXSources: sources.Items}
 	rules := suppression.NewRules(resources, suppression.MaxAge(operatingPolicy))
+	if len(own.Items) > 0 {
+		policies, err := LoadPolicies(ctx, reader, namespace)
+		if err != nil {
+			return nil, err
+		}
+		rules.SetIgnoredProviders(policies.IgnoredProviders(namespace))
+	}
 	if !rules.NeedLabels() {
 		return rules, nil
 	}
