@@ -222,7 +222,7 @@ func (b *builder) logMissingCRDs(s setup) error {
 func addReports(b *builder, workers int) error {
 	r := &report.Reconciler{
 		Client: b.mgr.GetClient(), APIReader: b.mgr.GetAPIReader(), Cluster: b.cluster, Clock: b.deps.Clock,
-		Grace: b.options.EvidenceGrace, Metrics: b.metrics, Exploits: b.exploits,
+		Grace: b.options.EvidenceGrace, NewsWindow: b.options.Notify.GroupingDelay, Metrics: b.metrics, Exploits: b.exploits,
 	}
 	options := lifecycle.NewOptions(b.deps.Clock, workers, func(id findings.Identity) string { return id.Namespace })
 	if err := r.SetupWithManager(b.mgr, options); err != nil {

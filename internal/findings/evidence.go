@@ -17,7 +17,7 @@ import (
 const (
 	// maxTopEntries is the maximum number of entries in a Finding.
 	maxTopEntries = 25
-	// maxSpecBytes is the maximum JSON-encoded size of a Finding's spec. This limit keeps a Finding, including its status, below 16 KiB.
+	// maxSpecBytes is the maximum JSON-encoded size of a Finding's spec. The history and the upgrade plan have their own limits.
 	maxSpecBytes = 6<<10 + 512
 	// maxMessageBytes is the maximum length of a message in a Finding.
 	maxMessageBytes = 256
@@ -110,6 +110,9 @@ func (e Evidence) Matches(stored *candorv1alpha1.Evidence) bool {
 	return digest == stored.Digest || cmp.Or(e.canonicalDigest(), digest) == cmp.Or(stored.CanonicalDigest, stored.Digest)
 }
 
+// CountIDs returns the number of different IDs.
+func (e Evidence) CountIDs() int { return len(distinctIDs(e.Entries)) }
+
 func (e Evidence) countEvents() int32 {
 	var n int32
 	for _, entry := range e.Entries {
@@ -155,6 +158,22 @@ func (e Evidence) topEntries(subjectName, workloadName string, maxBytes int) []c
 		top = append(top, line)
 	}
 	return top
+}
+
+// placeholderPrefix is the ID prefix that marks an entry as a placeholder.
+const placeholderPrefix = "cached/"
+
+// TopPlaceholder returns a single entry that stands for a Finding's top entries in the manager's cache. A placeholder stands for itself.
+func TopPlaceholder(top []candorv1alpha1.Entry) []candorv1alpha1.Entry {
+	if len(top) == 1 && strings.HasPrefix(top[0].ID, placeholderPrefix) {
+		return top
+	}
+	return []candorv1alpha1.Entry{{ID: placeholderPrefix + HashTopEntries(top)}}
+}
+
+// HaveSameTop reports whether two lists of top entries, or their placeholders, have the same hash.
+func HaveSameTop(a, b []candorv1alpha1.Entry) bool {
+	return slices.Equal(TopPlaceholder(a), TopPlaceholder(b))
 }
 
 // HashTopEntries returns a hash of a Finding's top entries. The wording of messages and the order of fixed versions are excluded because

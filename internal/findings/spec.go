@@ -15,18 +15,23 @@ import (
 // maxSummaryIDs is the maximum number of IDs to list in a summary.
 const maxSummaryIDs = 3
 
-// Spec builds a Finding's spec from a report's evidence.
-func Spec(reportType ReportType, id Identity, report Report, evidence Evidence) candorv1alpha1.FindingSpec {
+// SourceOf returns the spec.source of a Finding that is built from report.
+func SourceOf(reportType ReportType, id Identity, report Report) candorv1alpha1.Source {
 	refName := report.Name
 	if report.Subject.Kind != id.Kind || report.Subject.Name != id.Name || reportType.Scan != nil {
 		refName = id.Name
 	}
+	return candorv1alpha1.Source{
+		Provider: id.Provider, Kind: id.Kind, Name: id.Name, Container: id.Container,
+		ClusterScoped: reportType.IsClusterScoped(), RefKind: reportType.SourceKind().Kind, RefName: refName,
+	}
+}
+
+// Spec builds a Finding's spec from a report's evidence.
+func Spec(reportType ReportType, id Identity, report Report, evidence Evidence) candorv1alpha1.FindingSpec {
 	hash := evidence.Digest()
 	spec := candorv1alpha1.FindingSpec{
-		Source: candorv1alpha1.Source{
-			Provider: id.Provider, Kind: id.Kind, Name: id.Name, Container: id.Container,
-			ClusterScoped: reportType.IsClusterScoped(), RefKind: reportType.SourceKind().Kind, RefName: refName,
-		},
+		Source:   SourceOf(reportType, id, report),
 		Severity: evidence.MaxRank.Severity(),
 		Summary:  cmp.Or(report.Summary, buildSummary(reportType, report.Artifact.Repository, id.Container, evidence, hash)),
 		Observed: candorv1alpha1.OutcomeStillPresent,

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 const (

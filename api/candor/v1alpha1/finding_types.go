@@ -164,8 +164,20 @@ type FindingSpec struct {
 	Tracking Tracking `json:"tracking,omitzero"`
 }
 
-// Tracking links a Finding to earlier names of its workload and of its IDs.
+// Tracking holds what Candor needs to follow a Finding's IDs across images and names.
 type Tracking struct {
+	// digests lists the images in which the vulnerabilities were last reported. This field is unset if that is only evidence.artifact.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=10
+	// +kubebuilder:validation:items:MaxLength=160
+	Digests []string `json:"digests,omitempty"`
+
+	// packageHashes holds a hash of the packages and versions of each vulnerability that has no CVE ID. The format is internal to Candor.
+	// +optional
+	// +kubebuilder:validation:MaxLength=8192
+	PackageHashes string `json:"packageHashes,omitempty"`
+
 	// inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
 	// this Finding was created.
 	// +optional

@@ -38,8 +38,8 @@ type EntryDates struct {
 	// +optional
 	DeadlineStartTime metav1.Time `json:"deadlineStartTime,omitzero"`
 
-	// change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, and
-	// for IDs that are older than the history.
+	// change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
+	// IDs that were known from another Finding, and for IDs that are older than the history.
 	// +optional
 	Change Change `json:"change,omitempty"`
 
@@ -50,6 +50,11 @@ type EntryDates struct {
 	// noFix is true for a vulnerability that has no fixed version in any package.
 	// +optional
 	NoFix bool `json:"noFix,omitempty"`
+
+	// noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
+	// days, the dates of the fix stay the same.
+	// +optional
+	NoFixTime metav1.Time `json:"noFixTime,omitzero"`
 
 	// fixAvailableTime is the time when a fixed version was first reported, or the end of the suppression during which it was reported.
 	// This field is unset if a fix was available from the start.
@@ -69,7 +74,7 @@ type EntryDates struct {
 	SuppressionTime metav1.Time `json:"suppressionTime,omitzero"`
 
 	// outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-	// selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof.
+	// selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
 	// +optional
 	Outcome Outcome `json:"outcome,omitempty"`
 

@@ -136,6 +136,17 @@ spec:
         description: "{{ $value }} {{ $labels.sink_type }} sinks have not been ready for 30 minutes. Once they recover, Candor will send all changes since the last notification."
         runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorNotificationsFailing.md
 
+    # A failed download is retried every five minutes.
+    - alert: CandorVEXSourceFailing
+      expr: max by (namespace, reason) (candor_vex_sources{job="candor", reason=~"DocumentUnavailable|DocumentInvalid"}) > 0
+      for: 1h
+      labels:
+        severity: warning
+      annotations:
+        summary: "VEXSources are failing: {{ $labels.reason }}."
+        description: "{{ $value }} VEXSources have had no valid document for an hour. Their suppressions end 30 days after the first failure."
+        runbook_url: https://github.com/candor-dev/candor/blob/main/docs/runbooks/CandorVEXSourceFailing.md
+
     # Conflicts alone cause an error rate of less than 10%. The alert waits 30 minutes to ignore short API server outages.
     - alert: CandorReconcileErrors
       expr: |

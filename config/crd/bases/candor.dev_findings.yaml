@@ -458,8 +458,8 @@ spec:
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, and
-                            for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
+                            IDs that were known from another Finding, and for IDs that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
@@ -524,10 +524,17 @@ spec:
                           description: noFix is true for a vulnerability that has
                             no fixed version in any package.
                           type: boolean
+                        noFixTime:
+                          description: |-
+                            noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
+                            days, the dates of the fix stay the same.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
                         severity:
@@ -582,8 +589,8 @@ spec:
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, and
-                            for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
+                            IDs that were known from another Finding, and for IDs that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
@@ -648,10 +655,17 @@ spec:
                           description: noFix is true for a vulnerability that has
                             no fixed version in any package.
                           type: boolean
+                        noFixTime:
+                          description: |-
+                            noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
+                            days, the dates of the fix stay the same.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
                         severity:
@@ -862,11 +876,26 @@ spec:
               tracking:
                 description: tracking is Candor's own bookkeeping.
                 properties:
+                  digests:
+                    description: digests lists the images in which the vulnerabilities
+                      were last reported. This field is unset if that is only evidence.artifact.
+                    items:
+                      maxLength: 160
+                      type: string
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
                   inheritedFrom:
                     description: |-
                       inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
                       this Finding was created.
                     maxLength: 253
+                    type: string
+                  packageHashes:
+                    description: packageHashes holds a hash of the packages and versions
+                      of each vulnerability that has no CVE ID. The format is internal
+                      to Candor.
+                    maxLength: 8192
                     type: string
                   renamedIDs:
                     description: renamedIDs lists the IDs that have replaced another
@@ -1240,6 +1269,7 @@ spec:
                       - FixAvailable
                       - EntriesFixed
                       - UpdateProposed
+                      - Suppressed
                       type: string
                     sink:
                       description: sink has the form POLICY/SINK.

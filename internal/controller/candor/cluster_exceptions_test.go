@@ -25,8 +25,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/plugin"
 	"github.com/candor-dev/candor/internal/findings/vex"
+	"github.com/candor-dev/candor/internal/plugin"
 	"github.com/candor-dev/candor/test/builder"
 )
 

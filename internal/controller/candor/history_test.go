@@ -150,12 +150,106 @@ var _ = Describe("The history", func() {
 			if id != "" {
 				entries = append(entries, builder.Vulnerability(id, "a", "HIGH"))
 			}
-			t.scan(ctx, "web", entries)
+			t.fix(ctx, "web", entries)
 			Eventually(announced).WithContext(ctx).Should(HaveLen(i + 1))
 		}
 		Expect(announced(ctx)).To(HaveExactElements(ContainSubstring("FindingResolved"), match.Substrings("FindingCreated", `"change":"New"`),
 			ContainSubstring("FindingResolved"), match.Substrings("FindingRecurred", `"change":"Returned"`)))
 		Expect(finding().Status.TimesRecurred).To(BeEquivalentTo(1))
+	})
+
+	withDeadline := func(ctx context.Context, entries []any) *candorv1alpha1.Finding {
+		GinkgoHelper()
+		startWith(ctx, entries)
+		changePolicy(ctx, func(p *candorv1alpha1.SignalPolicySpec) {
+			p.Deadlines = &candorv1alpha1.Deadlines{CriticalDays: 20, HighDays: 30}
+		})
+		Eventually(finding).Should(HaveField("Status.DueTime", Not(BeZero())))
+		advance(ctx, day)
+		return finding()
+	}
+	known := func() []any {
+		return []any{builder.Vulnerability("CVE-2026-1", "a", "CRITICAL"), builder.Vulnerability("CVE-2026-2", "b", "HIGH")}
+	}
+
+	It("announces nothing and keeps the deadline if scans of an unchanged image miss IDs", func(ctx SpecContext) {
+		before := withDeadline(ctx, known())
+		for _, entries := range [][]any{known()[1:], known(), {}, known()} {
+			t.scan(ctx, "web", entries)
+			Expect(announced(ctx)).To(BeEmpty())
+			Expect(history.ClosedEntries(finding().Spec.History)).To(HaveLen(2 - len(entries)))
+			Expect(history.ClosedEntries(finding().Spec.History)).NotTo(ContainElement(Satisfy(history.Item.IsFixed)))
+		}
+		Expect(finding().Status).To(And(HaveField("DueTime", before.Status.DueTime), HaveField("TimesRecurred", BeZero())))
+	})
+
+	It("keeps the deadline and the Suppressions of an advisory that gets its CVE", func(ctx SpecContext) {
+		before := withDeadline(ctx, []any{builder.Vulnerability("GHSA-x1", "a", "HIGH"), builder.Vulnerability("GHSA-x2", "b", "CRITICAL")})
+		accepted := builder.Suppression(t.name, "accepted", "")
+		accepted.Spec.VulnerabilityIDs = []string{"GHSA-x1"}
+		t.apply(ctx, accepted)
+		settle(ctx)
+		t.scan(ctx, "web", []any{builder.Vulnerability("CVE-2026-1", "a", "HIGH"), builder.Vulnerability("CVE-2026-2", "b", "CRITICAL")})
+		Expect(announced(ctx)).To(BeEmpty())
+		Expect(changes()).To(And(HaveLen(2), HaveKey("CVE-2026-1"), HaveKey("CVE-2026-2")))
+		Expect(finding()).To(And(HaveField("Status.DueTime", before.Status.DueTime), HaveField("Spec.Evidence.Suppressed", int32(1))))
+	})
+
+	It("passes its deadline on to a known image under a new name", func(ctx SpecContext) {
+		before := withDeadline(ctx, known())
+		t.scan(ctx, "green", known())
+		Eventually(announced).WithContext(ctx).Should(HaveExactElements(And(
+			match.Substrings("FindingCreated", `"inherited":true`), Not(ContainSubstring(`"change":"New"`)))))
+		Expect(t.finding(ctx, "green")().Status.DueTime).To(Equal(before.Status.DueTime))
+	})
+
+	It("announces an ID that appears while the policy is recreated", func(ctx SpecContext) {
+		withDeadline(ctx, known())
+		p := builder.Policy(t.name, "default", nil)
+		Expect(cluster.Client.Get(ctx, client.ObjectKeyFromObject(p), p)).To(Succeed())
+		t.delete(ctx, p)
+		settle(ctx)
+		t.scan(ctx, "web", append(known(), builder.Vulnerability("CVE-2026-3", "c", "CRITICAL")))
+		advance(ctx, 12*time.Second)
+		t.apply(ctx, &candorv1alpha1.SignalPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: t.name, Name: p.Name}, Spec: p.Spec})
+		Eventually(announced).WithContext(ctx).Should(HaveExactElements(And(
+			ContainSubstring(`"CVE-2026-3","change":"New"`), Not(ContainSubstring(`"CVE-2026-1","change"`)))))
+	})
+
+	DescribeTable("keeps its dates", func(ctx SpecContext, lose func(context.Context)) {
+		withDeadline(ctx, known()[1:])
+		t.scan(ctx, "web", known())
+		settle(ctx)
+		before := finding()
+		advance(ctx, day)
+		lose(ctx)
+		settle(ctx)
+		Eventually(finding).Should(HaveField("Status.DueTime", before.Status.DueTime))
+		Expect(finding().Spec.History).To(Equal(before.Spec.History))
+	},
+		Entry("if the Finding is deleted", func(ctx context.Context) { t.delete(ctx, finding()) }),
+		Entry("if the Finding is deleted during a rescan", func(ctx context.Context) {
+			t.delete(ctx, builder.VulnerabilityReport(t.name, "StatefulSet", "web", "app", nil))
+			settle(ctx)
+			t.delete(ctx, finding())
+			settle(ctx)
+			t.scan(ctx, "web", known())
+		}),
+		Entry("if a client with older types updates the Finding", func(ctx context.Context) {
+			f := finding()
+			f.Spec.History, f.Spec.Selection, f.Spec.UpgradePlan = nil, "", nil
+			Expect(cluster.Client.Update(ctx, f)).To(Succeed())
+		}),
+	)
+
+	It("announces and dates a new ID although a stored time is in the future", func(ctx SpecContext) {
+		withDeadline(ctx, known()[1:])
+		patch := `{"spec":{"history":{"changeTime":"9999-12-31T23:59:59Z"}}}`
+		Expect(cluster.Client.Patch(ctx, finding(), client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
+		Expect(announced(ctx)).To(BeEmpty())
+		t.scan(ctx, "web", known())
+		Eventually(announced).WithContext(ctx).Should(ContainElement(ContainSubstring(`"CVE-2026-1","change":"New"`)))
+		Expect(finding().Status.DueTime.Time).To(BeTemporally("~", clock.Now().Add(20*day), day))
 	})
 
 	It("keeps its dates in a restore without status", func(ctx SpecContext) {

@@ -16,6 +16,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/test/builder"
@@ -162,7 +163,7 @@ func (m *workloadModel) scan(ctx context.Context, i int) {
 		asLatest(report)
 	}
 	// Candor postpones some changes for a limited time after a scan. Other specs cover that delay.
-	builder.UpdatedAt(clock.Now().Add(-verify.RolloutTime))(report)
+	builder.UpdatedAt(clock.Now().Add(-decide.RolloutTime))(report)
 	m.apply(ctx, report)
 	m.forgetReport(i)
 	r.isReported, r.wasReported = true, r.replicas > 0
@@ -259,7 +260,7 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 			}
 			settle(ctx)
 			checkAll()
-			clock.Step(verify.RolloutTime)
+			clock.Step(decide.RolloutTime)
 			settle(ctx)
 			checkAll()
 		}
@@ -301,7 +302,7 @@ var _ = Describe("In random histories of rollouts, canaries, rollbacks, rescans 
 			Eventually(read).Should(WithTransform(m.openIDs, ConsistOf(slices.Compact(slices.Sorted(slices.Values(running))))), m.describe(read()))
 		}
 		Eventually(func() []candorv1alpha1.Omission {
-			advance(ctx, verify.RolloutTime)
+			advance(ctx, decide.RolloutTime)
 			return t.omitted(ctx)
 		}).Should(ConsistOf(HaveField("Count", unrated)))
 	})

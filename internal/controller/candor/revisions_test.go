@@ -6,6 +6,7 @@ package candor_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,8 +18,8 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/fakes/sinkserver"
 	"github.com/candor-dev/candor/test/kube"
@@ -110,7 +111,7 @@ var _ = Describe("A Finding", func() {
 		advance(ctx, time.Hour)
 		w.scale(ctx, 2, 2, 1)
 		w.apply(ctx, w.report(2, "new", "CVE-2"))
-		advance(ctx, verify.RolloutTime)
+		advance(ctx, decide.RolloutTime)
 		Eventually(w.state).WithContext(ctx).Should(Equal("StillPresent CVE-1 CVE-2"))
 	})
 
@@ -175,18 +176,18 @@ var _ = Describe("A Finding", func() {
 		Expect(w.state(ctx)).To(Equal("Recurred CVE-1"))
 	})
 
-	DescribeTable("has no report for a while after it was resolved", func(ctx SpecContext, cleanBuild, want string) {
+	DescribeTable("has no report for a while after a clean one", func(ctx SpecContext, cleanBuild, afterScan, want string) {
 		w := newTeam(ctx).workload(ctx, "StatefulSet", "db")
 		w.apply(ctx, w.report(1, "old", "CVE-1"))
 		settle(ctx)
 		w.runPod(ctx, 0, cleanBuild)
 		w.apply(ctx, w.report(1, cleanBuild))
-		Expect(w.state(ctx)).To(Equal("Resolved"))
+		Expect(w.state(ctx)).To(Equal(afterScan))
 		w.runPod(ctx, 0, "old")
 		w.delete(ctx, w.report(1, cleanBuild))
-		advance(ctx, verify.RolloutTime)
+		advance(ctx, decide.RolloutTime)
 		Eventually(w.state).WithContext(ctx).Should(Equal(want))
-	}, Entry("and recurs after a rollback", "fixed", "Recurred CVE-1"), Entry("and stays resolved if the advisory was withdrawn", "old", "Resolved"))
+	}, Entry("and recurs after a rollback", "fixed", "Resolved", "Recurred CVE-1"), Entry("and stays stale if the image is the same", "old", "Stale", "Stale"))
 
 	Describe("that is resolved", func() {
 		var w workload
@@ -302,7 +303,38 @@ var _ = Describe("A Finding", func() {
 		w.delete(ctx, w.report(1, "old"))
 		settle(ctx)
 		w.delete(ctx, builder.StatefulSet(w.name, "db"), pod)
-		advance(ctx, verify.RolloutTime)
+		advance(ctx, decide.RolloutTime)
+		Eventually(w.state).WithContext(ctx).Should(Equal("WorkloadGone"))
+	})
+
+	DescribeTable("ends at once if its workload is deleted after the report", func(ctx SpecContext, kind, apiVersion, spec string) {
+		w := newTeam(ctx).workload(ctx, kind, "db")
+		spec = strings.ReplaceAll(spec, "POD", "{metadata: {labels: {app: db}}, spec: {restartPolicy: RESTART, containers: [{name: app, image: app}]}}")
+		spec = strings.ReplaceAll(spec, "RESTART", map[bool]string{true: "Never", false: "Always"}[kind == "CronJob"])
+		object := parseManifest(fmt.Sprintf("{apiVersion: %s, kind: %s, metadata: {namespace: %s, name: db}, spec: %s}", apiVersion, kind, w.name, spec))
+		Expect(client.IgnoreAlreadyExists(cluster.Client.Create(ctx, object))).To(Succeed())
+		report := builder.VulnerabilityReport(w.name, kind, "db", "app", newVulnerabilities("HIGH", "CVE-1"))
+		w.apply(ctx, report)
+		settle(ctx)
+		w.delete(ctx, report)
+		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1"))
+		w.delete(ctx, object)
+		Eventually(w.state).WithContext(ctx).Should(Equal("WorkloadGone"))
+	},
+		Entry(nil, "StatefulSet", "apps/v1", "{selector: {matchLabels: {app: db}}, template: POD}"),
+		Entry(nil, "DaemonSet", "apps/v1", "{selector: {matchLabels: {app: db}}, template: POD}"),
+		Entry(nil, "CronJob", "batch/v1", "{schedule: '@daily', jobTemplate: {spec: {template: POD}}}"),
+		Entry(nil, "Pod", "v1", "{containers: [{name: app, image: app}]}"),
+	)
+
+	It("ends if the pods and reports of a custom resource are gone for good", func(ctx SpecContext) {
+		w := newTeam(ctx).workload(ctx, "StrimziPodSet", "kafka")
+		pod := w.runPod(ctx, 0, "old")
+		w.apply(ctx, w.report(0, "old", "CVE-1"))
+		settle(ctx)
+		w.delete(ctx, pod, w.report(0, "old"))
+		Expect(w.state(ctx)).To(Equal("StillPresent CVE-1"))
+		advance(ctx, decide.RolloutTime)
 		Eventually(w.state).WithContext(ctx).Should(Equal("WorkloadGone"))
 	})
 
@@ -313,7 +345,7 @@ var _ = Describe("A Finding", func() {
 		w.runPod(ctx, 0, "fixed")
 		w.apply(ctx, asLatest(w.report(1, "fixed")))
 		Expect(w.state(ctx)).To(Equal("Resolved"))
-		advance(ctx, verify.RolloutTime)
+		advance(ctx, decide.RolloutTime)
 		before := len(requests.Requests())
 		lists := func() []kube.Request {
 			return slices.DeleteFunc(requests.Requests()[before:], func(r kube.Request) bool { return r.Namespace != w.name || r.Key() != "list pods" })
@@ -323,7 +355,7 @@ var _ = Describe("A Finding", func() {
 		for ordinal := range 10 {
 			w.runPod(ctx, ordinal, "fixed")
 		}
-		advance(ctx, verify.RolloutTime)
+		advance(ctx, decide.RolloutTime)
 		Eventually(lists).Should(HaveLen(1))
 	})
 
@@ -389,7 +421,7 @@ var _ = Describe("A Finding", func() {
 			common = append(common, fmt.Sprint("CVE-2024-", 1000+i))
 		}
 		openIDs := func() []history.Item {
-			advance(ctx, verify.RolloutTime)
+			advance(ctx, decide.RolloutTime)
 			return history.OpenEntries(w.read(ctx, "trivy", "app").Spec.History)
 		}
 		w.runPod(ctx, 0, "old")
@@ -436,7 +468,7 @@ var _ = Describe("A Finding", func() {
 		advance(ctx, time.Minute)
 		w.apply(ctx, w.report(0, "old", "CVE-1", "CVE-2"))
 		for range 3 {
-			advance(ctx, verify.RolloutTime/2)
+			advance(ctx, decide.RolloutTime/2)
 			w.apply(ctx, w.report(1, "new"))
 		}
 		Eventually(w.state).WithContext(ctx).Should(Equal("StillPresent CVE-1 CVE-2"))

@@ -18,6 +18,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/util/retry"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -160,8 +161,20 @@ func (t *team) delete(ctx context.Context, objects ...client.Object) {
 // scan simulates a scan of a StatefulSet's app container: it deletes the VulnerabilityReport and creates a new one.
 func (t *team) scan(ctx context.Context, workload string, entries []any) {
 	GinkgoHelper()
+	t.scanImage(ctx, workload, entries)
+}
+
+// fix is like scan for a new image.
+func (t *team) fix(ctx context.Context, workload string, entries []any) {
+	GinkgoHelper()
+	t.scans++
+	t.scanImage(ctx, workload, entries, builder.Tag(fmt.Sprint("1.28.", t.scans)))
+}
+
+func (t *team) scanImage(ctx context.Context, workload string, entries []any, change ...func(*unstructured.Unstructured)) {
+	GinkgoHelper()
 	t.apply(ctx, builder.StatefulSet(t.name, workload))
-	report := builder.VulnerabilityReport(t.name, "StatefulSet", workload, "app", entries, builder.UpdatedAt(clock.Now()))
+	report := builder.VulnerabilityReport(t.name, "StatefulSet", workload, "app", entries, append(change, builder.UpdatedAt(clock.Now()))...)
 	t.delete(ctx, report.DeepCopy())
 	t.apply(ctx, report)
 }

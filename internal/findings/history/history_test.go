@@ -41,8 +41,14 @@ func scanOf(reported ...string) Scan {
 func scanWith(filter policy.Filter, reported []findings.Entry) Scan {
 	selected := filter.Select(reported).Entries
 	return Scan{
-		Entries: selected, Unsuppressed: selected, Reported: reported, Filter: filter, PreviousFilter: &filter,
-		HasVersions: true, Missing: candorv1alpha1.OutcomeResolved,
+		Entries: selected, Unsuppressed: selected, Filter: filter, PreviousFilter: &filter, HasVersions: true,
+		Close: func(item Item) Item {
+			item.Outcome = candorv1alpha1.OutcomeResolved
+			if Keys(reported).Has(Key(item.ID)) {
+				item.Outcome = candorv1alpha1.OutcomeOutOfPolicy
+			}
+			return item
+		},
 	}
 }
 
@@ -78,7 +84,7 @@ func describe(h *candorv1alpha1.History) []string {
 
 func TestUpdateRecordsEachID(t *testing.T) {
 	suppressed := func(s *Scan) { s.Unsuppressed = nil }
-	incomplete := func(s *Scan) { s.Missing, s.IsPresent = "", true }
+	incomplete := func(s *Scan) { s.Close, s.IsPresent = nil, true }
 	widened := func(s *Scan) { s.PreviousFilter = &policy.Filter{MinRank: findings.Critical} }
 	for name, test := range map[string]struct {
 		scans map[int]Scan
@@ -146,8 +152,8 @@ func TestNewPackageVersionIsRecognizedWithoutTheIDs(t *testing.T) {
 	h.Open = nil
 	next := scanOf("A:HIGH:x:3, 4")
 	next.Entries[0].Installed = "1.5"
-	NewWithT(t).Expect(next.IsRecorded(h)).To(BeTrue())
-	NewWithT(t).Expect(scanOf("A:HIGH:x").IsRecorded(h)).To(BeFalse())
+	NewWithT(t).Expect(next.IsRecorded(h, start)).To(BeTrue())
+	NewWithT(t).Expect(scanOf("A:HIGH:x").IsRecorded(h, start)).To(BeFalse())
 }
 
 func TestFindingReopensAsNewUnlessAnIDReturns(t *testing.T) {
@@ -194,20 +200,4 @@ func TestLeastSevereIDsBeyondTheLimitAreCounted(t *testing.T) {
 	result := Update(h, scanWith(filter, slices.Concat(critical, high[:100], parseEntries("CVE-2026-1:HIGH"))), onDay(1))
 	g.Expect(result.Opened).To(ConsistOf(HaveField("ID", "CVE-2026-1")), "IDs that were omitted are not new")
 	g.Expect(result.History.Omitted).To(BeZero())
-}
-
-func TestSeedKeepsTheDatesOfTheFinding(t *testing.T) {
-	g := NewWithT(t)
-	f := &candorv1alpha1.Finding{
-		Spec:   candorv1alpha1.FindingSpec{Evidence: &candorv1alpha1.Evidence{Top: []candorv1alpha1.Entry{{ID: "A", Severity: "HIGH"}}}},
-		Status: candorv1alpha1.FindingStatus{FirstSeenTime: metav1.NewTime(start), LastChangeTime: metav1.NewTime(onDay(8))},
-	}
-	update := func(s Scan) *candorv1alpha1.History {
-		return Update(Seed(f, s, func(candorv1alpha1.Severity) time.Time { return onDay(2) }, onDay(9)), s, onDay(9)).History
-	}
-	g.Expect(describe(update(scanOf("A:HIGH", "B:HIGH")))).To(Equal([]string{"A HIGH 0 start@2", "B HIGH 0 start@2"}))
-	g.Expect(update(scanOf("A:HIGH")).ChangeTime).To(BeZero())
-	g.Expect(describe(update(scanOf()))).To(Equal([]string{"A HIGH 0 start@2 Resolved@9"}))
-	f.Spec.Observed = candorv1alpha1.OutcomeResolved
-	g.Expect(describe(update(scanOf("A:HIGH", "B:HIGH")))).To(Equal([]string{"B HIGH 9 New@9", "A HIGH 0 Returned@9 start@2"}))
 }

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 )
@@ -38,6 +40,11 @@ func (i Item) FixDeadlineStart() time.Time {
 	if i.NoFix {
 		return time.Time{}
 	}
+	return i.fixStart()
+}
+
+// fixStart is like FixDeadlineStart, even while the fixed version is missing from the reports.
+func (i Item) fixStart() time.Time {
 	return latest(i.DeadlineStart(), i.FixAvailableTime.Time, i.FixDeadlineStartTime.Time)
 }
 
@@ -72,7 +79,7 @@ func (i Item) ChangeSince(since time.Time, isWanted func(candorv1alpha1.Change) 
 		return candorv1alpha1.ChangeNew, i.ChangeTime.Time
 	case isOpen && i.Change != "" && i.ChangeTime.After(since) && isWanted(i.Change):
 		return i.Change, i.ChangeTime.Time
-	case isOpen && i.FixAvailableTime.After(since) && isWanted(candorv1alpha1.ChangeFixAvailable):
+	case isOpen && !i.NoFix && i.FixAvailableTime.After(since) && isWanted(candorv1alpha1.ChangeFixAvailable):
 		return candorv1alpha1.ChangeFixAvailable, i.FixAvailableTime.Time
 	default:
 		return "", time.Time{}
@@ -93,6 +100,40 @@ func ClosedEntries(h *candorv1alpha1.History) []Item {
 		return nil
 	}
 	return ungroup(h.Closed)
+}
+
+// Latest returns the items that a Finding's evidence stands for: the open ones, or else those that were closed last. If the Finding has no
+// history, they are made from its top entries.
+func Latest(spec *candorv1alpha1.FindingSpec) []Item {
+	if spec.History != nil {
+		if open := OpenEntries(spec.History); len(open) > 0 {
+			return open
+		}
+		return closedLast(ClosedEntries(spec.History))
+	}
+	var items []Item
+	if spec.Evidence != nil {
+		for _, e := range spec.Evidence.Top {
+			items = append(items, Item{e.ID, candorv1alpha1.EntryDates{Severity: findings.RankOf(e.Severity).Severity()}})
+		}
+	}
+	return items
+}
+
+// closedLast returns the start of closed, which is sorted from newest to oldest.
+func closedLast(closed []Item) []Item {
+	if end := slices.IndexFunc(closed, func(i Item) bool { return !i.ClosedTime.Equal(&closed[0].ClosedTime) }); end >= 0 {
+		return closed[:end]
+	}
+	return closed
+}
+
+// times returns pointers to the times in d that cannot be in the future.
+func times(d *candorv1alpha1.EntryDates) []*metav1.Time {
+	return []*metav1.Time{
+		&d.FirstSeenTime, &d.DeadlineStartTime, &d.ChangeTime, &d.NoFixTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime,
+		&d.ClosedTime,
+	}
 }
 
 var (

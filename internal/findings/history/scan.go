@@ -10,6 +10,9 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -23,17 +26,22 @@ const maxIDBytes = 256
 type Scan struct {
 	// Entries are the selected entries, and Unsuppressed are those of them that no Suppression matches.
 	Entries, Unsuppressed []findings.Entry
-	// Reported holds all entries in the reports, whether or not they are selected.
-	Reported []findings.Entry
-	// Filter selected the entries. PreviousFilter selected those that the history has, and is nil if no SignalPolicy selected the Finding.
-	Filter         policy.Filter
-	PreviousFilter *policy.Filter
+	// Filter selected the entries. PreviousFilter selected those that the history has, and is nil if no policy selected the Finding.
+	// EarlierFilter is a wider one that was recently in force, or nil.
+	Filter                        policy.Filter
+	PreviousFilter, EarlierFilter *policy.Filter
 	// HasVersions is true if an entry with a package and without a fixed version has no fix.
 	HasVersions bool
 	// Exploited is the Finding's evidence.exploited.
 	Exploited []candorv1alpha1.ExploitedVulnerability
-	// Missing is the outcome of open IDs that are no longer reported. If Missing is empty, all IDs stay open.
-	Missing candorv1alpha1.Outcome
+	// Close returns an open item that is not among the entries, with its outcome. If Close is nil, all IDs stay open.
+	Close func(Item) Item
+	// IsSameImage is true if the history's IDs were last reported in the images that were scanned now.
+	IsSameImage bool
+	// Renamed lists pairs of IDs that name the same flaw.
+	Renamed []candorv1alpha1.RenamedID
+	// Inherited holds the records of other Findings, from which a new history takes its dates.
+	Inherited []Item
 	// IsPresent is true if the problem is known to be present. Without any open ID or entry, the IDs that were closed last then return.
 	IsPresent bool
 	// IsSuppressed is true if a Suppression matches the whole Finding. HasSuppressedEntries is true if one matches individual entries.
@@ -43,10 +51,19 @@ type Scan struct {
 // Key returns the form of an ID under which a history finds it.
 func Key(id string) string { return findings.NormalizeID(recordedID(id)) }
 
+// Keys returns the Key of each entry.
+func Keys(entries []findings.Entry) sets.Set[string] {
+	keys := make(sets.Set[string], len(entries))
+	for _, e := range entries {
+		keys.Insert(Key(e.ID))
+	}
+	return keys
+}
+
 func recordedID(id string) string { return cmp.Or(findings.Truncate(id, maxIDBytes), "-") }
 
-// items returns the selected IDs by Key, with their current state and without any times.
-func (s Scan) items() map[string]Item {
+// Items returns the selected IDs by Key, with their current state and without any times.
+func (s Scan) Items() map[string]Item {
 	items := s.merge(s.Entries, s.Filter)
 	if !s.IsSuppressed && len(s.Unsuppressed) == len(s.Entries) {
 		return items
@@ -87,15 +104,17 @@ func (s Scan) keepsSuppressed(item Item) bool {
 
 // IsRecorded reports whether h, which may be nil, already has the result of s. It does not need the open and closed fields. The result can
 // be false even though Update would change nothing.
-func (s Scan) IsRecorded(h *candorv1alpha1.History) bool {
+func (s Scan) IsRecorded(h *candorv1alpha1.History, now time.Time) bool {
 	switch {
-	case h == nil || s.IsPresent && h.Digest == "":
+	case h == nil || IsInFuture(h, now):
 		return false
-	case s.Missing == "" && len(s.Entries) == 0: // only the suppression of the whole Finding can change
+	case s.IsPresent && h.Digest == "":
+		return false
+	case s.Close == nil && len(s.Entries) == 0: // only the suppression of the whole Finding can change
 		hasUnsuppressed := slices.ContainsFunc(h.BySeverity, func(s candorv1alpha1.SeverityHistory) bool { return s.Open > 0 })
 		return h.Digest == "" || hasUnsuppressed != s.IsSuppressed
 	default:
-		return h.Digest == digest(s.items(), s.Exploited)
+		return h.Digest == digest(s.Items(), s.Exploited)
 	}
 }
 

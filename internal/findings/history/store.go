@@ -6,6 +6,7 @@ package history
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strings"
 
@@ -21,6 +22,18 @@ const (
 	// summaryBytes is the part of MaxBytes that is reserved for the fields other than open and closed.
 	summaryBytes = 2 << 10
 )
+
+// Of returns a history that has the given items, which are indexed by Key. They must all be open, or all be closed.
+func Of(items map[string]Item, startTime metav1.Time, exploited []candorv1alpha1.ExploitedVulnerability) *candorv1alpha1.History {
+	h, all := &candorv1alpha1.History{StartTime: startTime}, slices.Collect(maps.Values(items))
+	if len(all) > 0 && all[0].Outcome != "" {
+		store(h, nil, all, nil)
+		return h
+	}
+	h.Digest = digest(items, exploited)
+	store(h, all, nil, exploited)
+	return h
+}
 
 // store writes items to h, and summarizes them. If they exceed MaxBytes, it drops the oldest closed items and then the least important
 // open items.
@@ -66,9 +79,7 @@ func group(items []Item, remaining *int) ([]candorv1alpha1.EntryGroup, int) {
 
 // inUTC makes dates comparable with ==.
 func inUTC(d candorv1alpha1.EntryDates) candorv1alpha1.EntryDates {
-	for _, t := range []*metav1.Time{
-		&d.FirstSeenTime, &d.DeadlineStartTime, &d.ChangeTime, &d.FixAvailableTime, &d.FixDeadlineStartTime, &d.SuppressionTime, &d.ClosedTime,
-	} {
+	for _, t := range append(times(&d), &d.DueTime) {
 		t.Time = t.UTC()
 	}
 	return d
@@ -93,7 +104,9 @@ func summarize(h *candorv1alpha1.History, items []Item, exploited []candorv1alph
 			s.DeadlineStartTime.Time = earliest(s.DeadlineStartTime.Time, item.DeadlineStart())
 			s.FixDeadlineStartTime.Time = earliest(s.FixDeadlineStartTime.Time, item.FixDeadlineStart())
 			s.ChangeTime.Time = latest(s.ChangeTime.Time, item.ChangeTime.Time)
-			s.FixAvailableTime.Time = latest(s.FixAvailableTime.Time, item.FixAvailableTime.Time)
+			if !item.NoFix {
+				s.FixAvailableTime.Time = latest(s.FixAvailableTime.Time, item.FixAvailableTime.Time)
+			}
 			h.ExploitedStartTime.Time = earliest(h.ExploitedStartTime.Time, item.ExploitedStart(exploited))
 		}
 	}

@@ -10,9 +10,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings/policy"
 )
 
 const (
@@ -22,17 +22,23 @@ const (
 	Retention = 90 * 24 * time.Hour
 )
 
-// Result is the result of Update.
-type Result struct {
-	History *candorv1alpha1.History
+// Changes lists what a scan has changed.
+type Changes struct {
 	// Opened holds the IDs that are new or have returned, and Fixed those that were fixed.
 	Opened, Fixed []Item
 }
 
+// Result is the result of Update.
+type Result struct {
+	History *candorv1alpha1.History
+	Changes
+}
+
 // Update applies a scan to a history, which is nil for a new Finding. It does not modify previous, and returns it if nothing has changed.
 func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
+	previous = withoutFutureTimes(previous, s.Exploited, now)
 	u := newUpdate(previous, s, now)
-	current, recorded := s.items(), map[string]Item{}
+	current, recorded := s.Items(), map[string]Item{}
 	for _, item := range OpenEntries(previous) {
 		recorded[Key(item.ID)] = item
 	}
@@ -40,30 +46,25 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 		current = u.lastClosedItems()
 		u.previouslySelected = current
 	}
+	u.rename(recorded, current)
 	for key, item := range current {
 		known, isOpen := recorded[key]
 		if !isOpen {
 			u.open[key] = u.add(key, item)
 			continue
 		}
-		if s.Missing == "" { // a revision without a report may still have the recorded state
+		if s.Close == nil { // a revision without a report may still have the recorded state
 			item.Severity, item.NoFix = max(item.Rank(), known.Rank()).Severity(), item.NoFix && known.NoFix
 		}
 		u.open[key] = u.change(key, known, item)
 	}
-	reported := sets.New[string]()
-	for _, e := range s.Reported {
-		reported.Insert(Key(e.ID))
-	}
 	for key, item := range recorded {
 		switch _, isSelected := current[key]; {
 		case isSelected:
-		case s.Missing == "":
+		case s.Close == nil:
 			u.open[key] = u.suppress(item, s.keepsSuppressed(item))
-		case reported.Has(key):
-			u.close(item, candorv1alpha1.OutcomeOutOfPolicy)
 		default:
-			u.close(item, s.Missing)
+			u.close(s.Close(item))
 		}
 	}
 	h := &candorv1alpha1.History{Digest: digest(u.open, s.Exploited), StartTime: u.now, ChangeTime: u.now}
@@ -78,18 +79,18 @@ func Update(previous *candorv1alpha1.History, s Scan, now time.Time) Result {
 	}
 	closed := slices.DeleteFunc(u.closed, func(i Item) bool { return i.Outcome == "" || now.Sub(i.ClosedTime.Time) > Retention })
 	store(h, slices.Collect(maps.Values(u.open)), closed, s.Exploited)
-	if previous != nil && s.Missing == "" && previous.Omitted > 0 { // the omitted IDs may still be running
-		if h.Omitted = max(h.Omitted, previous.Omitted); equality.Semantic.DeepEqual(h.Open, previous.Open) {
+	if previous != nil && s.Close == nil && previous.Omitted > 0 { // the omitted IDs may still be running
+		h.Omitted = max(h.Omitted, previous.Omitted)
+		if equality.Semantic.DeepEqual(h.Open, previous.Open) {
 			return Result{History: previous}
 		}
 	}
-	u.History = h
-	return u.Result
+	return Result{h, u.Changes}
 }
 
 // update holds the state of one call to Update.
 type update struct {
-	Result
+	Changes
 	scan     Scan
 	previous *candorv1alpha1.History
 	// now is later than all earlier changes, so that a time identifies the changes that a sink has received.
@@ -98,6 +99,7 @@ type update struct {
 	// closed holds the closed items, newest first, and lastClosed the index of the most recent one for each Key.
 	closed     []Item
 	lastClosed map[string]int
+	inherited  map[string]Item
 	// previouslySelected holds the IDs that the previous filter would select now. A change that only the current filter shows is no news.
 	previouslySelected map[string]Item
 	// lastListed is the last open item that the previous history had room for. It is nil if that history omitted nothing.
@@ -106,16 +108,22 @@ type update struct {
 }
 
 func newUpdate(previous *candorv1alpha1.History, s Scan, now time.Time) *update {
-	u := &update{scan: s, previous: previous, open: map[string]Item{}, closed: ClosedEntries(previous), lastClosed: map[string]int{}}
-	if now = now.Truncate(time.Second); previous != nil {
+	u := &update{
+		scan: s, previous: previous, open: map[string]Item{}, closed: ClosedEntries(previous), lastClosed: map[string]int{},
+		inherited: chooseInherited(s.Inherited, now), previouslySelected: map[string]Item{},
+	}
+	now = now.Truncate(time.Second)
+	if previous != nil {
 		now = latest(now, previous.ChangeTime.Add(time.Second))
 		if open := OpenEntries(previous); previous.Omitted > 0 && len(open) > 0 {
 			u.lastListed = new(slices.MaxFunc(open, compareImportance))
 		}
 	}
 	u.now = metav1.NewTime(now)
-	if s.PreviousFilter != nil {
-		u.previouslySelected = s.merge(s.Entries, *s.PreviousFilter)
+	for _, filter := range []*policy.Filter{s.PreviousFilter, s.EarlierFilter} {
+		if filter != nil {
+			maps.Copy(u.previouslySelected, s.merge(s.Entries, *filter))
+		}
 	}
 	for i, item := range slices.Backward(u.closed) {
 		u.lastClosed[Key(item.ID)] = i
@@ -126,13 +134,29 @@ func newUpdate(previous *candorv1alpha1.History, s Scan, now time.Time) *update 
 // lastClosedItems returns the items that were closed most recently, by Key.
 func (u *update) lastClosedItems() map[string]Item {
 	items := map[string]Item{}
-	for _, item := range u.closed {
-		if item.ClosedTime.Equal(&u.closed[0].ClosedTime) {
-			dates := candorv1alpha1.EntryDates{Severity: item.Severity, NoFix: item.NoFix, Suppressed: u.scan.keepsSuppressed(item)}
-			items[Key(item.ID)] = Item{item.ID, dates}
-		}
+	for _, item := range closedLast(u.closed) {
+		dates := candorv1alpha1.EntryDates{Severity: item.Severity, NoFix: item.NoFix, Suppressed: u.scan.keepsSuppressed(item)}
+		items[Key(item.ID)] = Item{item.ID, dates}
 	}
 	return items
+}
+
+// rename moves the record of a flaw to the ID under which it is reported now.
+func (u *update) rename(recorded, current map[string]Item) {
+	move := func(from, to string) {
+		item, isRecorded := recorded[from]
+		_, isStillReported := current[from]
+		_, isTaken := recorded[to]
+		if renamed, isReported := current[to]; isRecorded && isReported && !isStillReported && !isTaken {
+			item.ID = renamed.ID
+			recorded[to] = item
+			delete(recorded, from)
+		}
+	}
+	for _, pair := range u.scan.Renamed {
+		move(Key(pair.FormerID), Key(pair.ID))
+		move(Key(pair.ID), Key(pair.FormerID))
+	}
 }
 
 // add returns the record of an ID that is not listed as open.
@@ -140,24 +164,43 @@ func (u *update) add(key string, current Item) Item {
 	item, change := current, candorv1alpha1.ChangeNew
 	item.FirstSeenTime, item.Suppressed = u.now, false
 	if i, wasClosed := u.lastClosed[key]; wasClosed {
-		change, u.hasReturned = candorv1alpha1.ChangeReturned, true
-		closed, window := &u.closed[i], ReturnWindow
-		if closed.Outcome == candorv1alpha1.OutcomeOutOfPolicy { // the ID was never gone
-			window = Retention
-		}
-		if u.now.Sub(closed.ClosedTime.Time) <= window {
-			item, closed.Outcome = *closed, ""
-			item.Outcome, item.ClosedTime = "", metav1.Time{}
-		}
+		item, change = u.reopen(&u.closed[i], item)
+	} else if inherited, isKnown := u.inherited[key]; isKnown {
+		item, change = inherit(inherited, current)
 	} else if u.lastListed != nil && compareImportance(current, *u.lastListed) > 0 {
 		item.FirstSeenTime = u.previous.StartTime // the ID may have been omitted
 		return u.suppress(item, current.Suppressed)
 	}
 	item = u.change(key, item, current)
-	if _, isNews := u.previouslySelected[key]; isNews {
+	if _, isNews := u.previouslySelected[key]; isNews && change != "" {
 		item.Change, item.ChangeTime = change, u.now
 		u.Opened = append(u.Opened, item)
 	}
+	return item
+}
+
+// reopen returns the record of a closed ID that is selected again, and the change to announce, if any. If the ID keeps its dates, closed
+// loses its outcome.
+func (u *update) reopen(closed *Item, fresh Item) (Item, candorv1alpha1.Change) {
+	u.hasReturned = true
+	wasNeverGone := closed.Outcome == candorv1alpha1.OutcomeOutOfPolicy || closed.Outcome == candorv1alpha1.OutcomeStale
+	isRecent := u.now.Sub(closed.ClosedTime.Time) <= ReturnWindow
+	isRetained := u.now.Sub(closed.ClosedTime.Time) <= Retention
+	change := candorv1alpha1.ChangeReturned
+	switch {
+	case wasNeverGone && isRecent: // the scanner or the policy has blinked
+		change = ""
+	case wasNeverGone && isRetained, isRecent:
+	default:
+		return fresh, change
+	}
+	item := asOpen(*closed)
+	closed.Outcome = ""
+	return item, change
+}
+
+func asOpen(item Item) Item {
+	item.Outcome, item.ClosedTime, item.DueTime, item.Exploited = "", metav1.Time{}, metav1.Time{}, false
 	return item
 }
 
@@ -166,13 +209,27 @@ func (u *update) change(key string, item, current Item) Item {
 	if current.Rank() > item.Rank() && u.previouslySelected[key].Rank() > item.Rank() {
 		item.Change, item.ChangeTime = candorv1alpha1.ChangeEscalated, u.now
 	}
-	if current.NoFix {
-		item.FixAvailableTime, item.FixDeadlineStartTime = metav1.Time{}, metav1.Time{}
-	} else if item.NoFix {
-		item.FixAvailableTime = u.now
-	}
-	item.Severity, item.NoFix = current.Severity, current.NoFix
+	item = u.changeFix(item, current.NoFix)
+	item.Severity = current.Severity
 	return u.suppress(item, current.Suppressed)
+}
+
+// changeFix records that an ID has gained or lost its fixed version.
+func (u *update) changeFix(item Item, noFix bool) Item {
+	hasBlinked := !item.NoFixTime.IsZero() && u.now.Sub(item.NoFixTime.Time) <= ReturnWindow
+	switch {
+	case item.NoFix == noFix:
+	case noFix && u.scan.IsSameImage:
+		item.NoFixTime = u.now
+	case noFix: // the package with the fix was upgraded, and another one remains
+		item.FixAvailableTime, item.FixDeadlineStartTime = metav1.Time{}, metav1.Time{}
+	case hasBlinked:
+		item.NoFixTime = metav1.Time{}
+	default:
+		item.FixAvailableTime, item.FixDeadlineStartTime, item.NoFixTime = u.now, metav1.Time{}, metav1.Time{}
+	}
+	item.NoFix = noFix
+	return item
 }
 
 // suppress starts or ends the suppression of an item. The deadline does not run in between.
@@ -189,7 +246,7 @@ func (u *update) suppress(item Item, isSuppressed bool) Item {
 		switch {
 		case item.FixAvailableTime.IsZero():
 		case item.FixAvailableTime.Before(&item.SuppressionTime):
-			item.FixDeadlineStartTime = metav1.NewTime(item.FixDeadlineStart().Add(pause))
+			item.FixDeadlineStartTime = metav1.NewTime(item.fixStart().Add(pause))
 		default:
 			item.FixAvailableTime = u.now
 		}
@@ -199,9 +256,10 @@ func (u *update) suppress(item Item, isSuppressed bool) Item {
 	return item
 }
 
-func (u *update) close(item Item, outcome candorv1alpha1.Outcome) {
-	item.Outcome, item.ClosedTime = outcome, u.now
-	if u.closed = append(u.closed, item); item.IsFixed() {
+func (u *update) close(item Item) {
+	item.ClosedTime = u.now
+	u.closed = append(u.closed, item)
+	if item.IsFixed() {
 		u.Fixed = append(u.Fixed, item)
 	}
 }

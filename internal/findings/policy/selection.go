@@ -5,29 +5,70 @@ package policy
 
 import (
 	"net/url"
+	"slices"
+	"strconv"
+	"time"
 
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// Selection returns the text form of f, which Findings store in spec.selection. An example is "min=HIGH&unfixed=ignore".
-// The result is empty for the zero Filter.
-func (f Filter) Selection() string {
-	if f.MinRank == findings.Unknown {
-		return ""
+// narrowingWindow is how long a Finding remembers a filter after it was narrowed or removed. If the filter returns within that time, as a
+// recreated policy does, the IDs that appeared in between are news.
+const narrowingWindow = 7 * 24 * time.Hour
+
+// NextSelection returns the value of spec.selection after stored, for a Finding whose entries f selects. The zero Filter stands for no
+// policy. An example is "min=HIGH&unfixed=ignore".
+func (f Filter) NextSelection(stored string, now time.Time) string {
+	values := f.values()
+	if text := values.Encode(); text == stored {
+		return stored
 	}
-	values := url.Values{"duplicates": f.DuplicateSources}
-	for name, rank := range map[string]findings.Rank{"min": f.MinRank, "exploited": f.MinExploitedRank, "unknown": f.UnknownRank} {
-		if rank != findings.Unknown {
-			values.Set(name, rank.String())
-		}
+	previous, earlier := ParseSelection(stored), EarlierSelection(stored, now)
+	isStillWithoutPolicy := previous == nil && len(values) == 0
+	isSameFilter := previous != nil && previous.includes(f) && f.includes(*previous)
+	if isStillWithoutPolicy || isSameFilter {
+		return stored
 	}
-	if f.IgnoreUnfixed {
-		values.Set("unfixed", "ignore")
+	wider, since := previous, strconv.FormatInt(now.Unix(), 10)
+	if earlier != nil && (previous == nil || earlier.includes(*previous)) {
+		storedValues, _ := url.ParseQuery(stored)
+		wider, since = earlier, storedValues.Get("narrowed")
+	}
+	if wider != nil && !f.includes(*wider) {
+		values.Set("earlier", wider.values().Encode())
+		values.Set("narrowed", since)
 	}
 	return values.Encode()
 }
 
-// ParseSelection is the inverse of Selection. It returns nil if text is empty or invalid.
+// EarlierSelection returns the wider filter that the one in spec.selection has recently replaced, or nil.
+func EarlierSelection(text string, now time.Time) *Filter {
+	values, _ := url.ParseQuery(text)
+	narrowed, _ := strconv.ParseInt(values.Get("narrowed"), 10, 64)
+	if now.Sub(time.Unix(narrowed, 0)) > narrowingWindow {
+		return nil
+	}
+	return ParseSelection(values.Get("earlier"))
+}
+
+func (f Filter) values() url.Values {
+	if f.MinRank == findings.Unknown {
+		return url.Values{}
+	}
+	values := url.Values{"duplicates": f.DuplicateSources, "min": {f.MinRank.String()}}
+	if f.MinExploitedRank != findings.Unknown {
+		values.Set("exploited", f.MinExploitedRank.String())
+	}
+	if f.UnknownRank != findings.Unknown {
+		values.Set("unknown", f.UnknownRank.String())
+	}
+	if f.IgnoreUnfixed {
+		values.Set("unfixed", "ignore")
+	}
+	return values
+}
+
+// ParseSelection returns the filter in spec.selection. It returns nil if no policy selects the Finding, or if text is invalid.
 func ParseSelection(text string) *Filter {
 	values, err := url.ParseQuery(text)
 	if err != nil || !values.Has("min") {
@@ -37,4 +78,26 @@ func ParseSelection(text string) *Filter {
 		MinRank: findings.RankOf(values.Get("min")), MinExploitedRank: findings.RankOf(values.Get("exploited")),
 		UnknownRank: findings.RankOf(values.Get("unknown")), IgnoreUnfixed: values.Has("unfixed"), DuplicateSources: values["duplicates"],
 	}
+}
+
+// includes reports whether f selects every entry that other does.
+func (f Filter) includes(other Filter) bool {
+	isExcludedOnlyByF := func(source string) bool { return !slices.Contains(other.DuplicateSources, source) }
+	switch {
+	case f.MinRank == findings.Unknown:
+		return false
+	case f.MinRank > other.MinRank || f.minExploitedRank() > other.minExploitedRank() || f.UnknownRank < other.UnknownRank:
+		return false
+	case f.IgnoreUnfixed && !other.IgnoreUnfixed:
+		return false
+	default:
+		return !slices.ContainsFunc(f.DuplicateSources, isExcludedOnlyByF)
+	}
+}
+
+func (f Filter) minExploitedRank() findings.Rank {
+	if f.MinExploitedRank == findings.Unknown {
+		return f.MinRank
+	}
+	return min(f.MinExploitedRank, f.MinRank)
 }

@@ -350,5 +350,8 @@ func (v View) Unreported() []Ref {
 	})
 }
 
+// HasRevisions reports whether the workload has ReplicaSets, Jobs or other revisions.
+func (v View) HasRevisions() bool { return len(v.controllers) > 1 }
+
 // Reports returns the reports that Report is made of, oldest revision first.
 func (v View) Reports() []findings.Report { return v.parts }

@@ -136,3 +136,15 @@ func (r Reader) listRevisions(ctx context.Context, namespace string, owner Ref, 
 	}
 	return revisions, nil
 }
+
+// WorkloadState is whether a workload exists.
+type WorkloadState int
+
+// Workload states.
+const (
+	// WorkloadUnknown means that Candor does not recognize this kind of workload or lacks permission to get it.
+	WorkloadUnknown WorkloadState = iota
+	WorkloadExists
+	WorkloadTerminating
+	WorkloadGone
+)

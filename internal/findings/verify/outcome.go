@@ -1,7 +1,7 @@
 // Copyright The Candor Authors.
 // SPDX-License-Identifier: Apache-2.0
 
-// Package verify determines whether a reported problem is still present.
+// Package verify derives the outcome in the status of a Finding from the observations in its spec.
 package verify
 
 import candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -78,4 +78,10 @@ func StateLabel(observed candorv1alpha1.Outcome) string {
 	default:
 		return "open"
 	}
+}
+
+// SetObserved sets spec.observed and the state label, and clears the reason.
+func SetObserved(f *candorv1alpha1.Finding, observed candorv1alpha1.Outcome) {
+	f.Spec.Observed, f.Spec.ObservedReason, f.Spec.MissingReport = observed, "", candorv1alpha1.ReportReference{}
+	f.SetStateLabel(StateLabel(observed))
 }

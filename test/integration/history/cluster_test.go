@@ -11,6 +11,7 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -49,6 +50,13 @@ type workload struct {
 	records map[string]*record
 	// started is the time when Candor first selected one of the IDs.
 	started time.Time
+	// repository is shared with the workload's copy. observedRevision is the last revision in which Candor has selected an ID.
+	repository       string
+	observedRevision int
+	// formerIDs maps the IDs that were renamed while they were open to their previous names.
+	formerIDs map[string]string
+	// blink changes the next scan of an advisory, and reports whether that scan lists it.
+	blink func(*advisory) bool
 }
 
 func (w *workload) identity() findings.Identity {
@@ -62,7 +70,7 @@ func (w *workload) findingKey() client.ObjectKey {
 func (w *workload) addRevision(i image) { w.images = append(w.images, maps.Clone(i)) }
 
 func (s *simulation) addWorkload(namespace, name string, packages ...string) {
-	w := &workload{namespace: namespace, name: name, images: []image{{}}, records: map[string]*record{}}
+	w := &workload{namespace: namespace, name: name, images: []image{{}}, records: map[string]*record{}, repository: name, formerIDs: map[string]string{}}
 	for _, pkg := range packages {
 		w.images[0][pkg] = s.latestVersion
 	}
@@ -74,7 +82,11 @@ func (s *simulation) addWorkload(namespace, name string, packages ...string) {
 func (s *simulation) scan(w *workload) {
 	running, vulnerabilities := w.images[len(w.images)-1], []any{}
 	w.report = nil
-	for _, a := range s.advisories {
+	for _, known := range s.advisories {
+		a := *known
+		if w.blink != nil && !w.blink(&a) {
+			continue
+		}
 		if installed, isInstalled := running[a.pkg]; isInstalled && (a.fixedIn == 0 || installed < a.fixedIn) {
 			fixed := ""
 			if a.fixedIn > 0 {
@@ -91,6 +103,8 @@ func (s *simulation) scan(w *workload) {
 		reader.Object{Ref: revision, Owner: owner, HasReplicas: true})
 	report := builder.VulnerabilityReport(w.namespace, revision.Kind, revision.Name, "app", vulnerabilities,
 		builder.Tag(fmt.Sprint("v", len(w.images))), builder.UpdatedAt(s.clock.Now()))
+	must(0, unstructured.SetNestedField(report.Object, w.repository, "report", "artifact", "repository"))
+	w.blink = nil
 	trivy, _ := provider.ReportTypes().ByProvider("trivy")
 	s.informers.byKind["VulnerabilityReport"][reports.IndexKey(w.namespace, owner)] = s.reports.Add(trivy, report)
 	s.enqueue(w, 0)
@@ -98,6 +112,9 @@ func (s *simulation) scan(w *workload) {
 
 func (s *simulation) addAdvisory() {
 	id, first := fmt.Sprint("CVE-2026-", 1000+len(s.advisories)), s.random.IntN(len(packages))
+	if s.random.IntN(5) == 0 {
+		id = strings.Replace(id, "CVE", "GHSA", 1)
+	}
 	for i := range pick(s, 1, 1, 1, 2) {
 		s.advisories = append(s.advisories, &advisory{id: id, pkg: packages[(first+i)%len(packages)], severity: s.random.IntN(len(severities))})
 		if s.random.IntN(2) == 0 {
@@ -134,10 +151,10 @@ func (s *simulation) updateDatabase() {
 }
 
 func (s *simulation) addToKEV() {
-	if id := s.recentAdvisory().id; s.kev[id].IsZero() {
+	if id := s.recentAdvisory().id; s.kev[id].IsZero() && strings.HasPrefix(id, "CVE") {
 		s.kev[id] = s.clock.Now().Truncate(day)
 	}
-	rows := []string{"cveID,dateAdded"}
+	rows := []string{"cveID,dateAdded", "CVE-2020-0001,2020-01-01"}
 	for id, added := range s.kev {
 		rows = append(rows, id+","+added.Format(time.DateOnly))
 	}

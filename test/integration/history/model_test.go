@@ -36,11 +36,11 @@ var severities = []candorv1alpha1.Severity{"MEDIUM", "HIGH", "CRITICAL"}
 type record struct {
 	severity          int
 	firstSeen, closed time.Time
-	// wasFixed is false for a closed ID that was only rated lower than the SignalPolicy selects.
+	// wasFixed is false for a closed ID that is no longer selected, or has vanished from an unchanged image.
 	wasFixed bool
-	// fixSeen is zero while no package has a fix.
-	fixSeen      time.Time
-	isSuppressed bool
+	// fixSeen is zero while no package has a fix. If the fix has vanished from an unchanged image, lostFix has its previous value.
+	fixSeen, lostFix, fixLostTime time.Time
+	isSuppressed                  bool
 	// pauses holds the suppressions. While isSuppressed is true, the last one has no end.
 	pauses []pause
 }
@@ -104,7 +104,7 @@ func (n *news) require(now time.Time, changes ...candorv1alpha1.Change) {
 func (s *simulation) observe(w *workload) {
 	now, selected, reported := s.clock.Now(), map[string]entry{}, sets.New[string]()
 	for _, e := range w.report {
-		if reported.Insert(e.id); e.severity >= high { // the same ID in two packages is one item
+		if reported.Insert(e.id); e.severity >= high && !s.isPaused { // the same ID in two packages is one item
 			selected[e.id] = entry{severity: max(e.severity, selected[e.id].severity), hasFix: e.hasFix || selected[e.id].hasFix}
 		}
 	}
@@ -112,7 +112,11 @@ func (s *simulation) observe(w *workload) {
 		if _, isSelected := selected[id]; isSelected || !r.isOpen() {
 			continue
 		}
-		r.closed, r.wasFixed = now, !reported.Has(id)
+		isGone := !reported.Has(id) && !s.isPaused
+		r.closed, r.wasFixed = now, isGone && w.observedRevision != len(w.images)
+		if isGone && !r.wasFixed {
+			s.counts["vanished from the same image"]++
+		}
 		s.forEachNews(w, id, func(n *news) { clear(n.required) })
 		if r.wasFixed && !r.isSuppressed {
 			s.fixed[severities[r.severity]] = s.fixed[severities[r.severity]].add(now.Sub(r.firstSeen) - r.pausedSince(r.firstSeen))
@@ -121,6 +125,9 @@ func (s *simulation) observe(w *workload) {
 	}
 	for _, id := range slices.Sorted(maps.Keys(selected)) {
 		s.observeID(w, id, selected[id])
+	}
+	if len(selected) > 0 {
+		w.observedRevision = len(w.images)
 	}
 }
 
@@ -136,6 +143,9 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 	case now.Sub(r.closed) > 7*day && r.wasFixed:
 		changes, r = append(changes, candorv1alpha1.ChangeReturned), nil
 		s.counts["return after 7 days"]++
+	case now.Sub(r.closed) <= 7*day && !r.wasFixed:
+		r.closed = time.Time{}
+		s.counts["quiet return"]++
 	default:
 		changes, r.closed = append(changes, candorv1alpha1.ChangeReturned), time.Time{}
 		s.counts["return with the same dates"]++
@@ -149,11 +159,19 @@ func (s *simulation) observeID(w *workload, id string, e entry) {
 	if e.severity > r.severity {
 		changes = append(changes, candorv1alpha1.ChangeEscalated)
 	}
-	if r.severity = e.severity; !e.hasFix {
+	switch r.severity = e.severity; {
+	case !e.hasFix:
+		if !r.fixSeen.IsZero() && w.observedRevision == len(w.images) {
+			r.lostFix, r.fixLostTime = r.fixSeen, now
+		}
 		r.fixSeen = time.Time{}
 		s.forEachNews(w, id, func(n *news) { delete(n.required, candorv1alpha1.ChangeFixAvailable) })
-	} else if r.fixSeen.IsZero() {
-		changes, r.fixSeen = append(changes, candorv1alpha1.ChangeFixAvailable), now
+	case !r.fixSeen.IsZero():
+	case now.Sub(r.fixLostTime) <= 7*day:
+		r.fixSeen, r.fixLostTime = r.lostFix, time.Time{}
+		s.counts["returned fix"]++
+	default:
+		changes, r.fixSeen, r.fixLostTime = append(changes, candorv1alpha1.ChangeFixAvailable), now, time.Time{}
 	}
 	switch isSuppressed := s.isSuppressed(w, id); {
 	case isSuppressed && !r.isSuppressed:
@@ -185,7 +203,7 @@ func (s *simulation) isSuppressed(w *workload, id string) bool {
 	return slices.ContainsFunc(s.suppressions, func(p *candorv1alpha1.Suppression) bool {
 		return p.Namespace == w.namespace && (p.Spec.ExpiresAt == nil || p.Spec.ExpiresAt.After(s.clock.Now())) &&
 			(p.Spec.Workload == nil || p.Spec.Workload.Name == w.name) &&
-			(p.Spec.VulnerabilityIDs == nil || slices.Contains(p.Spec.VulnerabilityIDs, id))
+			(p.Spec.VulnerabilityIDs == nil || slices.Contains(p.Spec.VulnerabilityIDs, id) || slices.Contains(p.Spec.VulnerabilityIDs, w.formerIDs[id]))
 	})
 }
 

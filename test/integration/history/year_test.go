@@ -42,7 +42,8 @@ func TestAYearOfChangesIsAnnouncedAndDatedDespiteFailures(t *testing.T) {
 			t.Log(s.counts)
 			expected := []string{
 				"crash", "request during an outage", "repeated key", "fixed", "return with the same dates", "return after 7 days",
-				"end of a suppression", "overdue",
+				"end of a suppression", "overdue", "vanished from the same image", "quiet return", "returned fix", "renamed ID", "inherited ID",
+				"gap in the policy",
 			}
 			for _, change := range []string{"New", "Returned", "Escalated", "FixAvailable"} {
 				expected = append(expected, "Webhook "+change, "CloudEvents "+change)
@@ -86,7 +87,9 @@ type simulation struct {
 	workloads     []*workload
 	suppressions  []*candorv1alpha1.Suppression
 	sinks         []*sink
-	fixed         map[candorv1alpha1.Severity]fixTimes
+	// isPaused is true while the policies do not select the reports.
+	isPaused bool
+	fixed    map[candorv1alpha1.Severity]fixTimes
 
 	// counts shows that a run has covered each case.
 	counts     map[string]int
@@ -115,6 +118,9 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		}
 		sometimes(8, func() { s.rollBack(pick(s, s.workloads...), pick(s, 1, 1, 2, 4)) })
 		sometimes(15, s.addToKEV)
+		sometimes(5, s.blink)
+		sometimes(40, s.assignCVE)
+		sometimes(25, s.pausePolicies)
 		sometimes(4, s.addSuppression)
 		sometimes(3, s.deleteOldestSuppression)
 		sometimes(6, func() {
@@ -125,6 +131,8 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 		switch today {
 		case restoreDay:
 			steps = append(steps, s.restore)
+		case 80, 320:
+			steps = append(steps, func() { s.copyWorkload(s.workloads[today/320*2]) })
 		case 60:
 			steps = append(steps, func() { s.addWorkload("team-a", "late", packages[2:5]...) })
 		}
@@ -134,7 +142,7 @@ func simulate(t *testing.T, seed uint64, days int) *simulation {
 			s.runFor(pick(s, time.Second, 20*time.Second, 5*time.Minute, 2*time.Hour))
 			s.check()
 		}
-		s.runFor(start.AddDate(0, 0, today+1).Sub(s.clock.Now()))
+		s.runFor(max(start.AddDate(0, 0, today+1).Sub(s.clock.Now()), time.Hour))
 		s.check()
 	}
 	return s

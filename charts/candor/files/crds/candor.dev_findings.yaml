@@ -458,8 +458,8 @@ spec:
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, and
-                            for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
+                            IDs that were known from another Finding, and for IDs that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
@@ -481,6 +481,18 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        dueTime:
+                          description: dueTime is the deadline that the ID had when
+                            it was closed. This field is unset for open IDs, and if
+                            no deadline applied.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        exploited:
+                          description: exploited is true if the ID was known to be
+                            exploited when it was closed. This field is unset for
+                            open IDs.
+                          type: boolean
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -512,10 +524,17 @@ spec:
                           description: noFix is true for a vulnerability that has
                             no fixed version in any package.
                           type: boolean
+                        noFixTime:
+                          description: |-
+                            noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
+                            days, the dates of the fix stay the same.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
                         severity:
@@ -570,8 +589,8 @@ spec:
                       properties:
                         change:
                           description: |-
-                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, and
-                            for IDs that are older than the history.
+                            change is the most recent change: New, Returned or Escalated. This field is unset for IDs that a wider SignalPolicy brought in, for
+                            IDs that were known from another Finding, and for IDs that are older than the history.
                           maxLength: 64
                           type: string
                         changeTime:
@@ -593,6 +612,18 @@ spec:
                           format: date-time
                           pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
                           type: string
+                        dueTime:
+                          description: dueTime is the deadline that the ID had when
+                            it was closed. This field is unset for open IDs, and if
+                            no deadline applied.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
+                        exploited:
+                          description: exploited is true if the ID was known to be
+                            exploited when it was closed. This field is unset for
+                            open IDs.
+                          type: boolean
                         firstSeenTime:
                           description: firstSeenTime is the time when Candor first
                             saw the ID. An ID that returns within 7 days keeps this
@@ -624,10 +655,17 @@ spec:
                           description: noFix is true for a vulnerability that has
                             no fixed version in any package.
                           type: boolean
+                        noFixTime:
+                          description: |-
+                            noFixTime is the time when a scan of an unchanged image stopped listing the fixed version. If the version is listed again within 7
+                            days, the dates of the fix stay the same.
+                          format: date-time
+                          pattern: ^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d([.,]\d+)?(Z|[+-]([01]\d|2[0-4]):([0-5]\d|60))$
+                          type: string
                         outcome:
                           description: |-
                             outcome is the reason why the ID was closed. Only Resolved means that the ID was fixed. OutOfPolicy means that the ID is no longer
-                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof.
+                            selected, WorkloadGone that the workload was deleted, and Stale that the ID disappeared without proof or from an unchanged image.
                           maxLength: 64
                           type: string
                         severity:
@@ -835,6 +873,56 @@ spec:
                   uses an LLM to write the summary.
                 maxLength: 1024
                 type: string
+              tracking:
+                description: tracking is Candor's own bookkeeping.
+                properties:
+                  digests:
+                    description: digests lists the images in which the vulnerabilities
+                      were last reported. This field is unset if that is only evidence.artifact.
+                    items:
+                      maxLength: 160
+                      type: string
+                    maxItems: 10
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  inheritedFrom:
+                    description: |-
+                      inheritedFrom is the name of a Finding for the same image repository. It is set if all IDs were already known from such Findings when
+                      this Finding was created.
+                    maxLength: 253
+                    type: string
+                  packageHashes:
+                    description: packageHashes holds a hash of the packages and versions
+                      of each vulnerability that has no CVE ID. The format is internal
+                      to Candor.
+                    maxLength: 8192
+                    type: string
+                  renamedIDs:
+                    description: renamedIDs lists the IDs that have replaced another
+                      ID for the same flaw, newest first.
+                    items:
+                      description: RenamedID records that a scanner reports a flaw
+                        under another ID, such as a GHSA that was assigned a CVE.
+                      properties:
+                        formerID:
+                          description: formerID is the previous ID. Its Suppressions
+                            apply to the current ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                        id:
+                          description: id is the current ID.
+                          maxLength: 256
+                          minLength: 1
+                          type: string
+                      required:
+                      - formerID
+                      - id
+                      type: object
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               upgradePlan:
                 description: |-
                   upgradePlan lists the most effective package upgrades. This field is unset if no unsuppressed vulnerability has a fix and the base
@@ -1181,6 +1269,7 @@ spec:
                       - FixAvailable
                       - EntriesFixed
                       - UpdateProposed
+                      - Suppressed
                       type: string
                     sink:
                       description: sink has the form POLICY/SINK.

@@ -58,14 +58,9 @@ rules:
   - apps
   resources:
   - daemonsets
-  - statefulsets
-  verbs:
-  - get
-- apiGroups:
-  - apps
-  resources:
   - deployments
   - replicasets
+  - statefulsets
   verbs:
   - get
   - list
@@ -96,11 +91,6 @@ rules:
   - batch
   resources:
   - cronjobs
-  verbs:
-  - get
-- apiGroups:
-  - batch
-  resources:
   - jobs
   verbs:
   - get

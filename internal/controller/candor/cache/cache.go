@@ -8,9 +8,7 @@ import (
 	"context"
 	"fmt"
 	"hash/maphash"
-	"slices"
 	"strconv"
-	"strings"
 
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -158,9 +156,6 @@ func boolIndexKeys(condition bool) []string {
 	return nil
 }
 
-// placeholderPrefix is the ID prefix that marks an entry as a placeholder. See TransformFinding.
-const placeholderPrefix = "cached/"
-
 // TransformFinding shrinks a Finding before it is cached. It replaces the entries in evidence.top with a single placeholder that contains a
 // hash of the entries. The hash is enough to detect changes. It also drops the IDs in the history, and shares equal content
 // between Findings.
@@ -174,28 +169,11 @@ func TransformFinding(object any) (any, error) {
 	if h := f.Spec.History; h != nil {
 		h.Open, h.Closed = nil, nil
 	}
-	if evidence := f.Spec.Evidence; evidence != nil && !isPlaceholder(evidence.Top) {
-		evidence.Top = placeholderFor(evidence.Top)
+	if evidence := f.Spec.Evidence; evidence != nil {
+		evidence.Top = findings.TopPlaceholder(evidence.Top)
 	}
 	shareContent(f)
 	return f, nil
-}
-
-func placeholderFor(entries []candorv1alpha1.Entry) []candorv1alpha1.Entry {
-	return []candorv1alpha1.Entry{{ID: placeholderPrefix + findings.HashTopEntries(entries)}}
-}
-
-func isPlaceholder(entries []candorv1alpha1.Entry) bool {
-	return len(entries) == 1 && strings.HasPrefix(entries[0].ID, placeholderPrefix)
-}
-
-// ReusePlaceholder keeps unchanged entries out of a patch. If the cached Finding's placeholder contains the hash of evidence.Top,
-// ReusePlaceholder sets evidence.Top to that placeholder.
-func ReusePlaceholder(cached *candorv1alpha1.Finding, evidence *candorv1alpha1.Evidence) {
-	placeholder := placeholderFor(evidence.Top)
-	if cached.Spec.Evidence != nil && slices.Equal(placeholder, cached.Spec.Evidence.Top) {
-		evidence.Top = placeholder
-	}
 }
 
 // TransformExplanation shrinks an Explanation before it is cached. It drops spec.request and keeps only the request's size. The explanation

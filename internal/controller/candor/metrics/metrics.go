@@ -162,7 +162,7 @@ func (m *Metrics) CountTransition(f *candorv1alpha1.Finding, openFor time.Durati
 }
 
 // CountEntries records the IDs that a write to a Finding's history has opened and fixed.
-func (m *Metrics) CountEntries(changes history.Result) {
+func (m *Metrics) CountEntries(changes history.Changes) {
 	for _, item := range changes.Opened {
 		if !item.Suppressed {
 			m.entriesNew.WithLabelValues(string(item.Severity)).Inc()

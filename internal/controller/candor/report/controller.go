@@ -12,20 +12,20 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/controller/candor/cache"
 	"github.com/candor-dev/candor/internal/controller/candor/metrics"
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/exploits"
-	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=findings,verbs=get;list;watch;create;patch;delete
@@ -41,158 +41,132 @@ type Reconciler struct {
 	Clock     clock.PassiveClock
 	Exploits  *exploits.Store
 	// Grace is how long the reports can fail to confirm or resolve a Finding before the Finding becomes stale.
-	Grace   time.Duration
-	Metrics *metrics.Metrics
+	Grace time.Duration
+	// NewsWindow is how long changes are collected for one notification.
+	NewsWindow time.Duration
+	Metrics    *metrics.Metrics
 
 	queue identityQueue
-	// unprovenSince maps identities to the time of the first of consecutive unproven decisions. The times are not persisted, because a
+	memo  decide.Memo
+	// unprovenSince maps identities to the time of the first of consecutive unproven results. The times are not persisted, because a
 	// report might have existed while the manager was down.
 	unprovenSince sync.Map
 	// origins maps the identities of combined reports to the []reader.Origin of their entries. Storing all of them in the Finding would cost a
 	// write for each rollout.
 	origins sync.Map
 	scans   scanWaits
+	lost    lostHistories
 }
 
-// Reconcile evaluates the reports for id against the namespace's SignalPolicies, and creates or patches the Finding as needed.
+// Reconcile reads what is known about id, decides what its Finding becomes, and writes the Finding if it has changed.
 func (r *Reconciler) Reconcile(ctx context.Context, id findings.Identity) (ctrl.Result, error) {
 	defer r.Exploits.StartUpdate(id)()
-	if err := r.migrateLegacyFinding(ctx, id); err != nil {
-		return ctrl.Result{}, err
+	if delay, isWaiting, err := r.waitForReports(ctx, id); isWaiting || err != nil {
+		return ctrl.Result{RequeueAfter: delay}, err
 	}
-	if id.Provider == findings.ProviderWebhook {
-		return r.reconcileSignal(ctx, id)
-	}
-	reportType, isKnown := r.Cluster.ReportTypes.ByProvider(id.Provider)
-	if !isKnown {
-		return ctrl.Result{}, nil
-	}
-	if wait, err := r.waitForScan(ctx, reportType, id); wait > 0 || err != nil {
-		return ctrl.Result{RequeueAfter: wait}, err
-	}
-	finding, err := cache.GetFinding(ctx, r.Client, id)
+	current, err := r.migration().Get(ctx, id)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	snapshot, isReady, err := r.readSnapshot(ctx, reportType, id, finding)
+	in, isReady, err := r.readInput(ctx, id, current)
 	if !isReady || err != nil {
 		return ctrl.Result{}, err
 	}
-	requeueAfter, err := r.confirmSnapshot(ctx, reportType, id, finding, &snapshot)
+	lookup, err := r.newLookup(ctx, in, current)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	decision := verify.Observe(snapshot)
-	requeueAfter = lifecycle.Earliest(requeueAfter, r.scheduleRecheck(id, snapshot, decision))
-	r.recordOrigins(reportType, id, snapshot, decision)
+	in.Lookup = lookup
 
-	result := metrics.ResultFiltered
-	if decision.Observed != "" {
-		desired, nextExpiration, err := r.buildFinding(ctx, reportType, id, finding, snapshot, decision)
-		if err != nil {
-			return ctrl.Result{}, err
-		}
-		var changes history.Result
-		if !decision.KeepsContent || decision.RecheckAfter == 0 { // a postponed change is recorded when it is made
-			var expiration time.Time
-			changes, expiration, err = recorder{r.Client, r.APIReader, snapshot.Now}.record(ctx, finding, desired, scanFor(reportType, snapshot, decision))
-			if err != nil {
-				return ctrl.Result{}, err
-			}
-			requeueAfter = lifecycle.Earliest(requeueAfter, lifecycle.UntilTime(expiration, snapshot.Now))
-		}
-		if result, err = r.writeFinding(ctx, finding, desired); err != nil {
-			return ctrl.Result{}, err
-		}
-		if result != metrics.ResultFiltered {
-			r.Metrics.CountEntries(changes)
-		}
-		requeueAfter = lifecycle.Earliest(requeueAfter, lifecycle.UntilTime(nextExpiration, snapshot.Now))
-	} else {
-		r.Cluster.Rejections.Forget(id)
+	result, err := r.memo.Next(current, in)
+	if err != nil {
+		return ctrl.Result{}, err
 	}
-	if snapshot.Report == nil {
-		return ctrl.Result{RequeueAfter: requeueAfter}, nil
-	}
-	r.Metrics.CountReport(id.Provider, result)
-	if result != metrics.ResultFiltered || decision.Observed == "" && snapshot.Gap == nil {
-		err = r.endFormerFindings(ctx, id, snapshot.FormerWorkloads)
+
+	r.remember(in, result)
+	written, err := r.write(ctx, current, result.Finding, lookup.stored)
+	if apierrors.IsConflict(err) {
+		return ctrl.Result{RequeueAfter: time.Second}, nil // a signal arrived in the meantime
 	}
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	return ctrl.Result{RequeueAfter: requeueAfter}, nil
+	if err := r.finish(ctx, in, result, written); err != nil {
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{RequeueAfter: lifecycle.UntilTime(result.NextCheck, in.Now)}, nil
 }
 
-// buildFinding applies a decision to a copy of current, which may be nil. It also returns the time when the next Suppression expires.
-func (r *Reconciler) buildFinding(
-	ctx context.Context, reportType findings.ReportType, id findings.Identity, current *candorv1alpha1.Finding, s verify.Snapshot, d verify.Decision,
-) (desired *candorv1alpha1.Finding, nextExpiration time.Time, err error) {
-	desired = copyOrNewFinding(current, id)
-	if d.Observed == candorv1alpha1.OutcomeStillPresent && !d.KeepsContent {
-		report, replaces := *s.Report, desired.Spec.Replaces
-		if stored := evidenceOf(current); stored != nil && s.Gap != nil && s.Gap.IsStillRunning && !verify.HasEnded(current.Spec.Observed) && !s.IsResolved() {
-			isOtherRepository := report.Artifact.Repository != stored.Artifact.Repository
-			if report.Artifact = stored.Artifact; isOtherRepository && !d.Evidence.Matches(stored) {
-				report.Artifact = candorv1alpha1.Artifact{} // the entries come from two repositories
-			}
-		}
-		if current == nil {
-			if replaces, err = r.findFormerFindings(ctx, id, s.FormerWorkloads); err != nil {
-				return nil, time.Time{}, err
-			}
-		}
-		desired.Spec = findings.Spec(reportType, id, report, d.Evidence)
-		desired.Spec.Replaces = replaces
-		findings.KeepFingerprint(current, &desired.Spec)
-	}
-	setObserved(desired, d.Observed)
-	if desired.Spec.ObservedReason = d.Reason; d.Reason != "" && s.Gap != nil {
-		desired.Spec.MissingReport = s.Gap.MissingReport
-	}
-	s.RecordReplaced(&desired.Spec)
-	if d.IsIncomplete {
-		nextExpiration, err = endSuppressions(ctx, r.Client, desired, d.Evidence, s.Filter, s.Now)
-	} else if len(d.Evidence.Entries) > 0 {
-		nextExpiration, err = suppressEntries(ctx, r.Client, desired, d.Evidence, s.Filter, s.Now)
-	}
-	if err == nil {
-		err = r.setUpgradePlan(ctx, current, desired, s, d)
-	}
-	return desired, nextExpiration, err
+func (r *Reconciler) migration() migrate.Findings {
+	return migrate.Findings{Client: r.Client, APIReader: r.APIReader}
 }
 
-// writeFinding patches current to match desired, or creates desired if current is nil. It returns the value of the "result" label for
-// candor_reports_ingested_total.
-func (r *Reconciler) writeFinding(ctx context.Context, current, desired *candorv1alpha1.Finding) (string, error) {
+// write creates or patches a Finding. current and next can be nil, and stored is the whole Finding if it was read. write returns the value
+// of the "result" label for candor_reports_ingested_total.
+func (r *Reconciler) write(ctx context.Context, current, next, stored *candorv1alpha1.Finding) (string, error) {
 	var err error
-	defer func() { r.Cluster.Rejections.Record(desired, err) }()
-	result := metrics.ResultCreated
-	if current == nil {
-		err = r.Client.Create(ctx, desired)
-		if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
-			return metrics.ResultFiltered, nil
-		}
-	} else {
-		if desired.Spec.Evidence != nil {
-			cache.ReusePlaceholder(current, desired.Spec.Evidence)
-		}
-		if isUnchanged(current, desired) {
-			return metrics.ResultUnchanged, nil
-		}
-		result = metrics.ResultUpdated
-		// Omit the resourceVersion so that the patch cannot conflict with status updates.
-		err = client.IgnoreNotFound(r.Client.Patch(ctx, desired, client.MergeFrom(current)))
+	written := metrics.ResultCreated
+	switch {
+	case next == nil:
+		return metrics.ResultFiltered, nil
+	case current == nil:
+		err = r.Client.Create(ctx, next)
+	case decide.IsUnchanged(current, next):
+		written = metrics.ResultUnchanged
+	default:
+		written, err = metrics.ResultUpdated, client.IgnoreNotFound(r.Client.Patch(ctx, next, patchFrom(current, next, stored)))
 	}
-	if apierrors.IsInvalid(err) {
+	r.Cluster.Rejections.Record(next, err)
+	switch {
+	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
+		return metrics.ResultFiltered, nil
+	case apierrors.IsInvalid(err):
 		// Do not retry, because the API server would reject the Finding again. The next change to a report or policy triggers another
 		// attempt.
 		logf.FromContext(ctx).Error(err, "The API server rejected a Finding")
-		r.Metrics.CountDroppedReport(desired.Spec.Source.Provider, findings.DropRejected)
+		r.Metrics.CountDroppedReport(next.Spec.Source.Provider, findings.DropRejected)
 		return metrics.ResultFiltered, nil
+	case err != nil:
+		return "", fmt.Errorf("writing Finding %s/%s: %w", next.Namespace, next.Name, err)
+	default:
+		return written, nil
 	}
-	if err != nil {
-		return "", fmt.Errorf("writing Finding %s/%s: %w", desired.Namespace, desired.Name, err)
+}
+
+// patchFrom returns the patch that turns a cached Finding into next, and completes next for it.
+func patchFrom(cached, next, stored *candorv1alpha1.Finding) client.Patch {
+	base := cached.DeepCopy()
+	if stored != nil && cached.Spec.History != nil && next.Spec.History != cached.Spec.History {
+		base.Spec.History = stored.Spec.History // otherwise, the patch would not remove an emptied list
 	}
-	return result, nil
+	if base.Spec.Evidence != nil && findings.HaveSameTop(base.Spec.Evidence.Top, next.Spec.Evidence.Top) {
+		base.Spec.Evidence.Top = next.Spec.Evidence.Top
+	}
+	// One empty entry removes managedFields. The API server then stops tracking fields, which makes later writes a third cheaper.
+	next.ManagedFields = []metav1.ManagedFieldsEntry{{}}
+	if next.Spec.Source.Provider == findings.ProviderWebhook { // every replica writes these
+		return client.MergeFromWithOptions(base, client.MergeFromWithOptimisticLock{})
+	}
+	return client.MergeFrom(base) // without the resourceVersion, so that the patch cannot conflict with status updates
+}
+
+// finish counts a result, and ends the Findings that it makes obsolete.
+func (r *Reconciler) finish(ctx context.Context, in decide.Input, result decide.Result, written string) error {
+	isStored := written != metrics.ResultFiltered
+	if isStored {
+		r.Metrics.CountEntries(result.Changes)
+		r.lost.forget(in.ID)
+	}
+	if result.Finding == nil {
+		r.Cluster.Rejections.Forget(in.ID)
+	}
+	if in.Report == nil {
+		return nil
+	}
+	r.Metrics.CountReport(in.ID.Provider, written)
+	needsNoFinding := result.Finding == nil && in.Gap == nil
+	if !isStored && !needsNoFinding {
+		return nil
+	}
+	return r.migration().EndReplaced(ctx, in.ID, in.FormerWorkloads)
 }

@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,11 +26,12 @@ import (
 	"github.com/candor-dev/candor/internal/controller/candor/reports"
 	"github.com/candor-dev/candor/internal/controller/candor/secrets"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/receiver"
 	"github.com/candor-dev/candor/internal/findings/verify"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 const (
@@ -146,46 +148,13 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	if err != nil {
 		return "", err
 	}
-	if desired, result := applySignal(withMigratedSpec(cached), id, signal, p, r.Clock.Now()); desired == nil && !signal.Resolved {
+	if result, needsWrite := classify(migrate.WithCurrentSpec(cached), id, signal, p, r.Clock.Now()); !needsWrite && !signal.Resolved {
 		return result, nil
 	}
 	var result receiver.Result
-	var changes history.Result
-	err = retry.OnError(retry.DefaultBackoff, isConcurrentWrite, func() error {
-		stored, err := cache.GetFinding(ctx, r.APIReader, id)
-		if err != nil {
-			return err
-		}
-		current := withMigratedSpec(stored)
-		changes = history.Result{}
-		var desired *candorv1alpha1.Finding
-		if desired, result = applySignal(current, id, signal, p, r.Clock.Now()); desired == nil {
-			return nil
-		}
-		if verify.IsOpen(desired.Spec.Observed) && (current == nil || !verify.IsOpen(current.Spec.Observed)) {
-			counts, err := r.countFindings(ctx, p)
-			if err != nil {
-				return err
-			}
-			if counts.Open >= policy.MaxFindings(p) || current == nil && counts.IsFull(p) {
-				result = receiver.Full
-				return nil
-			}
-		}
-		if desired.Spec.Observed == candorv1alpha1.OutcomeStillPresent {
-			evidence := findings.WebhookEvidence(id, findings.RankOf(string(desired.Spec.Severity)))
-			if _, err := suppressEntries(ctx, r.Client, desired, evidence, policy.Filter{MinRank: evidence.MaxRank}, r.Clock.Now()); err != nil {
-				return err
-			}
-		}
-		changes, _, err = recorder{r.Client, r.APIReader, r.Clock.Now()}.record(ctx, current, desired, scanForSignal(id, desired))
-		if err != nil {
-			return err
-		}
-		if current == nil {
-			return r.Client.Create(ctx, desired)
-		}
-		return r.Client.Patch(ctx, desired, client.MergeFromWithOptions(stored, client.MergeFromWithOptimisticLock{}))
+	err = retry.OnError(retry.DefaultBackoff, isConcurrentWrite, func() (err error) {
+		result, err = r.write(ctx, id, signal, p)
+		return err
 	})
 	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		return receiver.Filtered, nil
@@ -193,70 +162,103 @@ func (r *SignalReceiver) WriteSignal(ctx context.Context, policyName types.Names
 	if err != nil {
 		return "", fmt.Errorf("writing the Finding for %s: %w", id, err)
 	}
-	r.Metrics.CountEntries(changes)
 	return result, nil
 }
 
-// withMigratedSpec returns a migrated copy of f if f has a deprecated spec, and f otherwise. During a rolling upgrade, signals arrive
-// before the leader has migrated the Findings. f may be nil.
-func withMigratedSpec(f *candorv1alpha1.Finding) *candorv1alpha1.Finding {
-	if f == nil || !f.HasDeprecatedSpec() {
-		return f
+// write applies a signal to the Finding that the API server has.
+func (r *SignalReceiver) write(ctx context.Context, id findings.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy) (receiver.Result, error) {
+	stored, err := cache.GetFinding(ctx, r.APIReader, id)
+	if err != nil {
+		return "", err
 	}
-	migrated := f.DeepCopy()
-	migrated.MigrateSpec()
-	setObserved(migrated, migrated.Spec.Observed)
-	return migrated
+	current := migrate.WithCurrentSpec(stored) // during a rolling upgrade, signals arrive before the leader has migrated the Findings
+	now := r.Clock.Now()
+	result, needsWrite := classify(current, id, signal, p, now)
+	if !needsWrite {
+		return result, nil
+	}
+	if isOpening := result != receiver.Resolved && (current == nil || !verify.IsOpen(current.Spec.Observed)); isOpening {
+		counts, err := r.countFindings(ctx, p)
+		if err != nil {
+			return "", err
+		}
+		if counts.Open >= policy.MaxFindings(p) {
+			return receiver.Full, nil
+		}
+		if current == nil && counts.IsFull(p) {
+			return receiver.Full, nil
+		}
+	}
+	in, err := readSettings(ctx, r.Client, id, now)
+	if err != nil {
+		return "", err
+	}
+	in.Signal, in.Lookup = &decide.Signal{Policy: p, Received: &signal}, signalLookup{stored: current}
+	next, err := decide.Next(current, in)
+	if err != nil {
+		return "", err
+	}
+	f := next.Finding.DeepCopy()
+	metav1.SetMetaDataAnnotation(&f.ObjectMeta, candorv1alpha1.AnnotationSignalTime, timeOf(signal, current, now).UTC().Format(time.RFC3339))
+	if current == nil {
+		err = r.Client.Create(ctx, f)
+	} else {
+		err = r.Client.Patch(ctx, f, client.MergeFromWithOptions(stored, client.MergeFromWithOptimisticLock{}))
+	}
+	if err == nil {
+		r.Metrics.CountEntries(next.Changes)
+	}
+	return result, err
 }
+
+// signalLookup implements decide.Lookup for a signal that has just arrived, which needs nothing but the Finding.
+type signalLookup struct {
+	decide.Lookup
+	stored *candorv1alpha1.Finding
+}
+
+func (l signalLookup) Stored() (*candorv1alpha1.Finding, error) { return l.stored, nil }
 
 // isConcurrentWrite reports whether err means that another client created, changed or deleted the Finding after it was read.
 func isConcurrentWrite(err error) bool {
 	return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err)
 }
 
-// applySignal returns the Finding to write for signal and the result to report to the sender. The Finding is nil if no write is needed.
-func applySignal(current *candorv1alpha1.Finding, id findings.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy, now time.Time) (*candorv1alpha1.Finding, receiver.Result) {
-	lastSignal, signaledAt := signalTime(current, now), signal.Time
-	if signaledAt.IsZero() { // signals without a timestamp are applied in the order they arrive
-		signaledAt = now.Truncate(time.Second)
-		if lastSignal.After(signaledAt) {
-			signaledAt = lastSignal
-		}
+// classify returns the result to report to the sender of a signal, and whether the Finding must be written. current can be nil.
+func classify(current *candorv1alpha1.Finding, id findings.Identity, signal receiver.Signal, p *candorv1alpha1.SignalPolicy, now time.Time) (receiver.Result, bool) {
+	sinceLast := timeOf(signal, current, now).Sub(signalTime(current, now))
+	if sinceLast < 0 {
+		return receiver.Late, false
 	}
-	if signaledAt.Before(lastSignal) {
-		return nil, receiver.Late
-	}
-	desired := copyOrNewFinding(current, id)
-	metav1.SetMetaDataAnnotation(&desired.ObjectMeta, candorv1alpha1.AnnotationSignalTime, signaledAt.UTC().Format(time.RFC3339))
-
 	rank := findings.RankOf(string(signal.Severity))
 	isSelected := rank >= policy.MinRank(p)
 	if current != nil && !verify.HasEnded(current.Spec.Observed) {
 		hasImproved := !isSelected && rank < findings.RankOf(string(current.Spec.Severity))
 		if signal.Resolved || hasImproved {
-			setObserved(desired, candorv1alpha1.OutcomeResolved)
-			return desired, receiver.Resolved
+			return receiver.Resolved, true
 		}
 	}
-	if signal.Resolved {
-		return nil, receiver.Unchanged
-	}
-	if !isSelected {
-		return nil, receiver.Filtered
+	switch {
+	case signal.Resolved:
+		return receiver.Unchanged, false
+	case !isSelected:
+		return receiver.Filtered, false
+	case current == nil:
+		return receiver.Created, true
 	}
 	spec := findings.WebhookSpec(id, rank, signal.Summary)
-	if current != nil && current.Spec.Observed == candorv1alpha1.OutcomeStillPresent && current.Spec.Severity == spec.Severity && current.Spec.Summary == spec.Summary {
-		if signaledAt.Sub(lastSignal) > policy.StaleAfter(p)/signalTimeUpdates {
-			return desired, receiver.Unchanged
-		}
-		return nil, receiver.Unchanged
+	if current.Spec.Observed == candorv1alpha1.OutcomeStillPresent && current.Spec.Severity == spec.Severity && current.Spec.Summary == spec.Summary {
+		return receiver.Unchanged, sinceLast > policy.StaleAfter(p)/signalTimeUpdates
 	}
-	desired.Spec = spec
-	setObserved(desired, candorv1alpha1.OutcomeStillPresent)
-	if current == nil {
-		return desired, receiver.Created
+	return receiver.Updated, true
+}
+
+// timeOf returns the time of a signal. Signals without a timestamp are applied in the order they arrive.
+func timeOf(signal receiver.Signal, current *candorv1alpha1.Finding, now time.Time) time.Time {
+	if !signal.Time.IsZero() {
+		return signal.Time
 	}
-	return desired, receiver.Updated
+	return slices.MaxFunc([]time.Time{now.Truncate(time.Second), signalTime(current, now)}, time.Time.Compare)
 }
 
 // signalTime returns the time of f's latest signal, or the zero time if that time is unknown. A timestamp too far in the future is ignored,

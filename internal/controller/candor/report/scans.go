@@ -15,6 +15,8 @@ const (
 	// scanQuietTime is how long a scan's reports must stay unchanged before they are read. The watch can lag behind the scan's status, and
 	// the reports of a deleted scan disappear one at a time.
 	scanQuietTime = 5 * time.Second
+	// runningScanRecheck is the time between two checks whether a scan has finished.
+	runningScanRecheck = 15 * time.Second
 	// maxScanWait limits the wait for a scan, so that a scan that is stuck cannot freeze its Finding.
 	maxScanWait = 30 * time.Minute
 )
@@ -43,7 +45,7 @@ func (s *scanWaits) remaining(id findings.Identity, isRunning bool, now time.Tim
 	wait := s.get(id, now)
 	remaining := wait.lastChange.Add(scanQuietTime).Sub(now)
 	if isRunning {
-		remaining = shortRecheck
+		remaining = runningScanRecheck
 	}
 	if remaining <= 0 || now.Sub(wait.start) >= maxScanWait {
 		delete(s.waits, id)

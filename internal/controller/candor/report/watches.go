@@ -51,10 +51,8 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 	b := builder.TypedControllerManagedBy[findings.Identity](mgr).Named("report").WithOptions(options).
 		WatchesRawSource(source.TypedFunc[findings.Identity](r.watchProviders)).
 		WatchesRawSource(source.TypedFunc[findings.Identity](r.watchExploitData)).
-		WatchesRawSource(r.watchPods(mgr)).
-		WatchesRawSource(watchKind(mgr, &candorv1alpha1.Finding{}, r.identitiesForFinding, func(before, after *candorv1alpha1.Finding) bool {
-			return before.Generation != after.Generation || before.Labels[candorv1alpha1.LabelState] != after.Labels[candorv1alpha1.LabelState]
-		})).
+		WatchesRawSource(r.followWorkloads(mgr)).
+		WatchesRawSource(r.watchFindings(mgr)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.SignalPolicy{}, r.identitiesForPolicy, generationChanged)).
 		WatchesRawSource(watchKind(mgr, &candorv1alpha1.ClusterSignalPolicy{}, r.identitiesForClusterPolicy, generationChanged)).
 		WatchesRawSource(watchKind[client.Object](mgr, &candorv1alpha1.Suppression{}, r.identitiesForRule, cache.RuleChanged)).
@@ -72,6 +70,23 @@ func (r *Reconciler) SetupWithManager(mgr manager.Manager, options controller.Ty
 		return fmt.Errorf("setting up the report controller: %w", err)
 	}
 	return nil
+}
+
+// watchFindings enqueues a Finding whose spec or state label has changed, and remembers a lost history first.
+func (r *Reconciler) watchFindings(mgr manager.Manager) source.TypedSource[findings.Identity] {
+	type finding = *candorv1alpha1.Finding
+	return source.TypedKind(mgr.GetCache(), &candorv1alpha1.Finding{}, handler.TypedEnqueueRequestsFromMapFunc(r.identitiesForFinding), predicate.TypedFuncs[finding]{
+		UpdateFunc: func(e event.TypedUpdateEvent[finding]) bool {
+			if e.ObjectNew.Spec.History == nil {
+				r.lost.add(e.ObjectOld, e.ObjectNew.ResourceVersion, true)
+			}
+			return generationChanged(e.ObjectOld, e.ObjectNew) || e.ObjectOld.Labels[candorv1alpha1.LabelState] != e.ObjectNew.Labels[candorv1alpha1.LabelState]
+		},
+		DeleteFunc: func(e event.TypedDeleteEvent[finding]) bool {
+			r.lost.add(e.Object, e.Object.ResourceVersion, !e.DeleteStateUnknown)
+			return true
+		},
+	})
 }
 
 // objectChanged matches the events that can affect which revisions count. It skips the initial list, because all reports and Findings are
@@ -107,24 +122,22 @@ func (r *Reconciler) HandleReportChange(ctx context.Context, reportType findings
 		r.recordDroppedReport(ctx, reportType, change.New)
 		r.Cluster.IndexPods(change.New)
 	}
+	if change.IsInitial { // watchProviders enqueues all identities once the list is complete
+		return
+	}
 	for _, report := range []*pool.Report{change.Old, change.New} {
 		if report == nil {
 			continue
 		}
 		for _, id := range r.resolveSubjects(ctx, reportType, report.Subjects()) {
-			switch {
-			case change.IsInitial:
-				lifecycle.AddWithLowPriority(r.queue, id)
-			case reportType.Scan == nil:
+			if reportType.Scan == nil {
 				r.queue.Add(id)
-			default:
+			} else {
 				r.scans.recordChange(id, r.Clock.Now())
 				r.queue.AddAfter(id, scanQuietTime)
 			}
 		}
-		if !change.IsInitial {
-			r.Cluster.CallReportHandlers(reportType, report)
-		}
+		r.Cluster.CallReportHandlers(reportType, report)
 	}
 }
 

@@ -29,8 +29,8 @@ import (
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
-// +kubebuilder:rbac:groups=apps,resources=statefulsets;daemonsets,verbs=get
-// +kubebuilder:rbac:groups=batch,resources=cronjobs,verbs=get
+// +kubebuilder:rbac:groups=apps,resources=statefulsets;daemonsets,verbs=get;list;watch
+// +kubebuilder:rbac:groups=batch,resources=cronjobs,verbs=get;list;watch
 // +kubebuilder:rbac:groups="",resources=pods,verbs=get;list
 
 const (
@@ -89,26 +89,14 @@ func (c *Cluster) PodController(ctx context.Context, namespace, name string) (re
 	return controller.Ref, controller.exists, nil
 }
 
-// WorkloadState is whether a workload exists.
-type WorkloadState int
-
-// Workload states.
-const (
-	// WorkloadUnknown means that Candor does not recognize this kind of workload or lacks permission to get it.
-	WorkloadUnknown WorkloadState = iota
-	WorkloadExists
-	WorkloadTerminating
-	WorkloadGone
-)
-
 // ReadState returns the state of a workload. sourceKind is the provider's SourceKind. It is needed only for Pipelines and scans, which
 // are the subjects of their Findings and are not listed in findings.WorkloadKinds.
 func (c *Cluster) ReadState(
 	ctx context.Context, namespace string, workload reader.Ref, sourceKind schema.GroupVersionKind,
-) (WorkloadState, error) {
+) (reader.WorkloadState, error) {
 	if slices.Contains(reader.ObjectKinds, workload.Kind) {
 		if o, exists, err := c.Object(ctx, namespace, workload); err != nil || exists && !o.IsTerminating {
-			return WorkloadExists, err
+			return reader.WorkloadExists, err
 		}
 	}
 	kind := findings.WorkloadKinds[workload.Kind]
@@ -122,27 +110,27 @@ func (c *Cluster) ReadState(
 func (c *Cluster) IsScanRunning(ctx context.Context, scanType *findings.ScanType, namespace, name string) (bool, error) {
 	var scan unstructured.Unstructured
 	state, err := c.get(ctx, namespace, reader.Ref{Kind: scanType.Kind.Kind, Name: name}, scanType.Kind, &scan)
-	return state == WorkloadExists && scanType.IsRunning(&scan), err
+	return state == reader.WorkloadExists && scanType.IsRunning(&scan), err
 }
 
 // get reads a workload from the API server into object.
-func (c *Cluster) get(ctx context.Context, namespace string, workload reader.Ref, kind schema.GroupVersionKind, object client.Object) (WorkloadState, error) {
+func (c *Cluster) get(ctx context.Context, namespace string, workload reader.Ref, kind schema.GroupVersionKind, object client.Object) (reader.WorkloadState, error) {
 	if kind.Empty() || !findings.ValidObject(workload.Kind, workload.Name) {
-		return WorkloadUnknown, nil
+		return reader.WorkloadUnknown, nil
 	}
 	object.GetObjectKind().SetGroupVersionKind(kind)
 	err := c.live.Get(ctx, client.ObjectKey{Namespace: namespace, Name: workload.Name}, object)
 	switch {
 	case apierrors.IsNotFound(err):
-		return WorkloadGone, nil
+		return reader.WorkloadGone, nil
 	case apierrors.IsForbidden(err), meta.IsNoMatchError(err):
-		return WorkloadUnknown, nil
+		return reader.WorkloadUnknown, nil
 	case err != nil:
-		return WorkloadUnknown, fmt.Errorf("reading %s in namespace %s: %w", workload, namespace, err)
+		return reader.WorkloadUnknown, fmt.Errorf("reading %s in namespace %s: %w", workload, namespace, err)
 	case !object.GetDeletionTimestamp().IsZero():
-		return WorkloadTerminating, nil
+		return reader.WorkloadTerminating, nil
 	default:
-		return WorkloadExists, nil
+		return reader.WorkloadExists, nil
 	}
 }
 
@@ -156,7 +144,7 @@ func (c *Cluster) Exists(ctx context.Context, namespace string, workload reader.
 	if err != nil {
 		return false, err
 	}
-	exists := state == WorkloadExists || state == WorkloadTerminating
+	exists := state == reader.WorkloadExists || state == reader.WorkloadTerminating
 	c.lookups.Add(key, exists, lookupTTL)
 	return exists, nil
 }
@@ -164,7 +152,7 @@ func (c *Cluster) Exists(ctx context.Context, namespace string, workload reader.
 // VisitPods reads the pods that may belong to a workload from the API server, and passes them to visit page by page.
 func (c *Cluster) VisitPods(ctx context.Context, namespace string, workload reader.Ref, visit func([]corev1.Pod)) error {
 	var object unstructured.Unstructured
-	if state, err := c.get(ctx, namespace, workload, findings.WorkloadKinds[workload.Kind], &object); err != nil || state == WorkloadGone {
+	if state, err := c.get(ctx, namespace, workload, findings.WorkloadKinds[workload.Kind], &object); err != nil || state == reader.WorkloadGone {
 		return err
 	}
 	labels, _, _ := unstructured.NestedStringMap(object.Object, "spec", "selector", "matchLabels")

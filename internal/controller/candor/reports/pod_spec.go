@@ -20,7 +20,7 @@ import (
 func (c *Cluster) ReadPodSpec(ctx context.Context, namespace string, resource reader.Ref) (corev1.PodTemplateSpec, bool, error) {
 	var object unstructured.Unstructured
 	var pod corev1.PodTemplateSpec
-	if state, err := c.get(ctx, namespace, resource, findings.WorkloadKinds[resource.Kind], &object); state != WorkloadExists {
+	if state, err := c.get(ctx, namespace, resource, findings.WorkloadKinds[resource.Kind], &object); state != reader.WorkloadExists {
 		return pod, false, err
 	}
 	pod.Annotations = object.GetAnnotations()

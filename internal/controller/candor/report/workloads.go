@@ -5,9 +5,11 @@ package report
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -16,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/decide"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
@@ -29,18 +32,46 @@ var podFields = []string{
 	"status.initContainerStatuses.name", "status.initContainerStatuses.imageID",
 }
 
-// watchPods returns a source that enqueues the identities whose outcome depends on a changed pod. It does not cache the pods.
-func (r *Reconciler) watchPods(mgr manager.Manager) source.TypedFunc[findings.Identity] {
+// followedKinds lists the workloads, other than pods, that no cache holds.
+var followedKinds = []string{"CronJob", "DaemonSet", "StatefulSet"}
+
+// followWorkloads returns a source that enqueues the identities whose outcome depends on a changed pod, or on the deletion of a workload.
+// It caches neither.
+func (r *Reconciler) followWorkloads(mgr manager.Manager) source.TypedFunc[findings.Identity] {
 	return func(ctx context.Context, _ identityQueue) error {
-		decode := listwatch.Unstructured(findings.WorkloadKinds[reader.PodKind], podFields)
-		pods, err := listwatch.New(mgr.GetConfig(), mgr.GetHTTPClient(), corev1.SchemeGroupVersion.WithResource("pods"), decode,
-			func(o any) (any, error) { return o, nil })
-		if err != nil {
+		follow := func(kind string, fields []string, changed func(client.Object), missed func()) error {
+			resource, _ := meta.UnsafeGuessKindToResource(findings.WorkloadKinds[kind])
+			changes, err := listwatch.New(mgr.GetConfig(), mgr.GetHTTPClient(), resource, listwatch.Unstructured(findings.WorkloadKinds[kind], fields),
+				func(o any) (any, error) { return o, nil })
+			if err == nil {
+				go changes.Follow(ctx, r.Clock, changed, missed)
+			}
 			return err
 		}
-		go pods.Follow(ctx, r.Clock, func(pod client.Object) { r.enqueueForPod(ctx, pod.(*unstructured.Unstructured)) },
-			func() { r.enqueueEnded(ctx) })
-		return nil
+		err := follow(reader.PodKind, podFields, func(pod client.Object) {
+			r.enqueueForPod(ctx, pod.(*unstructured.Unstructured))
+			r.enqueueUnlessEnded(ctx, reader.PodKind, pod)
+		}, func() { r.enqueueEnded(ctx) })
+		for _, kind := range followedKinds {
+			err = errors.Join(err, follow(kind, nil, func(o client.Object) { r.enqueueUnlessEnded(ctx, kind, o) }, r.enqueueUnproven))
+		}
+		return err
+	}
+}
+
+// enqueueUnlessEnded enqueues the Findings of a workload that has changed or was deleted.
+func (r *Reconciler) enqueueUnlessEnded(ctx context.Context, kind string, workload client.Object) {
+	for _, f := range r.listFindingsNamed(ctx, workload.GetNamespace(), workload.GetName()) {
+		if f.Spec.Source.Kind == kind && !verify.HasEnded(f.Spec.Observed) && findings.IsManaged(f) {
+			r.queue.Add(findings.IdentityOf(f))
+		}
+	}
+}
+
+// enqueueUnproven enqueues the identities that wait for a report, because their workload may have been deleted unnoticed.
+func (r *Reconciler) enqueueUnproven() {
+	for id := range r.unprovenSince.Range {
+		lifecycle.AddWithLowPriority(r.queue, id.(findings.Identity))
 	}
 }
 
@@ -59,10 +90,10 @@ func (r *Reconciler) enqueueForPod(ctx context.Context, pod *unstructured.Unstru
 		_, isUnproven := r.unprovenSince.Load(id)
 		switch {
 		case id.Kind != workload.Kind || !findings.IsManaged(f):
-		case runsAnyOf(pod, id.Container, verify.ReturningDigests(&f.Spec)):
+		case runsAnyOf(pod, id.Container, decide.ReturningDigests(&f.Spec)):
 			r.queue.Add(id)
 		case isUnproven || verify.HasEnded(f.Spec.Observed):
-			r.queue.AddAfter(id, longRecheck)
+			r.queue.AddAfter(id, decide.LongRecheck)
 		}
 	}
 }

@@ -1,0 +1,188 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package decide
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/internal/findings/reader"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+)
+
+const day = 24 * time.Hour
+
+var start = time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC)
+
+// fakeCluster holds one workload with its Finding. It implements Lookup and reader.Cluster.
+type fakeCluster struct {
+	reader.Cluster
+	t    *testing.T
+	name string
+	now  time.Time
+	// images has one report for each ReplicaSet. All of them have replicas.
+	images       []findings.Report
+	policies     []candorv1alpha1.SignalPolicy
+	suppressions []candorv1alpha1.Suppression
+	state        reader.WorkloadState
+	unprovenFor  time.Duration
+	memo         *Memo
+
+	finding *candorv1alpha1.Finding
+	others  []*candorv1alpha1.Finding
+	lookups int
+}
+
+func newCluster(t *testing.T) *fakeCluster {
+	p := candorv1alpha1.SignalPolicy{Spec: candorv1alpha1.SignalPolicySpec{
+		Providers: []string{"trivy"}, Deadlines: &candorv1alpha1.Deadlines{CriticalDays: 7, HighDays: 30},
+	}}
+	return &fakeCluster{t: t, name: "web", now: start, policies: []candorv1alpha1.SignalPolicy{p}, state: reader.WorkloadExists, memo: &Memo{}}
+}
+
+// image returns a report with entries of the form ID[:SEVERITY[:PACKAGE[:FIXED]]]. The fixed version "-" stands for none.
+func image(build string, entries ...string) findings.Report {
+	report := findings.Report{Artifact: candorv1alpha1.Artifact{Repository: "shop/web", Tag: build, Digest: "sha256:" + build}}
+	for _, text := range entries {
+		parts := append(strings.Split(text, ":"), "", "", "")
+		report.Entries = append(report.Entries, findings.Entry{
+			ID: parts[0], Rank: findings.RankOf(cmp.Or(parts[1], "HIGH")), Package: cmp.Or(parts[2], "lib-"+parts[0]), Installed: "1",
+			Fixed: strings.Trim(cmp.Or(parts[3], "2"), "-"),
+		})
+	}
+	report.Entries = findings.SortEntries(report.Entries)
+	copy(report.Content[:], findings.Evidence{Entries: report.Entries}.Digest())
+	return report
+}
+
+func (c *fakeCluster) input() Input {
+	in := Input{
+		ID:       findings.Identity{Provider: "trivy", Kind: "Deployment", Name: c.name, Container: "app"},
+		Type:     findings.ReportType{Provider: "trivy", Class: findings.ClassVulnerability, One: "vulnerability", Many: "vulnerabilities"},
+		Policies: c.policies, Rules: suppression.NewRules(suppression.Resources{Suppressions: c.suppressions}, 0),
+		Grace: grace, UnprovenFor: c.unprovenFor, NewsWindow: 30 * time.Second, Now: c.now, Lookup: c,
+	}
+	in.Filter, in.IsGoverned = policy.FilterFor(c.policies, "trivy")
+	view, err := reader.Reader{Cluster: c}.Read(c.t.Context(), in.Type, in.ID)
+	NewWithT(c.t).Expect(err).NotTo(HaveOccurred())
+	in.View = view
+	return in
+}
+
+// scan advances the clock, and stores the result of Next for the given images. It also checks that the result is final.
+func (c *fakeCluster) scan(after time.Duration, images ...findings.Report) {
+	c.t.Helper()
+	g := NewWithT(c.t)
+	c.now, c.images = c.now.Add(after), images
+	result, err := c.memo.Next(cached(c.finding), c.input())
+	g.Expect(err).NotTo(HaveOccurred())
+	if next := result.Finding; next != nil && !IsUnchanged(cached(c.finding), next) {
+		if c.finding != nil && findings.HaveSameTop(c.finding.Spec.Evidence.Top, next.Spec.Evidence.Top) {
+			next.Spec.Evidence.Top = c.finding.Spec.Evidence.Top
+		}
+		if h := next.Spec.History; h.Open == nil && h.Closed == nil {
+			next.Spec.History = c.finding.Spec.History
+		}
+		text, _ := json.Marshal(next)
+		c.finding = &candorv1alpha1.Finding{}
+		g.Expect(json.Unmarshal(text, c.finding)).To(Succeed())
+	}
+	again, err := Next(cached(c.finding), c.input())
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(again.Finding == nil || IsUnchanged(cached(c.finding), again.Finding)).To(BeTrue(), "a second call changes the Finding")
+}
+
+// cached returns f as the manager's cache holds it.
+func cached(f *candorv1alpha1.Finding) *candorv1alpha1.Finding {
+	if f == nil {
+		return nil
+	}
+	f = f.DeepCopy()
+	f.Spec.Evidence.Top, f.Spec.History.Open, f.Spec.History.Closed = findings.TopPlaceholder(f.Spec.Evidence.Top), nil, nil
+	return f
+}
+
+// rename replaces the workload with one that has no Finding yet.
+func (c *fakeCluster) rename(name string) {
+	c.others, c.finding, c.name = append(c.others, c.finding), nil, name
+}
+
+func (c *fakeCluster) item(id string) history.Item {
+	items := slices.Concat(history.OpenEntries(c.finding.Spec.History), history.ClosedEntries(c.finding.Spec.History))
+	return items[slices.IndexFunc(items, func(i history.Item) bool { return i.ID == id })]
+}
+
+// record describes the Finding: its outcome, and each ID with the days on which it was first seen, changed and closed.
+func (c *fakeCluster) record() []string {
+	lines := []string{string(c.finding.Spec.Observed)}
+	for _, i := range slices.Concat(history.OpenEntries(c.finding.Spec.History), history.ClosedEntries(c.finding.Spec.History)) {
+		line := fmt.Sprintf("%s %d", i.ID, i.FirstSeenTime.Sub(start)/day)
+		if i.Change != "" {
+			line += fmt.Sprintf(" %s@%d", i.Change, i.ChangeTime.Sub(start)/day)
+		}
+		if i.Outcome != "" {
+			line += fmt.Sprintf(" %s@%d", i.Outcome, i.ClosedTime.Sub(start)/day)
+		}
+		lines = append(lines, line)
+	}
+	slices.Sort(lines[1:])
+	return lines
+}
+
+func (c *fakeCluster) Stored() (*candorv1alpha1.Finding, error) {
+	c.lookups++
+	return c.finding.DeepCopy(), nil
+}
+
+func (*fakeCluster) Replaces() ([]candorv1alpha1.WorkloadReference, error) { return nil, nil }
+
+func (c *fakeCluster) Relatives(pick func([]*candorv1alpha1.Finding) []*candorv1alpha1.Finding) ([]*candorv1alpha1.Finding, error) {
+	return pick(c.others), nil
+}
+
+func (c *fakeCluster) VisitPods(func([]corev1.Pod)) error {
+	c.lookups++
+	return nil
+}
+
+func (c *fakeCluster) WorkloadState() (reader.WorkloadState, error) { return c.state, nil }
+
+func (*fakeCluster) Object(_ context.Context, _ string, resource reader.Ref) (reader.Object, bool, error) {
+	return reader.Object{Ref: resource}, true, nil
+}
+
+func (c *fakeCluster) Owned(_ context.Context, _ string, owner reader.Ref) (owned []reader.Object, _ error) {
+	for i, report := range c.images {
+		owned = append(owned, reader.Object{Ref: reader.Ref{Kind: "ReplicaSet", Name: report.Artifact.Tag}, Owner: owner, Number: i, HasReplicas: true})
+	}
+	return owned, nil
+}
+
+func (c *fakeCluster) Reports(_ context.Context, _ findings.ReportType, _ string, resource reader.Ref) (reports []findings.Report, _ error) {
+	for _, report := range c.images {
+		if report.Artifact.Tag == resource.Name {
+			report.Subject = findings.Subject{Kind: resource.Kind, Name: resource.Name, Container: "app"}
+			reports = append(reports, report)
+		}
+	}
+	return reports, nil
+}
+
+func (*fakeCluster) ReportedPods(context.Context, findings.ReportType, string, iter.Seq[reader.Ref]) ([]string, error) {
+	return nil, nil
+}

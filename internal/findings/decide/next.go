@@ -1,0 +1,276 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package decide computes the next spec of a Finding. It makes no requests and keeps no state. Start with Next.
+package decide
+
+import (
+	"fmt"
+	"time"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/reader"
+)
+
+// RolloutTime is how long an ordinary rollout can take. It is the default of a Deployment's progressDeadlineSeconds.
+const RolloutTime = 10 * time.Minute
+
+// Next returns what a Finding becomes. current is nil if there is no Finding yet, and is not modified.
+//
+// The reports of all revisions that count are read as one. A revision counts while it has replicas or is the current one, so a clean canary
+// changes nothing while the old revision runs. A gap is a reason why the reports may lack entries, such as a revision without a report or a
+// Pod with an unscanned image. During a gap, IDs are added and none is closed. Without one, outcomeOfID decides for each ID.
+func Next(current *candorv1alpha1.Finding, in Input) (Result, error) {
+	s := newStep(current, in)
+	return s.apply(s.judge())
+}
+
+// action is what a verdict does to a Finding's evidence and history.
+type action int
+
+const (
+	// leave changes nothing, not even the outcome.
+	leave action = iota
+	// mark sets only the outcome and its reason.
+	mark
+	// postpone is like mark, while new evidence waits for the end of a rollout.
+	postpone
+	// keepEvidence leaves the evidence as it is, but applies the entries to the history and the Suppressions.
+	keepEvidence
+	// replaceEvidence makes the entries the new evidence.
+	replaceEvidence
+)
+
+// verdict is the result of one case.
+type verdict struct {
+	action  action
+	outcome candorv1alpha1.Outcome
+	reason  string
+	entries findings.Evidence
+	// closeAs returns the outcome of an open ID that is not among the entries. If closeAs is nil, all IDs stay open.
+	closeAs func(id string) candorv1alpha1.Outcome
+	// isUnproven is true if the reports neither confirm nor refute some IDs. The grace period then runs.
+	isUnproven bool
+	// recheck is the time after which the verdict can change although its inputs do not, or zero.
+	recheck time.Duration
+}
+
+// closeAll returns the verdict that gives the Finding and all of its IDs the same outcome.
+func closeAll(outcome candorv1alpha1.Outcome, reason string) verdict {
+	return verdict{action: mark, outcome: outcome, reason: reason, closeAs: func(string) candorv1alpha1.Outcome { return outcome }}
+}
+
+func stale(reason string) verdict {
+	return verdict{action: mark, outcome: candorv1alpha1.OutcomeStale, reason: reason, isUnproven: true}
+}
+
+// wait changes nothing while the grace period runs.
+var wait = verdict{isUnproven: true}
+
+func (s *step) judge() verdict {
+	switch {
+	case s.Signal != nil:
+		return s.judgeSignal()
+	case !s.IsGoverned && !s.isTracked():
+		return verdict{}
+	case !s.IsGoverned:
+		return closeAll(candorv1alpha1.OutcomeOutOfPolicy, "")
+	case s.hasSelectedEntries() && !s.isPending():
+		return s.takeEntries() // a new Finding, or a rollback that the scanner has reported on
+	case !s.isTracked():
+		return verdict{}
+	case s.wasResolved():
+		return s.judgeResolved()
+	case s.observed() == candorv1alpha1.OutcomeWorkloadGone:
+		return s.judgeDeleted()
+	case !s.hasUsableReport():
+		return s.judgeWithoutReport()
+	default:
+		return s.judgeReports()
+	}
+}
+
+// outcomeOfID returns what becomes of an ID that no revision has selected entries for, if there is no gap.
+func (s *step) outcomeOfID(id string) candorv1alpha1.Outcome {
+	switch {
+	case s.isReported(id): // its rating was lowered, or the policy was narrowed
+		return candorv1alpha1.OutcomeOutOfPolicy
+	case s.areImagesUnchanged(): // nothing was fixed, the scanner has changed its result
+		return candorv1alpha1.OutcomeStale
+	default: // another image was scanned and runs everywhere, or a check passes
+		return candorv1alpha1.OutcomeResolved
+	}
+}
+
+// judgeReports compares a Finding that has not ended with the reports.
+func (s *step) judgeReports() verdict {
+	s.checkPodsIfImagesDiffer()
+	if s.isConfirmed() {
+		return s.takeEntries()
+	}
+	gap := s.findGap()
+	switch {
+	case gap == nil && s.hasSelectedEntries():
+		return s.change(s.selected, s.outcomeOfID)
+	case gap == nil:
+		return s.closeByID()
+	case gap.IsStillRunning: // such as the old revision next to a canary, after the scanner has deleted its report
+		return s.addOnly(gap)
+	case !s.isGraceOver():
+		return s.addOnly(gap)
+	case !s.hasSelectedEntries():
+		return stale(gap.Message)
+	case gap.IsUnscanned: // the Finding stays open anyway, and the unscanned revision can have any of the IDs
+		return s.addOnly(gap)
+	default:
+		return s.change(s.selected, s.outcomeWithoutProof)
+	}
+}
+
+// outcomeWithoutProof is like outcomeOfID for a gap that has outlasted the grace period.
+func (s *step) outcomeWithoutProof(id string) candorv1alpha1.Outcome {
+	if s.isReported(id) {
+		return candorv1alpha1.OutcomeOutOfPolicy
+	}
+	return candorv1alpha1.OutcomeStale
+}
+
+// takeEntries opens the Finding with the selected entries.
+func (s *step) takeEntries() verdict {
+	v := verdict{action: replaceEvidence, outcome: candorv1alpha1.OutcomeStillPresent, entries: s.selected}
+	if s.gap == nil {
+		v.closeAs = s.outcomeOfID
+	}
+	return v
+}
+
+// closeByID closes a Finding without selected entries. It is Resolved only if all of its IDs are.
+func (s *step) closeByID() verdict {
+	v := verdict{action: mark, outcome: candorv1alpha1.OutcomeResolved, closeAs: s.outcomeOfID}
+	for _, item := range s.knownIDs() {
+		switch outcome := s.outcomeOfID(item.ID); outcome {
+		case candorv1alpha1.OutcomeOutOfPolicy:
+			v.outcome, v.reason = outcome, ""
+			return v
+		case candorv1alpha1.OutcomeStale:
+			v.outcome, v.reason = outcome, "The scanner no longer reports the vulnerabilities, but the image is unchanged. Check the scanner's log and database."
+		}
+	}
+	return v
+}
+
+// change replaces the Finding's entries. A rollout that both fixes and adds entries would change the Finding twice, and each change costs
+// an LLM request and ends Suppressions. The first change therefore waits for up to RolloutTime, unless it is urgent.
+func (s *step) change(entries findings.Evidence, closeAs func(string) candorv1alpha1.Outcome) verdict {
+	delay := s.rolloutDelay(entries)
+	if delay <= 0 || s.isUrgent(entries) {
+		return verdict{action: replaceEvidence, outcome: candorv1alpha1.OutcomeStillPresent, entries: entries, closeAs: closeAs}
+	}
+	return verdict{action: postpone, outcome: candorv1alpha1.OutcomeStillPresent, isUnproven: true, recheck: delay}
+}
+
+// addOnly adds the selected entries to the Finding's, and closes no ID.
+func (s *step) addOnly(gap *reader.Gap) verdict {
+	isKnownToRun := gap.IsStillRunning && s.observed() == candorv1alpha1.OutcomeStale && s.hasOpenIDs()
+	if !s.hasSelectedEntries() && !isKnownToRun && s.observed() != candorv1alpha1.OutcomeStillPresent {
+		return wait
+	}
+	merged := s.mergeWithListedEntries()
+	if len(merged.Entries) == 0 {
+		return closeAll(candorv1alpha1.OutcomeOutOfPolicy, "")
+	}
+	v := verdict{action: keepEvidence, outcome: candorv1alpha1.OutcomeStillPresent, entries: merged}
+	if s.isNarrowed() || s.addsEntries() {
+		v = s.change(merged, nil)
+	}
+	v.isUnproven, v.reason = true, s.explain(gap)
+	return v
+}
+
+// judgeWithoutReport decides about a Finding whose reports are missing or unusable. Scanners recreate their reports routinely, so a missing
+// report never resolves anything.
+func (s *step) judgeWithoutReport() verdict {
+	state := s.workloadState()
+	source := s.spec.Source
+	switch {
+	case state == reader.WorkloadGone:
+		return closeAll(candorv1alpha1.OutcomeWorkloadGone, "")
+	case s.isContainerStillInPods():
+		return verdict{action: mark, outcome: s.observed(), reason: s.gap.Message, isUnproven: true}
+	case s.isContainerRemoved():
+		return closeAll(candorv1alpha1.OutcomeWorkloadGone, fmt.Sprintf("Container %s was removed from %s %s.", source.Container, source.Kind, source.Name))
+	case state == reader.WorkloadUnknown && s.hasLostAllPods(): // such as a finished Workflow
+		return closeAll(candorv1alpha1.OutcomeWorkloadGone, fmt.Sprintf("%s %s has neither Pods nor reports.", source.Kind, source.Name))
+	}
+	v := wait
+	if s.isGraceOver() && s.observed() != candorv1alpha1.OutcomeStale {
+		v = stale("")
+	}
+	v.recheck = s.untilWorkloadCheck(state)
+	return v
+}
+
+// judgeResolved checks that a resolved Finding still has its proof. An ordinary rollout or rescan lacks a report for a while, so the grace
+// period applies, unless the workload was rolled back to an image or a revision from before the resolution.
+func (s *step) judgeResolved() verdict {
+	s.checkPodsOfResolved()
+	if pod := s.findUnscannedPod(s.spec.ReplacedDigest); pod != "" {
+		return recur(pod, s.spec.ReplacedDigest)
+	}
+	for _, digest := range s.spec.EarlierDigests {
+		if pod := s.findUnscannedPod(digest); pod != "" { // the Finding's entries are those of a later image, so it cannot recur
+			return stale(fmt.Sprintf("Pod %s runs the earlier image %s again, which has no report. Deploy the fixed image by digest.", pod, digest))
+		}
+	}
+	isProven := s.hasUsableReport() && s.gap == nil
+	isIdle := !s.hasUsableReport() && !s.isRunning()
+	if isIdle && s.observed() == candorv1alpha1.OutcomeResolved {
+		return verdict{}
+	}
+	if isProven || isIdle {
+		return closeAll(candorv1alpha1.OutcomeResolved, "")
+	}
+	if revision, isBack := s.findReplacedRevision(); isBack {
+		return stale(fmt.Sprintf("%s was replaced when the Finding was resolved, and now runs again without a report. "+
+			"Deploy the fixed revision, or check the scanner's log.", revision))
+	}
+	switch {
+	case !s.isGraceOver() && s.observed() == candorv1alpha1.OutcomeResolved:
+		return wait
+	case s.gap != nil:
+		return stale(s.gap.Message)
+	default:
+		return stale("")
+	}
+}
+
+// judgeDeleted checks whether a deleted workload was recreated with its old Pods, as kubectl delete --cascade=orphan allows.
+func (s *step) judgeDeleted() verdict {
+	if !s.canHaveOldPods() {
+		return verdict{}
+	}
+	s.checkPods(needsProof)
+	digest := digestOf(s.spec)
+	if pod := s.findUnscannedPod(digest); pod != "" {
+		return recur(pod, digest)
+	}
+	return verdict{}
+}
+
+// recur reopens an ended Finding without a report, because a Pod runs the image that its entries came from. The IDs that were closed last
+// return.
+func recur(pod, digest string) verdict {
+	reason := fmt.Sprintf("Pod %s runs the image %s again. Deploy the fixed image by digest.", pod, digest)
+	return verdict{action: keepEvidence, outcome: candorv1alpha1.OutcomeStillPresent, reason: reason}
+}
+
+// knownIDs returns the IDs that the Finding stands for: the open ones, or else those that were closed last.
+func (s *step) knownIDs() []history.Item {
+	stored := s.stored()
+	if stored == nil {
+		return nil
+	}
+	return history.Latest(&stored.Spec)
+}

@@ -1,0 +1,179 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package decide
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/candor-dev/candor/internal/findings/reader"
+)
+
+const (
+	// shortRecheck is the delay before a terminating workload or a workload's Pods are first read again.
+	shortRecheck = 15 * time.Second
+	// LongRecheck is the delay between later checks. After an hour, the delay grows until it reaches maxRecheck.
+	LongRecheck = 5 * time.Minute
+	maxRecheck  = time.Hour
+	// scanRecheck is the delay between checks whether a scan without reports was deleted. Scans are few, and are not watched.
+	scanRecheck = 45 * time.Second
+)
+
+// The arguments for checkPods. See reader.View.CheckPods.
+const needsProof, needsNoProof = true, false
+
+// checkPods reads the workload's Pods, and sets the gap if one of them runs an image that the reports do not describe.
+func (s *step) checkPods(isProofNeeded bool) {
+	if s.podsByDigest != nil || s.spec.Evidence == nil {
+		return
+	}
+	s.podsByDigest = map[string]string{}
+	s.lookedUp(s.Lookup.VisitPods(func(pods []corev1.Pod) {
+		s.AddRunningPods(s.podsByDigest, pods)
+		gap := s.CheckPods(s.Type, pods, s.spec.Evidence.Artifact, isProofNeeded, s.spec.EarlierDigests...)
+		switch {
+		case s.gap == nil:
+			s.gap = gap
+		case gap != nil && gap.IsStillRunning && !s.gap.IsStillRunning:
+			s.gap = gap
+		}
+	}))
+}
+
+// checkPodsIfImagesDiffer checks the Pods if the Finding could lose IDs, or name an image that does not run yet.
+func (s *step) checkPodsIfImagesDiffer() {
+	if s.gap != nil || s.spec.Evidence == nil || !s.canCompareWithPods() {
+		return
+	}
+	scanned, named := s.Report.Artifact, s.spec.Evidence.Artifact
+	isNewImage := scanned.Digest != named.Digest || scanned.Tag != named.Tag
+	mayRunOthers := isNewImage || s.HasPodRevisions
+	if !s.hasSelectedEntries() {
+		if s.hasOpenIDs() || mayRunOthers {
+			s.checkPods(needsProof)
+		}
+		return
+	}
+	isMovedTag := isNewImage && scanned.Tag == named.Tag
+	mayRunOthers = mayRunOthers || len(s.spec.EarlierDigests) > 0
+	mayLoseIDs := mayRunOthers && !s.isConfirmed()
+	if isMovedTag || mayLoseIDs {
+		s.checkPods(needsNoProof)
+	}
+}
+
+func (s *step) checkPodsOfResolved() {
+	if !s.hasUsableReport() || s.gap != nil || s.canCompareWithPods() {
+		s.checkPods(needsProof)
+	}
+}
+
+// canCompareWithPods reports whether the reports name the images or the Pods that were scanned.
+func (s *step) canCompareWithPods() bool { return s.HasImages() || s.HasPodRevisions }
+
+// findUnscannedPod returns a Pod that runs the image, unless a report describes that image.
+func (s *step) findUnscannedPod(digest string) string {
+	if digest == "" || s.HasScanned(digest) {
+		return ""
+	}
+	return s.podsByDigest[digest]
+}
+
+// findReplacedRevision returns a revision from before the resolution that has replicas but no report.
+func (s *step) findReplacedRevision() (reader.Ref, bool) {
+	for _, revision := range s.Unreported() {
+		if slices.Contains(s.spec.ReplacedRevisions, revision.Name) {
+			return revision, true
+		}
+	}
+	return reader.Ref{}, false
+}
+
+func (s *step) isRunning() bool {
+	if s.IsContainerRemoved {
+		return false
+	}
+	return s.HasReplicas || len(s.podsByDigest) > 0
+}
+
+func (s *step) canHaveOldPods() bool {
+	if digestOf(s.spec) == "" {
+		return false
+	}
+	return s.Report != nil || s.ID.Kind == "StatefulSet" || s.ID.Kind == "DaemonSet"
+}
+
+// workloadState assumes that a workload with a report exists, because the report is deleted along with it.
+func (s *step) workloadState() reader.WorkloadState {
+	if s.Report != nil {
+		return reader.WorkloadExists
+	}
+	state, err := s.Lookup.WorkloadState()
+	s.lookedUp(err)
+	return state
+}
+
+// isContainerStillInPods reports whether Pods have a container that was removed from all revisions that count.
+func (s *step) isContainerStillInPods() bool {
+	if !s.IsContainerRemoved {
+		return false
+	}
+	s.checkPods(needsProof)
+	return s.gap != nil
+}
+
+// isContainerRemoved waits for the grace period if a custom resource controls the Pods. Without a Pod template, a Pod that is being
+// replaced looks the same as a removed container.
+func (s *step) isContainerRemoved() bool {
+	if s.IsContainerRemoved {
+		return true
+	}
+	return s.Report == nil && s.HasPodRevisions && s.isGraceOver() && s.runsNowhere()
+}
+
+// hasLostAllPods reports whether a workload that controls its Pods directly has had no report for RolloutTime, and has no Pod.
+func (s *step) hasLostAllPods() bool {
+	return s.canLoseAllPods() && s.UnprovenFor >= RolloutTime && s.runsNowhere()
+}
+
+func (s *step) canLoseAllPods() bool {
+	return s.ID.Container != "" && !s.HasRevisions() && !s.HasPodRevisions
+}
+
+func (s *step) runsNowhere() bool {
+	if s.ID.Container == "" || s.spec.Evidence == nil {
+		return false
+	}
+	s.checkPods(needsProof)
+	return len(s.podsByDigest) == 0
+}
+
+// untilWorkloadCheck returns the time until a workload without a report must be read again because no watch reports its end, or zero.
+func (s *step) untilWorkloadCheck(state reader.WorkloadState) time.Duration {
+	switch {
+	case state == reader.WorkloadTerminating:
+		return shortRecheck
+	case s.Type.Scan != nil && s.Report == nil:
+		return scanRecheck
+	case state == reader.WorkloadUnknown && s.canLoseAllPods():
+		return max(RolloutTime-s.UnprovenFor, 0)
+	default:
+		return 0
+	}
+}
+
+// untilProofCheck returns the time until an unproven Finding must be checked again.
+func (s *step) untilProofCheck() time.Duration {
+	untilStale := s.Grace - s.UnprovenFor
+	if untilStale <= 0 {
+		untilStale = max(s.Grace, LongRecheck)
+	}
+	if s.gap == nil && !s.wasResolved() {
+		return untilStale
+	}
+	untilPodCheck := max(shortRecheck, min(s.UnprovenFor, LongRecheck), min(s.UnprovenFor/12, maxRecheck))
+	return min(untilStale, untilPodCheck)
+}

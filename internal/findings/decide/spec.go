@@ -1,0 +1,183 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package decide
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/exploits"
+	"github.com/candor-dev/candor/internal/findings/suppression"
+	"github.com/candor-dev/candor/internal/findings/upgrade"
+	"github.com/candor-dev/candor/internal/findings/verify"
+)
+
+// apply builds the Finding that a verdict describes.
+func (s *step) apply(v verdict) (Result, error) {
+	result := Result{IsUnproven: v.isUnproven}
+	if v.recheck > 0 {
+		result.checkAt(s.Now.Add(v.recheck))
+	}
+	if v.isUnproven {
+		result.checkAt(s.Now.Add(s.untilProofCheck()))
+	}
+	if v.action == leave || s.err != nil {
+		return result, s.err
+	}
+
+	next := s.copyOrNewFinding()
+	if v.action == replaceEvidence {
+		s.setEvidence(next, v.entries)
+		s.trackRenamedIDs(&next.Spec)
+	}
+	verify.SetObserved(next, v.outcome)
+	next.Spec.ObservedReason = v.reason
+	if v.reason != "" && s.gap != nil {
+		next.Spec.MissingReport = s.gap.MissingReport
+	}
+	s.recordReplaced(&next.Spec)
+
+	suppressed := suppression.ForEntries(s.Rules, next, v.entries.Entries, s.Now)
+	if len(v.entries.Entries) > 0 && next.Spec.Evidence != nil {
+		result.checkAt(s.setSuppressed(next, v, suppressed))
+		s.setUpgradePlan(&next.Spec, v, suppressed.Remaining)
+	}
+	if v.action != postpone {
+		whole := suppression.ForFinding(s.Rules, next, s.Now)
+		if whole != nil {
+			result.checkAt(whole.Expiration)
+		}
+		result.Changes = s.setHistory(next, s.newScan(&next.Spec, v, suppressed.Remaining, whole != nil))
+		s.trackDigests(&next.Spec)
+	}
+	if s.err != nil {
+		return Result{}, s.err
+	}
+	result.Finding = next
+	return result, nil
+}
+
+// checkAt moves NextCheck forward to t, unless t is zero.
+func (r *Result) checkAt(t time.Time) {
+	if t.IsZero() {
+		return
+	}
+	if r.NextCheck.IsZero() || t.Before(r.NextCheck) {
+		r.NextCheck = t
+	}
+}
+
+// copyOrNewFinding returns a Finding whose fields, labels and evidence can be set. Everything else is shared with the current one.
+func (s *step) copyOrNewFinding() *candorv1alpha1.Finding {
+	if s.current == nil {
+		return &candorv1alpha1.Finding{ObjectMeta: metav1.ObjectMeta{Namespace: s.ID.Namespace, Name: s.ID.FindingName()}}
+	}
+	next := *s.current
+	next.Labels = maps.Clone(next.Labels)
+	if next.Spec.Evidence != nil {
+		next.Spec.Evidence = new(*next.Spec.Evidence)
+	}
+	return &next
+}
+
+// setEvidence replaces the fields of next that describe the entries.
+func (s *step) setEvidence(next *candorv1alpha1.Finding, entries findings.Evidence) {
+	if s.Signal != nil {
+		next.Spec = findings.WebhookSpec(s.ID, entries.MaxRank, s.Signal.Received.Summary)
+		return
+	}
+	report := *s.Report
+	report.Artifact = s.chooseArtifact(entries)
+	next.Spec = findings.Spec(s.Type, s.ID, report, entries)
+	next.Spec.Replaces, next.Spec.Tracking = s.spec.Replaces, s.spec.Tracking
+	findings.KeepFingerprint(s.current, &next.Spec)
+	if s.current == nil {
+		replaces, err := s.Lookup.Replaces()
+		s.lookedUp(err)
+		next.Spec.Replaces = replaces
+	}
+	if s.spec.History != nil {
+		return
+	}
+	if continued := s.stored(); continued != nil {
+		next.Spec.Tracking = continued.Spec.Tracking
+	}
+}
+
+// chooseArtifact returns the image that the evidence names. That stays the previous one for as long as it is known to run.
+func (s *step) chooseArtifact(entries findings.Evidence) candorv1alpha1.Artifact {
+	stored := s.spec.Evidence
+	isPreviousRunning := stored != nil && s.isPending() && s.gap != nil && s.gap.IsStillRunning
+	switch {
+	case !isPreviousRunning:
+		return s.Report.Artifact
+	case s.Report.Artifact.Repository != stored.Artifact.Repository && !entries.Matches(stored):
+		return candorv1alpha1.Artifact{} // the entries come from two repositories
+	default:
+		return stored.Artifact
+	}
+}
+
+// setSuppressed records the effect of the Suppressions in next's evidence, and the exploit data of the remaining entries. It returns the time
+// when the first of these Suppressions expires, or the zero time.
+func (s *step) setSuppressed(next *candorv1alpha1.Finding, v verdict, result suppression.EntryResult) time.Time {
+	// The recorded result also covers entries that are unknown now. It stays until one of its Suppressions ends.
+	if v.action == keepEvidence && s.Signal == nil && s.hasUnlistedEntries() {
+		if stillApply, expiration := suppression.StillApply(s.Rules, next, s.Now); stillApply {
+			return expiration
+		}
+	}
+	evidence := next.Spec.Evidence
+	evidence.Suppressed, evidence.SuppressedBy, evidence.UnsuppressedSeverity = int32(result.Suppressed), result.Names, ""
+	if result.Suppressed > 0 && len(result.Remaining) > 0 {
+		evidence.UnsuppressedSeverity = s.Filter.Select(result.Remaining).MaxRank.Severity()
+	}
+	exploits.SetEvidence(evidence, result.Remaining)
+	return result.NextExpiration
+}
+
+// setUpgradePlan sets the plan for the unsuppressed entries. next's evidence must already reflect the Suppressions.
+func (s *step) setUpgradePlan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed []findings.Entry) {
+	if s.Report == nil {
+		return
+	}
+	// A verdict that keeps the evidence may know only some of the entries, so only a Suppression is a reason to replace the plan.
+	if v.action == keepEvidence {
+		stored := s.spec.Evidence
+		if stored.Suppressed == next.Evidence.Suppressed && slices.Equal(stored.SuppressedBy, next.Evidence.SuppressedBy) {
+			return
+		}
+	}
+	in := upgrade.Inputs{Entries: unsuppressed, Evidence: next.Evidence}
+	if next.Evidence.Artifact == s.Report.Artifact {
+		in.EndOfLifeOS = s.Report.EndOfLifeOS
+	} else if s.spec.UpgradePlan != nil { // the Finding names an older image that is still running
+		in.EndOfLifeOS = s.spec.UpgradePlan.EndOfLifeOS
+	}
+	if v.isUnproven {
+		in.Entries = withEcosystems(in.Entries, s.reported)
+	}
+	next.UpgradePlan = upgrade.Update(s.spec.UpgradePlan, in)
+}
+
+// withEcosystems returns a copy of entries. Entries that were read from a Finding have no ecosystem, so they take that of a reported package
+// with the same name.
+func withEcosystems(entries, reported []findings.Entry) []findings.Entry {
+	ecosystems := map[string]findings.Ecosystem{}
+	for _, e := range reported {
+		ecosystems[e.Package] = e.Ecosystem
+	}
+	entries = slices.Clone(entries)
+	for i, e := range entries {
+		if e.Ecosystem == findings.EcosystemUnknown {
+			entries[i].Ecosystem = ecosystems[e.Package]
+		}
+	}
+	return entries
+}
