@@ -1,0 +1,223 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+// Package coverage determines which running containers a vulnerability scanner has reported on. The manager and the kubectl plugin both
+// use it, so they agree about what is not scanned.
+package coverage
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/reader"
+)
+
+// Provider is the provider of the Findings about containers that are not covered.
+const Provider = "coverage"
+
+// MaxAge is the age up to which a report covers a container.
+const MaxAge = 7 * 24 * time.Hour
+
+// Cause is the reason why a container is not covered. Findings store it as the ID of their entry.
+type Cause string
+
+// Causes.
+const (
+	NeverScanned   Cause = "NeverScanned"
+	Injected       Cause = "InjectedContainer"
+	ReportInvalid  Cause = "ReportInvalid"
+	OtherImage     Cause = "OtherImageRunning"
+	ReportOutdated Cause = "ReportOutdated"
+)
+
+// causes is sorted by the distance from being covered, farthest first.
+var causes = []Cause{NeverScanned, Injected, ReportInvalid, OtherImage, ReportOutdated, ""}
+
+var descriptions = map[Cause]string{
+	NeverScanned: "The container has no vulnerability report. Check that the scanner covers the namespace and can pull the image.",
+	Injected: "The container is not in the pod template, so the scanner does not report on it. " +
+		"Scan its image separately, or add the container to the template.",
+	ReportInvalid:  "The vulnerability report is invalid or was omitted. See status.omitted in the policy.",
+	OtherImage:     "A pod runs another image than the scanned one. Restart the pod, or deploy the image by digest.",
+	ReportOutdated: "The vulnerability report is more than 7 days old. Check that the scanner is running.",
+}
+
+// Describe returns the cause and its remedy. The text names no pod, so a rollout does not change it.
+func (c Cause) Describe() string { return descriptions[c] }
+
+func (c Cause) isWorseThan(other Cause) bool {
+	return slices.Index(causes, c) < slices.Index(causes, other)
+}
+
+// Container is a container of a workload. It counts once, however many pods run it.
+type Container struct {
+	Namespace string `json:"namespace"`
+	Kind      string `json:"kind"`
+	Name      string `json:"name"`
+	Container string `json:"container"`
+	// Image is the image of a pod that has the Cause.
+	Image string `json:"image"`
+	// Cause is empty if the container is covered in all pods.
+	Cause Cause `json:"cause,omitempty"`
+	// Since is the creation time of the oldest pod that has the Cause.
+	Since time.Time `json:"-"`
+}
+
+// Identity returns the identity of a provider's Finding about the container.
+func (c Container) Identity(provider string) findings.Identity {
+	return findings.Identity{Provider: provider, Namespace: c.Namespace, Kind: c.Kind, Name: c.Name, Container: c.Container}
+}
+
+// Checker checks pods in any number of pages. It keeps one Container for each container of a workload, and no pods.
+type Checker struct {
+	Cluster reader.Cluster
+	// Types lists the types of vulnerability reports. A report of any of them covers a container.
+	Types findings.ReportTypes
+	Now   time.Time
+
+	containers map[findings.Identity]Container
+}
+
+// Add checks the containers and init containers of the pods that have neither finished nor been deleted.
+func (c *Checker) Add(ctx context.Context, pods []corev1.Pod) error {
+	if c.containers == nil {
+		c.containers = map[findings.Identity]Container{}
+	}
+	views := map[findings.Identity]reader.View{}
+	for i := range pods {
+		pod := &pods[i]
+		if pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed {
+			continue
+		}
+		workload, err := c.findWorkload(ctx, pod)
+		if err != nil {
+			return err
+		}
+		for _, spec := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+			container := Container{pod.Namespace, workload.Kind, workload.Name, spec.Name, spec.Image, NeverScanned, pod.CreationTimestamp.Time}
+			if container.Cause, err = c.check(ctx, pod, container, views); err != nil {
+				return err
+			}
+			c.keepWorst(container)
+		}
+	}
+	return nil
+}
+
+// Containers returns the containers of all pods so far, sorted by namespace, workload and name.
+func (c *Checker) Containers() []Container {
+	return slices.SortedFunc(maps.Values(c.containers), func(a, b Container) int {
+		return cmp.Or(
+			cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Container, b.Container))
+	})
+}
+
+func (c *Checker) keepWorst(container Container) {
+	id := container.Identity("")
+	known, isKnown := c.containers[id]
+	isOlder := container.Cause == known.Cause && container.Since.Before(known.Since)
+	if !isKnown || isOlder || container.Cause.isWorseThan(known.Cause) {
+		c.containers[id] = container
+	}
+}
+
+// findWorkload returns the pod itself if it has no controller or has outlived it.
+func (c *Checker) findWorkload(ctx context.Context, pod *corev1.Pod) (reader.Ref, error) {
+	if controller := reader.ControllerOf(pod); controller != (reader.Ref{}) {
+		workload, exists, err := reader.Reader{Cluster: c.Cluster}.Resolve(ctx, pod.Namespace, controller)
+		if exists || err != nil {
+			return workload, err
+		}
+	}
+	return reader.Ref{Kind: reader.PodKind, Name: pod.Name}, nil
+}
+
+// check returns the best result of all report types for a container in one pod.
+func (c *Checker) check(ctx context.Context, pod *corev1.Pod, container Container, views map[findings.Identity]reader.View) (Cause, error) {
+	best := NeverScanned
+	for _, reportType := range c.Types {
+		id := container.Identity(reportType.Provider)
+		if _, isRead := views[id]; !isRead {
+			view, err := reader.Reader{Cluster: c.Cluster}.Read(ctx, reportType, id)
+			if err != nil {
+				return "", err
+			}
+			views[id] = view
+		}
+		cause := c.compare(reportType, views[id], pod, id.Container)
+		if cause == NeverScanned {
+			var err error
+			if cause, err = c.explainMissingReport(ctx, reportType, pod, id); err != nil {
+				return "", err
+			}
+		}
+		if best.isWorseThan(cause) {
+			best = cause
+		}
+	}
+	return best, nil
+}
+
+// compare checks a container in one pod against the usable reports about its workload.
+func (c *Checker) compare(reportType findings.ReportType, view reader.View, pod *corev1.Pod, container string) Cause {
+	if view.Report == nil {
+		return NeverScanned
+	}
+	controller := reader.ControllerOf(pod)
+	if gap := view.CheckPods(reportType, []corev1.Pod{*pod}, candorv1alpha1.Artifact{}, true); gap != nil {
+		if gap.IsUnscanned || slices.Contains(view.Unreported(), controller) {
+			return NeverScanned
+		}
+		return OtherImage
+	}
+	digest, reports := reader.RunningDigest(pod, container), view.Reports()
+	reports = prefer(reports, func(r findings.Report) bool { return digest != "" && r.Artifact.Digest == digest })
+	reports = prefer(reports, func(r findings.Report) bool { return !r.IsPartial })
+	switch latest := slices.MaxFunc(reports, func(a, b findings.Report) int { return a.Updated.Compare(b.Updated) }); {
+	case latest.IsPartial:
+		return ReportInvalid
+	case !latest.Updated.IsZero() && c.Now.Sub(latest.Updated) > MaxAge:
+		return ReportOutdated
+	default:
+		return ""
+	}
+}
+
+// prefer returns the matching reports, or all reports if none matches.
+func prefer(reports []findings.Report, matches func(findings.Report) bool) []findings.Report {
+	if !slices.ContainsFunc(reports, matches) {
+		return reports
+	}
+	return slices.DeleteFunc(slices.Clone(reports), func(r findings.Report) bool { return !matches(r) })
+}
+
+func (c *Checker) explainMissingReport(
+	ctx context.Context, reportType findings.ReportType, pod *corev1.Pod, id findings.Identity,
+) (Cause, error) {
+	workload := reader.Ref{Kind: id.Kind, Name: id.Name}
+	controller := cmp.Or(reader.ControllerOf(pod), workload)
+	for _, resource := range []reader.Ref{controller, workload, {Kind: reader.PodKind, Name: pod.Name}} {
+		reports, err := c.Cluster.Reports(ctx, reportType, id.Namespace, resource)
+		if err != nil {
+			return "", err
+		}
+		if slices.ContainsFunc(reports, func(r findings.Report) bool { return r.IsPartial && r.Subject.Container == id.Container }) {
+			return ReportInvalid, nil
+		}
+	}
+	if workload.Kind == reader.PodKind {
+		return NeverScanned, nil
+	}
+	isInjected, err := c.Cluster.LacksContainer(ctx, id.Namespace, controller, id.Container)
+	if isInjected {
+		return Injected, err
+	}
+	return NeverScanned, err
+}
