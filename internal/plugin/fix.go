@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -87,15 +86,11 @@ func loadPlanner(ctx context.Context, l *loader, now time.Time) (*triage.Planner
 
 // fillPlanner adds the workloads and the reports to a planner. It returns warnings about the resources that it cannot read.
 func fillPlanner(ctx context.Context, l *loader, planner *triage.Planner) ([]string, error) {
-	s := &clusterSearch{loader: l, search: planner.Workloads}
+	s := &clusterSearch{loader: l, search: planner.Search}
 	if err := s.addWorkloads(ctx); err != nil {
 		return nil, err
 	}
-	if err := l.visit(ctx, planner.ReportType.Kind, planner.AddReport); meta.IsNoMatchError(err) {
-		s.warnings = append(s.warnings, fmt.Sprintf("The %s CRD is not installed.", planner.ReportType.CRD))
-	} else {
-		s.recordFailure(planner.ReportType.CRD, err)
-	}
+	s.addReports(ctx)
 	if len(s.forbidden) > 0 {
 		s.warnings = append(s.warnings, fmt.Sprintf(
 			"You do not have permission to list %s in %s.", joinWithOr(s.forbidden), describeNamespace(l.namespace)))

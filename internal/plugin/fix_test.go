@@ -5,6 +5,7 @@ package plugin
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -156,4 +157,20 @@ index.docker.io/exploited:1              1           1         1           0    
 index.docker.io/shared:1                 3           3         0           3          0      0         team-a/shared-a
 index.docker.io/single:1 (end of life)   1           2         0           2          0      1         team-a/single
 `))
+}
+
+func TestFindingsWhoseReportsAreNotReadAreNamed(t *testing.T) {
+	n, f := newScannedNamespace(t), new(newFinding("web", "HIGH"))
+	f.Spec.Source.Provider = "rhacs"
+	n.store("Finding", f.Name, f)
+	l, namesProvider := &loader{client: &n.storedResources}, ContainElement(ContainSubstring("reports of the rhacs provider"))
+	planner, _, err := loadPlanner(t.Context(), l, noon)
+	n.Expect(err).NotTo(HaveOccurred())
+
+	_, images, imagesErr := rankImages(t.Context(), l, noon)
+	_, statements, statementsErr := planner.Assess(t.Context(), []candorv1alpha1.Finding{*f})
+	_, decisions, decisionsErr := planner.ListDecisions(t.Context(), f)
+	plan, planErr := n.plan(f)
+	n.Expect(errors.Join(imagesErr, statementsErr, decisionsErr, planErr)).To(Succeed())
+	n.Expect([][]string{images, statements, decisions, plan.Warnings}).To(HaveEach(namesProvider))
 }

@@ -35,7 +35,7 @@ type Decision struct {
 
 // ListDecisions returns the rules that suppress each of a Finding's vulnerabilities, and the reasons why the result may be incomplete.
 func (p *Planner) ListDecisions(ctx context.Context, f *candorv1alpha1.Finding) ([]Decision, []string, error) {
-	if f.Spec.Source.Provider != p.ReportType.Provider || f.Spec.Evidence == nil {
+	if !HasPackages(f) {
 		return nil, nil, fmt.Errorf(
 			"the Finding %[1]s has no vulnerabilities in packages; to see its Suppressions, run: kubectl candor why %[1]s", f.Name)
 	}
@@ -93,7 +93,7 @@ type installedPackage struct {
 	ecosystem             findings.Ecosystem
 }
 
-func (p *Planner) addPackageURLs(report *unstructured.Unstructured) {
+func (s *Search) addPackageURLs(report *unstructured.Unstructured) {
 	digest, _, _ := unstructured.NestedString(report.Object, "report", "artifact", "digest")
 	value, _, _ := unstructured.NestedFieldNoCopy(report.Object, "report", "vulnerabilities")
 	items, _ := value.([]any)
@@ -102,7 +102,7 @@ func (p *Planner) addPackageURLs(report *unstructured.Unstructured) {
 		name, _ := fields["resource"].(string)
 		version, _ := fields["installedVersion"].(string)
 		if purl, _ := fields["packagePURL"].(string); purl != "" {
-			p.packageURLs[installedPackage{digest, name, version, findings.EcosystemOf(purl)}] = purl
+			s.packageURLs[installedPackage{digest, name, version, findings.EcosystemOf(purl)}] = purl
 		}
 	}
 }
@@ -127,7 +127,7 @@ func (p *Planner) Assess(ctx context.Context, findings []candorv1alpha1.Finding)
 	combined, warnings := map[assessed]assessment{}, []string{}
 	for i := range findings {
 		f := &findings[i]
-		if f.Spec.Source.Provider != p.ReportType.Provider || f.Spec.Evidence == nil || !verify.IsOpen(outcomeOf(f)) {
+		if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) {
 			continue
 		}
 		view, gaps, err := p.read(ctx, f)
@@ -155,7 +155,7 @@ func (p *Planner) Assess(ctx context.Context, findings []candorv1alpha1.Finding)
 		}
 		result := vex.Assessment{
 			Image: candorv1alpha1.Artifact{Repository: key.repository, Digest: key.digest}, VulnerabilityID: key.id,
-			PackageURL: vex.TrimPackageURL(p.packageURLs[key.installedPackage]), Status: statusOf(a.rule),
+			PackageURL: vex.TrimPackageURL(p.Search.packageURLs[key.installedPackage]), Status: statusOf(a.rule),
 			Justification: string(a.rule.Spec.Justification), Reason: a.rule.Spec.Reason,
 		}
 		subject := fmt.Sprintf("%s in package %s of image %s", key.id, key.name, key.repository)

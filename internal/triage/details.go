@@ -28,7 +28,7 @@ type Detail struct {
 func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record) ([]Detail, error) {
 	entries := findings.StoredEntries(cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Top)
 	isOpen := verify.IsOpen(outcomeOf(f))
-	if isOpen && f.Spec.Source.Provider == p.ReportType.Provider {
+	if isOpen && HasPackages(f) {
 		view, _, err := p.read(ctx, f)
 		if err != nil {
 			return nil, err

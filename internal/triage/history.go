@@ -19,7 +19,6 @@ import (
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/notify"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -116,14 +115,18 @@ func (h *History) exploitedStep() Step {
 	if reason := DescribeMissingExploitData(h.OperatingPolicy); reason != "" {
 		return Step{"Exploited", unknown, reason}
 	}
-	if !verify.IsOpen(h.Finding.Status.VerificationOutcome) || provider.ClassOf(h.Finding.Spec.Source.Provider) != findings.ClassVulnerability {
-		return Step{"Exploited", unknown, "Only open Findings from the trivy provider are checked against each new KEV catalog."}
+	if !verify.IsOpen(h.Finding.Status.VerificationOutcome) {
+		return Step{"Exploited", unknown, "Only open Findings are checked against each new KEV catalog."}
+	}
+	if reportType := reportTypeOf(h.Finding); !reportType.CanContainCVEs() {
+		return Step{"Exploited", unknown, fmt.Sprintf(
+			"Findings from the %s provider are not checked against each new KEV catalog.", h.Finding.Spec.Source.Provider)}
 	}
 	if evidence := h.Finding.Spec.Evidence; evidence != nil && evidence.Suppressed > 0 {
 		return Step{"Exploited", unknown, "None of the unsuppressed entries have known exploits."}
 	}
 	if evidence := h.Finding.Spec.Evidence; evidence != nil {
-		// Trivy reports the vulnerabilities of some distributions, such as SUSE, by advisory ID.
+		// Scanners report the vulnerabilities of some distributions, such as SUSE, by advisory ID.
 		for _, entry := range evidence.Top {
 			if !strings.HasPrefix(entry.ID, "CVE-") {
 				reason := fmt.Sprintf("The KEV catalog lists only CVE IDs, so it does not cover entries such as %s.", entry.ID)

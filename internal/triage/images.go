@@ -54,7 +54,7 @@ func (p *Planner) RankImages(ctx context.Context, findings []candorv1alpha1.Find
 	uses := map[candorv1alpha1.Artifact]*imageUse{}
 	for i := range findings {
 		f := &findings[i]
-		if f.Spec.Source.Provider != p.ReportType.Provider || f.Spec.Evidence == nil || !verify.IsOpen(outcomeOf(f)) || p.isSuppressed(f) {
+		if !HasPackages(f) || !verify.IsOpen(outcomeOf(f)) || p.isSuppressed(f) {
 			continue
 		}
 		view, gaps, err := p.read(ctx, f)

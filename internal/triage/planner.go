@@ -11,50 +11,48 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/policy"
-	"github.com/candor-dev/candor/internal/findings/provider/trivy"
+	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
-// Planner computes upgrade plans from the reports, because a Finding holds only some of its entries. Add the workloads and the reports
-// in any order before calling Plan or RankImages.
+// Planner computes upgrade plans from the reports, because a Finding holds only some of its entries.
 type Planner struct {
-	// Workloads takes the workloads and pods. Do not add reports to it.
-	Workloads *Search
-	// ReportType is the type of the reports that name packages and versions.
-	ReportType findings.ReportType
+	// Search holds the workloads and the reports. Fill it before calling the Planner's methods.
+	Search *Search
 
 	policies policy.Set
 	rules    RuleSet
-	// packageURLs holds the package URLs in the reports, which entries omit.
-	packageURLs map[installedPackage]string
-	now         time.Time
+	now      time.Time
 }
 
 // NewPlanner returns a Planner for Findings in the namespaces of the policies.
 func NewPlanner(policies policy.Set, rules RuleSet, now time.Time) *Planner {
-	p := &Planner{
-		Workloads: NewSearch(""), ReportType: trivy.Vulnerabilities(), now: now,
-		policies: policies, rules: rules, packageURLs: map[installedPackage]string{},
-	}
-	return p
+	return &Planner{Search: NewSearch(""), policies: policies, rules: rules, now: now}
 }
 
-// AddReport adds a report of p.ReportType.
-func (p *Planner) AddReport(object *unstructured.Unstructured) {
-	p.addPackageURLs(object)
-	reports, _ := p.ReportType.Read(object) // the reader returns a Gap for an invalid report
-	for _, report := range reports {
-		p.Workloads.inventory.addReport(p.ReportType.Provider, report)
-	}
+var reportTypes = provider.ReportTypes()
+
+// reportTypeOf returns the zero ReportType for a Finding that has no reports.
+func reportTypeOf(f *candorv1alpha1.Finding) findings.ReportType {
+	reportType, _ := reportTypes.ByProvider(f.Spec.Source.Provider)
+	return reportType
+}
+
+// HasPackages reports whether a Finding lists vulnerabilities in packages.
+func HasPackages(f *candorv1alpha1.Finding) bool {
+	return reportTypeOf(f).Class == findings.ClassVulnerability && f.Spec.Evidence != nil
+}
+
+// isSearched reports whether the plugin reads a type of report. Most users cannot read cluster-scoped reports or a tool's API.
+func isSearched(t findings.ReportType) bool {
+	return t.CanContainCVEs() && t.Fetch == nil && !t.IsClusterScoped()
 }
 
 // FindingPlan is the complete upgrade plan for a Finding.
@@ -77,9 +75,9 @@ type FindingPlan struct {
 
 // Plan returns the plan for an open or stale Finding with vulnerabilities in packages. It returns an error for other Findings.
 func (p *Planner) Plan(ctx context.Context, f *candorv1alpha1.Finding) (FindingPlan, error) {
-	if f.Spec.Source.Provider != p.ReportType.Provider || f.Spec.Evidence == nil {
-		return FindingPlan{}, fmt.Errorf("the Finding %s has no package versions; only Findings from the %s provider have an upgrade plan",
-			f.Name, p.ReportType.Provider)
+	if !HasPackages(f) {
+		return FindingPlan{}, fmt.Errorf("the Finding %s has no package versions; only Findings from a vulnerability scanner have an upgrade plan",
+			f.Name)
 	}
 	if outcome := outcomeOf(f); !verify.IsOpen(outcome) && outcome != candorv1alpha1.OutcomeStale {
 		return FindingPlan{}, fmt.Errorf(
@@ -118,12 +116,17 @@ func (p *Planner) isSuppressed(f *candorv1alpha1.Finding) bool {
 
 // read returns the reports for f, and the reasons why they may lack some of its entries.
 func (p *Planner) read(ctx context.Context, f *candorv1alpha1.Finding) (view reader.View, warnings []string, err error) {
-	if view, err = (reader.Reader{Cluster: p.Workloads.inventory}).Read(ctx, p.ReportType, findings.IdentityOf(f)); err != nil {
+	reportType := reportTypeOf(f)
+	if !isSearched(reportType) {
+		return view, []string{fmt.Sprintf(
+			"The plugin cannot read the reports of the %s provider. For the stored entries, see spec.evidence.", reportType.Provider)}, nil
+	}
+	if view, err = (reader.Reader{Cluster: p.Search.inventory}).Read(ctx, reportType, findings.IdentityOf(f)); err != nil {
 		return view, nil, err
 	}
 	switch {
 	case view.Report == nil:
-		warnings = append(warnings, fmt.Sprintf("No usable %s was found.", p.ReportType.Kind.Kind))
+		warnings = append(warnings, fmt.Sprintf("No usable %s was found.", reportType.Kind.Kind))
 	case view.Gap != nil:
 		warnings = append(warnings, view.Gap.Message)
 	case f.Spec.ObservedReason != "":
@@ -151,7 +154,7 @@ func (p *Planner) applyPolicies(f *candorv1alpha1.Finding, report findings.Repor
 	entries := slices.Clone(report.Entries)
 	exploits.Data{}.AnnotateEntries(entries, f.Spec.Evidence)
 	policies := p.policies.For(findings.IdentityOf(f))
-	filter, isSelected := policy.FilterFor(policies, p.ReportType.Provider)
+	filter, isSelected := policy.FilterFor(policies, f.Spec.Source.Provider)
 	if stored := policy.ParseSelection(f.Spec.Selection); stored != nil && len(policy.UnreadClusterNames(policies, f)) > 0 {
 		filter, isSelected = *stored, true
 	}

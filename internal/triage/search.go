@@ -37,18 +37,17 @@ type Occurrence struct {
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 }
 
-// SearchedReportTypes returns the types of namespaced reports that can contain vulnerabilities. Most users cannot read cluster-scoped
-// reports or a tool's API, so the Findings of those providers are searched instead.
+// SearchedReportTypes returns the types of reports that the plugin reads. For other providers, the Findings are searched instead.
 func SearchedReportTypes() findings.ReportTypes {
-	return slices.DeleteFunc(provider.ReportTypes().Watched(), func(t findings.ReportType) bool {
-		return !t.CanContainCVEs() || t.IsClusterScoped()
-	})
+	return slices.DeleteFunc(provider.ReportTypes(), func(t findings.ReportType) bool { return !isSearched(t) })
 }
 
 // Search finds the workloads that have one vulnerability. Add all resources in any order, and then call Run once.
 type Search struct {
 	id        string
 	inventory *inventory
+	// packageURLs holds the package URLs in the reports, which entries omit.
+	packageURLs map[installedPackage]string
 	// pods holds the running pods of each workload.
 	pods map[key][]corev1.Pod
 	// covered holds the identities whose reports describe everything that is running.
@@ -60,11 +59,12 @@ type Search struct {
 	unreadable, inconclusive []string
 }
 
-// NewSearch returns a Search for a vulnerability ID in any spelling that findings.SameID accepts.
+// NewSearch returns a Search for a vulnerability ID in any spelling that findings.SameID accepts. Without an ID, it keeps all
+// entries.
 func NewSearch(id string) *Search {
 	return &Search{
 		id: id, inventory: newInventory(), pods: map[key][]corev1.Pod{}, covered: sets.New[findings.Identity](),
-		occurrences: []Occurrence{}, gaps: map[findings.Identity]string{},
+		occurrences: []Occurrence{}, gaps: map[findings.Identity]string{}, packageURLs: map[installedPackage]string{},
 	}
 }
 
@@ -79,6 +79,7 @@ func (s *Search) MarkUnlisted(kind string) { s.inventory.unlisted.Insert(kind) }
 
 // AddReport adds a report of one of the SearchedReportTypes. The valid entries of a partly invalid report are searched too.
 func (s *Search) AddReport(reportType findings.ReportType, object *unstructured.Unstructured) {
+	s.addPackageURLs(object)
 	reports, drop := reportType.Read(object)
 	switch {
 	case drop == nil || drop.Reason == findings.DropOwnReport:
@@ -88,7 +89,7 @@ func (s *Search) AddReport(reportType findings.ReportType, object *unstructured.
 		s.unreadable = append(s.unreadable, fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail))
 	}
 	for _, report := range reports {
-		if !report.IsPartial { // to the reader, a partial report without entries is unusable
+		if !report.IsPartial && s.id != "" { // to the reader, a partial report without entries is unusable
 			report.Entries = s.filter(report.Entries)
 		}
 		s.inventory.addReport(reportType.Provider, report)

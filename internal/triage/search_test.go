@@ -74,10 +74,8 @@ func newFindingWithEntry(provider string, total int32, id string, changes ...fin
 // unlisted is a kind that the user cannot list.
 type unlisted string
 
-func search(t *testing.T, id string, resources ...any) (found, warnings []string) {
-	t.Helper()
-	s := NewSearch(id)
-	var list []candorv1alpha1.Finding
+// fill adds the resources to a Search, and returns the Findings among them.
+func fill(s *Search, resources []any) (list []candorv1alpha1.Finding) {
 	for _, resource := range resources {
 		switch r := resource.(type) {
 		case unlisted:
@@ -95,7 +93,13 @@ func search(t *testing.T, id string, resources ...any) (found, warnings []string
 			}
 		}
 	}
-	occurrences, warnings, err := s.Run(t.Context(), list)
+	return list
+}
+
+func search(t *testing.T, id string, resources ...any) (found, warnings []string) {
+	t.Helper()
+	s := NewSearch(id)
+	occurrences, warnings, err := s.Run(t.Context(), fill(s, resources))
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for _, o := range occurrences {
 		found = append(found, strings.TrimSpace(strings.Join([]string{o.Workload, o.Container, o.Package, o.Installed}, " ")))
