@@ -26,6 +26,9 @@ type Group struct {
 	Packages         []string `json:"packages"`
 	Ecosystem        string   `json:"ecosystem,omitempty"`
 	InstalledVersion string   `json:"installedVersion,omitempty"`
+	// Part is "os" or "application", and Files lists the paths of an application's package. Both are empty if the report lacks them.
+	Part  string   `json:"part,omitempty"`
+	Files []string `json:"files,omitempty"`
 	// Severity is the highest severity of the vulnerabilities.
 	Severity string `json:"severity"`
 	// IDs is sorted and has no duplicates. Exploited holds those IDs that have known exploits.
@@ -112,16 +115,22 @@ type packageKey struct {
 // newGroup summarizes the entries of an installedPackage. It does not set Packages.
 func newGroup(entries []findings.Entry) Group {
 	rank, exploited := findings.Unknown, []findings.Entry{}
+	var part findings.Part
+	var files []string
 	for _, e := range entries {
-		rank = max(rank, e.Rank)
+		rank, part = max(rank, e.Rank), max(part, e.Part)
+		if e.File != "" {
+			files = append(files, strings.Split(e.File, ", ")...)
+		}
 		if e.Exploit != nil {
 			exploited = append(exploited, e)
 		}
 	}
+	slices.Sort(files)
 	id := func(e findings.Entry) string { return e.ID }
 	return Group{
 		Ecosystem: entries[0].Ecosystem.String(), InstalledVersion: entries[0].Installed, Severity: rank.String(),
-		IDs: distinct(entries, id), Exploited: distinct(exploited, id),
+		IDs: distinct(entries, id), Exploited: distinct(exploited, id), Part: part.String(), Files: slices.Compact(files),
 	}
 }
 
