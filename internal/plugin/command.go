@@ -7,6 +7,7 @@ package plugin
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -16,6 +17,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/clock"
@@ -37,6 +39,8 @@ type options struct {
 	clock         clock.PassiveClock
 	allNamespaces bool
 	output        string
+	// selector is the value of --selector.
+	selector string
 }
 
 // NewCommand returns the `kubectl candor` command.
@@ -55,19 +59,54 @@ func NewCommand(version string) *cobra.Command {
 	clientcmd.BindOverrideFlags(overrides, flags, clientcmd.RecommendedConfigOverrideFlags(""))
 	flags.VisitAll(func(f *pflag.Flag) { f.Hidden = !slices.Contains(commonFlags, f.Name) })
 	root.AddCommand(o.newTopCommand(), o.newNewCommand(), o.newCVECommand(), o.newWhyCommand(), o.newSuppressCommand())
-	root.AddCommand(o.newFixCommand(), o.newImagesCommand())
+	root.AddCommand(o.newFixCommand(), o.newImagesCommand(), o.newCoverageCommand())
 	root.AddCommand(o.newSuppressionsCommand(), o.newImportCommand(), o.newExportCommand(), o.newUICommand())
+	root.AddCommand(&cobra.Command{
+		Use: "version", Short: "Show the version of the plugin", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
+		Run: func(cmd *cobra.Command, _ []string) {
+			fmt.Fprintln(cmd.OutOrStdout(), "kubectl candor version", version)
+		},
+	})
+	_ = root.RegisterFlagCompletionFunc("context", o.completeContext)
+	_ = root.RegisterFlagCompletionFunc("namespace", o.completeNamespace)
 	return root
 }
 
 func (o *options) addOutputFlag(cmd *cobra.Command, formats ...string) {
 	cmd.Flags().StringVarP(&o.output, "output", "o", "", "Output format: "+joinWithOr(formats))
-	cmd.PreRunE = func(*cobra.Command, []string) error {
+	_ = cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp))
+	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
 		if o.output != "" && !slices.Contains(formats, o.output) {
 			return fmt.Errorf("--output=%s: must be %s", o.output, joinWithOr(formats))
 		}
+		switch o.output {
+		case "":
+			cmd.SetOut(fitTerminal(cmd.OutOrStdout()))
+		case "wide":
+			o.output = ""
+		}
 		return nil
 	}
+}
+
+// addContextsFlag replaces --context with a flag that can be repeated.
+func (o *options) addContextsFlag(cmd *cobra.Command, contexts *[]string, usage string) {
+	cmd.Flags().StringArrayVar(contexts, "context", nil, usage)
+	_ = cmd.RegisterFlagCompletionFunc("context", o.completeContext)
+}
+
+func (o *options) addSelectorFlag(cmd *cobra.Command) {
+	cmd.Flags().StringVarP(&o.selector, "selector", "l", "", "Label selector for the Findings, such as key=value")
+}
+
+// newLoader connects to the cluster.
+func (o *options) newLoader() (*loader, error) {
+	selector, err := labels.Parse(o.selector)
+	if err != nil {
+		return nil, fmt.Errorf("--selector=%s: %w", o.selector, err)
+	}
+	c, namespace, err := o.connect()
+	return &loader{client: c, namespace: namespace, selector: selector}, err
 }
 
 func (o *options) addAllNamespacesFlag(cmd *cobra.Command) {
@@ -115,6 +154,25 @@ func (o *options) completeFinding(cmd *cobra.Command, args []string, prefix stri
 	}
 	return names, cobra.ShellCompDirectiveNoFileComp
 }
+
+func (o *options) completeContext(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+	config, _ := o.config.RawConfig()
+	return slices.Sorted(maps.Keys(config.Contexts)), cobra.ShellCompDirectiveNoFileComp
+}
+
+func (o *options) completeNamespace(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
+	var all map[string]labels.Set
+	if c, _, err := o.connect(); err == nil {
+		all, _ = loadNamespaceLabels(cmd.Context(), &loader{client: c}, "")
+	}
+	return slices.Sorted(maps.Keys(all)), cobra.ShellCompDirectiveNoFileComp
+}
+
+// ExitCode is the error of a command that has printed its result, and must end the process with this code.
+type ExitCode int
+
+// Error implements error.
+func (c ExitCode) Error() string { return fmt.Sprintf("exit code %d", int(c)) }
 
 // withHint returns an error that suggests a fix if err was caused by missing CRDs or permissions. Other errors are returned unchanged.
 func withHint(err error) error {

@@ -120,7 +120,13 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 		And(ContainSubstring(`"complete": false`), ContainSubstring(`"workload": "Deployment/web"`)))
 	g.Expect(run("cve", " ")).To(golden.Message(t, "cve with an empty ID"))
 	g.Expect(findLine(run("cve", xz, "-A"), "team-a")).To(HaveSuffix("1.0.1 3d ago"))
-	g.Expect(run("cve", "CVE-2", "-A")).To(MatchRegexp(`Already fixed:\n.*\nteam-a +Deployment/web +app +10d ago +3d ago\n$`))
+	g.Expect(run("cve", "CVE-2", "-A")).To(MatchRegexp(`Already fixed:\n.*\nteam-a +Deployment/web +app +10d ago +3d ago\n`))
+	g.Expect(run("search", "xz", "-A", "--exit-code")).To(HaveSuffix("exit code 2"))
+	g.Expect(run("cve", "zlib", "-n=typo", "--exit-code")).To(HaveSuffix("exit code 3"))
+	g.Expect(run("cve", "zlib", "-A", "--exit-code")).To(And(ContainSubstring("only packages that have"), Not(ContainSubstring("exit code"))))
+	g.Expect(run("top", "-A", "-l=team=other")).To(HavePrefix("No open"))
+	g.Expect(run("top", "-A", "-l=!team")).To(ContainSubstring("Deployment/web"))
+	g.Expect(run("version")).To(Equal("kubectl candor version test\n"))
 	g.Expect(run("cve", "CVE-2", "-A", "-o=json")).To(And(ContainSubstring(`"items": []`), ContainSubstring(`"fixedTime"`)))
 
 	g.Expect(findLine(run("new", "-A"), xz)).To(Equal(xz + " CRITICAL - New 3d ago team-a/Deployment/web"))
@@ -142,14 +148,14 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 	g.Expect(findLine(run("why", "finding.candor.dev/web", "-n=team-a", "--as=dev"), "Events")).To(golden.Message(t, "why without permission"))
 	g.Expect(findLine(run("why", "web", "-n=team-a"), "Fixed")).To(Equal("3d ago Fixed 1 CVE-2"))
 	g.Expect(run("why", "web", "-n=team-a", "-o=json")).To(And(ContainSubstring(`"change": "Fixed"`), ContainSubstring(`"dueFirst": []`)))
-	for _, name := range []string{"finding/web", "Finding/web", "findings.candor.dev/web"} {
+	for _, name := range []string{"finding/web", "Finding/web", "findings.candor.dev/web", "deployment/web", "team-a/web"} {
 		g.Expect(run("why", name, "-n=team-a")).To(HavePrefix("web ("), name)
 	}
-	g.Expect(run("fix", "deployment/web", "-n=team-a")).To(And(HavePrefix("error: "), ContainSubstring("kubectl get findings -n team-a")))
+	g.Expect(run("fix", "deployment/api", "-n=team-a")).To(And(HavePrefix("error: "), ContainSubstring("kubectl candor coverage -n team-a")))
 	g.Expect(run("why", "web")).To(golden.Message(t, "why in the wrong namespace"))
 	g.Expect(run("__complete", "why", "-n=team-a", "w")).To(HavePrefix("web\n"))
 
-	g.Expect(findLine(run("fix", "web", "-n=team-a"), "xz")).To(Equal("xz 1.0.0 1 CRITICAL 0 not compared: 1.0.1"))
+	g.Expect(findLine(run("fix", "web", "-n=team-a"), "xz")).To(Equal("xz 1.0.0 1 CRITICAL 0 not compared: 1.0.1 <unknown>"))
 	g.Expect(run("fix", "web", "-n=team-a", "-o=json")).To(And(ContainSubstring(xz), ContainSubstring(`"warnings": []`)))
 	g.Expect(run("fix", "web", "-n=team-a", "--as=dev")).To(And(HavePrefix("error: "), ContainSubstring("suppressions")))
 	g.Expect(run("images", "-A")).To(MatchRegexp(`library/nginx:1.27 +1 +1 +0 +1 +0 +0 +team-a/web\n$`))
@@ -158,11 +164,19 @@ func TestCommandsRunWithTheUsersPermissions(t *testing.T) {
 
 	suppress := []string{"suppress", "web", "-n=team-a", "--reason=accepted", "--until=90d"}
 	g.Expect(run("suppress", "web", "-n=team-a")).To(Equal(`error: required flag(s) "reason" not set`))
-	g.Expect(run(append(suppress, "--dry-run=client", "-o=yaml")...)).To(And(HavePrefix("apiVersion: candor.dev/v1alpha1\n"), Not(ContainSubstring("status"))))
+	g.Expect(run(append(suppress, "--dry-run=client", "-o=yaml")...)).To(And(ContainSubstring(".\napiVersion: candor.dev/v1alpha1\n"), Not(ContainSubstring("status"))))
 	g.Expect(maskDenial(run(append(suppress, "--as=dev")...))).To(golden.Message(t, "suppress without permission"))
 	var suppressions candorv1alpha1.SuppressionList
 	g.Expect(cluster.Client.List(ctx, &suppressions)).To(Succeed())
 	g.Expect(suppressions.Items).To(BeEmpty())
-	g.Expect(run(suppress...)).To(MatchRegexp(`^suppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
+	g.Expect(run(suppress...)).To(MatchRegexp(`^The Suppression hides 1 .*\nsuppression\.candor\.dev/web-[0-9a-f]{8} created\n$`))
 	g.Expect(regexp.MustCompile(`web-[0-9a-f]{8}`).ReplaceAllString(run(suppress...), "web-HASH")).To(golden.Message(t, "suppress twice"))
+
+	create(&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "default"}}, &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team-a", Name: "debug"},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "shell", Image: "busybox"}}},
+	})
+	g.Expect(run("top", "-A")).To(ContainSubstring("0 of 1 container is scanned. To list the others, run: kubectl candor coverage -A\n"))
+	g.Expect(findLine(run("coverage", "-A"), "debug")).To(Equal("team-a Pod/debug shell NeverScanned busybox"))
+	g.Expect(run("top", "-n=team-a", "--as=dev")).To(ContainSubstring("Coverage is unknown. You cannot list pods"))
 }

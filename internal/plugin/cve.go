@@ -14,58 +14,67 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/reader"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
+// Exit codes of the cve command with --exit-code. Errors have the code 1.
+const (
+	exitFound      ExitCode = 2
+	exitIncomplete ExitCode = 3
+)
+
+// maxDescribed is the maximum number of vulnerabilities that the cve command describes below its table.
+const maxDescribed = 5
+
 func (o *options) newCVECommand() *cobra.Command {
+	var contexts []string
+	var usesExitCode bool
 	cmd := &cobra.Command{
-		Use: "cve ID", Short: "Show which workloads are affected by a vulnerability", Args: cobra.ExactArgs(1),
-		ValidArgsFunction: cobra.NoFileCompletions,
-		Long: `Show which workloads are affected by a vulnerability, with the installed and fixed versions of each package.
+		Use: "cve (ID | PACKAGE | IMAGE | WORKLOAD)...", Aliases: []string{"search"}, ValidArgsFunction: cobra.NoFileCompletions,
+		Short: "Search the reports for a vulnerability, a package, an image or a workload",
+		Long: `Show the vulnerabilities that match an ID, or part of the name of a package, an image or a workload.
 
 The command searches the VulnerabilityReports, PolicyReports and Reports of all running revisions, including vulnerabilities that no
 SignalPolicy selects. It also searches open Findings, and prints a warning if the list may be incomplete.
 
 For vulnerabilities that a Finding records, the output shows when they were first seen and where they were fixed.`,
-		Example: "  kubectl candor cve CVE-2024-3094 -A",
+		Example: "  kubectl candor cve CVE-2024-3094 -A\n  kubectl candor search log4j-core -A --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			id := strings.TrimSpace(args[0])
-			if id == "" {
-				return errors.New("the ID is empty: specify a vulnerability, such as CVE-2024-3094")
+			text := strings.Join(args, ",")
+			if triage.ParseQuery(text).IsEmpty() {
+				return errors.New("the search is empty: specify an ID such as CVE-2024-3094, a package, an image or a workload")
 			}
-			c, namespace, err := o.connect()
+			sources, err := o.newSources(contexts)
 			if err != nil {
 				return err
 			}
-			result, err := searchCluster(cmd.Context(), &loader{client: c, namespace: namespace}, id)
+			result, err := searchClusters(cmd.Context(), sources, triage.ParseQuery(text), o.clock.Now())
 			if err != nil {
-				return withHint(err)
+				return err
 			}
 			printWarnings(cmd, incompleteList, result.Warnings)
 			printWarnings(cmd, incompleteHistory, result.HistoryGaps)
-			if o.output != "" {
-				return printJSON(cmd.OutOrStdout(), result)
-			}
-			if len(result.Items) == 0 {
-				cmd.PrintErrf("%s was not found in %s. %s\n",
-					id, describeNamespace(namespace), suggestNextStep(namespace, "Only scanned images are searched."))
-			} else if err := printOccurrences(cmd.OutOrStdout(), result.Items, o.clock.Now()); err != nil {
+			switch err := o.printSearch(cmd, result, text, sources); {
+			case err != nil || !usesExitCode:
 				return err
+			case len(result.Items) > 0:
+				return exitFound
+			case !result.IsComplete:
+				return exitIncomplete
+			default:
+				return nil
 			}
-			return printFixedOccurrences(cmd.OutOrStdout(), result.Fixed, o.clock.Now())
 		},
 	}
+	cmd.Flags().BoolVar(&usesExitCode, "exit-code", false,
+		"Exit with 2 if there is a match, and with 3 if there is none but the search is incomplete")
+	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to search several clusters.")
 	o.addAllNamespacesFlag(cmd)
-	o.addOutputFlag(cmd, "json")
+	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }
 
@@ -77,107 +86,135 @@ type searchResult struct {
 	Warnings   []string                 `json:"warnings"`
 	Fixed      []triage.FixedOccurrence `json:"fixed"`
 	// HistoryGaps lists the reasons why first-seen times or fixes may be missing.
-	HistoryGaps []string `json:"historyGaps"`
+	HistoryGaps     []string       `json:"historyGaps"`
+	Vulnerabilities []triage.Match `json:"vulnerabilities"`
+	Total           triage.Tally   `json:"total"`
+	Basis           triage.Basis   `json:"coverage"`
+
+	advisories map[string]triage.Advisory
 }
 
-// searchCluster searches all reports and Findings that the user can read.
-func searchCluster(ctx context.Context, l *loader, id string) (*searchResult, error) {
-	s := &clusterSearch{loader: l, search: triage.NewSearch(id)}
-	if err := s.addWorkloads(ctx); err != nil {
-		return nil, err
+// searchClusters searches all reports and Findings that the user can read. If one of several clusters fails, the result is incomplete.
+func searchClusters(ctx context.Context, sources []*source, q triage.Query, now time.Time) (*searchResult, error) {
+	r := &searchResult{
+		Items: []triage.Occurrence{}, Warnings: []string{}, Fixed: []triage.FixedOccurrence{}, HistoryGaps: []string{},
+		advisories: map[string]triage.Advisory{},
 	}
-	hasReports := s.addReports(ctx)
-	findings, err := list[candorv1alpha1.Finding](ctx, l)
-	if err != nil && !hasReports {
-		return nil, err
+	failures := 0
+	for _, s := range sources {
+		cluster := ""
+		if len(sources) > 1 {
+			cluster = s.context
+		}
+		err := r.add(ctx, &loader{client: s.client, namespace: s.namespace}, cluster, q, now)
+		if err == nil {
+			continue
+		}
+		if failures++; failures == len(sources) {
+			return nil, withHint(err)
+		}
+		text := fmt.Sprintf("Cluster %s could not be searched: %v.", cluster, withHint(err))
+		r.Warnings, r.Basis.Unknown = append(r.Warnings, text), append(r.Basis.Unknown, text)
 	}
-	s.recordFailure("findings."+candorv1alpha1.GroupVersion.Group, err)
-	occurrences, gaps, err := s.search.Run(ctx, findings)
+	r.IsComplete = len(r.Warnings) == 0
+	r.Vulnerabilities, r.Total = triage.ListMatches(r.Items, func(id string) triage.Advisory { return r.advisories[id] })
+	return r, nil
+}
+
+func (r *searchResult) add(ctx context.Context, l *loader, cluster string, q triage.Query, now time.Time) error {
+	list, findingsErr := listFindings(ctx, l, false)
+	q = q.WithRenamedIDs(list)
+	s, err := loadReports(ctx, l, triage.NewSearch(q))
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if len(s.forbidden) > 0 {
-		s.warnings = append(s.warnings, fmt.Sprintf(
-			"You do not have permission to list %s in %s.", joinWithOr(s.forbidden), describeNamespace(l.namespace)))
+	if findingsErr != nil && !s.hasReports {
+		return findingsErr
 	}
-	omissions := s.describeOmissions(ctx)
-	warnings := append([]string{}, slices.Concat(s.warnings, l.skipped, gaps, omissions)...)
-	fixed, historyGaps := s.search.AddHistory(occurrences, findings)
-	return &searchResult{occurrences, len(warnings) == 0, warnings, fixed, historyGaps}, nil
-}
-
-// clusterSearch fills a Search with one paged list request for each kind.
-type clusterSearch struct {
-	*loader
-	search   *triage.Search
-	warnings []string
-	// forbidden lists the resources that the user cannot list.
-	forbidden []string
-	// unreadProviders lists the providers whose reports exist but could not be listed.
-	unreadProviders []string
-}
-
-func (s *clusterSearch) addWorkloads(ctx context.Context) error {
-	for _, name := range append(slices.Clone(reader.ObjectKinds), reader.PodKind) {
-		kind := findings.WorkloadKinds[name]
-		err := s.visit(ctx, kind, func(resource *unstructured.Unstructured) {
-			if name != reader.PodKind {
-				s.search.AddObject(resource)
-			} else if pod, err := decode[corev1.Pod](resource); err != nil {
-				s.skip(err)
-			} else {
-				s.search.AddPod(pod)
-			}
-		})
-		if apierrors.IsForbidden(err) {
-			plural, _ := meta.UnsafeGuessKindToResource(kind)
-			s.recordFailure(plural.GroupResource().String(), err)
-			s.search.MarkUnlisted(name)
-		} else if err != nil {
-			return err
+	s.recordFailure("findings."+candorv1alpha1.GroupVersion.Group, findingsErr)
+	occurrences, gaps, err := s.search.Run(ctx, q, list, now)
+	if err != nil {
+		return err
+	}
+	warnings := slices.Concat(s.describeFailures(), gaps)
+	if s.count+len(list) == 0 && l.namespace != "" && len(warnings) == 0 {
+		warnings = append(warnings, fmt.Sprintf("Namespace %s has no workloads or reports. Check its name.", l.namespace))
+	}
+	scope := loadScope(ctx, l, list, now)
+	// Omitted entries matter only for Findings that were searched in place of their reports.
+	warnings = append(warnings, triage.DescribeOmissions(slices.DeleteFunc(scope.Policies.All(), func(p candorv1alpha1.SignalPolicy) bool {
+		return !sets.New(p.Spec.Providers...).HasAny(s.unreadProviders...)
+	}))...)
+	basis, err := s.search.Basis(ctx, scope)
+	if err != nil {
+		return err
+	}
+	fixed, historyGaps := q.AddHistory(occurrences, list)
+	for _, o := range occurrences {
+		o.Cluster = cluster
+		if r.Items = append(r.Items, o); r.advisories[o.ID].Title == "" {
+			r.advisories[o.ID] = s.search.Advisory(o.ID)
 		}
 	}
+	for _, o := range fixed {
+		o.Cluster = cluster
+		r.Fixed = append(r.Fixed, o)
+	}
+	r.Basis.Add(basis, cluster, "")
+	r.Warnings = append(r.Warnings, triage.InCluster(cluster, warnings)...)
+	r.HistoryGaps = append(r.HistoryGaps, triage.InCluster(cluster, historyGaps)...)
 	return nil
 }
 
-// addReports adds all reports that can contain vulnerabilities. It returns false if no type of report could be listed.
-func (s *clusterSearch) addReports(ctx context.Context) (hasReports bool) {
-	for _, reportType := range triage.SearchedReportTypes() {
-		err := s.visit(ctx, reportType.Kind, func(report *unstructured.Unstructured) { s.search.AddReport(reportType, report) })
-		if err == nil {
-			hasReports = true
-			continue
-		}
-		s.search.MarkUnlisted(reportType.Kind.Kind)
-		if !meta.IsNoMatchError(err) {
-			s.recordFailure(reportType.CRD, err)
-			s.unreadProviders = append(s.unreadProviders, reportType.Provider)
-		} else if reportType.Class == findings.ClassVulnerability {
-			s.warnings = append(s.warnings, fmt.Sprintf(
-				"The %s CRD is not installed, so only Findings and other reports were searched.", reportType.CRD))
-		}
+func (o *options) printSearch(cmd *cobra.Command, r *searchResult, text string, sources []*source) error {
+	w, namespace := cmd.OutOrStdout(), sources[0].namespace
+	if o.output != "" {
+		return printJSON(w, r)
 	}
-	return hasReports
+	defer printBasis(cmd, r.Basis, namespace)
+	if len(r.Items) == 0 {
+		place := describeNamespace(namespace)
+		if len(sources) > 1 {
+			place = fmt.Sprintf("the %d contexts", len(sources))
+		}
+		printLine(cmd.ErrOrStderr(), "%s was not found in %s. %s %s",
+			text, place, suggestNextStep(namespace, "Only scanned images are searched."), triage.ParseQuery(text).DescribeNoMatch())
+		return printFixedOccurrences(w, r.Fixed, o.clock.Now())
+	}
+	if err := printOccurrences(w, r.Items, o.clock.Now()); err != nil {
+		return err
+	}
+	fmt.Fprintf(w, "\n%s:\n", r.Total)
+	for _, m := range r.Vulnerabilities[:min(len(r.Vulnerabilities), maxDescribed)] {
+		printMatch(w, m)
+	}
+	if more := len(r.Vulnerabilities) - maxDescribed; more > 0 {
+		fmt.Fprintf(w, "\nTo describe the other %d, add -o json.\n", more)
+	}
+	return printFixedOccurrences(w, r.Fixed, o.clock.Now())
 }
 
-// recordFailure records why a resource could not be listed. It does nothing if err is nil.
-func (s *clusterSearch) recordFailure(resource string, err error) {
-	if apierrors.IsForbidden(err) {
-		s.forbidden = append(s.forbidden, resource)
-	} else if err != nil {
-		s.warnings = append(s.warnings, fmt.Sprintf("Listing %s failed: %v.", resource, withHint(err)))
+func printMatch(w io.Writer, m triage.Match) {
+	rating := m.Severity
+	if m.Score > 0 {
+		rating += fmt.Sprintf(", score %.1f", m.Score)
+	}
+	fmt.Fprintln(w)
+	printLine(w, "%s (%s) %s", m.ID, rating, m.URL)
+	if m.Title != "" {
+		printLine(w, "%s", m.Title)
+	}
+	for _, image := range m.Images[:min(len(m.Images), maxDescribed)] {
+		printLine(w, "Image: %s", image)
+	}
+	if more := len(m.Images) - maxDescribed; more > 0 {
+		fmt.Fprintf(w, "To list the other %s, add -o json.\n", findings.FormatCount(more, "image"))
 	}
 }
 
-// describeOmissions returns a warning if entries are omitted from Findings that were searched in place of their reports.
-func (s *clusterSearch) describeOmissions(ctx context.Context) []string {
-	if len(s.unreadProviders) == 0 {
-		return nil
-	}
-	policies, _ := loadPolicies(ctx, s.loader) // the result already has a warning about the reports
-	return triage.DescribeOmissions(slices.DeleteFunc(policies.All(), func(p candorv1alpha1.SignalPolicy) bool {
-		return !sets.New(p.Spec.Providers...).HasAny(s.unreadProviders...)
-	}))
+// withCluster returns CLUSTER/NAMESPACE if several clusters were searched.
+func withCluster(cluster, namespace string) string {
+	return strings.TrimPrefix(cluster+"/"+namespace, "/")
 }
 
 // unknown is the content of a table cell whose value is not known.
@@ -195,11 +232,17 @@ func printOccurrences(w io.Writer, occurrences []triage.Occurrence, now time.Tim
 			firstSeen = triage.FormatAge(o.FirstSeenTime.Time, now)
 		}
 		rows = append(rows, []string{
-			o.Namespace, o.Workload, cmp.Or(o.Container, unknown), o.Severity, cmp.Or(o.Package, unknown), cmp.Or(o.Installed, unknown), fixed,
-			firstSeen,
+			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown), o.Severity, cmp.Or(o.Package, unknown),
+			cmp.Or(o.Installed, unknown), fixed, firstSeen,
 		})
 	}
-	return printTable(w, rows)
+	if slices.ContainsFunc(occurrences, func(o triage.Occurrence) bool { return o.ID != occurrences[0].ID }) {
+		rows[0] = append(rows[0], "ID")
+		for i, o := range occurrences {
+			rows[i+1] = append(rows[i+1], o.ID)
+		}
+	}
+	return printTable(w, rows, "FIRST SEEN", "SEVERITY", "CONTAINER")
 }
 
 func printFixedOccurrences(w io.Writer, fixed []triage.FixedOccurrence, now time.Time) error {
@@ -210,7 +253,7 @@ func printFixedOccurrences(w io.Writer, fixed []triage.FixedOccurrence, now time
 	rows := [][]string{{"NAMESPACE", "WORKLOAD", "CONTAINER", "FIRST SEEN", "FIXED"}}
 	for _, o := range fixed {
 		rows = append(rows, []string{
-			o.Namespace, o.Workload, cmp.Or(o.Container, unknown),
+			withCluster(o.Cluster, o.Namespace), o.Workload, cmp.Or(o.Container, unknown),
 			triage.FormatAge(o.FirstSeenTime.Time, now), triage.FormatAge(o.FixedTime.Time, now),
 		})
 	}

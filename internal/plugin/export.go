@@ -13,7 +13,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/vex"
 	"github.com/candor-dev/candor/internal/ui"
 )
@@ -34,7 +33,9 @@ func (o *options) newExportCommand() *cobra.Command {
 
 csv: a row for each vulnerability in each container of a workload, with its dates and its exception.
 
-html: one self-contained page with the overview and the tables, for printing.
+html: one self-contained file for printing, with a summary and the tables.
+
+If the period has ended, csv and html describe its end. Values from the time of the export are marked as such.
 
 openvex: a statement for each vulnerability that a Suppression or ClusterSuppression covers in an open Finding. The status is not_affected
 for the categories NotAffected and FalsePositive, and for a justification without a category. Otherwise, the status is affected.`,
@@ -57,19 +58,21 @@ for the categories NotAffected and FalsePositive, and for a justification withou
 				}
 				o.overrides.CurrentContext = name
 			}
-			c, namespace, err := o.connect()
+			l, err := o.newLoader()
 			if err != nil {
 				return err
 			}
-			return withHint(formats[o.output](cmd, &loader{client: c, namespace: namespace}))
+			return withHint(formats[o.output](cmd, l))
 		},
 	}
-	cmd.Flags().StringArrayVar(&contexts, "context", nil, "The `name` of the kubeconfig context to use")
+	o.addContextsFlag(cmd, &contexts, "The `name` of the kubeconfig context to use")
 	cmd.Flags().StringVar(&author, "author", "Candor", "Author of the OpenVEX document")
 	cmd.Flags().StringVar(&since, "since", "",
 		"Start of the period: a duration such as 30d, or a date in UTC such as 2026-11-01. Defaults to the start of the history.")
-	cmd.Flags().StringVar(&until, "until", "", "Last day of the period in UTC, such as 2026-11-30. Defaults to now.")
+	cmd.Flags().StringVar(&until, "until", "",
+		"End of the period: a duration such as 2w, or its last day in UTC such as 2026-11-30. Defaults to now.")
 	o.addAllNamespacesFlag(cmd)
+	o.addSelectorFlag(cmd)
 	o.addOutputFlag(cmd, slices.Sorted(maps.Keys(formats))...)
 	return cmd
 }
@@ -84,21 +87,24 @@ func (o *options) exportHistory(cmd *cobra.Command, l *loader, sinceFlag, untilF
 		}
 	}
 	if untilFlag != "" {
-		if until, err = time.Parse(time.DateOnly, untilFlag); err != nil {
-			return fmt.Errorf("--until=%s: must be a date such as 2026-11-30", untilFlag)
+		if lastDay, err := time.Parse(time.DateOnly, untilFlag); err == nil {
+			until = lastDay.AddDate(0, 0, 1).Add(-time.Second)
+		} else if until, err = parseSince(untilFlag, o.clock.Now()); err != nil {
+			return fmt.Errorf("--until=%s: must be a date such as 2026-11-30, or a duration such as 2w", untilFlag)
 		}
-		if until = until.AddDate(0, 0, 1).Add(-time.Second); until.Before(since) {
+		if until.Before(since) {
 			return fmt.Errorf("--until=%s: must not be earlier than --since", untilFlag)
 		}
 	}
-	export, err := ui.NewExport(cmd.Context(), &source{context: o.contextName(), client: l.client, clock: o.clock, namespace: l.namespace},
-		since, until)
+	s := &source{context: o.contextName(), client: l.client, clock: o.clock, namespace: l.namespace, selector: l.selector}
+	export, err := ui.NewExport(cmd.Context(), s, since, until)
 	if err != nil {
 		return err
 	}
 	cmd.PrintErrf("The export covers %s from %s to %s.\n",
 		describeNamespace(l.namespace), export.Start.UTC().Format(time.RFC3339), export.End.UTC().Format(time.RFC3339))
 	printWarnings(cmd, "", export.Missing)
+	printBasis(cmd, export.Basis, l.namespace)
 	if o.output == "csv" {
 		return export.WriteCSV(cmd.OutOrStdout())
 	}
@@ -109,7 +115,7 @@ func (o *options) exportOpenVEX(cmd *cobra.Command, l *loader, author string) er
 	if strings.TrimSpace(author) == "" {
 		return errors.New("--author must not be blank")
 	}
-	findings, err := list[candorv1alpha1.Finding](cmd.Context(), l, openFindings)
+	findings, err := listFindings(cmd.Context(), l, true)
 	if err != nil {
 		return err
 	}

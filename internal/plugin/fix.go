@@ -8,7 +8,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -24,37 +23,31 @@ import (
 
 func (o *options) newFixCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "fix FINDING", Short: "Show which package upgrades remove a Finding's vulnerabilities", Args: cobra.ExactArgs(1),
-		ValidArgsFunction: o.completeFinding,
+		Use: "fix (FINDING | KIND/NAME)", Short: "Show which package upgrades remove a Finding's vulnerabilities",
+		Args: requireTarget, ValidArgsFunction: o.completeFinding,
 		Long: `Show the lowest version of each package that removes its selected, unsuppressed vulnerabilities.
 
 Upgrades are sorted by known exploits, severity and number of vulnerabilities. Vulnerabilities without a fix are listed separately. If
 versions cannot be compared, they are shown as the scanner reported them. A newer version can have other vulnerabilities.
 
 If the SignalPolicy enables fixes, the output starts with the newer image that a scan has shown to be better.`,
-		Example: "  kubectl candor fix web-nginx-trivy-fa8dd5a24c3a -n team-a",
+		Example: "  kubectl candor fix deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := o.connect()
-			if err != nil {
-				return err
-			}
-			f, err := getFinding(cmd.Context(), c, namespace, args[0])
-			if err != nil {
-				return err
-			}
-			plan, err := planFinding(cmd.Context(), &loader{client: c, namespace: namespace}, f, o.clock.Now())
-			if err != nil {
-				return withHint(err)
-			}
-			plan.Update = loadUpdates(cmd.Context(), &loader{client: c, namespace: namespace})[types.NamespacedName{Namespace: namespace, Name: f.Name}]
-			defer printWarnings(cmd, incompleteList, plan.Warnings)
-			if o.output != "" {
-				return printJSON(cmd.OutOrStdout(), plan)
-			}
-			return printPlan(cmd.OutOrStdout(), plan)
+			return o.forEachTarget(cmd, args[0], true, func(l *loader, f *candorv1alpha1.Finding) error {
+				plan, err := planFinding(cmd.Context(), l, f, o.clock.Now())
+				if err != nil {
+					return err
+				}
+				plan.Update = loadUpdates(cmd.Context(), l)[types.NamespacedName{Namespace: f.Namespace, Name: f.Name}]
+				defer printWarnings(cmd, incompleteList, plan.Warnings)
+				if o.output != "" {
+					return printJSON(cmd.OutOrStdout(), plan)
+				}
+				return printPlan(cmd.OutOrStdout(), plan)
+			})
 		},
 	}
-	o.addOutputFlag(cmd, "json")
+	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }
 
@@ -86,16 +79,11 @@ func loadPlanner(ctx context.Context, l *loader, now time.Time) (*triage.Planner
 
 // fillPlanner adds the workloads and the reports to a planner. It returns warnings about the resources that it cannot read.
 func fillPlanner(ctx context.Context, l *loader, planner *triage.Planner) ([]string, error) {
-	s := &clusterSearch{loader: l, search: planner.Search}
-	if err := s.addWorkloads(ctx); err != nil {
+	s, err := loadReports(ctx, l, planner.Search)
+	if err != nil {
 		return nil, err
 	}
-	s.addReports(ctx)
-	if len(s.forbidden) > 0 {
-		s.warnings = append(s.warnings, fmt.Sprintf(
-			"You do not have permission to list %s in %s.", joinWithOr(s.forbidden), describeNamespace(l.namespace)))
-	}
-	return slices.Concat(s.warnings, l.skipped), nil
+	return s.describeFailures(), nil
 }
 
 // loadUpdates ignores errors, because older clusters lack the kind, and no command depends on it.
@@ -122,9 +110,9 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 		fmt.Fprintln(w, upgrade.Describe(step))
 	}
 	if len(plan.Steps) > 0 {
-		rows := [][]string{{"PACKAGE", "INSTALLED", "REMOVES", "SEVERITY", "EXPLOITED", "UPGRADE TO"}}
+		rows := [][]string{{"PACKAGE", "INSTALLED", "REMOVES", "SEVERITY", "EXPLOITED", "UPGRADE TO", "PART OF"}}
 		for _, step := range plan.Steps {
-			rows = append(rows, append(groupCells(step.Group), describeTarget(step)))
+			rows = append(rows, append(groupCells(step.Group), describeTarget(step), describePart(step.Group)))
 		}
 		if err := printTable(w, rows); err != nil {
 			return err
@@ -134,9 +122,9 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 	}
 	if len(plan.Unfixed) > 0 {
 		fmt.Fprintln(w, "\nNo fix is available:")
-		rows := [][]string{{"PACKAGE", "INSTALLED", "REMAINS", "SEVERITY", "EXPLOITED", "IDS"}}
+		rows := [][]string{{"PACKAGE", "INSTALLED", "REMAINS", "SEVERITY", "EXPLOITED", "IDS", "PART OF"}}
 		for _, group := range plan.Unfixed {
-			rows = append(rows, append(groupCells(group), abbreviate(group.IDs, ", ")))
+			rows = append(rows, append(groupCells(group), abbreviate(group.IDs, ", "), describePart(group)))
 		}
 		if err := printTable(w, rows); err != nil {
 			return err
@@ -150,6 +138,18 @@ func printPlan(w io.Writer, plan triage.FindingPlan) error {
 
 func groupCells(g upgrade.Group) []string {
 	return []string{abbreviate(g.Packages, ", "), g.InstalledVersion, strconv.Itoa(len(g.IDs)), g.Severity, strconv.Itoa(len(g.Exploited))}
+}
+
+// describePart tells a package of the base image from a dependency of the application.
+func describePart(g upgrade.Group) string {
+	switch {
+	case g.Part == findings.PartOS.String():
+		return "operating system"
+	case len(g.Files) > 0:
+		return "application: " + abbreviate(g.Files, ", ")
+	default:
+		return cmp.Or(g.Part, unknown)
+	}
 }
 
 func describeTarget(step upgrade.Step) string {

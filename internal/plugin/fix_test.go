@@ -88,15 +88,15 @@ func TestFixShowsOneLineForEachPackage(t *testing.T) {
 	n.Expect(n.printPlan(f)).To(Equal(`index.docker.io/web:1 (StatefulSet/web in namespace team-a)
 The base image (debian 9.13) is past its end of life, so move to a supported release first.
 
-PACKAGE               INSTALLED   REMOVES   SEVERITY   EXPLOITED   UPGRADE TO
-ws                    2.6.0       2         HIGH       1           3.1.0 (or 2.6.9, which removes 1)
-libcrypto3, libssl3   1.0-1       2         CRITICAL   0           1.0-10
-expired               1.0-1       1         HIGH       0           1.1-1
-rack                  2.0.7       1         HIGH       0           not compared: ~> 2.1.3, >= 2.2.0
+PACKAGE               INSTALLED   REMOVES   SEVERITY   EXPLOITED   UPGRADE TO                          PART OF
+ws                    2.6.0       2         HIGH       1           3.1.0 (or 2.6.9, which removes 1)   application
+libcrypto3, libssl3   1.0-1       2         CRITICAL   0           1.0-10                              operating system
+expired               1.0-1       1         HIGH       0           1.1-1                               operating system
+rack                  2.0.7       1         HIGH       0           not compared: ~> 2.1.3, >= 2.2.0    application
 
 No fix is available:
-PACKAGE   INSTALLED   REMAINS   SEVERITY   EXPLOITED   IDS
-perl      1.0-1       1         HIGH       0           CVE-4
+PACKAGE   INSTALLED   REMAINS   SEVERITY   EXPLOITED   IDS     PART OF
+perl      1.0-1       1         HIGH       0           CVE-4   operating system
 
 Suppressed entries not shown: 1
 `))
@@ -113,7 +113,7 @@ func TestFixUsesAllEntriesOfALargeReport(t *testing.T) {
 	}
 	out := n.printPlan(n.scan("web", "web", entries))
 	n.Expect(strings.Count(out, "\nlib")).To(Equal(300))
-	n.Expect(findLine(out, "lib299 ")).To(Equal("lib299 1.0-1 10 HIGH 0 1.1-2999"))
+	n.Expect(findLine(out, "lib299 ")).To(Equal("lib299 1.0-1 10 HIGH 0 1.1-2999 operating system"))
 }
 
 func TestFixShowsTheStoredStepsIfThereIsNoReport(t *testing.T) {
@@ -150,11 +150,12 @@ func TestImagesAreRankedByWhatARebuildRemovesFromAllWorkloads(t *testing.T) {
 	images, warnings, err := rankImages(t.Context(), &loader{client: &n.storedResources}, noon)
 	n.Expect(err).NotTo(HaveOccurred())
 	n.Expect(warnings).To(ConsistOf(ContainSubstring("team-a/unscanned")))
+	n.Expect(images[1].Removed.Total).To(Equal(3))
 	var out bytes.Buffer
 	n.Expect(printImages(&out, images)).To(Succeed())
 	n.Expect(out.String()).To(Equal(`IMAGE                                    WORKLOADS   REMOVES   EXPLOITED   CRITICAL   HIGH   REMAINS   FINDING
 index.docker.io/exploited:1              1           1         1           0          1      0         team-a/exploited
-index.docker.io/shared:1                 3           3         0           3          0      0         team-a/shared-a
+index.docker.io/shared:1                 3           1         0           1          0      0         team-a/shared-a
 index.docker.io/single:1 (end of life)   1           2         0           2          0      1         team-a/single
 `))
 }
@@ -173,4 +174,10 @@ func TestFindingsWhoseReportsAreNotReadAreNamed(t *testing.T) {
 	plan, planErr := n.plan(f)
 	n.Expect(errors.Join(imagesErr, statementsErr, decisionsErr, planErr)).To(Succeed())
 	n.Expect([][]string{images, statements, decisions, plan.Warnings}).To(HaveEach(namesProvider))
+}
+
+func TestFixNamesTheFileOfAnApplicationsPackage(t *testing.T) {
+	n, entry := newScannedNamespace(t), builder.PackageVulnerability("CVE-1", "HIGH", "golang", "stdlib", "v1.21.0", "1.21.9")
+	entry["target"], entry["class"] = "opt/tools/migrate", "lang-pkgs"
+	n.Expect(findLine(n.printPlan(n.scan("web", "web", []any{entry})), "stdlib")).To(HaveSuffix("1.21.9 application: opt/tools/migrate"))
 }

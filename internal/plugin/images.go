@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
@@ -22,15 +21,15 @@ func (o *options) newImagesCommand() *cobra.Command {
 		Use: "images", Short: "Show which images to rebuild first", Args: cobra.NoArgs, ValidArgsFunction: cobra.NoFileCompletions,
 		Long: `Show how many selected, unsuppressed vulnerabilities a rebuild of each image with all available fixes would remove.
 
-A vulnerability counts once for each workload that runs the image. Images are sorted by the number of known exploits that a rebuild
-removes, and then by the number of critical, high and all vulnerabilities.`,
+Images are sorted by the number of known exploits that a rebuild removes from all workloads, and then by the number of critical, high and
+all vulnerabilities.`,
 		Example: "  kubectl candor images -A\n  kubectl candor images -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, namespace, err := o.connect()
+			l, err := o.newLoader()
 			if err != nil {
 				return err
 			}
-			images, warnings, err := rankImages(cmd.Context(), &loader{client: c, namespace: namespace}, o.clock.Now())
+			images, warnings, err := rankImages(cmd.Context(), l, o.clock.Now())
 			if err != nil {
 				return withHint(err)
 			}
@@ -39,8 +38,8 @@ removes, and then by the number of critical, high and all vulnerabilities.`,
 				return printJSON(cmd.OutOrStdout(), map[string]any{"items": images, "warnings": append([]string{}, warnings...)})
 			}
 			if len(images) == 0 {
-				cmd.PrintErrf("No images to show in %s. %s\n", describeNamespace(namespace),
-					suggestNextStep(namespace, "Only images with open, unsuppressed Findings are listed."))
+				cmd.PrintErrf("No images to show in %s. %s\n", describeNamespace(l.namespace),
+					suggestNextStep(l.namespace, "Only images with open, unsuppressed Findings are listed."))
 				return nil
 			}
 			if omitted := len(images) - limit; limit > 0 && omitted > 0 {
@@ -52,12 +51,13 @@ removes, and then by the number of critical, high and all vulnerabilities.`,
 	}
 	cmd.Flags().IntVar(&limit, "limit", 20, "Maximum number of rows in the table. Set to 0 to show all rows.")
 	o.addAllNamespacesFlag(cmd)
-	o.addOutputFlag(cmd, "json")
+	o.addSelectorFlag(cmd)
+	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }
 
 func rankImages(ctx context.Context, l *loader, now time.Time) ([]triage.Image, []string, error) {
-	findings, err := list[candorv1alpha1.Finding](ctx, l, openFindings)
+	findings, err := listFindings(ctx, l, true)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -76,11 +76,11 @@ func printImages(w io.Writer, images []triage.Image) error {
 		if image.EndOfLifeOS != "" {
 			row[0] += " (end of life)"
 		}
-		removed := image.Removed
-		for _, n := range []int{len(image.Workloads), removed.Total, removed.Exploited, removed.Critical, removed.High, image.Remaining} {
+		removed := image.Distinct.Removed
+		for _, n := range []int{len(image.Workloads), removed.Total, removed.Exploited, removed.Critical, removed.High, image.Distinct.Remaining} {
 			row = append(row, strconv.Itoa(n))
 		}
 		rows = append(rows, append(row, image.Findings[0]))
 	}
-	return printTable(w, rows)
+	return printTable(w, rows, "FINDING")
 }

@@ -8,11 +8,10 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
-	"strings"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/tools/pager"
@@ -29,6 +28,10 @@ const pageSize = 100
 type loader struct {
 	client    client.Reader
 	namespace string
+	// selector, if set, limits the Findings.
+	selector labels.Selector
+	// lacksClusterPolicies is true if loadPolicies was not allowed to list the ClusterSignalPolicies.
+	lacksClusterPolicies bool
 	// skipped has a warning for each resource that could not be decoded.
 	skipped []string
 	// progress, if set, is called with the number of resources that list has read so far.
@@ -89,23 +92,17 @@ func get[T any, P object[T]](ctx context.Context, l *loader, name string) (*T, e
 	return item, nil
 }
 
-func getFinding(ctx context.Context, c client.Reader, namespace, name string) (*candorv1alpha1.Finding, error) {
-	if kind, rest, hasKind := strings.Cut(name, "/"); hasKind {
-		if kind = strings.TrimSuffix(strings.ToLower(kind), "."+candorv1alpha1.GroupVersion.Group); kind != "finding" && kind != "findings" {
-			return nil, fmt.Errorf("%s is not a Finding; to list the Findings with their workloads, run: kubectl get findings -n %s -o wide",
-				name, namespace)
-		}
-		name = rest
+// listFindings returns the Findings that match the selector. If onlyOpen is true, it omits those that are closed.
+func listFindings(ctx context.Context, l *loader, onlyOpen bool) ([]candorv1alpha1.Finding, error) {
+	selector := l.selector
+	if selector == nil {
+		selector = labels.Everything()
 	}
-	resource := &unstructured.Unstructured{}
-	resource.SetGroupVersionKind(kindOf[candorv1alpha1.Finding]())
-	err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, resource)
-	if apierrors.IsNotFound(err) {
-		return nil, fmt.Errorf("namespace %s has no Finding named %s; to search all namespaces, run: kubectl get findings -A", namespace, name)
-	} else if err != nil {
-		return nil, withHint(err)
+	if onlyOpen {
+		open, _ := labels.SelectorFromSet(labels.Set(openFindings)).Requirements()
+		selector = selector.Add(open...)
 	}
-	return decode[candorv1alpha1.Finding](resource)
+	return list[candorv1alpha1.Finding](ctx, l, client.MatchingLabelsSelector{Selector: selector})
 }
 
 // decode converts a resource to its API type. The error names the resource.

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -52,6 +53,10 @@ func (s *storedResources) List(_ context.Context, into client.ObjectList, _ ...c
 	return nil
 }
 
+func (s *storedResources) search(t *testing.T, text string) (*searchResult, error) {
+	return searchClusters(t.Context(), []*source{{client: s}}, triage.ParseQuery(text), noon)
+}
+
 func TestUndecodableResourcesAreSkippedAndNamed(t *testing.T) {
 	g, stored := NewWithT(t), &storedResources{}
 	stored.add("Suppression", "bad", map[string]any{"spec": map[string]any{"expiresAt": "2027-03-31t00:00:00z"}})
@@ -67,11 +72,11 @@ func TestUndecodableResourcesAreSkippedAndNamed(t *testing.T) {
 	g.Expect(l.skipped).To(ConsistOf(
 		ContainSubstring("spec.expiresAt in Suppression team-a/bad"), ContainSubstring("spec.mode in OperatingPolicy")))
 
-	result, err := searchCluster(t.Context(), &loader{client: stored}, xz)
+	result, err := stored.search(t, xz)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Warnings).To(ConsistOf(ContainSubstring("status.dueTime in Finding team-a/bad")))
 
-	_, err = getFinding(t.Context(), stored, "team-a", "bad")
+	_, err = getFinding(t.Context(), &loader{client: stored, namespace: "team-a"}, "bad")
 	g.Expect(err).To(MatchError(ContainSubstring("status.dueTime in Finding team-a/bad")))
 }
 
@@ -81,9 +86,22 @@ func TestASearchListsEachKindOnce(t *testing.T) {
 		entries := []any{builder.Vulnerability(xz, "xz", "HIGH")}
 		stored.items = append(stored.items, *builder.VulnerabilityReport("team-a", "StatefulSet", fmt.Sprint("db-", i), "app", entries))
 	}
-	result, err := searchCluster(t.Context(), &loader{client: stored}, xz)
+	result, err := stored.search(t, xz)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(result.Items).To(HaveLen(50))
 	g.Expect(result.Warnings).To(BeEmpty())
-	g.Expect(stored.lists).To(Equal(9), "5 kinds of workloads, 3 kinds of reports, and Findings")
+	g.Expect(stored.lists).To(Equal(14), "7 kinds of workloads, 3 of reports, 2 of policies, Leases and Findings")
+}
+
+func TestASearchCombinesClustersAndDescribesEachVulnerability(t *testing.T) {
+	g, entry := NewWithT(t), builder.Vulnerability(xz, "xz", "HIGH")
+	entry["title"], entry["score"], entry["primaryLink"] = "xz: backdoor", int64(10), "https://untrusted.example"
+	eu := &storedResources{items: []unstructured.Unstructured{*builder.VulnerabilityReport("team-a", "StatefulSet", "db", "app", []any{entry})}}
+	result, err := searchClusters(t.Context(), []*source{{context: "eu", client: eu}, {context: "us", client: &storedResources{}, namespace: "typo"}},
+		triage.ParseQuery("xz"), noon)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(result.Items).To(ConsistOf(HaveField("Cluster", "eu")))
+	g.Expect(result.Warnings).To(ConsistOf(HavePrefix("us: Namespace typo has no workloads")))
+	g.Expect(result.Vulnerabilities).To(ConsistOf(HaveField("Advisory",
+		triage.Advisory{ID: xz, Title: "xz: backdoor", Score: 10, URL: "https://nvd.nist.gov/vuln/detail/" + xz})))
 }

@@ -35,12 +35,11 @@ Each row is one type of change to one ID. IDs with known exploits come first, fo
 			if limit < 0 {
 				return fmt.Errorf("--limit=%d: must be a number of rows, or 0 to show all rows", limit)
 			}
-			c, namespace, err := o.connect()
+			l, err := o.newLoader()
 			if err != nil {
 				return err
 			}
-			l := &loader{client: c, namespace: namespace}
-			findings, err := list[candorv1alpha1.Finding](cmd.Context(), l, openFindings)
+			findings, err := listFindings(cmd.Context(), l, true)
 			if err != nil {
 				return withHint(err)
 			}
@@ -57,22 +56,23 @@ Each row is one type of change to one ID. IDs with known exploits come first, fo
 				return printJSON(cmd.OutOrStdout(), map[string]any{"items": news, "since": metav1.NewTime(since), "warnings": warnings})
 			}
 			if len(news) == 0 {
-				cmd.PrintErrf("Nothing is new in %s since %s. %s\n", describeNamespace(namespace), since.UTC().Format(time.RFC3339),
-					suggestNextStep(namespace, "To show older changes, increase --since."))
+				cmd.PrintErrf("Nothing is new in %s since %s. %s\n", describeNamespace(l.namespace), since.UTC().Format(time.RFC3339),
+					suggestNextStep(l.namespace, "To show older changes, increase --since."))
 				return nil
 			}
 			if limit > 0 && len(news) > limit {
 				defer cmd.PrintErrf("%d more not shown. To show all rows, add --limit=0.\n", len(news)-limit)
 				news = news[:limit]
 			}
-			return printNews(cmd.OutOrStdout(), news, namespace == "", now)
+			return printNews(cmd.OutOrStdout(), news, l.namespace == "", now)
 		},
 	}
 	cmd.Flags().StringVar(&sinceFlag, "since", "7d",
 		"Start of the period: a duration such as 36h, 7d or 2w, or a date in UTC such as 2026-12-01")
 	cmd.Flags().IntVar(&limit, "limit", 50, "Maximum number of rows in the table. Set to 0 to show all rows.")
 	o.addAllNamespacesFlag(cmd)
-	o.addOutputFlag(cmd, "json")
+	o.addSelectorFlag(cmd)
+	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }
 

@@ -6,6 +6,8 @@ package plugin
 import (
 	"context"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
 )
@@ -19,6 +21,7 @@ func loadPolicies(ctx context.Context, l *loader) (policy.Set, error) {
 	}
 	cluster := &loader{client: l.client}
 	set.Cluster, err = list[candorv1alpha1.ClusterSignalPolicy](ctx, cluster)
+	l.lacksClusterPolicies = err != nil && !meta.IsNoMatchError(err)
 	l.skipped = append(l.skipped, cluster.skipped...)
 	if err != nil || !set.NeedsLabels() {
 		return set, ignoreUnreadable(err)

@@ -7,32 +7,39 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"strings"
-	"text/tabwriter"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
 	"github.com/candor-dev/candor/internal/findings"
 )
 
-// printTable prints rows in the style of `kubectl get`. The first row is the header. Control characters are removed so that users who can
-// edit a Finding cannot inject terminal escape sequences.
-func printTable(out io.Writer, rows [][]string) error {
-	w := tabwriter.NewWriter(out, 0, 0, 3, ' ', 0)
-	for _, row := range rows {
-		cells := make([]string, len(row))
-		for i, cell := range row {
-			cells[i] = findings.Clean(cell, len(cell))
-		}
-		fmt.Fprintln(w, strings.Join(cells, "\t"))
+// printJSON escapes the control and formatting characters that encoding/json leaves in place.
+func printJSON(out io.Writer, value any) error {
+	text, err := json.MarshalIndent(value, "", "  ")
+	if err != nil {
+		return err
 	}
-	return w.Flush()
+	var escaped []byte
+	for _, r := range string(text) {
+		if r <= '~' || !unicode.In(r, unicode.Cc, unicode.Cf) {
+			escaped = utf8.AppendRune(escaped, r)
+			continue
+		}
+		for _, unit := range utf16.AppendRune(nil, r) {
+			escaped = fmt.Appendf(escaped, `\u%04x`, unit)
+		}
+	}
+	_, err = out.Write(append(escaped, '\n'))
+	return err
 }
 
-func printJSON(out io.Writer, value any) error {
-	encoder := json.NewEncoder(out)
-	encoder.SetIndent("", "  ")
-	return encoder.Encode(value)
+// printLine prints a text that can quote resources.
+func printLine(out io.Writer, format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	fmt.Fprintln(out, findings.Clean(text, len(text)))
 }
 
 // incompleteList introduces a warning about a list of results.

@@ -5,6 +5,7 @@ package plugin
 
 import (
 	"bytes"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -61,4 +62,23 @@ func TestAnUnknownFixIsNotShownAsNoFix(t *testing.T) {
 	g.Expect(printOccurrences(&out, []triage.Occurrence{{Workload: "Job/copy"}, {Workload: "Job/scan", Package: "xz"}}, noon)).To(Succeed())
 	g.Expect(findLine(out.String(), "Job/copy")).To(HaveSuffix("<unknown> <unknown>"))
 	g.Expect(findLine(out.String(), "Job/scan")).To(HaveSuffix("no fix <unknown>"))
+}
+
+func TestATableFitsATerminalAndStaysWholeInAPipe(t *testing.T) {
+	g, reason := NewWithT(t), strings.Repeat("many words ", 20)+"end"
+	problems := []triage.Problem{{
+		Severity: "CRITICAL", Namespace: "customer-billing-production", Workload: "StatefulSet/" + strings.Repeat("long-", 12), Finding: "its-name", Reason: reason,
+	}}
+	var narrow, piped bytes.Buffer
+	g.Expect(errors.Join(printProblems(terminal{&narrow, 120}, problems), printProblems(&piped, problems))).To(Succeed())
+	g.Expect(strings.Split(narrow.String(), "\n")).To(HaveEach(MatchRegexp(`^.{0,120}$`)))
+	g.Expect(strings.Count(narrow.String(), "words")).To(Equal(20))
+	g.Expect(findLine(piped.String(), "its-name")).To(HaveSuffix(reason))
+}
+
+func TestJSONEscapesInvisibleCharacters(t *testing.T) {
+	var out bytes.Buffer
+	g := NewWithT(t)
+	g.Expect(printJSON(&out, "ü\u009b\u202e\U000e0001")).To(Succeed())
+	g.Expect(out.String()).To(Equal(`"ü\u009b\u202e\udb40\udc01"` + "\n"))
 }

@@ -11,6 +11,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -27,6 +28,7 @@ type source struct {
 	clock   clock.PassiveClock
 	// namespace is empty for all namespaces. If the user cannot list the Findings in namespace, fallback is used unless it is empty.
 	namespace, fallback string
+	selector            labels.Selector
 }
 
 // Context implements ui.Source.
@@ -34,11 +36,11 @@ func (s *source) Context() string { return s.context }
 
 // Read implements ui.Source.
 func (s *source) Read(ctx context.Context, progress func(int)) (*ui.Snapshot, error) {
-	snapshot, l := &ui.Snapshot{}, &loader{client: s.client, namespace: s.namespace, progress: progress}
+	snapshot, l := &ui.Snapshot{}, &loader{client: s.client, namespace: s.namespace, selector: s.selector, progress: progress}
 	var err error
-	if snapshot.Findings, err = list[candorv1alpha1.Finding](ctx, l); apierrors.IsForbidden(err) && s.fallback != "" {
+	if snapshot.Findings, err = listFindings(ctx, l, false); apierrors.IsForbidden(err) && s.fallback != "" {
 		l.namespace = s.fallback
-		snapshot.Findings, err = list[candorv1alpha1.Finding](ctx, l)
+		snapshot.Findings, err = listFindings(ctx, l, false)
 		snapshot.Gaps = append(snapshot.Gaps, ui.Gap{Topic: ui.TopicFindings, Text: fmt.Sprintf(
 			"You cannot list Findings in all namespaces, so only namespace %s was read. To select another one, add -n.", s.fallback)})
 	}
@@ -68,10 +70,14 @@ func (s *source) Read(ctx context.Context, progress func(int)) (*ui.Snapshot, er
 		}
 		l.skipped = nil
 	}
+	if s.selector != nil && !s.selector.Empty() {
+		l.skipped = append(l.skipped, fmt.Sprintf("Only Findings with the labels %s are included.", s.selector))
+	}
 	record(ui.TopicFindings, "Findings", nil)
 	record(ui.TopicAccess, "Findings", err)
 	snapshot.Policies, err = loadPolicies(ctx, l)
 	snapshot.LacksPolicies = err != nil && !meta.IsNoMatchError(err)
+	snapshot.LacksClusterPolicies, snapshot.Leases = l.lacksClusterPolicies, loadLeases(ctx, l)
 	record(ui.TopicFindings, "SignalPolicies", err)
 	snapshot.OperatingPolicy, _ = get[candorv1alpha1.OperatingPolicy](ctx, l, candorv1alpha1.OperatingPolicyName) // the pages report a nil
 	record(ui.TopicFindings, "OperatingPolicies", nil)

@@ -4,14 +4,22 @@
 package plugin
 
 import (
+	"bufio"
+	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io"
+	"os"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/prometheus/common/model"
 	"github.com/spf13/cobra"
+	"golang.org/x/term"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -19,41 +27,53 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 var categories = []string{string(candorv1alpha1.CategoryFalsePositive), string(candorv1alpha1.CategoryAcceptedRisk), string(candorv1alpha1.CategoryNotAffected)}
 
+// suppressOptions holds the flags of the suppress command.
+type suppressOptions struct {
+	reason, category, until, dryRun string
+	ids                             []string
+}
+
 func (o *options) newSuppressCommand() *cobra.Command {
-	var reason, category, until, dryRun string
+	var in suppressOptions
 	cmd := &cobra.Command{
-		Use: "suppress FINDING --reason=REASON", Short: "Suppress a Finding until its content changes", Args: cobra.ExactArgs(1), ValidArgsFunction: o.completeFinding,
-		Long: "Create a Suppression for a Finding's current content. The Suppression stops applying when the content changes, for example when a new vulnerability is found.",
-		Example: "  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='Only reachable from the test network' --until=2027-03-31\n" +
+		Use: "suppress (FINDING | KIND/NAME) [--id=ID] --reason=REASON", Short: "Accept a risk or mark a false positive", Args: requireTarget,
+		ValidArgsFunction: o.completeFinding,
+		Long: `Create a Suppression, and print what it hides.
+
+With --id, the Suppression covers these IDs in all containers of the workload. Without --id, it covers a whole Finding until its content
+changes, for example when a new vulnerability is found. If that hides an exploited vulnerability, the command prints a warning, and asks
+for confirmation on a terminal.`,
+		Example: "  kubectl candor suppress deployment/web -n team-a --id=CVE-2024-3094 --until=2027-03-31 --reason='Not reachable'\n" +
 			"  kubectl candor suppress web-nginx-trivy-fa8dd5a24c3a -n team-a --reason='False positive' --until=90d --dry-run=client -o yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			suffix, isValid := map[string]string{"none": "", "server": " (server dry run)", "client": " (dry run)"}[in.dryRun]
+			if !isValid {
+				return fmt.Errorf("--dry-run=%s: must be none, client or server", in.dryRun)
+			}
+			if cmd.Flags().Changed("id") && len(in.ids) == 0 {
+				return errors.New("--id is empty: specify a vulnerability, or remove the flag to suppress the whole Finding")
+			}
 			c, namespace, err := o.connect()
 			if err != nil {
 				return err
 			}
-			f, err := getFinding(cmd.Context(), c, namespace, args[0])
+			s, hidden, err := in.prepare(cmd.Context(), &loader{client: c, namespace: namespace}, args[0], o.clock.Now())
 			if err != nil {
 				return err
 			}
-			s, err := NewSuppression(f, reason, category, until, o.clock.Now())
-			if err != nil {
+			if err := in.confirm(cmd, hidden, isTerminal(cmd.InOrStdin())); err != nil {
 				return err
 			}
-			suffix := ""
-			switch dryRun {
+			switch in.dryRun {
 			case "none":
 				err = c.Create(cmd.Context(), s.DeepCopy())
 			case "server":
-				suffix = " (server dry run)"
 				err = c.Create(cmd.Context(), s.DeepCopy(), client.DryRunAll)
-			case "client":
-				suffix = " (dry run)"
-			default:
-				return fmt.Errorf("--dry-run=%s: must be none, client or server", dryRun)
 			}
 			if apierrors.IsAlreadyExists(err) {
 				return fmt.Errorf("a Suppression named %[1]s already exists; if it has expired, delete it first: kubectl delete suppression %[1]s -n %[2]s", s.Name, s.Namespace)
@@ -74,15 +94,134 @@ func (o *options) newSuppressCommand() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
-	flags.StringVar(&until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration in days, such as 90d. If unset, only the maximum age set in the OperatingPolicy applies.")
-	flags.StringVar(&category, "category", "", "Triage result: "+strings.Join(categories, ", "))
-	flags.StringVar(&dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
+	flags.StringSliceVar(&in.ids, "id", nil, "ID of a vulnerability or check to suppress in the workload. Can be repeated.")
+	flags.StringVar(&in.reason, "reason", "", "Reason for suppressing the Finding. Shown in the Finding's Suppressed condition.")
+	flags.StringVar(&in.until, "until", "", "Last day on which the Suppression applies, such as 2027-03-31, or a duration, such as 90d or 2w. If unset, only the maximum age set in the OperatingPolicy applies.")
+	flags.StringVar(&in.category, "category", "", "Triage result: "+strings.Join(categories, ", "))
+	flags.StringVar(&in.dryRun, "dry-run", "none", "Must be none, client or server. If client, the Suppression is not sent to the API server. If server, the Suppression is validated but not stored. To generate a manifest for Git, use --dry-run=client -o yaml.")
 	_ = cmd.MarkFlagRequired("reason")
 	_ = cmd.RegisterFlagCompletionFunc("category", cobra.FixedCompletions(categories, cobra.ShellCompDirectiveNoFileComp))
 	_ = cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{"none", "client", "server"}, cobra.ShellCompDirectiveNoFileComp))
 	o.addOutputFlag(cmd, "yaml", "json")
 	return cmd
+}
+
+// prepare returns the Suppression, and the open IDs that it hides.
+func (in *suppressOptions) prepare(
+	ctx context.Context, l *loader, argument string, now time.Time,
+) (*candorv1alpha1.Suppression, []*triage.Record, error) {
+	list, err := findTargets(ctx, l, argument)
+	if err != nil {
+		return nil, nil, err
+	}
+	s, err := NewSuppression(&list[0], in.reason, in.category, in.until, now)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(in.ids) == 0 {
+		if err := describeAmbiguity(argument, list); err != nil {
+			return nil, nil, fmt.Errorf("%w, or add --id", err)
+		}
+		return s, listHidden(list, func(string) bool { return true }), nil
+	}
+	source := list[0].Spec.Source
+	if list, err = listWorkloadFindings(ctx, l, source.Kind, source.Name); err != nil {
+		return nil, nil, withHint(err)
+	}
+	for _, id := range in.ids {
+		matches := listHidden(list, func(open string) bool { return findings.SameID(open, id) })
+		if len(matches) > 0 {
+			id = matches[0].IDs[0]
+		} else if len(triage.DescribeHistoryGaps(list...)) == 0 {
+			return nil, nil, fmt.Errorf("--id=%s: no Finding of %s/%s lists this ID as open; to search the reports, run: kubectl candor cve %[1]s -n %[4]s",
+				id, source.Kind, source.Name, l.namespace)
+		}
+		s.Spec.VulnerabilityIDs = triage.AddName(s.Spec.VulnerabilityIDs, strings.TrimSpace(id))
+	}
+	if len(s.Spec.VulnerabilityIDs) == 0 { // the Suppression would cover the whole workload
+		return nil, nil, errors.New("--id is blank: specify a vulnerability, such as CVE-2024-3094")
+	}
+	s.Spec.Fingerprint, s.Spec.Workload = "", &candorv1alpha1.WorkloadReference{Kind: source.Kind, Name: source.Name}
+	s.Name = nameForIDs(source, s.Spec.VulnerabilityIDs)
+	return s, listHidden(list, func(id string) bool { return slices.Contains(s.Spec.VulnerabilityIDs, id) }), nil
+}
+
+var notInName = regexp.MustCompile(`[^a-z0-9]+`)
+
+// nameForIDs returns a readable name. Its hash tells apart long names and lists of IDs.
+func nameForIDs(source candorv1alpha1.Source, ids []string) string {
+	name := notInName.ReplaceAllString(strings.ToLower(source.Name+"-"+ids[0]), "-")
+	hash := sha256.Sum256(fmt.Append(nil, source.Kind, "/", source.Name, ids))
+	return strings.TrimLeft(fmt.Sprintf("%s-%x", strings.TrimRight(name[:min(len(name), 200)], "-"), hash[:3]), "-")
+}
+
+// listHidden returns the Records of the open IDs that match, by container.
+func listHidden(list []candorv1alpha1.Finding, matches func(id string) bool) []*triage.Record {
+	var hidden []*triage.Record
+	slices.SortFunc(list, func(a, b candorv1alpha1.Finding) int { return triage.CompareContainers(&a, &b) })
+	for i := range list {
+		for _, r := range triage.ListRecords(&list[i], nil) {
+			r.IDs = slices.DeleteFunc(r.IDs, func(id string) bool { return !matches(id) })
+			if r.Outcome == "" && len(r.IDs) > 0 {
+				hidden = append(hidden, r)
+			}
+		}
+	}
+	return hidden
+}
+
+// confirm prints what a Suppression hides. If that includes known exploits that --id does not name, it warns, and asks if it can.
+func (in *suppressOptions) confirm(cmd *cobra.Command, hidden []*triage.Record, canAsk bool) error {
+	hidden = slices.DeleteFunc(hidden, func(r *triage.Record) bool { return r.Suppressed })
+	tally := triage.Window{}.Count(hidden, "all")
+	var ids, exploited []string
+	for _, r := range slices.SortedStableFunc(slices.Values(hidden), triage.CompareRecords) {
+		for _, id := range r.IDs {
+			if !slices.Contains(ids, id) {
+				ids = append(ids, id)
+			}
+		}
+		if r.IsExploited {
+			exploited = triage.AddName(exploited, r.IDs[0])
+		}
+	}
+	switch {
+	case len(ids) == 0:
+		cmd.PrintErrln("The Suppression hides no recorded ID that is open and unsuppressed now.")
+	case slices.ContainsFunc(hidden, func(r *triage.Record) bool { return !r.IsVulnerability }):
+		printLine(cmd.ErrOrStderr(), "The Suppression hides %s: %s.", findings.FormatCount(len(ids), "ID"), triage.FormatNames(ids))
+	default:
+		printLine(cmd.ErrOrStderr(), "The Suppression hides %s: %s.", tally, triage.FormatNames(ids))
+	}
+	if len(exploited) == 0 || len(in.ids) > 0 {
+		return nil
+	}
+	rule := strings.Repeat("!", 80)
+	cmd.PrintErrln(rule)
+	printLine(cmd.ErrOrStderr(), "WARNING: this hides vulnerabilities that attackers exploit: %s.", strings.Join(exploited, ", "))
+	cmd.PrintErrf("To accept only the risks that you have assessed, name them with --id.\n%s\n", rule)
+	if !canAsk || in.dryRun != "none" {
+		return nil
+	}
+	cmd.PrintErr("Hide the exploited vulnerabilities? [y/N] ")
+	answers := make(chan string, 1)
+	go func() { // Ctrl-C cancels the context, but not the read
+		answer, _ := bufio.NewReader(cmd.InOrStdin()).ReadString('\n')
+		answers <- strings.ToLower(strings.TrimSpace(answer))
+	}()
+	select {
+	case answer := <-answers:
+		if answer == "y" || answer == "yes" {
+			return nil
+		}
+	case <-cmd.Context().Done():
+	}
+	return errors.New("no Suppression was created")
+}
+
+func isTerminal(in io.Reader) bool {
+	file, isFile := in.(*os.File)
+	return isFile && term.IsTerminal(int(file.Fd()))
 }
 
 // NewSuppression returns a Suppression for f's current content. The Suppression's name includes part of the fingerprint, so f can be
@@ -109,7 +248,7 @@ func NewSuppression(f *candorv1alpha1.Finding, reason, category, until string, n
 	}, nil
 }
 
-// parseUntil parses a date such as 2027-03-31, or a number of days such as 90d. An empty string means no expiration. A date is inclusive:
+// parseUntil parses a date such as 2027-03-31, or a duration such as 90d. An empty string means no expiration. A date is inclusive:
 // the result is the end of that day in UTC.
 func parseUntil(text string, now time.Time) (*metav1.Time, error) {
 	if text == "" {
@@ -119,10 +258,12 @@ func parseUntil(text string, now time.Time) (*metav1.Time, error) {
 	days, isDays := strings.CutSuffix(text, "d")
 	if n, err := strconv.Atoi(days); isDays && err == nil {
 		end = now.UTC().AddDate(0, 0, n).Truncate(time.Second)
+	} else if d, err := model.ParseDuration(text); err == nil {
+		end = now.UTC().Add(time.Duration(d)).Truncate(time.Second)
 	} else if date, err := time.Parse(time.DateOnly, text); err == nil {
 		end = date.AddDate(0, 0, 1)
 	} else {
-		return nil, fmt.Errorf("--until=%s: must be a date such as 2027-03-31, or a number of days such as 90d", text)
+		return nil, fmt.Errorf("--until=%s: must be a date such as 2027-03-31, or a duration such as 90d or 2w", text)
 	}
 	if !end.After(now) {
 		return nil, fmt.Errorf("--until=%s: must be in the future", text)

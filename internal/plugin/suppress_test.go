@@ -4,12 +4,17 @@
 package plugin
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
 	"github.com/candor-dev/candor/test/golden"
 )
 
@@ -47,4 +52,56 @@ func TestASuppressionIncludesItsLastDay(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(end.Format(time.RFC3339)).To(Equal(want), until)
 	}
+}
+
+func newWorkloadWithAnExploit(t *testing.T) *loader {
+	n := newScannedNamespace(t)
+	for _, container := range []string{"app", "proxy"} {
+		f := newFinding("web-"+container, "HIGH")
+		f.Spec.Source.Name, f.Spec.Source.Container = "web", container
+		f.Spec.Evidence.Exploited = []candorv1alpha1.ExploitedVulnerability{{ID: xz}}
+		recordScan(&f, 1, []findings.Entry{{ID: xz, Rank: findings.High}, {ID: "CVE-2025-70001", Rank: findings.High}})
+		n.store("Finding", f.Name, &f)
+	}
+	return &loader{client: &n.storedResources, namespace: "team-a"}
+}
+
+// confirmWith returns what confirm prints if the user types an answer.
+func confirmWith(t *testing.T, in suppressOptions, hidden []*triage.Record, answer string) (string, error) {
+	var out strings.Builder
+	cmd := &cobra.Command{}
+	cmd.SetContext(t.Context())
+	cmd.SetErr(&out)
+	cmd.SetIn(strings.NewReader(answer))
+	err := in.confirm(cmd, hidden, answer != "")
+	return out.String(), err
+}
+
+func TestOneIDIsSuppressedInAllContainersOfAWorkload(t *testing.T) {
+	g, l := NewWithT(t), newWorkloadWithAnExploit(t)
+	in := suppressOptions{reason: "Not reachable", until: "2w", dryRun: "none", ids: []string{"cve-2024-3094"}}
+	for _, argument := range []string{"deployment/web", "deploy/web", "deployments.apps/web", "team-a/Deployment/web", "team-a/web-app"} {
+		s, hidden, err := in.prepare(t.Context(), l, argument, noon)
+		g.Expect(err).NotTo(HaveOccurred(), argument)
+		g.Expect(s.Spec).To(Equal(candorv1alpha1.SuppressionSpec{
+			VulnerabilityIDs: []string{xz}, Workload: &candorv1alpha1.WorkloadReference{Kind: "Deployment", Name: "web"}, Reason: in.reason,
+			ExpiresAt: new(metav1.NewTime(noon.AddDate(0, 0, 14))),
+		}))
+		g.Expect(confirmWith(t, in, hidden, "n")).To(Equal("The Suppression hides 1 vulnerability in 2 containers: " + xz + ".\n"))
+	}
+	for problem, ids := range map[string][]string{"no Finding of Deployment/web lists": {"CVE-2024-3095"}, "web-app or web-proxy, or add --id": nil} {
+		in.ids = ids
+		_, _, err := in.prepare(t.Context(), l, "deployment/web", noon)
+		g.Expect(err).To(MatchError(ContainSubstring(problem)))
+	}
+}
+
+func TestHidingAnUnnamedExploitNeedsConfirmationOnATerminal(t *testing.T) {
+	g, in := NewWithT(t), suppressOptions{reason: "Accepted", dryRun: "none"}
+	_, hidden, err := in.prepare(t.Context(), newWorkloadWithAnExploit(t), "web-app", noon)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(confirmWith(t, in, hidden, "")).To(MatchRegexp(`(?s)hides 2 vulnerabilities in 1 container.*WARNING.*` + xz + `[^?]*$`))
+	g.Expect(confirmWith(t, in, hidden, "y\n")).To(HaveSuffix("[y/N] "))
+	_, err = confirmWith(t, in, hidden, "\n")
+	g.Expect(err).To(MatchError("no Suppression was created"))
 }

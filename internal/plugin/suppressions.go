@@ -24,7 +24,8 @@ const maxCellBytes = 80
 
 func (o *options) newSuppressionsCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "suppressions [FINDING]", Short: "List the exceptions in force", Args: cobra.MaximumNArgs(1), ValidArgsFunction: o.completeFinding,
+		Use: "suppressions [FINDING | KIND/NAME]", Short: "List the exceptions in force", Args: cobra.MaximumNArgs(1),
+		ValidArgsFunction: o.completeFinding,
 		Long: `List the Suppressions, ClusterSuppressions and VEXSources in force, with the number of open Findings that each one covers.
 
 If you name a Finding, the command lists its suppressed vulnerabilities instead, each with its source and reason.`,
@@ -33,19 +34,18 @@ If you name a Finding, the command lists its suppressed vulnerabilities instead,
 			if len(args) > 0 && o.allNamespaces {
 				return errors.New("use -n instead of -A to select the Finding's namespace")
 			}
-			c, namespace, err := o.connect()
+			if len(args) > 0 {
+				return o.forEachTarget(cmd, args[0], true, func(l *loader, f *candorv1alpha1.Finding) error { return o.showDecisions(cmd, l, f) })
+			}
+			l, err := o.newLoader()
 			if err != nil {
 				return err
-			}
-			l := &loader{client: c, namespace: namespace}
-			if len(args) > 0 {
-				return o.showDecisions(cmd, l, args[0])
 			}
 			return o.showExceptions(cmd, l)
 		},
 	}
 	o.addAllNamespacesFlag(cmd)
-	o.addOutputFlag(cmd, "json")
+	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }
 
@@ -93,14 +93,10 @@ func printExceptions(w io.Writer, exceptions []triage.Exception) error {
 	return printTable(w, rows)
 }
 
-func (o *options) showDecisions(cmd *cobra.Command, l *loader, name string) error {
-	f, err := getFinding(cmd.Context(), l.client, l.namespace, name)
-	if err != nil {
-		return err
-	}
+func (o *options) showDecisions(cmd *cobra.Command, l *loader, f *candorv1alpha1.Finding) error {
 	planner, warnings, err := loadPlanner(cmd.Context(), l, o.clock.Now())
 	if err != nil {
-		return withHint(err)
+		return err
 	}
 	decisions, gaps, err := planner.ListDecisions(cmd.Context(), f)
 	if err != nil {

@@ -4,6 +4,7 @@
 package plugin
 
 import (
+	"fmt"
 	"io"
 	"slices"
 
@@ -23,19 +24,21 @@ Findings are sorted by known exploits, overdue status, severity, EPSS percentile
 Findings that have the same provider and the same entries are shown in a single row.`,
 		Example: "  kubectl candor top -A\n  kubectl candor top -n team-a -o json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			c, namespace, err := o.connect()
+			l, err := o.newLoader()
 			if err != nil {
 				return err
 			}
-			l := &loader{client: c, namespace: namespace}
-			findings, err := list[candorv1alpha1.Finding](cmd.Context(), l, openFindings)
+			findings, err := listFindings(cmd.Context(), l, true)
 			if err != nil {
 				return withHint(err)
 			}
-			// The policies only add warnings, so the ranking does not depend on the permission to read them.
-			policies, _ := loadPolicies(cmd.Context(), l)
+			scope := loadScope(cmd.Context(), l, findings, o.clock.Now())
+			basis, err := loadBasis(cmd.Context(), l, scope)
+			if err != nil {
+				basis.Unknown = []string{fmt.Sprintf("Reading the workloads failed: %v.", err)}
+			}
 			operatingPolicy, _ := get[candorv1alpha1.OperatingPolicy](cmd.Context(), l, candorv1alpha1.OperatingPolicyName)
-			warnings := slices.Concat(l.skipped, triage.DescribeOmissions(policies.All()))
+			warnings := slices.Concat(l.skipped, triage.DescribeOmissions(scope.Policies.All()))
 			defer printWarnings(cmd, incompleteList, warnings)
 			if reason := triage.DescribeMissingExploitData(operatingPolicy); reason != "" {
 				defer cmd.PrintErrf("Exploit information may be incomplete. %s\n", reason) // print this last so that it does not scroll out of view
@@ -43,14 +46,15 @@ Findings that have the same provider and the same entries are shown in a single 
 			problems := triage.RankProblems(findings, o.clock.Now())
 			loadUpdates(cmd.Context(), l).AddTo(problems)
 			if o.output != "" {
-				return printJSON(cmd.OutOrStdout(), map[string]any{"items": problems, "warnings": append([]string{}, warnings...)})
+				return printJSON(cmd.OutOrStdout(), map[string]any{"items": problems, "warnings": append([]string{}, warnings...), "coverage": basis})
 			}
+			defer printBasis(cmd, basis, l.namespace)
 			omitted := 0
 			if limit > 0 && len(problems) > limit {
 				omitted, problems = len(problems)-limit, problems[:limit]
 			}
 			if len(problems) == 0 {
-				cmd.PrintErrf("No open, unsuppressed Findings in %s. %s\n", describeNamespace(namespace), suggestNextStep(namespace,
+				cmd.PrintErrf("No open, unsuppressed Findings in %s. %s\n", describeNamespace(l.namespace), suggestNextStep(l.namespace,
 					"If you expect Findings, check that a policy exists: kubectl get clustersignalpolicies,signalpolicies -A"))
 				return nil
 			}
@@ -65,7 +69,8 @@ Findings that have the same provider and the same entries are shown in a single 
 	}
 	cmd.Flags().IntVar(&limit, "limit", 20, "Maximum number of rows in the table. Set to 0 to show all rows.")
 	o.addAllNamespacesFlag(cmd)
-	o.addOutputFlag(cmd, "json")
+	o.addSelectorFlag(cmd)
+	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }
 
@@ -74,5 +79,5 @@ func printProblems(w io.Writer, problems []triage.Problem) error {
 	for _, p := range problems {
 		rows = append(rows, []string{string(p.Severity), p.Namespace, p.Workload, p.Finding, p.Reason})
 	}
-	return printTable(w, rows)
+	return printTable(w, rows, "FINDING")
 }

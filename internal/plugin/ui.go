@@ -32,11 +32,20 @@ The pages are read-only and are served on 127.0.0.1 until you press Ctrl-C. Thei
 Without --namespace, the pages cover all namespaces. If you cannot list Findings in all of them, they cover the context's namespace.`,
 		Example: "  kubectl candor ui\n  kubectl candor ui --context=production --context=staging",
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if o.overrides.Timeout == "0" {
+				o.overrides.Timeout = uiRequestTimeout
+			}
 			sources, err := o.newSources(contexts)
 			if err != nil {
 				return err
 			}
-			server, err := ui.Listen(port, sources, o.clock)
+			clusters := make([]ui.Source, len(sources))
+			for i, s := range sources {
+				if clusters[i] = s; o.overrides.Context.Namespace == "" {
+					s.namespace, s.fallback = "", s.namespace
+				}
+			}
+			server, err := ui.Listen(port, clusters, o.clock)
 			if err != nil {
 				return fmt.Errorf("--port=%d: %w; choose another port, or 0 for any free port", port, err)
 			}
@@ -50,36 +59,31 @@ Without --namespace, the pages cover all namespaces. If you cannot list Findings
 			return server.Serve(cmd.Context())
 		},
 	}
-	cmd.Flags().StringArrayVar(&contexts, "context", nil, "Name of the kubeconfig context to use. Repeat the flag to show several clusters.")
+	o.addContextsFlag(cmd, &contexts, "Name of the kubeconfig context to use. Repeat the flag to show several clusters.")
 	cmd.Flags().Uint16Var(&port, "port", 0, "Port to listen on. If 0, any free port is used.")
 	cmd.Flags().BoolVar(&opensBrowser, "open", true, "Open the page in the default browser")
 	o.addAllNamespacesFlag(cmd)
+	o.addSelectorFlag(cmd)
 	return cmd
 }
 
 // newSources returns a source for each of the contexts, or for the current context if there are none.
-func (o *options) newSources(contexts []string) ([]ui.Source, error) {
+func (o *options) newSources(contexts []string) ([]*source, error) {
 	if len(contexts) == 0 {
 		contexts = []string{""}
 	}
-	var sources []ui.Source
+	var sources []*source
 	for _, name := range contexts {
 		overrides := *o.overrides
 		overrides.CurrentContext = name
-		if overrides.Timeout == "0" {
-			overrides.Timeout = uiRequestTimeout
-		}
 		one := options{config: clientcmd.NewNonInteractiveDeferredLoadingClientConfig(o.rules, &overrides), overrides: &overrides}
-		one.allNamespaces = o.allNamespaces
-		c, namespace, err := one.connect()
+		one.allNamespaces, one.selector = o.allNamespaces, o.selector
+		l, err := one.newLoader()
 		if err != nil {
 			return nil, err
 		}
-		s := &source{context: one.contextName(), client: c, clock: o.clock, namespace: namespace}
-		if overrides.Context.Namespace == "" {
-			s.namespace, s.fallback = "", namespace
-		}
-		if !slices.ContainsFunc(sources, func(other ui.Source) bool { return other.Context() == s.context }) {
+		s := &source{context: one.contextName(), client: l.client, clock: o.clock, namespace: l.namespace, selector: l.selector}
+		if !slices.ContainsFunc(sources, func(other *source) bool { return other.context == s.context }) {
 			sources = append(sources, s)
 		}
 	}

@@ -137,6 +137,7 @@ func (b tab) visit(address string) string {
 	b.Expect(b.read(`document.querySelectorAll("h1").length`)).To(Equal("1"), address)
 	b.Expect(b.Problems).To(BeEmpty(), address)
 	b.Expect(b.Requests).To(HaveEach(HavePrefix(address[:strings.LastIndex(address, "/")])))
+	b.read(`document.querySelectorAll("details").forEach(e => e.open = true)`)
 	text := b.read("document.body.innerText")
 	b.Expect(text).NotTo(Or(ContainSubstring("\u202e"), ContainSubstring("secret-contents")), address)
 	return text
@@ -178,7 +179,8 @@ func TestPagesInABrowser(t *testing.T) {
 	run("an empty cluster says what to do next", func(_ *testing.T, b tab) {
 		for path, next := range map[string]string{
 			"": "kind: ClusterSignalPolicy", "findings": "No Findings yet", "vulnerabilities": "No Findings yet", "images": "No Findings yet",
-			"exceptions": "choose Suppress", "pipelines": "apply a Pipeline", "vulnerability?id=" + xz: "kubectl candor cve -A",
+			"exceptions": "choose Suppress", "pipelines": "apply a Pipeline", "vulnerability?id=" + xz: "No Finding or report",
+			"coverage": "No containers are running", "search?q=xz": "only packages that have vulnerabilities",
 		} {
 			b.Expect(b.visit(address + path)).To(ContainSubstring(next))
 		}
@@ -191,7 +193,7 @@ func TestPagesInABrowser(t *testing.T) {
 
 	run("hostile text stays text", func(_ *testing.T, b tab) {
 		for path, fields := range map[string]string{
-			"": "kind name container id step from to", "findings": "kind name container id", "vulnerabilities": "id",
+			"": "id package installed fixed reportedPackage", "search?q=statefulset": "reportedPackage reportedTag", "findings": "kind name container id", "vulnerabilities": "id",
 			"finding?name=team-a%2Fodd": "kind name container summary observedReason registry repository tag id package installed fixed " +
 				"message suppressedBy os step from to sameMajor cause rationale condition",
 			"finding?name=team-a%2Fweb":                          "reportedPackage reportedVersion reportedFix reason proposal",
@@ -211,7 +213,7 @@ func TestPagesInABrowser(t *testing.T) {
 
 	run("the pages show the history, the update and the rollout", func(_ *testing.T, b tab) {
 		b.visit(address)
-		b.Expect(b.read(`[...document.querySelectorAll(".tile strong")].map(e => e.innerText)`)).To(Equal("2,1,1,1,1"))
+		b.Expect(b.read(`[...document.querySelectorAll(".tile strong")].map(e => e.innerText)`)).To(Equal("2,1,1,1,1,1"))
 		b.Expect(b.read(`document.querySelector(".fix-time").innerText`)).To(MatchRegexp(`38 days\s+1 fixed, 0% on time\s+Deadline: 14 days`))
 		b.Expect(b.visit(address + "vulnerability?id=2025-90001")).To(MatchRegexp(`(?s)StatefulSet/web.*Fixed.*after 38 days`))
 		b.Expect(b.visit(address + "images")).To(ContainSubstring("Removes 31 vulnerabilities"))
@@ -220,9 +222,9 @@ func TestPagesInABrowser(t *testing.T) {
 		b.Expect(b.read(`document.getElementById("explanation").innerText`)).To(MatchRegexp(`(?s)Written by an LLM.*cause`))
 	})
 
-	run("the keyboard leads from a search to a valid Suppression", func(t *testing.T, b tab) {
+	run("the keyboard leads from a search to the command that suppresses an ID", func(t *testing.T, b tab) {
 		b.visit(address + "findings")
-		b.tabTo("[name=q]")
+		b.tabTo(".filters [name=q]")
 		b.Expect(b.Type("statefulset")).To(Succeed())
 		b.pressEnter()
 		b.Expect(b.read("location.search")).To(ContainSubstring("q=statefulset"))
@@ -231,10 +233,15 @@ func TestPagesInABrowser(t *testing.T) {
 		b.pressEnter()
 		b.tabTo(`[aria-label="Suppress ` + xz + `"]`)
 		b.pressEnter()
+		var out bytes.Buffer
+		cmd, text := NewCommand("test"), b.read(`document.querySelector("#suppress pre").textContent`)
+		cmd.SetOut(&out)
+		cmd.SetErr(&bytes.Buffer{})
+		cmd.SetArgs(append(strings.Fields(strings.ReplaceAll(text, "'", ""))[2:], "--dry-run=server", "-o=yaml"))
+		b.Expect(cmd.ExecuteContext(t.Context())).To(Succeed())
 		var s candorv1alpha1.Suppression
-		b.Expect(yaml.UnmarshalStrict([]byte(b.read(`document.querySelector("#suppress pre").textContent`)), &s)).To(Succeed())
+		b.Expect(yaml.UnmarshalStrict(out.Bytes(), &s)).To(Succeed())
 		b.Expect(s.Spec.VulnerabilityIDs).To(Equal([]string{xz}))
-		b.Expect(cluster.Client.Create(t.Context(), &s, client.DryRunAll)).To(Succeed())
 	})
 
 	run("the colors follow the user's color scheme", func(_ *testing.T, b tab) {
@@ -269,7 +276,8 @@ func TestPagesInABrowser(t *testing.T) {
 
 	run("a user who can list only Findings sees them", func(t *testing.T, b tab) {
 		dev := startUI(t.Context(), t, "--context=dev")
-		b.Expect(b.visit(dev)).To(ContainSubstring("StatefulSet/web"))
+		b.Expect(b.visit(dev + "findings")).To(ContainSubstring("StatefulSet/web"))
+		b.Expect(b.visit(dev)).To(ContainSubstring("Coverage is unknown"))
 		b.Expect(b.read(`document.querySelector(".tiles").innerText`)).To(MatchRegexp(`Overdue\s+Unknown`))
 		b.Expect(b.visit(dev + "images")).To(ContainSubstring(hostile("step")))
 		b.Expect(b.read(`document.querySelector(".notice").textContent`)).To(And(
@@ -300,7 +308,9 @@ func TestPagesInABrowser(t *testing.T) {
 			b.Expect(text).To(ContainSubstring(part))
 		}
 		b.Expect(b.Requests).To(HaveLen(1))
-		b.Expect(b.read(`[document.links.length, getComputedStyle(document.body).margin]`)).To(Equal("0,0px"))
+		b.Expect(b.read(`getComputedStyle(document.body).margin`)).To(Equal("0px"))
+		b.Expect(strings.Fields(b.read(`[...document.links].map(a => a.getAttribute("href")).join(" ")`))).
+			To(HaveEach(MatchRegexp(`^(#|https://nvd\.nist\.gov/)`)))
 	})
 
 	run("the CSV export has a row for each vulnerability and workload", func(t *testing.T, b tab) {

@@ -27,45 +27,39 @@ const maxTimelineRows = 20
 
 func (o *options) newWhyCommand() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "why FINDING", Short: "Show what happened to a Finding, and why", Args: cobra.ExactArgs(1), ValidArgsFunction: o.completeFinding,
+		Use: "why (FINDING | KIND/NAME)", Short: "Show what happened to a Finding, and why", Args: requireTarget,
+		ValidArgsFunction: o.completeFinding,
 		Long: `Show when a Finding was detected, whether notifications were sent, and whether the Finding was explained or suppressed.
 
 The output includes the reason for each step and the IDs that are due first. A timeline shows when each ID appeared,
 changed and was fixed.`,
-		Example: "  kubectl candor why web-nginx-trivy-fa8dd5a24c3a -n team-a",
+		Example: "  kubectl candor why deployment/web -n team-a",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			c, namespace, err := o.connect()
-			if err != nil {
-				return err
-			}
-			f, err := getFinding(cmd.Context(), c, namespace, args[0])
-			if err != nil {
-				return err
-			}
-			l := &loader{client: c, namespace: namespace}
-			history, unreadable, err := readHistory(cmd.Context(), l, f)
-			if err != nil {
-				return withHint(err)
-			}
-			now := o.clock.Now()
-			steps, timeline, gaps := history.Steps(now), triage.Timeline(f), triage.DescribeHistoryGaps(*f)
-			defer printWarnings(cmd, incompleteHistory, gaps)
-			if len(unreadable) > 0 {
-				cmd.PrintErrf("Warning: some reasons may be missing because you do not have permission to read %s.\n", joinWithOr(unreadable))
-			}
-			printWarnings(cmd, "some reasons may be missing. ", l.skipped)
-			if o.output != "" {
-				return printJSON(cmd.OutOrStdout(), map[string]any{
-					"items": steps, "timeline": timeline, "dueFirst": history.DueFirst(), "historyGaps": gaps,
-				})
-			}
-			if err := printSteps(cmd.OutOrStdout(), f, steps); err != nil {
-				return err
-			}
-			return printTimeline(cmd.OutOrStdout(), timeline, now)
+			return o.forEachTarget(cmd, args[0], false, func(l *loader, f *candorv1alpha1.Finding) error {
+				history, unreadable, err := readHistory(cmd.Context(), l, f)
+				if err != nil {
+					return err
+				}
+				now := o.clock.Now()
+				steps, timeline, gaps := history.Steps(now), triage.Timeline(f), triage.DescribeHistoryGaps(*f)
+				defer printWarnings(cmd, incompleteHistory, gaps)
+				if len(unreadable) > 0 {
+					cmd.PrintErrf("Warning: some reasons may be missing because you do not have permission to read %s.\n", joinWithOr(unreadable))
+				}
+				printWarnings(cmd, "some reasons may be missing. ", l.skipped)
+				if o.output != "" {
+					return printJSON(cmd.OutOrStdout(), map[string]any{
+						"items": steps, "timeline": timeline, "dueFirst": history.DueFirst(), "historyGaps": gaps,
+					})
+				}
+				if err := printSteps(cmd.OutOrStdout(), f, steps); err != nil {
+					return err
+				}
+				return printTimeline(cmd.OutOrStdout(), timeline, now)
+			})
 		},
 	}
-	o.addOutputFlag(cmd, "json")
+	o.addOutputFlag(cmd, "json", "wide")
 	return cmd
 }
 

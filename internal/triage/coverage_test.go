@@ -10,10 +10,15 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/coverage"
+	"github.com/candor-dev/candor/internal/findings/policy"
+	"github.com/candor-dev/candor/test/builder"
 )
 
 func scannedAt(report *unstructured.Unstructured, t time.Time) *unstructured.Unstructured {
@@ -57,7 +62,7 @@ func TestEachUncoveredContainerHasACause(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			g, s := NewWithT(t), NewSearch("")
+			g, s := NewWithT(t), NewSearch(Query{})
 			fill(s, test.resources)
 			checker := coverage.Checker{Cluster: s.inventory, Types: SearchedReportTypes()[:1], Now: noon}
 			for _, resource := range test.resources {
@@ -70,6 +75,48 @@ func TestEachUncoveredContainerHasACause(t *testing.T) {
 				results = append(results, fmt.Sprintf("%s/%s:%s", c.Name, c.Container, c.Cause))
 			}
 			g.Expect(strings.Join(results, " ")).To(Equal(test.want))
+		})
+	}
+}
+
+func TestTheBasisNamesWhatAnAnswerLacks(t *testing.T) {
+	selecting := func(name string) policy.Set {
+		return policy.Set{Namespaced: []candorv1alpha1.SignalPolicy{*builder.Policy("team-a", "default", []string{name})}}
+	}
+	behind := newFinding("web", "HIGH", scanned(-1, high("A")))
+	behind.Spec.Selection, behind.Spec.Source.Container = "min=HIGH", "app"
+	lease := func(age time.Duration) []coordinationv1.Lease {
+		return []coordinationv1.Lease{{Spec: coordinationv1.LeaseSpec{
+			HolderIdentity: new("a"), LeaseDurationSeconds: new(int32(137)), RenewTime: &metav1.MicroTime{Time: noon.Add(-age)},
+		}}}
+	}
+	const half = "1 of 2 containers are scanned."
+	for name, test := range map[string]struct {
+		scope            Scope
+		summary, warning string
+	}{
+		"a running manager":   {Scope{Policies: selecting("trivy"), Leases: lease(time.Minute)}, half, ""},
+		"an expired Lease":    {Scope{Policies: selecting("trivy"), Leases: lease(time.Hour)}, half, "No manager holds"},
+		"an unrecorded ID":    {Scope{Findings: []candorv1alpha1.Finding{behind}}, half, "lacks " + xz},
+		"no policy":           {Scope{}, half, "No policy selects namespace team-a"},
+		"unreadable policies": {Scope{LacksPolicies: true}, half, ""},
+		"unreadable reports":  {Scope{Policies: selecting("rhacs")}, half + " Coverage is unknown for 1 container.", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, s := NewWithT(t), NewSearch(Query{})
+			fill(s, []any{
+				newPod("db-0", "StatefulSet/db", "a"), newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newPod("web-1-a", "ReplicaSet/web-1", "a"),
+				scannedAt(newReport("ReplicaSet", "web-1", xz), noon.Add(-time.Hour)),
+			})
+			test.scope.Now = noon
+			basis, err := s.Basis(t.Context(), test.scope)
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(basis.String()).To(Equal(test.summary))
+			if test.warning == "" {
+				g.Expect(basis.Warnings()).To(BeEmpty())
+			} else {
+				g.Expect(basis.Warnings()).To(ConsistOf(ContainSubstring(test.warning)))
+			}
 		})
 	}
 }

@@ -11,8 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/suppression"
@@ -93,20 +91,6 @@ type installedPackage struct {
 	ecosystem             findings.Ecosystem
 }
 
-func (s *Search) addPackageURLs(report *unstructured.Unstructured) {
-	digest, _, _ := unstructured.NestedString(report.Object, "report", "artifact", "digest")
-	value, _, _ := unstructured.NestedFieldNoCopy(report.Object, "report", "vulnerabilities")
-	items, _ := value.([]any)
-	for _, item := range items {
-		fields, _ := item.(map[string]any)
-		name, _ := fields["resource"].(string)
-		version, _ := fields["installedVersion"].(string)
-		if purl, _ := fields["packagePURL"].(string); purl != "" {
-			s.packageURLs[installedPackage{digest, name, version, findings.EcosystemOf(purl)}] = purl
-		}
-	}
-}
-
 // assessed is a vulnerability in a package of an image.
 type assessed struct {
 	installedPackage
@@ -155,7 +139,7 @@ func (p *Planner) Assess(ctx context.Context, findings []candorv1alpha1.Finding)
 		}
 		result := vex.Assessment{
 			Image: candorv1alpha1.Artifact{Repository: key.repository, Digest: key.digest}, VulnerabilityID: key.id,
-			PackageURL: vex.TrimPackageURL(p.Search.packageURLs[key.installedPackage]), Status: statusOf(a.rule),
+			PackageURL: vex.TrimPackageURL(p.Search.inventory.packageURLs[key.installedPackage]), Status: statusOf(a.rule),
 			Justification: string(a.rule.Spec.Justification), Reason: a.rule.Spec.Reason,
 		}
 		subject := fmt.Sprintf("%s in package %s of image %s", key.id, key.name, key.repository)

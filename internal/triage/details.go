@@ -20,13 +20,15 @@ type Detail struct {
 	*Record
 	// Entries has an element for each affected package. It is empty if neither a report nor the Finding's evidence lists the ID.
 	Entries []findings.Entry
+	// Image is the image that the Finding's container runs now, or ran last.
+	Image *candorv1alpha1.Artifact
 	// Decisions holds the rules that suppress the ID, without packages. It is empty if the rules have expired or were deleted.
 	Decisions []Decision
 }
 
 // ListDetails returns a Detail for each ID in records, which must belong to f. Without a report, it uses the entries that f stores.
 func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, records []*Record) ([]Detail, error) {
-	entries := findings.StoredEntries(cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Top)
+	entries, image := listStoredEntries(f), &cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact
 	isOpen := verify.IsOpen(outcomeOf(f))
 	if isOpen && HasPackages(f) {
 		view, _, err := p.read(ctx, f)
@@ -34,20 +36,23 @@ func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 			return nil, err
 		}
 		if view.Report != nil {
-			entries = view.Report.Entries
+			entries, image = view.Report.Entries, &view.Report.Artifact
 		}
 	}
 	byID := make(map[string][]findings.Entry, len(entries))
-	for _, e := range entries {
-		key := history.Key(e.ID)
-		byID[key] = append(byID[key], e)
+	for i, e := range entries {
+		if key := history.Key(e.ID); byID[key] == nil {
+			byID[key] = entries[i : i+1 : i+1] // most IDs have one entry, which is then not copied
+		} else {
+			byID[key] = append(byID[key], e)
+		}
 	}
 	var details []Detail
 	var suppressed []findings.Entry
 	var owners []int // the index in details for each element of suppressed
 	for _, r := range records {
 		for _, id := range r.IDs {
-			d := Detail{ID: id, Record: r}
+			d := Detail{ID: id, Record: r, Image: image}
 			if r.Outcome == "" || !isOpen { // a Finding that has ended keeps its last evidence
 				d.Entries = byID[history.Key(id)]
 			}
@@ -83,4 +88,27 @@ func (p *Planner) ListDetails(ctx context.Context, f *candorv1alpha1.Finding, re
 		}
 	}
 	return details, nil
+}
+
+// listStoredEntries returns the entries in f's evidence. Only its upgrade plan stores their ecosystems.
+func listStoredEntries(f *candorv1alpha1.Finding) []findings.Entry {
+	entries := findings.StoredEntries(cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Top)
+	for _, step := range cmp.Or(f.Spec.UpgradePlan, &candorv1alpha1.UpgradePlan{}).Steps {
+		for i := range entries {
+			if slices.Contains(step.Packages, entries[i].Package) {
+				entries[i].Ecosystem = findings.EcosystemOf("pkg:" + step.Ecosystem + "/")
+			}
+		}
+	}
+	return entries
+}
+
+// ImageName returns the name of the Detail's image, or an empty string.
+func (d *Detail) ImageName() string { return formatImage(*d.Image) }
+
+// HasFix reports whether a fixed version is known.
+func (d *Detail) HasFix() bool {
+	// NoFix is also false if a tool reports no versions.
+	evidence := d.Finding.Spec.Evidence
+	return !d.NoFix && (evidence != nil && evidence.Fixable > 0 || HasPackages(d.Finding))
 }

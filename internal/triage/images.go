@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"iter"
+	"maps"
 	"slices"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
@@ -22,8 +24,14 @@ type Image struct {
 	// Workloads holds NAMESPACE/KIND/NAME, and Findings holds NAMESPACE/NAME. Both are sorted.
 	Workloads []string `json:"workloads"`
 	Findings  []string `json:"findings"`
-	// Removed counts the vulnerabilities that have a fix in all of their packages, and Remaining counts the others. An ID counts once for
-	// each workload.
+	// Rebuild counts an ID once for each workload, and Distinct counts it once.
+	Rebuild
+	Distinct Rebuild `json:"distinct"`
+}
+
+// Rebuild is the effect of rebuilding an image.
+type Rebuild struct {
+	// Removed counts the vulnerabilities that have a fix in all of their packages, and Remaining counts the others.
 	Removed   Removed `json:"removed"`
 	Remaining int     `json:"remaining"`
 }
@@ -83,11 +91,7 @@ func (p *Planner) RankImages(ctx context.Context, findings []candorv1alpha1.Find
 		images = append(images, use.summarize())
 	}
 	slices.SortFunc(images, func(a, b Image) int {
-		return cmp.Or(
-			cmp.Compare(b.Removed.Exploited, a.Removed.Exploited), cmp.Compare(b.Removed.Critical, a.Removed.Critical),
-			cmp.Compare(b.Removed.High, a.Removed.High), cmp.Compare(b.Removed.Total, a.Removed.Total),
-			cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest),
-		)
+		return cmp.Or(a.compare(b.Rebuild), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
 	})
 	slices.Sort(warnings)
 	if more := len(warnings) - maxGaps; more > 0 {
@@ -102,9 +106,8 @@ func (u *imageUse) add(f *candorv1alpha1.Finding, report findings.Report, entrie
 	u.image.EndOfLifeOS = cmp.Or(u.image.EndOfLifeOS, report.EndOfLifeOS)
 	u.image.Workloads, u.image.Findings = append(u.image.Workloads, workload), append(u.image.Findings, f.Namespace+"/"+f.Name)
 	for _, e := range entries {
-		v := u.vulnerabilities[[2]string{workload, e.ID}]
-		v.rank, v.isExploited, v.isUnfixed = max(v.rank, e.Rank), v.isExploited || e.Exploit != nil, v.isUnfixed || e.Fixed == ""
-		u.vulnerabilities[[2]string{workload, e.ID}] = v
+		key := [2]string{workload, e.ID}
+		u.vulnerabilities[key] = u.vulnerabilities[key].merge(vulnerabilityState{e.Rank, e.Exploit != nil, e.Fixed == ""})
 	}
 }
 
@@ -113,21 +116,71 @@ func (u *imageUse) summarize() Image {
 	slices.Sort(image.Workloads)
 	slices.Sort(image.Findings)
 	image.Workloads, image.Findings = slices.Compact(image.Workloads), slices.Compact(image.Findings)
-	for _, v := range u.vulnerabilities {
+	distinct := map[string]vulnerabilityState{}
+	for key, v := range u.vulnerabilities {
+		distinct[key[1]] = distinct[key[1]].merge(v)
+	}
+	image.Rebuild, image.Distinct = countRebuild(maps.Values(u.vulnerabilities)), countRebuild(maps.Values(distinct))
+	return image
+}
+
+func (v vulnerabilityState) merge(other vulnerabilityState) vulnerabilityState {
+	return vulnerabilityState{max(v.rank, other.rank), v.isExploited || other.isExploited, v.isUnfixed || other.isUnfixed}
+}
+
+func countRebuild(vulnerabilities iter.Seq[vulnerabilityState]) (r Rebuild) {
+	for v := range vulnerabilities {
 		if v.isUnfixed {
-			image.Remaining++
+			r.Remaining++
 			continue
 		}
-		image.Removed.Total++
+		r.Removed.Total++
 		if v.isExploited {
-			image.Removed.Exploited++
+			r.Removed.Exploited++
 		}
 		switch v.rank {
 		case findings.Critical:
-			image.Removed.Critical++
+			r.Removed.Critical++
 		case findings.High:
-			image.Removed.High++
+			r.Removed.High++
 		}
 	}
-	return image
+	return r
+}
+
+func (r Rebuild) compare(other Rebuild) int {
+	a, b := r.Removed, other.Removed
+	return cmp.Or(b.Exploited-a.Exploited, b.Critical-a.Critical, b.High-a.High, b.Total-a.Total)
+}
+
+// RunningImage is an image in a list of Details. An ID counts once.
+type RunningImage struct {
+	Name, Digest string
+	Rebuild
+	// Findings has one Detail of each Finding.
+	Findings []*Detail
+
+	vulnerabilities map[string]vulnerabilityState
+}
+
+// ListImages groups open vulnerabilities by image, and sorts the images like RankImages. The details of a Finding must be adjacent.
+func ListImages(details []*Detail) []*RunningImage {
+	var image *RunningImage
+	byKey := map[string]*RunningImage{}
+	for i, d := range details {
+		if i == 0 || d.Finding != details[i-1].Finding {
+			key := cmp.Or(d.Image.Digest, d.ImageName()) // one image can have several names
+			image = cmp.Or(byKey[key], &RunningImage{Name: d.ImageName(), Digest: d.Image.Digest, vulnerabilities: map[string]vulnerabilityState{}})
+			byKey[key], image.Findings = image, append(image.Findings, d)
+		}
+		isUnfixed := !d.HasFix() || slices.ContainsFunc(d.Entries, func(e findings.Entry) bool { return e.Fixed == "" })
+		image.vulnerabilities[d.ID] = image.vulnerabilities[d.ID].merge(vulnerabilityState{d.Rank, d.IsExploited, isUnfixed})
+	}
+	delete(byKey, "")
+	for _, image := range byKey {
+		image.Rebuild = countRebuild(maps.Values(image.vulnerabilities))
+	}
+	return slices.SortedFunc(maps.Values(byKey), func(a, b *RunningImage) int {
+		return cmp.Or(a.compare(b.Rebuild), len(b.Findings)-len(a.Findings), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Digest, b.Digest))
+	})
 }

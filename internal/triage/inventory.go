@@ -4,9 +4,12 @@
 package triage
 
 import (
+	"cmp"
 	"context"
 	"iter"
+	"maps"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -14,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/reader"
 )
 
@@ -36,19 +40,29 @@ type inventory struct {
 	reports    map[scope]map[reader.Ref][]findings.Report
 	// unlisted holds the kinds that could not be listed.
 	unlisted sets.Set[string]
+	// packageURLs and advisories hold the facts in the reports that entries omit.
+	packageURLs map[installedPackage]string
+	advisories  map[string]Advisory
+	// unreadable describes the invalid reports that may refer to any workload.
+	unreadable []string
+	// checked caches the result of checkCoverage.
+	checked []coverage.Container
 }
 
 func newInventory() *inventory {
 	return &inventory{
 		objects: map[key]reader.Object{}, owned: map[key][]reader.Object{}, pods: map[key]corev1.Pod{}, containers: map[key][]string{},
 		reports: map[scope]map[reader.Ref][]findings.Report{}, unlisted: sets.New[string](),
+		packageURLs: map[installedPackage]string{}, advisories: map[string]Advisory{},
 	}
 }
 
 func (c *inventory) addObject(resource *unstructured.Unstructured) {
 	o := reader.ObjectOf(resource)
 	self, owner := key{resource.GetNamespace(), o.Ref}, key{resource.GetNamespace(), o.Owner}
-	c.objects[self], c.owned[owner] = o, append(c.owned[owner], o)
+	if slices.Contains(reader.ObjectKinds, o.Kind) {
+		c.objects[self], c.owned[owner] = o, append(c.owned[owner], o)
+	}
 	for _, field := range []string{"initContainers", "containers"} {
 		value, _, _ := unstructured.NestedFieldNoCopy(resource.Object, "spec", "template", "spec", field)
 		items, _ := value.([]any)
@@ -65,8 +79,10 @@ func (c *inventory) addObject(resource *unstructured.Unstructured) {
 func (c *inventory) addPod(pod *corev1.Pod) {
 	self := key{pod.Namespace, reader.Ref{Kind: reader.PodKind, Name: pod.Name}}
 	stored := corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Name: pod.Name, OwnerReferences: pod.OwnerReferences, DeletionTimestamp: pod.DeletionTimestamp},
-		Status:     corev1.PodStatus{Phase: pod.Status.Phase},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: pod.Namespace, Name: pod.Name, OwnerReferences: pod.OwnerReferences, DeletionTimestamp: pod.DeletionTimestamp,
+		},
+		Status: corev1.PodStatus{Phase: pod.Status.Phase},
 	}
 	for _, container := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
 		stored.Spec.Containers = append(stored.Spec.Containers, corev1.Container{Name: container.Name, Image: container.Image})
@@ -102,6 +118,22 @@ func (c *inventory) listRunning() []key {
 		}
 	}
 	return running
+}
+
+// checkCoverage returns the running containers. The first call must follow the last change, and must not be concurrent with others.
+func (c *inventory) checkCoverage(ctx context.Context, now time.Time) ([]coverage.Container, error) {
+	if c.checked != nil {
+		return c.checked, nil
+	}
+	checker := coverage.Checker{Cluster: c, Now: now, Types: slices.DeleteFunc(SearchedReportTypes(), func(t findings.ReportType) bool {
+		return t.Class != findings.ClassVulnerability
+	})}
+	pods := slices.SortedFunc(maps.Values(c.pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
+	if err := checker.Add(ctx, pods); err != nil {
+		return nil, err
+	}
+	c.checked = append([]coverage.Container{}, checker.Containers()...)
+	return c.checked, nil
 }
 
 // Object implements reader.Cluster. A resource of an unlisted kind is assumed to be a workload, so that its reports count.

@@ -34,7 +34,7 @@ type Planner struct {
 
 // NewPlanner returns a Planner for Findings in the namespaces of the policies.
 func NewPlanner(policies policy.Set, rules RuleSet, now time.Time) *Planner {
-	return &Planner{Search: NewSearch(""), policies: policies, rules: rules, now: now}
+	return &Planner{Search: NewSearch(Query{}), policies: policies, rules: rules, now: now}
 }
 
 var reportTypes = provider.ReportTypes()

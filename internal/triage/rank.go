@@ -18,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
 
@@ -129,26 +130,11 @@ func compareProblems(a, b Problem) int {
 
 // describeUrgency returns the value of Problem.Reason, such as "overdue by 5d; 1 high; 1 fixable".
 func describeUrgency(p Problem, now time.Time) string {
-	var parts []string
-	if len(p.Exploited) > 0 {
-		parts = append(parts, "exploited: "+p.Exploited[0]+formatOmitted(len(p.Exploited)-1+p.finding.Spec.Evidence.CountOmittedExploits()))
-	}
-	if p.IsOverdue {
-		parts = append(parts, "overdue by "+duration.HumanDuration(now.Sub(p.DueTime.Time)))
-	} else if !p.DueTime.IsZero() {
-		parts = append(parts, "due in "+duration.HumanDuration(p.DueTime.Sub(now)))
-	}
+	parts := describeDeadline(p, now)
 	if p.EPSSPercentile > 0 && len(p.Exploited) == 0 {
 		parts = append(parts, fmt.Sprintf("EPSS percentile %d", p.EPSSPercentile))
 	}
-	if entries := findings.Brief(p.finding.Spec.Evidence); entries != "" {
-		parts = append(parts, entries)
-	} else {
-		parts = append(parts, findings.Clean(p.finding.Spec.Summary, 80))
-	}
-	if p.Fixable > 0 {
-		parts = append(parts, fmt.Sprintf("%d fixable", p.Fixable))
-	}
+	parts = append(parts, describeEntries(p.finding)...)
 	if others := len(p.OtherWorkloads); others > 0 {
 		parts = append(parts, fmt.Sprintf("also in %s", formatCount(others, "other workload")))
 	}
@@ -156,4 +142,66 @@ func describeUrgency(p Problem, now time.Time) string {
 		parts = append(parts, "recurred "+formatCount(int(times), "time"))
 	}
 	return strings.Join(parts, "; ")
+}
+
+// describeDeadline returns the known exploit and the deadline. If the deadline is that of other IDs, the text says so.
+func describeDeadline(p Problem, now time.Time) []string {
+	var parts []string
+	subject := ""
+	if len(p.Exploited) > 0 {
+		dueFirst := (&History{Finding: p.finding}).DueFirst()
+		i := slices.IndexFunc(p.Exploited, func(id string) bool { return slices.Contains(dueFirst, id) })
+		if i < 0 && len(dueFirst) > 0 {
+			subject = "others "
+		}
+		parts = append(parts, "exploited: "+p.Exploited[max(i, 0)]+formatOmitted(len(p.Exploited)-1+p.finding.Spec.Evidence.CountOmittedExploits()))
+	}
+	if p.IsOverdue {
+		parts = append(parts, subject+"overdue by "+duration.HumanDuration(now.Sub(p.DueTime.Time)))
+	} else if !p.DueTime.IsZero() {
+		parts = append(parts, subject+"due in "+duration.HumanDuration(p.DueTime.Sub(now)))
+	}
+	return parts
+}
+
+// describeEntries counts the distinct, unsuppressed IDs. If they are not vulnerabilities, it also describes the first one.
+func describeEntries(f *candorv1alpha1.Finding) []string {
+	const maxBytes = 80
+	evidence := cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{})
+	if f.Spec.Source.Provider == coverage.Provider && len(evidence.Top) > 0 {
+		return []string{"not scanned: " + evidence.Top[0].ID}
+	}
+	counts, fixable := findings.Brief(evidence), int(evidence.Fixable)
+	if h := f.Spec.History; h != nil && h.Omitted == 0 && HasPackages(f) {
+		counts, fixable = countOpenIDs(h)
+	}
+	parts := []string{cmp.Or(counts, findings.Clean(f.Spec.Summary, maxBytes))}
+	if fixable > 0 {
+		parts = append(parts, fmt.Sprintf("%d fixable", fixable))
+	}
+	if len(evidence.Top) > 0 && !isVulnerability(findings.StoredEntries(evidence.Top[:1])[0]) && evidence.Top[0].Message != "" {
+		parts = append(parts, findings.Clean(evidence.Top[0].Message, maxBytes))
+	}
+	return parts
+}
+
+// countOpenIDs returns a text such as "2 critical, 3 high", and the number of those IDs that have a fix.
+func countOpenIDs(h *candorv1alpha1.History) (text string, fixable int) {
+	var counts Counts
+	for _, group := range h.Open {
+		if group.Suppressed {
+			continue
+		}
+		n := strings.Count(group.IDs, " ") + 1
+		if counts[findings.RankOf(string(group.Severity))] += n; !group.NoFix {
+			fixable += n
+		}
+	}
+	var parts []string
+	for rank, n := range slices.Backward(counts[:]) {
+		if n > 0 {
+			parts = append(parts, fmt.Sprintf("%d %s", n, strings.ToLower(findings.Rank(rank).String())))
+		}
+	}
+	return strings.Join(parts, ", "), fixable
 }

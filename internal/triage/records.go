@@ -26,8 +26,11 @@ type Record struct {
 	IDs     []string
 	candorv1alpha1.EntryDates
 	Rank findings.Rank
-	// Deadline follows the current policies, also for closed IDs.
-	Deadline        deadline.Period
+	// Cluster names the Finding's cluster. The caller sets it if Records of several clusters are counted together.
+	Cluster  string
+	Deadline deadline.Period
+	// Exploit is set if IsExploited is true. The Record then has one ID.
+	Exploit         *candorv1alpha1.ExploitedVulnerability
 	IsExploited     bool
 	IsVulnerability bool
 
@@ -46,16 +49,26 @@ const (
 	RecordFixed      RecordState = "Fixed"
 )
 
-// ListRecords returns the open and the closed IDs of a Finding. The policies are those that govern the Finding. A replaced Finding has no
-// Records, because its history continues in its successor.
+// ListRecords returns the open and the closed IDs of a Finding. The policies that govern the Finding are used only if it does not record
+// its deadlines. A replaced Finding has no Records, because its history continues in its successor.
 func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy) []*Record {
+	return ListRecordsAt(f, policies, time.Time{})
+}
+
+// ListRecordsAt returns what ListRecords would have returned at an earlier time. The zero time means now.
+func ListRecordsAt(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPolicy, at time.Time) []*Record {
 	outcome, h := outcomeOf(f), f.Spec.History
-	if outcome == candorv1alpha1.OutcomeReplaced {
+	isLater := func(t metav1.Time) bool { return !at.IsZero() && t.After(at) }
+	// Inherited IDs are older than the Finding.
+	if outcome == candorv1alpha1.OutcomeReplaced || h != nil && f.Spec.Tracking.InheritedFrom != "" && isLater(h.StartTime) {
 		return nil
 	}
-	exploited, isScanner := exploitedIDs(f), provider.ClassOf(f.Spec.Source.Provider) == findings.ClassVulnerability
+	isScanner := provider.ClassOf(f.Spec.Source.Provider) == findings.ClassVulnerability
 	var records []*Record
 	add := func(ids []string, dates candorv1alpha1.EntryDates) {
+		if isLater(dates.FirstSeenTime) {
+			return
+		}
 		if dates.Outcome == "" && !verify.IsOpen(outcome) {
 			dates.Outcome, dates.ClosedTime = outcome, cmp.Or(f.Status.LastChangeTime, dates.FirstSeenTime)
 		}
@@ -65,20 +78,21 @@ func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPoli
 		} {
 			t.Time = t.UTC()
 		}
+		if !at.IsZero() {
+			dates = rewind(dates, at)
+		}
 		var last *Record
 		for i, id := range ids {
-			isExploited, isVulnerability := exploited.Has(id), isScanner || strings.HasPrefix(id, "CVE-")
-			if last != nil && !last.IsExploited && !isExploited && last.IsVulnerability == isVulnerability {
+			exploit, isVulnerability := findExploit(f, history.Item{ID: id, EntryDates: dates}, at), isScanner || strings.HasPrefix(id, "CVE-")
+			if last != nil && !last.IsExploited && exploit == nil && last.IsVulnerability == isVulnerability {
 				last.IDs = ids[i-len(last.IDs) : i+1]
 				continue
 			}
-			item := history.Item{ID: id, EntryDates: dates}
-			period := deadline.PeriodForItem(policies, f, item)
-			last = &Record{f, ids[i : i+1], dates, item.Rank(), period, isExploited, isVulnerability, period.Due}
-			if item.Suppressed {
-				item.Suppressed, item.SuppressionTime = false, metav1.Time{}
-				last.due = deadline.PeriodForItem(policies, f, item).Due
+			last = &Record{
+				Finding: f, IDs: ids[i : i+1], EntryDates: dates, Rank: findings.RankOf(string(dates.Severity)), Exploit: exploit,
+				IsExploited: exploit != nil, IsVulnerability: isVulnerability,
 			}
+			last.setDeadline(policies, at)
 			records = append(records, last)
 		}
 	}
@@ -94,6 +108,76 @@ func ListRecords(f *candorv1alpha1.Finding, policies []candorv1alpha1.SignalPoli
 		}
 	}
 	return records
+}
+
+// rewind undoes the changes after a time. The history keeps only an ID's latest severity and latest change of suppression.
+func rewind(d candorv1alpha1.EntryDates, at time.Time) candorv1alpha1.EntryDates {
+	if d.ClosedTime.After(at) {
+		d.Outcome, d.ClosedTime = "", metav1.Time{}
+	}
+	if d.FixAvailableTime.After(at) {
+		d.NoFix, d.FixAvailableTime, d.FixDeadlineStartTime = true, metav1.Time{}, metav1.Time{}
+	}
+	if !d.SuppressionTime.After(at) {
+		return d
+	}
+	if !d.Suppressed { // the end of the suppression has moved the deadline by its duration
+		start := d.SuppressionTime.Add(-history.Item{EntryDates: d}.DeadlineStart().Sub(d.FirstSeenTime.Time))
+		d.DeadlineStartTime, d.FixDeadlineStartTime = metav1.Time{}, metav1.Time{}
+		if !start.After(at) {
+			d.Suppressed, d.SuppressionTime = true, metav1.NewTime(start)
+			return d
+		}
+	}
+	d.Suppressed, d.SuppressionTime = false, metav1.Time{}
+	return d
+}
+
+// findExploit returns nil unless the item was known to be exploited at a time. The zero time means now.
+func findExploit(f *candorv1alpha1.Finding, item history.Item, at time.Time) *candorv1alpha1.ExploitedVulnerability {
+	var exploit *candorv1alpha1.ExploitedVulnerability
+	if item.Exploited {
+		exploit = &candorv1alpha1.ExploitedVulnerability{ID: item.ID, DateAdded: item.ExploitedDate}
+	} else if e := f.Spec.Evidence; e != nil {
+		if i := slices.IndexFunc(e.Exploited, func(v candorv1alpha1.ExploitedVulnerability) bool { return v.ID == item.ID }); i >= 0 {
+			exploit = &e.Exploited[i]
+		}
+	}
+	if exploit != nil && !at.IsZero() && exploit.DateAdded > at.UTC().Format(time.DateOnly) {
+		return nil
+	}
+	return exploit
+}
+
+// setDeadline applies the deadlines of a time, or those at which the IDs were closed.
+func (r *Record) setDeadline(policies []candorv1alpha1.SignalPolicy, at time.Time) {
+	f, item := r.Finding, history.Item{EntryDates: r.EntryDates}
+	item.Suppressed = false
+	if r.Suppressed {
+		item.SuppressionTime = metav1.Time{}
+	}
+	isRecorded := len(f.Status.Deadlines) > 0
+	if isRecorded {
+		policies = deadline.RecordedAt(f, cmp.Or(r.ClosedTime.Time, at))
+	}
+	if r.Exploit != nil { // the evidence no longer lists a closed ID
+		f, item.ID = new(*f), r.Exploit.ID
+		f.Spec.Evidence = &candorv1alpha1.Evidence{Exploited: []candorv1alpha1.ExploitedVulnerability{*r.Exploit}}
+	}
+	period := deadline.PeriodForItem(policies, f, item)
+	// The stored time of an ID that was closed later can reflect later changes, so it is only the second choice.
+	canRecompute := r.Outcome == "" && isRecorded && (r.Exploit == nil || r.Exploit.DateAdded != "")
+	if !r.DueTime.IsZero() && !canRecompute {
+		period = deadline.Period{Start: cmp.Or(period.Start, item.DeadlineStart()), Due: r.DueTime.UTC()}
+	}
+	if r.due = period.Due; !r.Suppressed {
+		r.Deadline = period
+	}
+}
+
+// IsInSameContainer reports whether two Records have the same location. other can be nil.
+func (r *Record) IsInSameContainer(other *Record) bool {
+	return other != nil && r.Cluster == other.Cluster && (r.Finding == other.Finding || CompareContainers(r.Finding, other.Finding) == 0)
 }
 
 // listStoredItems returns the IDs in the evidence of a Finding that has no history, with the dates of the Finding.

@@ -13,6 +13,7 @@ import (
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/findings/history"
+	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/test/builder"
 )
 
@@ -63,10 +64,10 @@ func TestSummarize_CountsTheStateAtTheEndAndTheRecentChanges(t *testing.T) {
 			scannedWith(-2, history.Scan{Missing: candorv1alpha1.OutcomeWorkloadGone}))),
 	)
 	s := Summarize(records, Window{daysFromNoon(-31).Time, daysFromNoon(-7).Time, noon})
-	g.Expect(s.Open).To(Equal(Counts{findings.High: 2, findings.Critical: 1}))
-	g.Expect([]int{s.New, s.Fixed, s.Overdue, s.NewlyOverdue}).To(Equal([]int{2, 1, 2, 1}))
+	g.Expect(s.Days[31].Open).To(Equal(Counts{findings.High: 2, findings.Critical: 1}))
+	g.Expect(s.Totals).To(Equal(Totals{Open: Tally{3, 2}, New: Tally{2, 2}, Fixed: Tally{1, 1}, Overdue: Tally{2, 2}}))
 	g.Expect(s.Days).To(HaveLen(32))
-	for daysAgo, open := range map[int]int{31: 0, 30: 4, 27: 4, 26: 2, 12: 3, 4: 4, 3: 4, 2: 3, 0: 3} {
+	for daysAgo, open := range map[int]int{31: 0, 30: 4, 27: 4, 26: 2, 12: 3, 4: 3, 3: 3, 2: 3, 0: 3} {
 		g.Expect(s.Days[31-daysAgo].Open.Total()).To(Equal(open), "%d days ago", daysAgo)
 	}
 	g.Expect(s.FixTimes).To(Equal([]FixTime{
@@ -75,23 +76,63 @@ func TestSummarize_CountsTheStateAtTheEndAndTheRecentChanges(t *testing.T) {
 	}))
 
 	past := Summarize(records, Window{daysFromNoon(-25).Time, daysFromNoon(-25).Time, daysFromNoon(-15).Time})
-	g.Expect([]int{past.Open.Total(), past.Overdue, past.New, past.Fixed}).To(Equal([]int{2, 2, 0, 0}))
+	g.Expect(past.Totals).To(Equal(Totals{Open: Tally{2, 1}, Overdue: Tally{2, 1}}))
 }
 
-func TestListVulnerabilities_CountsAWorkloadOnceInEachCluster(t *testing.T) {
-	web := recordsOf(newFinding("web", "HIGH", scanned(-5, high("A"), critical("B"), unfixed("C"))))
-	sidecar := recordsOf(newFinding("web", "HIGH", scanned(-9, high("A"))))
-	all := ListVulnerabilities([][]*Record{slices.Concat(web, sidecar), sidecar}, func(id string) bool { return id != "C" })
-	NewWithT(t).Expect(all).To(HaveExactElements(
-		And(HaveField("ID", "B"), HaveField("Workloads", 1)),
-		And(HaveField("ID", "A"), HaveField("Workloads", 2), HaveField("DueTime", daysFromNoon(1).Time)),
+func detailsOf(t *testing.T, cluster string, list ...candorv1alpha1.Finding) (all []*Detail) {
+	for _, f := range list {
+		details, err := NewPlanner(policy.Set{}, RuleSet{}, noon).ListDetails(t.Context(), &f, recordsOf(f))
+		NewWithT(t).Expect(err).NotTo(HaveOccurred())
+		for i := range details {
+			details[i].Cluster, all = cluster, append(all, &details[i])
+		}
+	}
+	return all
+}
+
+func TestListVulnerabilities_CountsAContainerOnceInEachCluster(t *testing.T) {
+	g, web := NewWithT(t), newFinding("web", "HIGH", scanned(-5, high("A"), critical("B")))
+	otherScanner := newFinding("web", "HIGH", scanned(-9, high("A")))
+	all, tally := ListVulnerabilities(slices.Concat(detailsOf(t, "eu", web, otherScanner), detailsOf(t, "us", otherScanner)))
+	g.Expect(tally).To(Equal(Tally{2, 2}))
+	g.Expect(all).To(HaveExactElements(
+		And(HaveField("ID", "B"), HaveField("Containers", 1)),
+		And(HaveField("ID", "A"), HaveField("Containers", 2), HaveField("DueTime", daysFromNoon(1).Time)),
 	))
+}
+
+func TestListActions_ListsAnUpgradeOnceForAllImages(t *testing.T) {
+	var details []*Detail
+	for name, entries := range map[string][]findings.Entry{
+		"web": {{ID: "A", Package: "libtls", Fixed: "1.2-1"}, {ID: "X", Package: "shell", Fixed: "1.1-1"}},
+		"api": {{ID: "B", Package: "libtls", Fixed: "1.10-1"}, {ID: "U", Package: "unfixed"}},
+	} {
+		f := newFinding(name, "HIGH", withExploits("X"), scanned(-1, high(entries[0].ID), high(entries[1].ID)))
+		f.Spec.Evidence.Artifact.Repository = name
+		for _, d := range detailsOf(t, "", f) {
+			e := entries[slices.IndexFunc(entries, func(e findings.Entry) bool { return e.ID == d.ID })]
+			e.Installed, e.Ecosystem = "1.0-1", findings.EcosystemDeb
+			d.Entries, details = []findings.Entry{e}, append(details, d)
+		}
+	}
+	NewWithT(t).Expect(ListActions(details, noon)).To(HaveExactElements(
+		And(HaveField("Step.Packages", []string{"shell"}), HaveField("Vulnerabilities", ConsistOf(HaveField("IsExploited", true)))),
+		And(HaveField("Step.TargetVersion", "1.10-1"), HaveField("Tally", Tally{2, 2}), HaveField("Images", []string{"api", "web"})),
+	))
+}
+
+func TestRecordedDeadlinesNeedNoPolicyAndDescribeTheirOwnIDs(t *testing.T) {
+	g, f := NewWithT(t), newFinding("web", "HIGH", withExploits("B"), scanned(-20, high("A")), scanned(-1, high("A"), high("B")))
+	f.Status.Deadlines = []candorv1alpha1.AppliedDeadlines{{Deadlines: candorv1alpha1.Deadlines{HighDays: 10}}}
+	f.Status.DueTime = daysFromNoon(-10)
+	g.Expect(Window{End: noon}.Count(ListRecords(&f, nil), "overdue")).To(Equal(Tally{1, 1}))
+	g.Expect(RankProblems([]candorv1alpha1.Finding{f}, noon)[0].Reason).To(HavePrefix("exploited: B; others overdue by 10d; 2 high"))
 }
 
 func TestListVulnerabilities_ClaimsNoFixWithoutVersions(t *testing.T) {
 	scan, signal := newFinding("web", "HIGH", scanned(-1, high("CVE-2"))), newFinding("api", "HIGH", scanned(-1, high("CVE-1")))
 	signal.Spec.Source.Provider = findings.ProviderWebhook
-	all := ListVulnerabilities([][]*Record{recordsOf(scan), recordsOf(signal)}, func(string) bool { return true })
+	all, _ := ListVulnerabilities(detailsOf(t, "", scan, signal))
 	NewWithT(t).Expect(all).To(HaveExactElements(HaveField("HasFix", true), HaveField("HasFix", false)))
 }
 
@@ -106,13 +147,13 @@ func suppressed(day int, entries ...findings.Entry) findingOption {
 func TestSummarize_ALaterSuppressionDoesNotChangeAPeriod(t *testing.T) {
 	g, f := NewWithT(t), newFinding("web", "HIGH", scanned(-30, high("A")), suppressed(-5, high("A")))
 	past, current := summarizeDays(f, -31, -10), summarizeDays(f, -31, 0)
-	g.Expect([]int{past.Open.Total(), past.New, past.Overdue, past.NewlyOverdue, past.Suppressed}).To(Equal([]int{1, 1, 1, 1, 0}))
-	g.Expect([]int{current.Open.Total(), current.New, current.Overdue, current.Suppressed}).To(Equal([]int{0, 0, 0, 1}))
+	g.Expect(past.Totals).To(Equal(Totals{Open: Tally{1, 1}, New: Tally{1, 1}, Overdue: Tally{1, 1}}))
+	g.Expect(current.Totals).To(Equal(Totals{Suppressed: Tally{1, 1}}))
 }
 
 func TestSummarize_SuppressedIDsDoNotShortenTheTimeToFix(t *testing.T) {
 	s := summarizeDays(newFinding("web", "HIGH", suppressed(-30, high("A")), scanned(-1)), -31, 0)
-	NewWithT(t).Expect(s).To(And(HaveField("Fixed", 0), HaveField("FixTimes", []FixTime{{Rank: findings.High}})))
+	NewWithT(t).Expect(s).To(And(HaveField("Fixed", Tally{}), HaveField("FixTimes", []FixTime{{Rank: findings.High}})))
 }
 
 func TestSummarize_TheMedianOfAnEvenNumberIsBetweenTheMiddleValues(t *testing.T) {
@@ -122,7 +163,7 @@ func TestSummarize_TheMedianOfAnEvenNumberIsBetweenTheMiddleValues(t *testing.T)
 
 func TestSummarize_CountsAFixAtTheStartOfThePeriod(t *testing.T) {
 	s := summarizeDays(newFinding("web", "HIGH", scanned(-9, high("A")), scanned(-5)), -5, 0)
-	NewWithT(t).Expect([]int{s.Fixed, s.Days[0].Open.Total()}).To(Equal([]int{1, 0}))
+	NewWithT(t).Expect([]int{s.Fixed.Vulnerabilities, s.Days[0].Open.Total()}).To(Equal([]int{1, 0}))
 }
 
 func TestSummarize_WaitingForAFixIsNotLate(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -17,6 +18,7 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/findings/coverage"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/findings/reader"
@@ -25,9 +27,13 @@ import (
 
 // Occurrence is a vulnerable package in one of a workload's containers. Reports that several tools share name only the workload.
 type Occurrence struct {
+	// Cluster is set only if several clusters were searched.
+	Cluster   string `json:"cluster,omitempty"`
 	Namespace string `json:"namespace"`
 	Workload  string `json:"workload"`
 	Container string `json:"container,omitempty"`
+	Image     string `json:"image,omitempty"`
+	ID        string `json:"id"`
 	Severity  string `json:"severity"`
 	Package   string `json:"package,omitempty"`
 	Installed string `json:"installedVersion,omitempty"`
@@ -37,38 +43,51 @@ type Occurrence struct {
 	FirstSeenTime metav1.Time `json:"firstSeenTime,omitzero"`
 }
 
+// IsInSameContainer reports whether two Occurrences have the same location.
+func (o Occurrence) IsInSameContainer(other Occurrence) bool {
+	return o.Cluster == other.Cluster && o.Namespace == other.Namespace && o.Workload == other.Workload && o.Container == other.Container
+}
+
 // SearchedReportTypes returns the types of reports that the plugin reads. For other providers, the Findings are searched instead.
 func SearchedReportTypes() findings.ReportTypes {
 	return slices.DeleteFunc(provider.ReportTypes(), func(t findings.ReportType) bool { return !isSearched(t) })
 }
 
-// Search finds the workloads that have one vulnerability. Add all resources in any order, and then call Run once.
+// Search holds the workloads and the reports of a cluster. Add all resources in any order before calling its other methods.
 type Search struct {
-	id        string
+	// Keep, if set, reduces the entries of each report to those that are needed.
+	Keep func([]findings.Entry) []findings.Entry
+	// UnknownCoverage is the reason why the pods or the vulnerability reports are incomplete. It is empty if they are complete.
+	UnknownCoverage string
+
 	inventory *inventory
-	// packageURLs holds the package URLs in the reports, which entries omit.
-	packageURLs map[installedPackage]string
-	// pods holds the running pods of each workload.
-	pods map[key][]corev1.Pod
+}
+
+// NewSearch returns an empty Search. If q has only IDs, the Search keeps only their entries.
+func NewSearch(q Query) *Search {
+	s := &Search{inventory: newInventory()}
+	if q.HasOnlyIDs() {
+		s.Keep = func(entries []findings.Entry) []findings.Entry { return q.filter(entries) }
+	}
+	return s
+}
+
+// run is the state of one call of Search.Run.
+type run struct {
+	query     Query
+	inventory *inventory
+	// causes holds the running containers that are not covered, as identities without a provider.
+	causes map[findings.Identity]coverage.Cause
 	// covered holds the identities whose reports describe everything that is running.
 	covered     sets.Set[findings.Identity]
 	occurrences []Occurrence
 	// gaps holds the reason why an identity may have occurrences that were not found.
 	gaps map[findings.Identity]string
-	// unreadable describes the invalid reports that may refer to any workload. inconclusive names the Findings that may hide the ID.
-	unreadable, inconclusive []string
+	// inconclusive names the Findings that may hide a match.
+	inconclusive []string
 }
 
-// NewSearch returns a Search for a vulnerability ID in any spelling that findings.SameID accepts. Without an ID, it keeps all
-// entries.
-func NewSearch(id string) *Search {
-	return &Search{
-		id: id, inventory: newInventory(), pods: map[key][]corev1.Pod{}, covered: sets.New[findings.Identity](),
-		occurrences: []Occurrence{}, gaps: map[findings.Identity]string{}, packageURLs: map[installedPackage]string{},
-	}
-}
-
-// AddObject adds a resource of one of the reader.ObjectKinds.
+// AddObject adds a resource of one of the reader.ObjectKinds, or the pod template of another workload.
 func (s *Search) AddObject(resource *unstructured.Unstructured) { s.inventory.addObject(resource) }
 
 // AddPod adds a pod.
@@ -79,18 +98,19 @@ func (s *Search) MarkUnlisted(kind string) { s.inventory.unlisted.Insert(kind) }
 
 // AddReport adds a report of one of the SearchedReportTypes. The valid entries of a partly invalid report are searched too.
 func (s *Search) AddReport(reportType findings.ReportType, object *unstructured.Unstructured) {
-	s.addPackageURLs(object)
+	s.inventory.addDescriptions(reportType, object)
 	reports, drop := reportType.Read(object)
 	switch {
 	case drop == nil || drop.Reason == findings.DropOwnReport:
 	case drop.Reason == findings.DropScanJob:
 		return
 	case len(reports) == 0 || reportType.IsCombined: // in other cases, the reader determines whether the report counts
-		s.unreadable = append(s.unreadable, fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail))
+		s.inventory.unreadable = append(s.inventory.unreadable,
+			fmt.Sprintf("%s %s/%s (%s)", object.GetKind(), object.GetNamespace(), object.GetName(), drop.Detail))
 	}
 	for _, report := range reports {
-		if !report.IsPartial && s.id != "" { // to the reader, a partial report without entries is unusable
-			report.Entries = s.filter(report.Entries)
+		if !report.IsPartial && s.Keep != nil { // to the reader, a partial report without entries is unusable
+			report.Entries = s.Keep(report.Entries)
 		}
 		s.inventory.addReport(reportType.Provider, report)
 	}
@@ -98,7 +118,24 @@ func (s *Search) AddReport(reportType findings.ReportType, object *unstructured.
 
 // Run searches the reports, and those Findings that may have entries that the reports lack. It returns the occurrences, sorted by
 // namespace and workload, and the reasons why some may be missing.
-func (s *Search) Run(ctx context.Context, findings []candorv1alpha1.Finding) (occurrences []Occurrence, warnings []string, err error) {
+func (s *Search) Run(
+	ctx context.Context, q Query, list []candorv1alpha1.Finding, now time.Time,
+) (occurrences []Occurrence, warnings []string, err error) {
+	containers, err := s.inventory.checkCoverage(ctx, now)
+	if err != nil {
+		return nil, nil, err
+	}
+	r := &run{
+		query: q, inventory: s.inventory, causes: map[findings.Identity]coverage.Cause{}, covered: sets.New[findings.Identity](),
+		occurrences: []Occurrence{}, gaps: map[findings.Identity]string{},
+	}
+	for _, c := range containers {
+		r.causes[c.Identity("")] = c.Cause
+	}
+	return r.search(ctx, list)
+}
+
+func (s *run) search(ctx context.Context, findings []candorv1alpha1.Finding) ([]Occurrence, []string, error) {
 	running, err := s.resolveRunning(ctx)
 	if err != nil {
 		return nil, nil, err
@@ -117,20 +154,16 @@ func (s *Search) Run(ctx context.Context, findings []candorv1alpha1.Finding) (oc
 	return sortOccurrences(s.occurrences), s.describeGaps(), nil
 }
 
-// resolveRunning fills s.pods, and returns the running containers as identities without a provider.
-func (s *Search) resolveRunning(ctx context.Context) (sets.Set[findings.Identity], error) {
-	running, resources := sets.New[findings.Identity](), s.inventory.listRunning()
-	slices.SortFunc(resources, func(a, b key) int { return cmp.Compare(a.Name, b.Name) }) // a Gap names the first matching pod
-	for _, resource := range resources {
+// resolveRunning returns the running containers as identities without a provider.
+func (s *run) resolveRunning(ctx context.Context) (sets.Set[findings.Identity], error) {
+	running := sets.New[findings.Identity]()
+	for _, resource := range s.inventory.listRunning() {
 		workload, exists, err := reader.Reader{Cluster: s.inventory}.Resolve(ctx, resource.namespace, resource.Ref)
 		if err != nil {
 			return nil, err
 		}
 		if !exists { // the pod has outlived its controller
 			workload = resource.Ref
-		}
-		if pod, isPod := s.inventory.pods[resource]; isPod {
-			s.pods[key{resource.namespace, workload}] = append(s.pods[key{resource.namespace, workload}], pod)
 		}
 		for _, container := range s.inventory.containers[resource] {
 			running.Insert(findings.Identity{Namespace: resource.namespace, Kind: workload.Kind, Name: workload.Name, Container: container})
@@ -139,7 +172,7 @@ func (s *Search) resolveRunning(ctx context.Context) (sets.Set[findings.Identity
 	return running, nil
 }
 
-func (s *Search) searchReports(
+func (s *run) searchReports(
 	ctx context.Context, reportType findings.ReportType, running sets.Set[findings.Identity], list []candorv1alpha1.Finding,
 ) error {
 	ids, err := s.listReportedIdentities(ctx, reportType)
@@ -148,7 +181,6 @@ func (s *Search) searchReports(
 	}
 	// A vulnerability scanner is expected to report on every container. Other tools choose the resources that they report on.
 	isExpected := reportType.Class == findings.ClassVulnerability
-	previous := map[findings.Identity]candorv1alpha1.Artifact{}
 	if isExpected {
 		for id := range running {
 			id.Provider = reportType.Provider
@@ -157,7 +189,6 @@ func (s *Search) searchReports(
 		for i := range list {
 			if f := &list[i]; f.Spec.Source.Provider == reportType.Provider && verify.IsOpen(outcomeOf(f)) {
 				ids.Insert(findings.IdentityOf(f))
-				previous[findings.IdentityOf(f)] = cmp.Or(f.Spec.Evidence, &candorv1alpha1.Evidence{}).Artifact
 			}
 		}
 	}
@@ -167,11 +198,12 @@ func (s *Search) searchReports(
 			return err
 		}
 		for _, report := range view.Reports() {
-			s.addOccurrences(id, s.filter(report.Entries))
+			image := formatImage(report.Artifact)
+			s.addOccurrences(id, image, s.query.filter(report.Entries, id.Kind+"/"+id.Name, image))
 		}
 		gap := view.Gap
 		if isExpected && gap == nil {
-			gap = s.findUnscannedImage(reportType, id, view, previous[id])
+			gap = s.findUncovered(reportType, id, view)
 		}
 		if gap != nil && isExpected {
 			s.gaps[id] = gap.Message
@@ -183,7 +215,7 @@ func (s *Search) searchReports(
 }
 
 // listReportedIdentities returns the identities that have a report about an existing resource.
-func (s *Search) listReportedIdentities(ctx context.Context, reportType findings.ReportType) (sets.Set[findings.Identity], error) {
+func (s *run) listReportedIdentities(ctx context.Context, reportType findings.ReportType) (sets.Set[findings.Identity], error) {
 	ids := sets.New[findings.Identity]()
 	for in, subjects := range s.inventory.reports {
 		if in.provider != reportType.Provider {
@@ -204,42 +236,39 @@ func (s *Search) listReportedIdentities(ctx context.Context, reportType findings
 	return ids, nil
 }
 
-// findUnscannedImage returns a Gap if id has no report, or if one of its pods runs an image that the reports do not describe. previous is
-// the image in id's Finding.
-func (s *Search) findUnscannedImage(
-	reportType findings.ReportType, id findings.Identity, view reader.View, previous candorv1alpha1.Artifact,
-) *reader.Gap {
-	if view.Workload != (reader.Ref{}) {
+// findUncovered returns a Gap if a container is not covered. A workload without pods only needs a report.
+func (s *run) findUncovered(reportType findings.ReportType, id findings.Identity, view reader.View) *reader.Gap {
+	id.Provider = ""
+	switch cause := s.causes[id]; {
+	case view.Workload != (reader.Ref{}):
+		return nil
+	case cause != "":
+		return &reader.Gap{Message: cause.Describe()}
+	case view.Report == nil && !view.IsContainerRemoved:
+		return &reader.Gap{Message: fmt.Sprintf("There is no usable %s. Check that the scanner covers the workload.", reportType.Kind.Kind)}
+	default:
 		return nil
 	}
-	if view.Report == nil && !view.IsContainerRemoved {
-		return &reader.Gap{Message: fmt.Sprintf("There is no usable %s. Check that the scanner covers the workload.", reportType.Kind.Kind)}
-	}
-	// The previous tag would make CheckPods distrust every unchanged multi-platform image on CRI-O.
-	pods := s.pods[key{id.Namespace, reader.Ref{Kind: id.Kind, Name: id.Name}}]
-	return view.CheckPods(reportType, pods, candorv1alpha1.Artifact{Digest: previous.Digest}, true)
 }
 
 // searchFinding searches f, unless the reports have all of its entries.
-func (s *Search) searchFinding(f *candorv1alpha1.Finding) {
+func (s *run) searchFinding(f *candorv1alpha1.Finding) {
 	id, evidence, outcome := findings.IdentityOf(f), f.Spec.Evidence, outcomeOf(f)
 	isStale := outcome == candorv1alpha1.OutcomeStale && !f.Spec.WasResolved
 	if !verify.IsOpen(outcome) && !isStale || evidence == nil || s.covered.Has(id) && f.Spec.ObservedReason == "" {
 		return
 	}
 	entries := findings.StoredEntries(evidence.Top)
-	found := s.filter(entries)
-	if item, isOpen := s.findItem(history.OpenEntries(f.Spec.History)); isOpen && len(found) == 0 {
-		found = []findings.Entry{{Rank: item.Rank()}}
+	found := s.query.filter(entries, id.Kind+"/"+id.Name, ImageOf(f))
+	if item, isOpen := s.query.findItem(history.OpenEntries(f.Spec.History)); isOpen && len(found) == 0 {
+		found = []findings.Entry{{ID: item.ID, Rank: item.Rank()}}
 	}
-	isSearchedID := func(v candorv1alpha1.ExploitedVulnerability) bool { return s.matches(v.ID) }
-	if len(found) == 0 && slices.ContainsFunc(evidence.Exploited, isSearchedID) {
-		found = []findings.Entry{{Rank: findings.Unknown}}
+	isSearchedID := func(v candorv1alpha1.ExploitedVulnerability) bool { return s.query.matchesID(v.ID) }
+	if i := slices.IndexFunc(evidence.Exploited, isSearchedID); len(found) == 0 && i >= 0 {
+		found = []findings.Entry{{ID: evidence.Exploited[i].ID}}
 	}
 	reportType, isSearched := SearchedReportTypes().ByProvider(id.Provider)
-	hasVulnerabilities := reportType.Class == findings.ClassVulnerability || slices.ContainsFunc(entries, func(e findings.Entry) bool {
-		return e.Installed != "" || strings.HasPrefix(findings.NormalizeID(e.ID), "CVE-")
-	})
+	hasVulnerabilities := reportType.Class == findings.ClassVulnerability || slices.ContainsFunc(entries, isVulnerability)
 	if f.Spec.ObservedReason != "" && hasVulnerabilities {
 		s.gaps[id] = f.Spec.ObservedReason
 	}
@@ -247,8 +276,10 @@ func (s *Search) searchFinding(f *candorv1alpha1.Finding) {
 	case len(found) > 0 && isStale:
 		s.gaps[id] = fmt.Sprintf("The stale Finding %s lists the vulnerability. Check whether the workload still has it.", f.Name)
 	case len(found) > 0:
-		s.addOccurrences(id, found)
-	case int(evidence.Total) > len(entries) && (isSearched || hasVulnerabilities):
+		s.addOccurrences(id, ImageOf(f), found)
+	}
+	isAnswered := len(found) > 0 && s.query.HasOnlyIDs() && len(s.query.ids) == 1
+	if isTruncated := int(evidence.Total) > len(entries); isTruncated && !isAnswered && (isSearched || hasVulnerabilities) {
 		s.inconclusive = append(s.inconclusive, f.Namespace+"/"+f.Name)
 	}
 }
@@ -258,28 +289,11 @@ func outcomeOf(f *candorv1alpha1.Finding) candorv1alpha1.Outcome {
 	return cmp.Or(f.Spec.Observed, f.Status.VerificationOutcome, candorv1alpha1.OutcomeStillPresent)
 }
 
-// matches reports whether id is the searched ID. In a report that several tools share, an ID can have the form POLICY/RULE.
-func (s *Search) matches(id string) bool {
-	policy, rule, hasRule := strings.Cut(id, "/")
-	return findings.SameID(id, s.id) || hasRule && (findings.SameID(policy, s.id) || findings.SameID(rule, s.id))
-}
-
-// filter returns the entries with the searched ID in a new slice, so that the other entries can be freed.
-func (s *Search) filter(entries []findings.Entry) []findings.Entry {
-	var found []findings.Entry
-	for _, e := range entries {
-		if s.matches(e.ID) {
-			found = append(found, e)
-		}
-	}
-	return found
-}
-
-func (s *Search) addOccurrences(id findings.Identity, entries []findings.Entry) {
+func (s *run) addOccurrences(id findings.Identity, image string, entries []findings.Entry) {
 	for _, e := range entries {
 		s.occurrences = append(s.occurrences, Occurrence{
 			Namespace: id.Namespace, Workload: id.Kind + "/" + id.Name, Container: id.Container, Severity: e.Rank.String(),
-			Package: e.Package, Installed: e.Installed, Fixed: e.Fixed,
+			Image: image, ID: e.ID, Package: e.Package, Installed: e.Installed, Fixed: e.Fixed,
 		})
 	}
 }
@@ -287,19 +301,22 @@ func (s *Search) addOccurrences(id findings.Identity, entries []findings.Entry) 
 // sortOccurrences sorts occurrences and removes duplicates. An occurrence without a package, such as an adapter's copy of a result, is a
 // duplicate of any occurrence with a package in the same container or workload.
 func sortOccurrences(all []Occurrence) []Occurrence {
-	detailed := sets.New[[3]string]()
+	detailed := sets.New[[4]string]()
 	for _, o := range all {
 		if o.Package != "" {
-			detailed.Insert([3]string{o.Namespace, o.Workload, o.Container}, [3]string{o.Namespace, o.Workload, ""})
+			id := findings.NormalizeID(o.ID)
+			detailed.Insert([4]string{o.Namespace, o.Workload, o.Container, id}, [4]string{o.Namespace, o.Workload, "", id})
 		}
 	}
 	all = slices.DeleteFunc(all, func(o Occurrence) bool {
-		return o.Package == "" && detailed.Has([3]string{o.Namespace, o.Workload, o.Container})
+		return o.Package == "" && slices.ContainsFunc(strings.Split(o.ID, "/"), func(id string) bool {
+			return detailed.Has([4]string{o.Namespace, o.Workload, o.Container, findings.NormalizeID(id)})
+		})
 	})
 	slices.SortFunc(all, func(a, b Occurrence) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Workload, b.Workload), cmp.Compare(a.Container, b.Container),
 			cmp.Compare(a.Package, b.Package), cmp.Compare(a.Installed, b.Installed), cmp.Compare(a.Fixed, b.Fixed),
-			cmp.Compare(a.Severity, b.Severity))
+			cmp.Compare(a.Severity, b.Severity), cmp.Compare(a.ID, b.ID), cmp.Compare(a.Image, b.Image))
 	})
 	return slices.Compact(all)
 }
@@ -307,7 +324,7 @@ func sortOccurrences(all []Occurrence) []Occurrence {
 // maxGaps is the maximum number of containers that have their own warning.
 const maxGaps = 10
 
-func (s *Search) describeGaps() []string {
+func (s *run) describeGaps() []string {
 	var warnings []string
 	for id, message := range s.gaps {
 		name := fmt.Sprintf("%s/%s in namespace %s", id.Kind, id.Name, id.Namespace)
@@ -320,9 +337,9 @@ func (s *Search) describeGaps() []string {
 	if more := len(warnings) - maxGaps; more > 0 {
 		warnings = append(warnings[:maxGaps], fmt.Sprintf("%s could not be fully searched.", formatCount(more, "more container")))
 	}
-	if n := len(s.unreadable); n > 0 {
+	if n := len(s.inventory.unreadable); n > 0 {
 		warnings = append(warnings, fmt.Sprintf(
-			"%s could not be fully read: %s%s.", formatCount(n, "report"), slices.Min(s.unreadable), formatOmitted(n-1)))
+			"%s could not be fully read: %s%s.", formatCount(n, "report"), slices.Min(s.inventory.unreadable), formatOmitted(n-1)))
 	}
 	if n := len(s.inconclusive); n > 0 {
 		warnings = append(warnings, fmt.Sprintf("%s could not be fully searched because the evidence is truncated: %s%s.",

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
@@ -16,6 +15,8 @@ import (
 
 // FixedOccurrence is a container in which a scan proved that a vulnerability is gone.
 type FixedOccurrence struct {
+	Cluster       string                  `json:"cluster,omitempty"`
+	ID            string                  `json:"id"`
 	Namespace     string                  `json:"namespace"`
 	Workload      string                  `json:"workload"`
 	Container     string                  `json:"container,omitempty"`
@@ -28,10 +29,13 @@ type FixedOccurrence struct {
 // location identifies a container. The workload has the form KIND/NAME.
 type location struct{ namespace, workload, container string }
 
-// AddHistory sets FirstSeenTime in the occurrences that Run returned. It returns the other containers in which the vulnerability was
+// AddHistory sets FirstSeenTime in the occurrences that Search.Run returned. It returns the other containers in which the vulnerability was
 // fixed, and the reasons why either may be missing.
-func (s *Search) AddHistory(occurrences []Occurrence, findings []candorv1alpha1.Finding) (fixed []FixedOccurrence, warnings []string) {
-	fixed, firstSeen := []FixedOccurrence{}, map[location]metav1.Time{}
+func (q Query) AddHistory(occurrences []Occurrence, findings []candorv1alpha1.Finding) (fixed []FixedOccurrence, warnings []string) {
+	fixed, firstSeen := []FixedOccurrence{}, map[location]map[string]metav1.Time{}
+	for _, o := range occurrences {
+		firstSeen[location{o.Namespace, o.Workload, o.Container}] = map[string]metav1.Time{}
+	}
 	var unlisted []candorv1alpha1.Finding
 	for i := range findings {
 		f := &findings[i]
@@ -39,25 +43,27 @@ func (s *Search) AddHistory(occurrences []Occurrence, findings []candorv1alpha1.
 			continue
 		}
 		at := location{f.Namespace, f.Spec.Source.Kind + "/" + f.Spec.Source.Name, f.Spec.Source.Container}
-		if open, isOpen := s.findItem(history.OpenEntries(f.Spec.History)); isOpen {
-			if known := firstSeen[at]; known.IsZero() || open.FirstSeenTime.Before(&known) {
-				firstSeen[at] = open.FirstSeenTime
+		open, times := history.OpenEntries(f.Spec.History), firstSeen[at]
+		for _, item := range open {
+			if known := times[item.ID]; times != nil && (known.IsZero() || item.FirstSeenTime.Before(&known)) {
+				times[item.ID] = item.FirstSeenTime
 			}
-		} else if last, isClosed := s.findItem(history.ClosedEntries(f.Spec.History)); last.IsFixed() {
+		}
+		if _, isOpen := q.findItem(open); isOpen {
+			continue
+		}
+		if last, isClosed := q.findItem(history.ClosedEntries(f.Spec.History)); last.IsFixed() {
 			fixed = append(fixed, FixedOccurrence{
-				at.namespace, at.workload, at.container, f.Name, last.Severity, last.FirstSeenTime, last.ClosedTime,
+				"", last.ID, at.namespace, at.workload, at.container, f.Name, last.Severity, last.FirstSeenTime, last.ClosedTime,
 			})
 		} else if _, isSearched := SearchedReportTypes().ByProvider(f.Spec.Source.Provider); isSearched && !isClosed {
 			unlisted = append(unlisted, *f)
 		}
 	}
-	affected := sets.New[location]()
 	for i, o := range occurrences {
-		at := location{o.Namespace, o.Workload, o.Container}
-		occurrences[i].FirstSeenTime = firstSeen[at]
-		affected.Insert(at)
+		occurrences[i].FirstSeenTime = firstSeen[location{o.Namespace, o.Workload, o.Container}][o.ID]
 	}
-	fixed = slices.DeleteFunc(fixed, func(o FixedOccurrence) bool { return affected.Has(location{o.Namespace, o.Workload, o.Container}) })
+	fixed = slices.DeleteFunc(fixed, func(o FixedOccurrence) bool { return firstSeen[location{o.Namespace, o.Workload, o.Container}] != nil })
 	slices.SortFunc(fixed, func(a, b FixedOccurrence) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Workload, b.Workload), cmp.Compare(a.Finding, b.Finding))
 	})
@@ -65,8 +71,8 @@ func (s *Search) AddHistory(occurrences []Occurrence, findings []candorv1alpha1.
 }
 
 // findItem returns the item with the searched ID. If the ID was closed several times, it returns the latest.
-func (s *Search) findItem(items []history.Item) (history.Item, bool) {
-	items = slices.DeleteFunc(items, func(item history.Item) bool { return !s.matches(item.ID) })
+func (q Query) findItem(items []history.Item) (history.Item, bool) {
+	items = slices.DeleteFunc(items, func(item history.Item) bool { return !q.matchesID(item.ID) })
 	if len(items) == 0 {
 		return history.Item{}, false
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +20,9 @@ import (
 	"github.com/candor-dev/candor/test/builder"
 	"github.com/candor-dev/candor/test/golden"
 )
+
+// scanTime is the day of the reports that builder returns.
+var scanTime = time.Date(2026, 11, 1, 12, 0, 0, 0, time.UTC)
 
 const xz = "CVE-2024-3094"
 
@@ -98,8 +102,8 @@ func fill(s *Search, resources []any) (list []candorv1alpha1.Finding) {
 
 func search(t *testing.T, id string, resources ...any) (found, warnings []string) {
 	t.Helper()
-	s := NewSearch(id)
-	occurrences, warnings, err := s.Run(t.Context(), fill(s, resources))
+	s := NewSearch(ParseQuery(id))
+	occurrences, warnings, err := s.Run(t.Context(), ParseQuery(id), fill(s, resources), scanTime)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for _, o := range occurrences {
 		found = append(found, strings.TrimSpace(strings.Join([]string{o.Workload, o.Container, o.Package, o.Installed}, " ")))
@@ -219,4 +223,37 @@ func TestTheNumberOfWarningsIsLimited(t *testing.T) {
 	}
 	_, warnings := search(t, xz, pods...)
 	NewWithT(t).Expect(warnings[maxGaps:]).To(Equal([]string{"2 more containers could not be fully searched."}))
+}
+
+func TestSearchFindsPackagesImagesAndWorkloads(t *testing.T) {
+	db := builder.VulnerabilityReport("team-a", "StatefulSet", "db", "app", []any{builder.Vulnerability("CVE-2025-70001", "org.acme:Logger-core", "LOW")})
+	const inDB, inWeb = "StatefulSet/db app org.acme:Logger-core 1.0.0", "Deployment/web app xz 1.0.0"
+	for query, want := range map[string][]string{
+		"logger": {inDB}, "deployment/web": {inWeb}, "nginx:1.27": {inWeb, inDB}, "2025-70001, " + xz: {inWeb, inDB}, "CVE-2025-7000": nil, "zlib": nil,
+	} {
+		found, _ := search(t, query, db, newReport("Deployment", "web", xz))
+		NewWithT(t).Expect(found).To(Equal(want), query)
+	}
+}
+
+func TestAFormerIDLeadsToTheCurrentOne(t *testing.T) {
+	const former = "GHSA-rxwq-x6h5-x525"
+	f := newFinding("web", "HIGH")
+	f.Spec.Tracking.RenamedIDs = []candorv1alpha1.RenamedID{{ID: xz, FormerID: former}}
+	NewWithT(t).Expect(ParseQuery(former).WithRenamedIDs([]candorv1alpha1.Finding{f}).matchesID(xz)).To(BeTrue())
+}
+
+func TestAnInjectedContainerIsNotBlamedOnARollout(t *testing.T) {
+	_, warnings := search(t, xz, newRevision("ReplicaSet", "web-1", "Deployment/web", 1), newReport("ReplicaSet", "web-1"),
+		withSidecar(newPod("web-1-a", "ReplicaSet/web-1", "a")))
+	NewWithT(t).Expect(warnings).To(ConsistOf(ContainSubstring("container proxy: The container is not in the pod template")))
+}
+
+func TestOnlyWellKnownIDsHaveAnAdvisoryURL(t *testing.T) {
+	for id, want := range map[string]string{
+		"cve-2024-3094": "https://nvd.nist.gov/vuln/detail/" + xz, "GHSA-rxwq-x6h5-x525": "https://github.com/advisories/GHSA-rxwq-x6h5-x525",
+		"GO-2025-3420": "https://osv.dev/vulnerability/GO-2025-3420", xz + "/../x": "", xz + "\n": "", "KSV014": "",
+	} {
+		NewWithT(t).Expect(AdvisoryURL(id)).To(Equal(want), id)
+	}
 }

@@ -5,10 +5,14 @@ package triage
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
+	"math/big"
 	"slices"
 	"sort"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/candor-dev/candor/internal/findings"
 )
@@ -27,26 +31,83 @@ func (c Counts) Total() (total int) {
 	return total
 }
 
-// Summary counts the IDs in Records. An ID counts once for each Finding.
+// Tally is the unit in which people count: distinct IDs, and the containers that have them.
+type Tally struct {
+	Vulnerabilities int `json:"vulnerabilities"`
+	Containers      int `json:"containers"`
+}
+
+// String returns a text such as "3 vulnerabilities in 70 containers".
+func (t Tally) String() string {
+	noun := "vulnerabilities"
+	if t.Vulnerabilities == 1 {
+		noun = "vulnerability"
+	}
+	return fmt.Sprintf("%d %s in %s", t.Vulnerabilities, noun, formatCount(t.Containers, "container"))
+}
+
+// Count counts the Records that are in a state. The Records of a container must be adjacent.
+func (w Window) Count(records []*Record, state string) Tally {
+	var last *Record
+	ids, containers := sets.New[string](), 0
+	for _, r := range records {
+		if !w.HasState(r, state) {
+			continue
+		}
+		if ids.Insert(r.IDs...); !r.IsInSameContainer(last) {
+			containers++
+		}
+		last = r
+	}
+	return Tally{len(ids), containers}
+}
+
+// HasState reports whether a Record is "open", "exploited", "overdue" or "suppressed" at the end of the Window, or is recently "new" or
+// "fixed". All Records have any other state.
+func (w Window) HasState(r *Record, state string) bool {
+	switch state {
+	case "open":
+		return r.IsOpenAt(w.End)
+	case "exploited":
+		return r.IsExploited && r.IsOpenAt(w.End)
+	case "overdue":
+		return r.IsOverdueAt(w.End)
+	case "suppressed":
+		return r.isPresentAt(w.End) && r.isSuppressedAt(w.End)
+	case "new":
+		return r.IsNewDuring(w.Recent, w.End)
+	case "fixed":
+		return r.IsFixedDuring(w.Recent, w.End)
+	default:
+		return true
+	}
+}
+
+// Totals counts the Records in each state of Window.HasState. Open includes Exploited and Overdue.
+type Totals struct{ Open, Exploited, Overdue, Suppressed, New, Fixed Tally }
+
+// Totals counts Records. Those of a container must be adjacent.
+func (w Window) Totals(records []*Record) Totals {
+	count := func(state string) Tally { return w.Count(records, state) }
+	return Totals{count("open"), count("exploited"), count("overdue"), count("suppressed"), count("new"), count("fixed")}
+}
+
+// Summary describes a Window.
 type Summary struct {
-	// Open, Exploited, Overdue and Suppressed describe the end of the Window. Open includes Exploited and Overdue.
-	Open                           Counts
-	Exploited, Overdue, Suppressed int
-	// New, Fixed and NewlyOverdue count the recent changes. NewlyOverdue is part of Overdue.
-	New, Fixed, NewlyOverdue int
+	Totals
 	// Days has a sample for every 24 hours, oldest first. The last one is the end of the Window.
 	Days []Day
 	// FixTimes has an element for each severity with an ID in the Window, most severe first.
 	FixTimes []FixTime
 }
 
-// Day holds the numbers of open IDs at a time.
+// Day holds the numbers of distinct open IDs at a time. An ID counts with its highest severity.
 type Day struct {
 	Time time.Time
 	Open Counts
 }
 
-// FixTime describes how fast the IDs of one severity were fixed.
+// FixTime describes how fast the IDs of one severity were fixed. An ID counts once for each container.
 type FixTime struct {
 	Rank   findings.Rank
 	Fixed  int
@@ -59,21 +120,40 @@ type FixTime struct {
 
 // Summarize counts the IDs in a period.
 func Summarize(records []*Record, w Window) Summary {
-	var s Summary
+	s := Summary{Totals: w.Totals(records)}
 	for t := w.End; !t.Before(w.Start); t = t.Add(-24 * time.Hour) {
 		s.Days = append(s.Days, Day{Time: t})
 	}
 	slices.Reverse(s.Days)
-	var byRank [len(s.Open)][]*Record
+	type presence struct {
+		rank findings.Rank
+		days big.Int // a bit for each day on which the ID was open in any container
+	}
+	var byRank [len(Counts{})][]*Record
+	byID := map[string]*presence{}
 	for _, r := range records {
 		if !r.IsPresentDuring(w.Start, w.End) {
 			continue
 		}
 		byRank[r.Rank] = append(byRank[r.Rank], r)
-		s.count(r, w)
-		days := s.Days[sort.Search(len(s.Days), func(i int) bool { return !r.FirstSeenTime.After(s.Days[i].Time) }):]
-		for i := range sort.Search(len(days), func(i int) bool { return !r.IsOpenAt(days[i].Time) }) {
-			days[i].Open[r.Rank] += len(r.IDs)
+		var days big.Int
+		first := sort.Search(len(s.Days), func(i int) bool { return !r.FirstSeenTime.After(s.Days[i].Time) })
+		for i := first; i < len(s.Days) && r.IsOpenAt(s.Days[i].Time); i++ {
+			days.SetBit(&days, i, 1)
+		}
+		for _, id := range r.IDs {
+			p := byID[id]
+			if p == nil {
+				p = &presence{}
+				byID[id] = p
+			}
+			p.rank = max(p.rank, r.Rank)
+			p.days.Or(&p.days, &days)
+		}
+	}
+	for _, p := range byID {
+		for i := range s.Days {
+			s.Days[i].Open[p.rank] += int(p.days.Bit(i))
 		}
 	}
 	for _, sameRank := range slices.Backward(byRank[:]) {
@@ -82,22 +162,6 @@ func Summarize(records []*Record, w Window) Summary {
 		}
 	}
 	return s
-}
-
-func (s *Summary) count(r *Record, w Window) {
-	add := func(count *int, applies bool) {
-		if applies {
-			*count += len(r.IDs)
-		}
-	}
-	isOpen, isOverdue := r.IsOpenAt(w.End), r.IsOverdueAt(w.End)
-	add(&s.Open[r.Rank], isOpen)
-	add(&s.Exploited, isOpen && r.IsExploited)
-	add(&s.Suppressed, !isOpen && r.isPresentAt(w.End))
-	add(&s.Overdue, isOverdue)
-	add(&s.NewlyOverdue, isOverdue && !r.due.Before(w.Recent))
-	add(&s.New, r.IsNewDuring(w.Recent, w.End))
-	add(&s.Fixed, r.IsFixedDuring(w.Recent, w.End))
 }
 
 // measureFixTime requires at least one Record, and Records of the same rank.

@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
-	"github.com/candor-dev/candor/internal/findings/deadline"
 	"github.com/candor-dev/candor/internal/findings/history"
 	"github.com/candor-dev/candor/internal/findings/verify"
 )
@@ -107,19 +106,21 @@ func exploitedIDs(f *candorv1alpha1.Finding) sets.Set[string] {
 }
 
 // DueFirst returns the open IDs whose deadline is the Finding's due time, most urgent first. The result is empty if the history omits
-// those IDs, or if the SignalPolicy that sets the deadline is not among h.Policies.
+// those IDs, or if neither the Finding nor h.Policies has the deadlines.
 func (h *History) DueFirst() []string {
 	f := h.Finding
-	if f.Status.DueTime.IsZero() || !verify.IsOpen(f.Status.VerificationOutcome) {
+	if f.Status.DueTime.IsZero() || !verify.IsOpen(f.Status.VerificationOutcome) || f.Spec.History == nil {
 		return []string{}
 	}
-	return sortIDs(f, slices.DeleteFunc(history.OpenEntries(f.Spec.History), func(item history.Item) bool {
-		// In the user's time zone, a day can have 23 or 25 hours.
-		for _, t := range []*metav1.Time{&item.FirstSeenTime, &item.DeadlineStartTime, &item.FixAvailableTime, &item.SuppressionTime} {
-			t.Time = t.UTC()
+	var items []history.Item
+	for _, r := range ListRecords(f, h.Policies) {
+		if r.Outcome == "" && r.Deadline.Due.Equal(f.Status.DueTime.Time) {
+			for _, id := range r.IDs {
+				items = append(items, history.Item{ID: id, EntryDates: r.EntryDates})
+			}
 		}
-		return !deadline.PeriodForItem(h.Policies, f, item).Due.Equal(f.Status.DueTime.Time)
-	}))
+	}
+	return sortIDs(f, items)
 }
 
 // DescribeHistoryGaps returns warnings about the Findings whose history omits IDs, and about open Findings that have no history.

@@ -10,7 +10,6 @@ import (
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
-	"github.com/candor-dev/candor/internal/findings/provider"
 )
 
 // Vulnerability combines the Records that have one ID.
@@ -20,65 +19,62 @@ type Vulnerability struct {
 	Rank                              findings.Rank
 	FirstSeenTime, DueTime, FixedTime time.Time
 	IsExploited, HasFix               bool
-	Workloads                         int
+	Containers                        int
+	Packages                          []string
 
-	// lastWorkload is the sequence number of the workload that was counted last.
-	lastWorkload int
+	last *Record
 }
 
-// ListVulnerabilities returns the IDs for which includes returns true, sorted by known exploits, severity and number of workloads. Each
-// element of clusters holds the Records of one cluster, sorted by CompareWorkloads.
-func ListVulnerabilities(clusters [][]*Record, includes func(id string) bool) []*Vulnerability {
+// ListVulnerabilities returns the IDs of the details, sorted by known exploits, severity and number of containers. The details of a
+// container must be adjacent.
+func ListVulnerabilities(details []*Detail) ([]*Vulnerability, Tally) {
 	var all []*Vulnerability
-	byID := map[string]*Vulnerability{}
-	workload := 0
-	for _, records := range clusters {
-		for i, r := range records {
-			if i == 0 || CompareWorkloads(records[i-1].Finding, r.Finding) != 0 {
-				workload++
-			}
-			for _, id := range r.IDs {
-				v := byID[id]
-				if v == nil {
-					v = &Vulnerability{ID: id, FirstSeenTime: r.FirstSeenTime.Time}
-					byID[id], all = v, append(all, v)
-				}
-				v.add(r, workload)
-			}
+	byID, containers := map[string]*Vulnerability{}, 0
+	for i, d := range details {
+		if i == 0 || !d.IsInSameContainer(details[i-1].Record) {
+			containers++
 		}
+		v := byID[d.ID]
+		if v == nil {
+			v = &Vulnerability{ID: d.ID, FirstSeenTime: d.FirstSeenTime.Time}
+			byID[d.ID], all = v, append(all, v)
+		}
+		v.add(d)
 	}
-	all = slices.DeleteFunc(all, func(v *Vulnerability) bool { return !includes(v.ID) })
 	slices.SortFunc(all, func(a, b *Vulnerability) int {
 		return cmp.Or(
-			trueFirst(a.IsExploited, b.IsExploited), cmp.Compare(b.Rank, a.Rank), cmp.Compare(b.Workloads, a.Workloads), cmp.Compare(b.ID, a.ID))
+			trueFirst(a.IsExploited, b.IsExploited), cmp.Compare(b.Rank, a.Rank), cmp.Compare(b.Containers, a.Containers), cmp.Compare(b.ID, a.ID))
 	})
-	return all
+	return all, Tally{len(all), containers}
 }
 
-func (v *Vulnerability) add(r *Record, workload int) {
-	// NoFix is also false if a tool reports no versions.
-	f := r.Finding
-	hasVersions := provider.ClassOf(f.Spec.Source.Provider) == findings.ClassVulnerability ||
-		f.Spec.Evidence != nil && f.Spec.Evidence.Fixable > 0
-	v.Rank, v.IsExploited, v.HasFix = max(v.Rank, r.Rank), v.IsExploited || r.IsExploited, v.HasFix || hasVersions && !r.NoFix
-	if r.FirstSeenTime.Time.Before(v.FirstSeenTime) {
-		v.FirstSeenTime = r.FirstSeenTime.Time
+func (v *Vulnerability) add(d *Detail) {
+	v.Rank, v.IsExploited, v.HasFix = max(v.Rank, d.Rank), v.IsExploited || d.IsExploited, v.HasFix || d.HasFix()
+	if d.FirstSeenTime.Time.Before(v.FirstSeenTime) {
+		v.FirstSeenTime = d.FirstSeenTime.Time
 	}
-	if due := r.Deadline.Due; r.Outcome == "" && !due.IsZero() && (v.DueTime.IsZero() || due.Before(v.DueTime)) {
+	if due := d.Deadline.Due; d.Outcome == "" && !due.IsZero() && (v.DueTime.IsZero() || due.Before(v.DueTime)) {
 		v.DueTime = due
 	}
-	if r.IsFixed() && r.ClosedTime.After(v.FixedTime) {
-		v.FixedTime = r.ClosedTime.Time
+	if d.IsFixed() && d.ClosedTime.After(v.FixedTime) {
+		v.FixedTime = d.ClosedTime.Time
 	}
-	if v.lastWorkload != workload {
-		v.Workloads, v.lastWorkload = v.Workloads+1, workload
+	for i := range d.Entries {
+		v.Packages = AddName(v.Packages, d.Entries[i].Package)
+	}
+	if !d.IsInSameContainer(v.last) {
+		v.Containers, v.last = v.Containers+1, d.Record
 	}
 }
 
-// CompareWorkloads sorts Findings by namespace and workload.
-func CompareWorkloads(a, b *candorv1alpha1.Finding) int {
+// IsOverdue reports whether the vulnerability has missed its deadline in a container.
+func (v *Vulnerability) IsOverdue(now time.Time) bool {
+	return !v.DueTime.IsZero() && v.DueTime.Before(now)
+}
+
+// CompareContainers sorts Findings by namespace, workload and container.
+func CompareContainers(a, b *candorv1alpha1.Finding) int {
+	x, y := &a.Spec.Source, &b.Spec.Source
 	return cmp.Or(
-		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Spec.Source.Name, b.Spec.Source.Name),
-		cmp.Compare(a.Spec.Source.Kind, b.Spec.Source.Kind),
-	)
+		cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(x.Name, y.Name), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Container, y.Container))
 }

@@ -77,7 +77,7 @@ func (c *cluster) read(ctx context.Context) {
 		c.update(func(s *clusterState) { s.err, s.phase, s.endTime = err, idle, c.clock.Now() })
 		return
 	}
-	x := newIndex(c.source.Context(), snapshot)
+	x := newIndex(ctx, c.source.Context(), snapshot)
 	c.update(func(s *clusterState) { s.index, s.err, s.phase = x, nil, readingReports })
 	x = x.withReports(ctx, c.source)
 	c.update(func(s *clusterState) {

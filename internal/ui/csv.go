@@ -6,12 +6,16 @@ package ui
 import (
 	"cmp"
 	"encoding/csv"
+	"fmt"
 	"io"
+	"maps"
+	"path"
 	"regexp"
 	"strconv"
 	"strings"
 	"time"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
 	"github.com/candor-dev/candor/internal/triage"
 )
@@ -22,11 +26,13 @@ const maxCellBytes = 16000
 var csvHeader = []string{
 	"Cluster", "Namespace", "Workload", "Container", "Image", "Vulnerability", "Severity", "Exploited", "State", "First seen (UTC)",
 	"Due (UTC)", "Fixed (UTC)", "Days to fix", "Closed without fix (UTC)", "Packages", "Fixed in", "Exception", "Exception reason",
-	"Exception expires (UTC)", "Finding", "Period start (UTC)", "Period end (UTC)", "Missing data",
+	"Exception expires (UTC)", "Finding", "Period start (UTC)", "Period end (UTC)", "Missing data", "Advisory", "Not scanned",
+	"State at export", "Title at export", "Score at export", "Image at export", "Packages at export", "Fixed in at export",
+	"Exception at export", "Exception reason at export", "Exception expires at export (UTC)", "Coverage at export",
 }
 
-// WriteCSV writes a row for each vulnerability in each container. The first row also lists the missing data. Without any vulnerabilities,
-// that row has only the period and the missing data.
+// WriteCSV writes a row for each vulnerability in each container, and for each time that a Finding records a container as not
+// scanned. The first row also has the missing data and the coverage. If there is nothing else to write, it has only those and the period.
 func (e *Export) WriteCSV(w io.Writer) error {
 	// Without a byte order mark, Excel does not read the file as UTF-8.
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
@@ -35,51 +41,102 @@ func (e *Export) WriteCSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	_ = out.Write(csvHeader) // Error returns the errors of all writes
-	missing := strings.Join(e.Missing, " ")
-	write := func(cells []string) {
-		cells, missing = append(cells, formatCellTime(e.Start), formatCellTime(e.End), missing), ""
-		for i := range cells {
-			cells[i] = escapeCell(cells[i])
+	notes := map[string]string{"Missing data": strings.Join(e.Missing, " "), "Coverage at export": e.describeBasis()}
+	write := func(row map[string]string) {
+		maps.Copy(row, notes)
+		row["Period start (UTC)"], row["Period end (UTC)"], notes = formatCellTime(e.Start), formatCellTime(e.End), nil
+		cells := make([]string, len(csvHeader))
+		for i, column := range csvHeader {
+			cells[i] = escapeCell(row[column])
 		}
 		_ = out.Write(cells)
 	}
-	for _, d := range e.details {
-		write(e.describe(d))
+	current := map[occurrence]*triage.Detail{}
+	for _, d := range e.view.selectDetails(func(*triage.Detail) bool { return e.hasEnded }) {
+		current[occurrenceOf(d)] = d
 	}
-	if len(e.details) == 0 {
-		write(append([]string{e.view.indexes[0].context, e.view.indexes[0].Namespace}, make([]string, len(csvHeader)-5)...))
+	for _, d := range e.details {
+		if d.IsVulnerability || isUnscanned(d) {
+			write(e.describe(d, cmp.Or(current[occurrenceOf(d)], d)))
+		}
+	}
+	if notes != nil {
+		write(map[string]string{"Cluster": e.view.indexes[0].context, "Namespace": e.view.indexes[0].Namespace})
 	}
 	out.Flush()
 	return out.Error()
 }
 
-func (e *Export) describe(d triage.Detail) []string {
-	f := d.Finding
-	exploited, fixed, daysToFix, closed := "", "", "", formatCellTime(d.ClosedTime.Time)
+// occurrence identifies a row at any time.
+type occurrence struct {
+	finding   *candorv1alpha1.Finding
+	id        string
+	firstSeen int64
+}
+
+func occurrenceOf(d *triage.Detail) occurrence {
+	return occurrence{d.Finding, d.ID, d.FirstSeenTime.Unix()}
+}
+
+// describeBasis names as many unscanned containers as fit into a cell.
+func (e *Export) describeBasis() string {
+	sentences := append([]string{e.Basis.String()}, e.Basis.Warnings()...)
+	for _, c := range e.Basis.Unscanned() {
+		sentences = append(sentences, fmt.Sprintf("%s: %s, container %s.", c.Cause, path.Join(c.Cluster, c.Namespace, c.Workload()), c.Container.Container))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// describe returns the cells of a row by column. d describes the end of the period, and today the time of the export.
+func (e *Export) describe(d, today *triage.Detail) map[string]string {
+	f, advisory := d.Finding, e.view.Advisory(d.ID)
+	row := map[string]string{
+		"Cluster": d.Cluster, "Namespace": f.Namespace, "Workload": workloadOf(f), "Container": f.Spec.Source.Container, "Finding": f.Name,
+		"Vulnerability": d.ID, "Advisory": advisory.URL, "Severity": d.Rank.String(), "State": string(d.State(e.End)),
+		"First seen (UTC)": formatCellTime(d.FirstSeenTime.Time), "Due (UTC)": formatCellTime(d.Deadline.Due),
+		"State at export": string(today.State(e.view.Now)), "Title at export": advisory.Title,
+	}
+	if isUnscanned(d) {
+		row["Vulnerability"], row["Not scanned"] = "", d.ID
+	}
 	if d.IsExploited {
-		exploited = "yes"
+		row["Exploited"] = "yes"
+	}
+	if advisory.Score > 0 {
+		row["Score at export"] = strconv.FormatFloat(advisory.Score, 'f', 1, 64)
 	}
 	if d.IsFixed() {
-		fixed, closed, daysToFix = closed, "", strconv.Itoa(int(d.TimeToFix().Round(day)/day))
+		row["Fixed (UTC)"], row["Days to fix"] = formatCellTime(d.ClosedTime.Time), strconv.Itoa(int(d.TimeToFix().Round(day)/day))
+	} else {
+		row["Closed without fix (UTC)"] = formatCellTime(d.ClosedTime.Time)
 	}
-	image := triage.ImageOf(f)
+	for column, text := range describeToday(today) {
+		name, unit, _ := strings.Cut(column, " (")
+		row[strings.TrimSuffix(name+" at export ("+unit, " (")] = text
+		if !e.hasEnded {
+			row[column] = text
+		}
+	}
+	return row
+}
+
+// describeToday returns the cells that the history does not record.
+func describeToday(d *triage.Detail) map[string]string {
+	image := d.ImageName()
 	if len(d.Entries) == 0 && d.Outcome != "" { // the Finding names the image that replaced the vulnerable one
 		image = ""
 	}
-	return []string{
-		e.view.indexes[0].context, f.Namespace, workloadOf(f), f.Spec.Source.Container, image, d.ID, d.Rank.String(), exploited,
-		string(d.State(e.view.Now)), formatCellTime(d.FirstSeenTime.Time), formatCellTime(d.Deadline.Due), fixed, daysToFix, closed,
-		describePackages(d.Entries),
-		joinEach(d.Entries, func(e findings.Entry) string {
+	return map[string]string{
+		"Image": image, "Packages": describePackages(d.Entries),
+		"Fixed in": joinEach(d.Entries, func(e findings.Entry) string {
 			if e.Fixed == "" {
 				return ""
 			}
 			return e.Package + " " + e.Fixed
 		}),
-		joinEach(d.Decisions, func(d triage.Decision) string { return d.Source }),
-		joinEach(d.Decisions, func(d triage.Decision) string { return cmp.Or(d.Reason, d.Justification) }),
-		joinEach(d.Decisions, func(d triage.Decision) string { return formatCellTime(d.ExpirationTime) }),
-		f.Name,
+		"Exception":               joinEach(d.Decisions, func(d triage.Decision) string { return d.Source }),
+		"Exception reason":        joinEach(d.Decisions, func(d triage.Decision) string { return cmp.Or(d.Reason, d.Justification) }),
+		"Exception expires (UTC)": joinEach(d.Decisions, func(d triage.Decision) string { return formatCellTime(d.ExpirationTime) }),
 	}
 }
 

@@ -35,11 +35,6 @@ func (v *view) listExceptions() paged[exceptionRow] {
 			}
 		}
 	}
-	slices.SortStableFunc(rows, func(a, b exceptionRow) int {
-		if a.ExpirationTime.IsZero() || b.ExpirationTime.IsZero() { // the zero time means never
-			return b.ExpirationTime.Compare(a.ExpirationTime)
-		}
-		return a.ExpirationTime.Compare(b.ExpirationTime)
-	})
+	slices.SortStableFunc(rows, func(a, b exceptionRow) int { return compareDue(a.ExpirationTime, b.ExpirationTime) })
 	return paginate(v, rows, pageSize, func(row exceptionRow) exceptionRow { return row })
 }

@@ -5,12 +5,8 @@ package ui
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/base64"
 	"errors"
 	"fmt"
-	"html/template"
-	"io"
 	"net/url"
 	"slices"
 	"strings"
@@ -30,9 +26,14 @@ type Export struct {
 	Start, End time.Time
 	// Missing lists the reasons why the data may be incomplete.
 	Missing []string
+	// Basis describes the time of the export.
+	Basis triage.Basis
 
-	view    *view
-	details []triage.Detail
+	view *view
+	// hasEnded is true if the period ended before the export.
+	hasEnded bool
+	// details holds the IDs of all classes as they were at End.
+	details []*triage.Detail
 }
 
 // NewExport reads a cluster. If since is zero, the period starts with the recorded history. If until is zero, it ends now.
@@ -44,46 +45,56 @@ func NewExport(ctx context.Context, source Source, since, until time.Time) (*Exp
 	if i := slices.IndexFunc(snapshot.Gaps, func(g Gap) bool { return g.Topic == TopicAccess }); i >= 0 {
 		return nil, errors.New(snapshot.Gaps[i].Text)
 	}
-	x := newIndex(source.Context(), snapshot).withReports(ctx, source)
-	v, err := newView(page{title: "Vulnerability report", topics: imageTopics}, url.Values{}, []clusterState{{index: x}}, x.Time)
+	x := newIndex(ctx, source.Context(), snapshot).withReports(ctx, source)
+	return newExport(ctx, url.Values{}, []clusterState{{context: x.context, index: x}}, since, until, x.Time)
+}
+
+// newExport covers the cluster and the namespace that query selects.
+func newExport(ctx context.Context, query url.Values, states []clusterState, since, until, now time.Time) (*Export, error) {
+	query = url.Values{"cluster": {query.Get("cluster")}, "namespace": {query.Get("namespace")}}
+	v, err := newView(page{title: "Vulnerability report", topics: imageTopics}, query, states, now)
 	if err != nil {
 		return nil, err
 	}
-	v.IsStatic = true
-	e := &Export{view: v, Missing: v.Gaps}
-	if err := e.setPeriod(x, since, until); err != nil {
+	if len(v.indexes) == 0 {
+		return nil, errors.New("no cluster has been read yet")
+	}
+	v.IsStatic, v.Now = true, v.ReadTime()
+	e := &Export{view: v, Missing: slices.Concat(v.Failures, v.Gaps), Basis: v.Basis}
+	if err := e.setPeriod(since, until); err != nil {
 		return nil, err
 	}
-	records := v.selectRecords(x, func(r *triage.Record) bool { return r.IsPresentDuring(e.Start, e.End) })
-	for len(records) > 0 {
-		n := slices.IndexFunc(records, func(r *triage.Record) bool { return r.Finding != records[0].Finding })
-		if n < 0 {
-			n = len(records)
+	for _, x := range v.indexes {
+		details := x.details
+		if e.hasEnded {
+			if details, err = x.listDetails(ctx, e.End); err != nil {
+				return nil, err
+			}
 		}
-		slices.SortStableFunc(records[:n], triage.CompareRecords)
-		details, err := x.planner.ListDetails(ctx, records[0].Finding, records[:n])
-		if err != nil {
-			return nil, err
+		for _, d := range details {
+			if v.includesNamespace(d.Finding.Namespace) && d.IsPresentDuring(e.Start, e.End) {
+				e.details = append(e.details, d)
+			}
 		}
-		e.details, records = append(e.details, details...), records[n:]
 	}
 	e.describeMissing()
 	return e, ctx.Err()
 }
 
-func (e *Export) setPeriod(x *index, since, until time.Time) error {
-	recorded := x.Time
-	for _, r := range x.records {
-		if r.FirstSeenTime.Time.Before(recorded) {
-			recorded = r.FirstSeenTime.Time
+func (e *Export) setPeriod(since, until time.Time) error {
+	now, all := e.view.Now, e.view.selectDetails(func(*triage.Detail) bool { return true })
+	recorded := now
+	for _, d := range all {
+		if d.FirstSeenTime.Time.Before(recorded) {
+			recorded = d.FirstSeenTime.Time
 		}
 	}
-	if limit := x.Time.Add(-history.Retention); recorded.Before(limit) || len(x.records) == 0 {
+	if limit := now.Add(-history.Retention); recorded.Before(limit) || len(all) == 0 {
 		recorded = limit
 	}
-	e.Start, e.End = slices.MaxFunc([]time.Time{since, recorded}, time.Time.Compare), x.Time
-	if !until.IsZero() && until.Before(e.End) {
-		e.End = until
+	e.Start, e.End = slices.MaxFunc([]time.Time{since, recorded}, time.Time.Compare), now
+	if !until.IsZero() && until.Before(now) {
+		e.End, e.hasEnded = until, true
 	}
 	if e.End.Before(e.Start) {
 		return fmt.Errorf("the history starts on %s, after the end of the period: choose a later period", recorded.UTC().Format(time.DateOnly))
@@ -96,7 +107,9 @@ func (e *Export) setPeriod(x *index, since, until time.Time) error {
 }
 
 func (e *Export) describeMissing() {
-	if namespace := e.view.indexes[0].Namespace; namespace != "" {
+	if namespace := e.view.indexes[0].Namespace; e.view.Namespace != "" {
+		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included.", e.view.Namespace))
+	} else if namespace != "" {
 		e.Missing = append(e.Missing, fmt.Sprintf("Only namespace %s is included. To export all namespaces, add -A.", namespace))
 	}
 	if !e.view.HasFindings() && e.view.HasAllNamespaces() {
@@ -107,8 +120,8 @@ func (e *Export) describeMissing() {
 			"deleted. The vulnerabilities of deleted Findings are missing.")
 	}
 	e.Missing = append(e.Missing,
-		"Only vulnerabilities that a policy selects are included. States, severities, deadlines and exceptions are those at the time of the "+
-			"export. Exceptions that have ended are not recorded, and neither are the packages and known exploits of closed vulnerabilities.",
+		"Only vulnerabilities that a policy selects are included. Images, packages, titles and the details of exceptions are known only for "+
+			"the time of the export. The history keeps only the latest severity and the latest exception of each vulnerability.",
 		"If a Finding's history has reached its limit of about 5,000 IDs, its oldest closed vulnerabilities are missing.",
 		"The time to fix omits the time under an exception.")
 }
@@ -127,41 +140,4 @@ func joinEach[T any](items []T, describe func(T) string) string {
 		}
 	}
 	return strings.Join(texts, " | ")
-}
-
-// reportRow lists the IDs of a Record that have the same exceptions.
-type reportRow struct {
-	detailRow
-	IDs []string
-}
-
-// WriteHTML writes a page that needs no other files.
-func (e *Export) WriteHTML(ctx context.Context, w io.Writer) error {
-	style, err := files.ReadFile("assets/style.css")
-	if err != nil {
-		return err
-	}
-	v := e.view
-	var rows []reportRow
-	for i, d := range e.details {
-		if i == 0 || d.Record != e.details[i-1].Record || !slices.Equal(d.Decisions, e.details[i-1].Decisions) {
-			rows = append(rows, reportRow{detailRow: v.newDetailRow(v.indexes[0], d)})
-		}
-		rows[len(rows)-1].IDs = append(rows[len(rows)-1].IDs, d.ID)
-	}
-	hash := sha256.Sum256(style)
-	with := func(body any) *view {
-		section := *v
-		section.Body = body
-		return &section
-	}
-	content, err := render("report", map[string]any{
-		"View": v, "Export": e, "Rows": rows, "Style": template.CSS(style), "StyleHash": base64.StdEncoding.EncodeToString(hash[:]),
-		"Overview": with(v.summarize(triage.Window{Start: e.Start, Recent: e.Start, End: e.End}, "in the period")),
-		"Images":   with(v.listImages(ctx)), "Exceptions": with(v.listExceptions()),
-	})
-	if err == nil {
-		_, err = w.Write(content)
-	}
-	return err
 }

@@ -4,17 +4,13 @@
 package ui
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net/http"
-	"regexp"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/yaml"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -31,7 +27,6 @@ const (
 type findingPage struct {
 	problemRow
 	Finding *candorv1alpha1.Finding
-	Image   string
 	Steps   []triage.Step
 	// Timeline starts with the latest change.
 	Timeline              []timelineRow
@@ -39,8 +34,8 @@ type findingPage struct {
 	Update                *update
 	Entries               paged[detailRow]
 	IsExplanationOutdated bool
-	// SuppressID is the entry that Manifest suppresses. Command suppresses the whole Finding. All three are empty unless the Finding is open.
-	SuppressID, Manifest, Command string
+	// Command suppresses SuppressID. Both are empty unless the Finding has open, unsuppressed IDs.
+	SuppressID, Command string
 }
 
 type timelineRow struct {
@@ -51,7 +46,7 @@ type timelineRow struct {
 
 // detailRow is one ID in one Finding.
 type detailRow struct {
-	triage.Detail
+	*triage.Detail
 	Link     link
 	Location location
 	State    triage.RecordState
@@ -64,17 +59,17 @@ func buildFinding(ctx context.Context, v *view) (any, error) {
 	name, in := v.query.Get("name"), v.query.Get("in")
 	for _, s := range v.states {
 		if s.index != nil && (in == "" || in == s.context) && s.index.findings[name] != nil {
-			return v.describeFinding(ctx, s.index, s.index.findings[name])
+			return v.describeFinding(ctx, s.index, s.index.findings[name]), nil
 		}
 	}
 	return nil, &pageError{http.StatusNotFound, fmt.Sprintf("The Finding %s was not found. Candor may have deleted it.", name)}
 }
 
-func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Problem) (findingPage, error) {
+func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Problem) findingPage {
 	f := problem.Resource()
 	v.Title = problem.Workload
 	p := findingPage{
-		problemRow: v.newProblemRow(inCluster[*triage.Problem]{x, problem}), Finding: f, Image: triage.ImageOf(f),
+		problemRow: v.newProblemRow(inCluster[*triage.Problem]{x, problem}), Finding: f,
 		Plan: newPlan(ctx, x, f), Update: newUpdate(x.updates[keyOf(f)]),
 		IsExplanationOutdated: f.Status.EnrichedFingerprint != f.Status.Fingerprint,
 	}
@@ -92,41 +87,27 @@ func (v *view) describeFinding(ctx context.Context, x *index, problem *triage.Pr
 		named := min(len(e.IDs), maxTimelineIDs)
 		p.Timeline = append(p.Timeline, timelineRow{e, e.IDs[:named], len(e.IDs) - named})
 	}
-	records := triage.ListRecords(f, history.Policies)
-	slices.SortStableFunc(records, triage.CompareRecords)
-	details, err := x.planner.ListDetails(ctx, f, records)
-	if err != nil {
-		return p, err
-	}
-	if problem.State() == candorv1alpha1.FindingOpen {
-		p.Command = fmt.Sprintf("kubectl candor suppress %s -n %s", f.Name, f.Namespace)
-		if x.context != UnnamedContext { // the current context can have a Finding with the same name
-			p.Command += " --context=" + quoteForShell(x.context)
-		}
-		p.Command += fmt.Sprintf(" --until=%dd --reason='REASON'", suppressionDays)
-		if len(details) > 0 {
-			chosen := slices.IndexFunc(details, func(d triage.Detail) bool { return d.ID == v.query.Get("suppress") })
-			p.SuppressID = details[max(chosen, 0)].ID
-			p.Manifest, err = formatSuppression(f, p.SuppressID, v.Now)
+	details := slices.DeleteFunc(slices.Clone(x.details), func(d *triage.Detail) bool { return d.Finding != f })
+	if len(details) > 0 {
+		chosen := details[max(slices.IndexFunc(details, func(d *triage.Detail) bool { return d.ID == v.query.Get("suppress") }), 0)]
+		if chosen.IsOpenAt(v.Now) {
+			p.SuppressID, p.Command = chosen.ID, formatSuppressCommand(x.context, chosen)
 		}
 	}
-	details = slices.DeleteFunc(details, func(d triage.Detail) bool {
+	details = slices.DeleteFunc(details, func(d *triage.Detail) bool {
 		return !v.matches(d.ID, describePackages(d.Entries), string(d.State(v.Now)))
 	})
-	p.Entries = paginate(v, details, pageSize, func(d triage.Detail) detailRow {
-		row := v.newDetailRow(x, d)
-		if p.Command != "" && d.IsOpenAt(v.Now) {
-			row.SuppressURL = v.With("suppress", d.ID) + "#suppress"
-		}
-		return row
-	})
-	return p, err
+	p.Entries = paginate(v, details, pageSize, v.newDetailRow)
+	return p
 }
 
-func (v *view) newDetailRow(x *index, d triage.Detail) detailRow {
-	row := detailRow{Detail: d, Link: link{Text: d.ID}, Location: v.locate(x, d.Finding), State: d.State(v.Now), Now: v.Now}
+func (v *view) newDetailRow(d *triage.Detail) detailRow {
+	row := detailRow{Detail: d, Link: link{Text: d.ID}, Location: v.locate(v.indexOf(d.Record), d.Finding), State: d.State(v.Now), Now: v.Now}
 	if d.IsVulnerability {
 		row.Link = v.LinkToID(d.ID)
+	}
+	if d.IsOpenAt(v.Now) && !v.IsStatic {
+		row.SuppressURL = row.Location.URL + "&suppress=" + url.QueryEscape(d.ID) + "#suppress"
 	}
 	return row
 }
@@ -142,21 +123,12 @@ func (v *view) Hidden() map[string]string {
 	return hidden
 }
 
-var notInName = regexp.MustCompile(`[^a-z0-9]+`)
-
-// formatSuppression returns the manifest of a Suppression for one ID in a Finding's workload.
-func formatSuppression(f *candorv1alpha1.Finding, id string, now time.Time) (string, error) {
-	name := notInName.ReplaceAllString(strings.ToLower(f.Spec.Source.Kind+"-"+f.Spec.Source.Name+"-"+id), "-")
-	name = strings.Trim(name[max(0, len(name)-findings.MaxName):], "-")
-	manifest, err := yaml.Marshal(candorv1alpha1.Suppression{
-		TypeMeta:   metav1.TypeMeta{APIVersion: candorv1alpha1.GroupVersion.String(), Kind: "Suppression"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: f.Namespace, Name: cmp.Or(name, f.Name)},
-		Spec: candorv1alpha1.SuppressionSpec{
-			VulnerabilityIDs: []string{id}, Workload: &candorv1alpha1.WorkloadReference{Kind: f.Spec.Source.Kind, Name: f.Spec.Source.Name},
-			Reason: "REASON", ExpiresAt: new(metav1.NewTime(now.Add(suppressionDays * day).Truncate(day))),
-		},
-	})
-	return string(manifest), err
+func formatSuppressCommand(context string, d *triage.Detail) string {
+	command := fmt.Sprintf("kubectl candor suppress %s -n %s", quoteForShell(workloadOf(d.Finding)), d.Finding.Namespace)
+	if context != UnnamedContext { // the current context can have a workload with the same name
+		command += " --context=" + quoteForShell(context)
+	}
+	return fmt.Sprintf("%s --id=%s --until=%dd --reason='REASON'", command, quoteForShell(d.ID), suppressionDays)
 }
 
 func quoteForShell(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }

@@ -4,6 +4,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -26,9 +27,15 @@ var findingStates = []option{
 
 func buildFindings(_ context.Context, v *view) (any, error) {
 	var selected []inCluster[*triage.Problem]
+	matching := map[*candorv1alpha1.Finding]bool{}
+	if v.Search != "" {
+		for _, d := range v.selectDetails(func(d *triage.Detail) bool { return (d.Outcome == "" || v.State == "all") && v.matchesDetail(d) }) {
+			matching[d.Finding] = true
+		}
+	}
 	for _, x := range v.indexes {
 		for _, p := range x.ranked {
-			if v.includesFinding(p) {
+			if v.includesFinding(p, matching[p.Resource()]) {
 				selected = append(selected, inCluster[*triage.Problem]{x, p})
 			}
 		}
@@ -36,10 +43,18 @@ func buildFindings(_ context.Context, v *view) (any, error) {
 	if len(v.indexes) > 1 {
 		slices.SortStableFunc(selected, compareUrgency)
 	}
-	return paginate(v, selected, pageSize, v.newProblemRow), nil
+	type row = inCluster[*triage.Problem]
+	err := sortRows(v, selected, map[string]func(a, b row) int{
+		"severity": func(a, b row) int {
+			return cmp.Compare(findings.RankOf(string(b.item.Severity)), findings.RankOf(string(a.item.Severity)))
+		},
+		"workload": func(a, b row) int { return triage.CompareContainers(a.item.Resource(), b.item.Resource()) },
+		"due":      func(a, b row) int { return compareDue(a.item.DueTime.Time, b.item.DueTime.Time) },
+	})
+	return paginate(v, selected, pageSize, v.newProblemRow), err
 }
 
-func (v *view) includesFinding(p *triage.Problem) bool {
+func (v *view) includesFinding(p *triage.Problem, hasMatchingID bool) bool {
 	isOpen, isSuppressed := p.State() == candorv1alpha1.FindingOpen, p.State() == candorv1alpha1.FindingSuppressed
 	hasState := true
 	switch v.State {
@@ -55,6 +70,6 @@ func (v *view) includesFinding(p *triage.Problem) bool {
 		hasState = !isOpen && !isSuppressed
 	}
 	f := p.Resource()
-	return hasState && v.includesNamespace(p.Namespace) && v.includesRank(findings.RankOf(string(p.Severity))) &&
-		(v.Search == "" || v.matches(p.Workload, p.Namespace, p.Finding, f.Spec.Source.Container, f.Spec.Source.Provider, triage.ImageOf(f)))
+	return hasState && v.includesNamespace(p.Namespace) && v.includesRank(findings.RankOf(string(p.Severity))) && v.includesFix(p.Fixable > 0) &&
+		(hasMatchingID || v.matches(p.Workload, p.Namespace, p.Finding, f.Spec.Source.Container, f.Spec.Source.Provider, triage.ImageOf(f)))
 }

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/triage"
 )
 
 const (
@@ -21,7 +22,7 @@ const (
 )
 
 type imageRow struct {
-	image
+	*triage.RunningImage
 	Locations []location
 	// Others is the number of Findings that Locations omits, and OthersURL lists all of them.
 	Others    int
@@ -33,9 +34,16 @@ type imageRow struct {
 // plan is the upgrade plan of a Finding.
 type plan struct {
 	EndOfLifeOS string
-	Steps       []candorv1alpha1.UpgradeStep
+	Steps       []step
 	// Omitted is the number of upgrades that Steps lacks.
 	Omitted int
+}
+
+// step adds the facts that a Finding does not store.
+type step struct {
+	candorv1alpha1.UpgradeStep
+	Part  string
+	Files []string
 }
 
 // update is the state of an ImageUpdate.
@@ -50,34 +58,31 @@ type update struct {
 func buildImages(ctx context.Context, v *view) (any, error) { return v.listImages(ctx), nil }
 
 func (v *view) listImages(ctx context.Context) paged[imageRow] {
-	var images []inCluster[image]
-	for _, x := range v.indexes {
-		for _, i := range x.images {
-			if v.Namespace != "" {
-				i.Findings = slices.DeleteFunc(slices.Clone(i.Findings), func(key string) bool { return !strings.HasPrefix(key, v.Namespace+"/") })
-			}
-			if len(i.Findings) > 0 && (v.Search == "" || v.matches(append([]string{i.Name, i.Digest}, i.Workloads...)...)) {
-				images = append(images, inCluster[image]{x, i})
-			}
+	images := triage.ListImages(v.listOpen())
+	if v.Search != "" {
+		matching := map[*candorv1alpha1.Finding]bool{}
+		for _, d := range v.listOpen() {
+			matching[d.Finding] = matching[d.Finding] || v.matchesDetail(d)
 		}
+		images = slices.DeleteFunc(images, func(i *triage.RunningImage) bool {
+			return !v.matches(i.Digest) && !slices.ContainsFunc(i.Findings, func(d *triage.Detail) bool { return matching[d.Finding] })
+		})
 	}
-	slices.SortStableFunc(images, func(a, b inCluster[image]) int {
-		x, y := a.item.Removed, b.item.Removed
-		return cmp.Or(y.Exploited-x.Exploited, y.Critical-x.Critical, y.High-x.High, y.Total-x.Total)
-	})
-	return paginate(v, images, imagesPerPage, func(i inCluster[image]) imageRow { return v.newImageRow(ctx, i.index, i.item) })
+	return paginate(v, images, imagesPerPage, func(i *triage.RunningImage) imageRow { return v.newImageRow(ctx, i) })
 }
 
-func (v *view) newImageRow(ctx context.Context, x *index, i image) imageRow {
-	row := imageRow{image: i, Plan: newPlan(ctx, x, x.findings[i.Findings[0]].Resource()), OthersURL: v.URL("findings", "q", i.Name)}
+func (v *view) newImageRow(ctx context.Context, i *triage.RunningImage) imageRow {
+	first := i.Findings[0]
+	row := imageRow{RunningImage: i, Plan: newPlan(ctx, v.indexOf(first.Record), first.Finding), OthersURL: v.URL("findings", "q", i.Name)}
 	if omitted := len(row.Plan.Steps) - maxImageSteps; omitted > 0 {
 		row.Plan.Steps, row.Plan.Omitted = row.Plan.Steps[:maxImageSteps], row.Plan.Omitted+omitted
 	}
-	for _, key := range i.Findings {
+	for _, d := range i.Findings {
+		x := v.indexOf(d.Record)
 		if len(row.Locations) < maxImageFindings {
-			row.Locations = append(row.Locations, v.locate(x, x.findings[key].Resource()))
+			row.Locations = append(row.Locations, v.locate(x, d.Finding))
 		}
-		if u := newUpdate(x.updates[key]); row.Update == nil || row.Update.Proposal == nil && u != nil && u.Proposal != nil {
+		if u := newUpdate(x.updates[keyOf(d.Finding)]); row.Update == nil || row.Update.Proposal == nil && u != nil && u.Proposal != nil {
 			row.Update = u
 		}
 	}
@@ -91,12 +96,15 @@ func newPlan(ctx context.Context, x *index, f *candorv1alpha1.Finding) plan {
 	if err != nil {
 		return plan{}
 	}
-	p := plan{EndOfLifeOS: full.EndOfLifeOS, Steps: slices.Clone(full.StoredSteps)}
+	p := plan{EndOfLifeOS: full.EndOfLifeOS}
+	for _, stored := range full.StoredSteps {
+		p.Steps = append(p.Steps, step{UpgradeStep: stored})
+	}
 	if len(p.Steps) > 0 {
 		p.Omitted = max(int(f.Spec.UpgradePlan.TotalSteps)-len(p.Steps), 0)
 	}
-	for _, step := range full.Steps {
-		p.Steps = append(p.Steps, step.Truncate())
+	for _, s := range full.Steps {
+		p.Steps = append(p.Steps, step{s.Truncate(), s.Part, s.Files})
 	}
 	return p
 }

@@ -7,9 +7,8 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
-	"strings"
+	"time"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -19,7 +18,8 @@ import (
 	"github.com/candor-dev/candor/internal/triage"
 )
 
-// index holds a Snapshot and the results that are too slow to compute for each page. It does not change once it is built.
+// index holds a Snapshot and the results that are too slow to compute for each page. It is the only source of all pages and
+// exports, and does not change once it is built.
 type index struct {
 	*Snapshot
 	context string
@@ -27,48 +27,39 @@ type index struct {
 	// findings maps NAMESPACE/NAME to a Finding, and updates maps it to the ImageUpdate for the Finding's image.
 	findings map[string]*triage.Problem
 	updates  map[string]*candorv1alpha1.ImageUpdate
-	// ranked has all Findings, most urgent first. problems has the result of triage.RankProblems.
-	ranked   []*triage.Problem
-	problems []triage.Problem
-	// records holds the vulnerabilities, sorted by workload.
-	records    []*triage.Record
+	// ranked has all Findings, most urgent first.
+	ranked []*triage.Problem
+	// details holds the IDs of all Findings, sorted by container.
+	details    []*triage.Detail
 	exceptions []triage.Exception
 	namespaces []string
-	// lacksDeadlines is true if a policy that may set deadlines was not read.
+	// lacksDeadlines is true if some deadlines are neither in a Finding nor in a policy that was read.
 	lacksDeadlines bool
-	// planner has no reports, and images has no counts, until withReports adds them.
+	// planner has no reports, and basis is unknown, until withReports adds them.
 	planner *triage.Planner
-	images  []image
-}
-
-// image is an image that has open Findings.
-type image struct {
-	triage.Image
-	// HasCounts is false if the image is known only from its Findings.
-	HasCounts bool
+	basis   triage.Basis
 }
 
 func keyOf(f *candorv1alpha1.Finding) string { return f.Namespace + "/" + f.Name }
 
-func newIndex(context string, s *Snapshot) *index {
+func newIndex(ctx context.Context, name string, s *Snapshot) *index {
 	x := &index{
-		Snapshot: s, context: context, findings: make(map[string]*triage.Problem, len(s.Findings)),
+		Snapshot: s, context: name, findings: make(map[string]*triage.Problem, len(s.Findings)),
 		updates: map[string]*candorv1alpha1.ImageUpdate{}, planner: triage.NewPlanner(s.Policies, s.Rules, s.Time),
-		ranked: triage.RankFindings(s.Findings, s.Time), problems: triage.RankProblems(s.Findings, s.Time),
+		ranked: triage.RankFindings(s.Findings, s.Time), basis: triage.Basis{Unknown: []string{"The reports have not been read yet."}},
 	}
 	namespaces, unreadPolicies := sets.New[string](), sets.New[string]()
-	var list []*candorv1alpha1.Finding
 	for _, p := range x.ranked {
-		x.findings[keyOf(p.Resource())], list = p, append(list, p.Resource())
+		f := p.Resource()
+		x.findings[keyOf(f)] = p
 		namespaces.Insert(p.Namespace)
-	}
-	slices.SortStableFunc(list, triage.CompareWorkloads)
-	for _, f := range list {
-		policies := s.Policies.For(findings.IdentityOf(f))
-		unreadPolicies.Insert(policy.UnreadClusterNames(policies, f)...)
-		x.records = append(x.records, slices.DeleteFunc(triage.ListRecords(f, policies), func(r *triage.Record) bool {
-			return !r.IsVulnerability
-		})...)
+		if len(f.Status.Deadlines) > 0 {
+			continue
+		}
+		x.lacksDeadlines = x.lacksDeadlines || s.LacksPolicies
+		if !f.Status.DueTime.IsZero() { // an earlier version of the manager wrote the status
+			unreadPolicies.Insert(policy.UnreadClusterNames(s.Policies.For(findings.IdentityOf(f)), f)...)
+		}
 	}
 	for i := range s.Updates {
 		for _, c := range s.Updates[i].Spec.Containers {
@@ -82,21 +73,47 @@ func newIndex(context string, s *Snapshot) *index {
 	for i := range s.Pipelines {
 		namespaces.Insert(s.Pipelines[i].Namespace)
 	}
-	x.namespaces, x.images = sets.List(namespaces.Delete("")), x.addUnreportedImages(nil)
-	x.lacksDeadlines = s.LacksPolicies || len(unreadPolicies) > 0
+	x.namespaces, x.lacksDeadlines = sets.List(namespaces.Delete("")), x.lacksDeadlines || len(unreadPolicies) > 0
+	x.details, _ = x.listDetails(ctx, time.Time{}) // without reports, nothing can fail
 	x.gaps = slices.Concat(s.Gaps, x.describeGaps(sets.List(unreadPolicies)))
 	return x
 }
 
+// listDetails returns the IDs of all Findings as they were at a time, or now if it is zero. The order depends only on the result.
+func (x *index) listDetails(ctx context.Context, at time.Time) ([]*triage.Detail, error) {
+	var all []*triage.Detail
+	for _, p := range slices.SortedFunc(slices.Values(x.ranked), func(a, b *triage.Problem) int {
+		return cmp.Or(triage.CompareContainers(a.Resource(), b.Resource()), cmp.Compare(a.Finding, b.Finding))
+	}) {
+		f := p.Resource()
+		records := triage.ListRecordsAt(f, x.Policies.For(findings.IdentityOf(f)), at)
+		for _, r := range records {
+			r.Cluster = x.context
+		}
+		details, err := x.planner.ListDetails(ctx, f, records)
+		if err != nil {
+			return nil, err
+		}
+		first := len(all)
+		for i := range details {
+			all = append(all, &details[i])
+		}
+		slices.SortFunc(all[first:], func(a, b *triage.Detail) int {
+			return cmp.Or(triage.CompareRecords(a.Record, b.Record), cmp.Compare(a.ID, b.ID))
+		})
+	}
+	return all, nil
+}
+
 func (x *index) describeGaps(unreadPolicies []string) []Gap {
 	texts := slices.Concat(triage.DescribeOmissions(x.Policies.All()), triage.DescribeHistoryGaps(x.Findings...))
-	if x.LacksPolicies {
+	if x.LacksPolicies && x.lacksDeadlines {
 		texts = append(texts, "The policies could not be read, so vulnerabilities may lack their deadline and be shown as open when overdue.")
 	} else if len(unreadPolicies) > 0 {
 		texts = append(texts, fmt.Sprintf("You cannot read ClusterSignalPolicy %s, so its deadlines are missing for single vulnerabilities.",
 			triage.FormatNames(unreadPolicies)))
 	}
-	if reason := triage.DescribeMissingExploitData(x.OperatingPolicy); reason != "" && len(x.records) > 0 {
+	if reason := triage.DescribeMissingExploitData(x.OperatingPolicy); reason != "" && slices.ContainsFunc(x.details, isVulnerability) {
 		texts = append(texts, "Exploit information may be incomplete. "+reason)
 	}
 	if i := slices.IndexFunc(x.ranked, func(p *triage.Problem) bool { return p.ExploitedTotal > 0 }); i >= 0 {
@@ -136,57 +153,30 @@ func (x *index) listOpen(namespace string) []candorv1alpha1.Finding {
 
 // withReports returns a copy of x that includes the reports. If they cannot be read, the copy has a Gap instead.
 func (x *index) withReports(ctx context.Context, source Source) *index {
-	full, planner := *x, triage.NewPlanner(x.Policies, x.Rules, x.Time)
-	if len(x.records) == 0 {
-		return &full
-	}
-	warnings, err := source.ReadReports(ctx, x.Snapshot, planner)
-	var ranked []triage.Image
-	var unranked []string
+	full := *x
+	full.planner = triage.NewPlanner(x.Policies, x.Rules, x.Time)
+	warnings, err := source.ReadReports(ctx, x.Snapshot, full.planner)
 	if err == nil {
-		ranked, unranked, err = planner.RankImages(ctx, x.Findings)
+		full.basis, err = full.planner.Search.Basis(ctx, triage.Scope{
+			Findings: x.Findings, Policies: x.Policies, LacksPolicies: x.LacksPolicies || x.LacksClusterPolicies, Leases: x.Leases, Now: x.Time,
+		})
+	}
+	if err == nil {
+		full.details, err = full.listDetails(ctx, time.Time{})
 	}
 	if err != nil {
-		warnings = []string{fmt.Sprintf("The scanner's reports could not be read: %v.", err)}
-	} else {
-		full.planner, full.images = planner, x.addUnreportedImages(ranked)
+		full, warnings = *x, []string{fmt.Sprintf("The scanner's reports could not be read: %v.", err)}
+		full.basis.Unknown = []string{"The reports could not be read."}
 	}
-	if len(warnings) == 0 { // otherwise, every Finding repeats the same cause
-		warnings = unranked
+	full.namespaces = slices.Clone(x.namespaces)
+	for _, c := range full.basis.Containers {
+		full.namespaces = triage.AddName(full.namespaces, c.Namespace)
 	}
 	full.gaps = slices.Concat(x.gaps, gapsAbout(TopicReports, warnings))
 	return &full
 }
 
-// addUnreportedImages returns the ranked images, followed by those of the other open Findings that have vulnerabilities.
-func (x *index) addUnreportedImages(ranked []triage.Image) []image {
-	var images []image
-	covered, others := sets.New[string](), map[string]*image{}
-	for _, i := range ranked {
-		images = append(images, image{i, true})
-		covered.Insert(i.Findings...)
-	}
-	for _, r := range x.records {
-		f := r.Finding
-		if r.Outcome != "" || r.Suppressed || covered.Has(keyOf(f)) || triage.ImageOf(f) == "" {
-			continue
-		}
-		covered.Insert(keyOf(f))
-		digest := f.Spec.Evidence.Artifact.Digest
-		key := cmp.Or(digest, triage.ImageOf(f))
-		if others[key] == nil {
-			others[key] = &image{Image: triage.Image{Name: triage.ImageOf(f), Digest: digest}}
-		}
-		i := others[key]
-		i.Findings, i.Workloads = append(i.Findings, keyOf(f)), slices.Compact(append(i.Workloads, f.Namespace+"/"+workloadOf(f)))
-	}
-	for _, i := range slices.SortedFunc(maps.Values(others), func(a, b *image) int {
-		return cmp.Or(strings.Compare(a.Name, b.Name), strings.Compare(a.Digest, b.Digest))
-	}) {
-		images = append(images, *i)
-	}
-	return images
-}
+func isVulnerability(d *triage.Detail) bool { return d.IsVulnerability }
 
 func workloadOf(f *candorv1alpha1.Finding) string {
 	return f.Spec.Source.Kind + "/" + f.Spec.Source.Name

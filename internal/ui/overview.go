@@ -4,38 +4,70 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 	"time"
 
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/history"
-	"github.com/candor-dev/candor/internal/findings/upgrade"
 	"github.com/candor-dev/candor/internal/triage"
 )
 
 const (
 	week = 7 * day
-	// maxProblems is the number of problems in the overview.
-	maxProblems = 5
+	// maxActions and maxProblems are the numbers of actions and of other Findings in the overview.
+	maxActions, maxProblems = 5, 3
+	// maxNamed is the number of vulnerabilities that an action names.
+	maxNamed = 2
 )
 
 type overview struct {
 	triage.Summary
 	// Recently says when the changes happened, such as "this week".
-	Recently     string
-	Problems     []problemRow
+	Recently string
+	// OpenBefore is the number of open vulnerabilities when the recent changes began.
+	OpenBefore   int
 	Chart        *chart
 	FixTimes     []fixTimeRow
 	HasDeadlines bool
+}
+
+type overviewPage struct {
+	overview
+	todoSection
+	Namespaces []namespaceRow
+}
+
+// todoSection is the body of the template "todo".
+type todoSection struct{ Todo todo }
+
+// todo lists what to do now.
+type todo struct {
+	Actions []actionRow
+	// Problems holds the Findings that no upgrade resolves.
+	Problems []problemRow
+}
+
+type actionRow struct {
+	triage.Action
+	Named []*triage.Vulnerability
+}
+
+type namespaceRow struct {
+	link
+	Cluster string
+	triage.Totals
+	// Unscanned is the number of containers that are not scanned now.
+	Unscanned int
 }
 
 type problemRow struct {
 	*triage.Problem
 	Location location
 	Reasons  []reason
-	// Action is the first step of the upgrade plan.
-	Action string
+	Image    string
 }
 
 // reason is a part of Problem.Reason.
@@ -51,30 +83,84 @@ type fixTimeRow struct {
 	OnTimePercent int
 }
 
-func buildOverview(_ context.Context, v *view) (any, error) {
-	return v.summarize(triage.Window{Start: v.Now.Add(-history.Retention), Recent: v.Now.Add(-week), End: v.Now}, "this week"), nil
+// window returns the period of the overview.
+func (v *view) window() triage.Window {
+	return triage.Window{Start: v.Now.Add(-history.Retention), Recent: v.Now.Add(-week), End: v.Now}
 }
 
-func (v *view) summarize(w triage.Window, recently string) overview {
-	var records []*triage.Record
-	var problems []inCluster[*triage.Problem]
-	o := overview{Recently: recently}
-	for _, x := range v.indexes {
-		records = append(records, v.selectRecords(x, func(*triage.Record) bool { return true })...)
-		ranked := x.problems
-		if v.Namespace != "" {
-			ranked = triage.RankProblems(x.listOpen(v.Namespace), x.Time)
+func buildOverview(_ context.Context, v *view) (any, error) {
+	records, w := recordsOf(v.selectDetails(isVulnerability)), v.window()
+	first := w.Recent
+	for _, r := range records {
+		if r.FirstSeenTime.Time.Before(first) {
+			first = r.FirstSeenTime.Time
 		}
-		for i := range min(len(ranked), maxProblems) {
+	}
+	if first.After(w.Start) { // Candor has no data about earlier days
+		w.Start = first
+	}
+	return overviewPage{summarize(records, w, "this week"), todoSection{v.listTodo()}, v.listNamespaces(records, w, v.Basis)}, nil
+}
+
+// recordsOf returns the distinct Records of the details, in their order.
+func recordsOf(details []*triage.Detail) []*triage.Record {
+	var records []*triage.Record
+	for _, d := range details {
+		if d.ID == d.IDs[0] {
+			records = append(records, d.Record)
+		}
+	}
+	return records
+}
+
+func (v *view) listTodo() todo {
+	var t todo
+	actions := triage.ListActions(v.listOpen(), v.Now)
+	for _, a := range actions[:min(len(actions), maxActions)] {
+		t.Actions = append(t.Actions, actionRow{a, a.Vulnerabilities[:min(len(a.Vulnerabilities), maxNamed)]})
+	}
+	var problems []inCluster[*triage.Problem]
+	for _, x := range v.indexes {
+		ranked := triage.RankProblems(slices.DeleteFunc(x.listOpen(v.Namespace), func(f candorv1alpha1.Finding) bool {
+			return len(actions) > 0 && triage.HasPackages(&f)
+		}), x.Time)
+		for i := range ranked {
 			problems = append(problems, inCluster[*triage.Problem]{x, &ranked[i]})
 		}
 	}
 	slices.SortStableFunc(problems, compareUrgency)
 	for _, p := range problems[:min(len(problems), maxProblems)] {
-		o.Problems = append(o.Problems, v.newProblemRow(p))
+		t.Problems = append(t.Problems, v.newProblemRow(p))
 	}
-	o.Summary = triage.Summarize(records, w)
-	o.Chart = newChart(o.Days)
+	return t
+}
+
+// listNamespaces returns the totals of each namespace that has records or unscanned containers, most urgent first.
+func (v *view) listNamespaces(records []*triage.Record, w triage.Window, basis triage.Basis) []namespaceRow {
+	type place struct{ cluster, namespace string }
+	byPlace, unscanned := map[place][]*triage.Record{}, map[place]int{}
+	for _, c := range basis.Unscanned() {
+		unscanned[place{c.Cluster, c.Namespace}]++
+		byPlace[place{c.Cluster, c.Namespace}] = nil
+	}
+	for _, r := range records {
+		p := place{v.clusterOf(v.indexOf(r)), r.Finding.Namespace}
+		byPlace[p] = append(byPlace[p], r)
+	}
+	var rows []namespaceRow
+	for p, records := range byPlace {
+		rows = append(rows, namespaceRow{link{p.namespace, v.URL("", "cluster", p.cluster, "namespace", p.namespace)}, p.cluster, w.Totals(records), unscanned[p]})
+	}
+	slices.SortFunc(rows, func(a, b namespaceRow) int {
+		return cmp.Or(b.Exploited.Vulnerabilities-a.Exploited.Vulnerabilities, b.Overdue.Vulnerabilities-a.Overdue.Vulnerabilities,
+			b.Open.Vulnerabilities-a.Open.Vulnerabilities, cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.Text, b.Text))
+	})
+	return rows
+}
+
+func summarize(records []*triage.Record, w triage.Window, recently string) overview {
+	o := overview{Summary: triage.Summarize(records, w), Recently: recently}
+	o.Chart, o.OpenBefore = newChart(o.Days), triage.Window{End: w.Recent}.Count(records, "open").Vulnerabilities
 	for _, t := range o.Summary.FixTimes {
 		scale := max(t.Median, t.MinDeadline, time.Hour) * 5 / 4
 		o.HasDeadlines = o.HasDeadlines || t.MinDeadline > 0 || t.WithDeadline > 0
@@ -92,7 +178,7 @@ func compareUrgency(a, b inCluster[*triage.Problem]) int {
 
 func (v *view) newProblemRow(p inCluster[*triage.Problem]) problemRow {
 	f := p.item.Resource()
-	row := problemRow{Problem: p.item, Location: v.locate(p.index, f)}
+	row := problemRow{Problem: p.item, Location: v.locate(p.index, f), Image: triage.ImageOf(f)}
 	urgent := 0 // the urgent reasons come first
 	for _, applies := range []bool{len(p.item.Exploited) > 0, p.item.IsOverdue} {
 		if applies && p.item.Reason != f.Spec.Summary {
@@ -101,9 +187,6 @@ func (v *view) newProblemRow(p inCluster[*triage.Problem]) problemRow {
 	}
 	for i, text := range strings.Split(p.item.Reason, "; ") {
 		row.Reasons = append(row.Reasons, reason{text, i < urgent})
-	}
-	if plan := f.Spec.UpgradePlan; plan != nil && len(plan.Steps) > 0 {
-		row.Action = upgrade.Describe(plan.Steps[0])
 	}
 	return row
 }

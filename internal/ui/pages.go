@@ -22,7 +22,7 @@ type page struct {
 	// states lists the values of the state filter, starting with the default.
 	states      []option
 	hasSeverity bool
-	// searchHint is empty if the page has no search field.
+	// searchHint is empty if the page has no field that filters its rows.
 	searchHint string
 	// build returns the data for the template.
 	build func(context.Context, *view) (any, error)
@@ -32,25 +32,33 @@ type page struct {
 type option struct{ Value, Label string }
 
 var (
-	findingTopics = []Topic{TopicAccess, TopicFindings}
+	findingTopics = []Topic{TopicAccess, TopicFindings, TopicReports}
+	reportTopics  = []Topic{TopicAccess, TopicReports}
 	detailTopics  = []Topic{TopicAccess, TopicFindings, TopicExceptions, TopicReports}
 	imageTopics   = []Topic{TopicAccess, TopicFindings, TopicExceptions, TopicReports, TopicUpdates}
 )
+
+const filterHint = "ID, package, image or workload"
 
 var pages = []page{
 	{path: "", template: "overview", title: "Overview", topics: findingTopics, build: buildOverview},
 	{
 		path: "findings", section: "findings", template: "findings", title: "Findings", topics: findingTopics, build: buildFindings,
-		states: findingStates, hasSeverity: true, searchHint: "Workload, image or provider",
+		states: findingStates, hasSeverity: true, searchHint: filterHint,
 	},
 	{
 		path: "vulnerabilities", section: "vulnerabilities", template: "vulnerabilities", title: "Vulnerabilities", topics: findingTopics,
-		build: buildVulnerabilities, states: vulnerabilityStates, hasSeverity: true, searchHint: "ID, such as CVE-2024-3094",
+		build: buildVulnerabilities, states: vulnerabilityStates, hasSeverity: true, searchHint: filterHint,
 	},
 	{
-		path: "images", section: "images", template: "images", title: "Images", build: buildImages, searchHint: "Image or workload",
+		path: "images", section: "images", template: "images", title: "Images", build: buildImages, searchHint: filterHint,
 		topics: imageTopics,
 	},
+	{
+		path: "coverage", section: "coverage", template: "coverage", title: "Coverage", build: buildCoverage, topics: reportTopics,
+		states: coverageStates, searchHint: "Workload, image or cause",
+	},
+	{path: "search", section: "none", template: "search", title: "Search", topics: reportTopics, build: buildSearch},
 	{
 		path: "exceptions", section: "exceptions", template: "exceptions", title: "Exceptions", build: buildExceptions,
 		topics: []Topic{TopicAccess, TopicExceptions}, searchHint: "Name, ID or reason",

@@ -8,6 +8,7 @@ import (
 	"embed"
 	"fmt"
 	"html/template"
+	"path"
 	"strconv"
 	"strings"
 	"sync"
@@ -32,6 +33,7 @@ var templates = sync.OnceValue(func() *template.Template {
 		"number": formatNumber, "count": formatCount, "date": formatDate, "time": formatTime, "days": formatDays, "age": triage.FormatAge,
 		"due": formatDue, "severity": severityOf, "words": splitWords, "join": strings.Join, "names": triage.FormatNames,
 		"packages": upgrade.DescribePackages, "endOfLife": upgrade.DescribeEndOfLife, "lower": strings.ToLower,
+		"shortNames": formatShortNames, "lastDay": func(expiration time.Time) time.Time { return expiration.Add(-time.Second) },
 	}).ParseFS(files, "templates/*.html"))
 })
 
@@ -68,6 +70,15 @@ func formatCount(n any, noun string) string {
 	default:
 		return number + " " + noun + "s"
 	}
+}
+
+// formatShortNames lists images without their registries and paths.
+func formatShortNames(images []string) string {
+	names := make([]string, len(images))
+	for i, image := range images {
+		names[i] = path.Base(image)
+	}
+	return triage.FormatNames(names)
 }
 
 func formatDate(t time.Time) string { return t.UTC().Format("Jan 2, 2006") }

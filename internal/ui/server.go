@@ -115,6 +115,8 @@ func (s *Server) route(ctx context.Context, w http.ResponseWriter, r *http.Reque
 	case name == "progress":
 		w.Header().Set("Content-Type", "application/json")
 		_ = json.NewEncoder(w).Encode(describeProgress(s.states(), query.Get("reports") == "true"))
+	case name == "vulnerabilities.csv" || name == "report.html":
+		s.download(w, r, name)
 	case query.Has("refresh"):
 		s.refresh(ctx, 0)
 		query.Del("refresh")
@@ -129,6 +131,25 @@ func (s *Server) route(ctx context.Context, w http.ResponseWriter, r *http.Reque
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		w.WriteHeader(status)
 		_, _ = w.Write(content)
+	}
+}
+
+// download serves an export of the selected clusters and namespace.
+func (s *Server) download(w http.ResponseWriter, r *http.Request, name string) {
+	e, err := newExport(r.Context(), r.URL.Query(), s.states(), time.Time{}, time.Time{}, s.clock.Now())
+	if err != nil {
+		http.Error(w, "The file could not be created: "+err.Error(), http.StatusBadRequest)
+		return
+	}
+	w.Header().Set("Content-Disposition", "attachment; filename="+name)
+	w.Header().Set("Content-Type", "application/octet-stream")
+	if strings.HasSuffix(name, ".csv") {
+		err = e.WriteCSV(w)
+	} else {
+		err = e.WriteHTML(r.Context(), w)
+	}
+	if err != nil {
+		panic(http.ErrAbortHandler) // an incomplete file must not look complete
 	}
 }
 
@@ -158,7 +179,7 @@ func describeProgress(states []clusterState, needsReports bool) progress {
 		case s.phase == readingFindings:
 			sentences = append(sentences, fmt.Sprintf("Reading %s: %s so far…", s.context, formatCount(s.findings, "Finding")))
 		case s.phase == readingReports && needsReports:
-			sentences = append(sentences, fmt.Sprintf("Reading the scanner's reports in %s. Package details will follow…", s.context))
+			sentences = append(sentences, fmt.Sprintf("Reading the scanner's reports in %s. Coverage and package details will follow…", s.context))
 		default:
 			s.phase = idle
 		}

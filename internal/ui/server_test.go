@@ -105,7 +105,8 @@ func TestPagesShowProgressAndKeepOldDataAfterAFailure(t *testing.T) {
 		g.Expect(s.get("")).To(ContainSubstring(`id="progress"`))
 		g.Expect(s.get("")).To(ContainSubstring("1,200 Findings so far"))
 		wait(time.Second)
-		g.Expect(s.get("")).To(And(ContainSubstring("app-000"), Not(ContainSubstring(`id="progress"`))))
+		g.Expect(s.get("")).To(And(ContainSubstring("app-000"), ContainSubstring("Coverage is unknown")))
+		g.Expect(s.get("exceptions")).NotTo(ContainSubstring(`id="progress"`))
 		g.Expect(s.get("images")).To(ContainSubstring(`id="progress"`))
 		wait(maxAge)
 		g.Expect(s.get("images")).NotTo(ContainSubstring(`id="progress"`))
@@ -135,8 +136,13 @@ func TestTheAddressSelectsTheRows(t *testing.T) {
 		}
 		g.Expect(s.get("findings?namespace=team-1")).To(And(
 			ContainSubstring(`href="./findings?namespace=team-1&amp;page=2"`), ContainSubstring(`href="./images?namespace=team-1"`)))
-		g.Expect(s.get("vulnerabilities?q=9011")).To(ContainSubstring("10 distinct IDs"))
-		for _, query := range []string{"page=0", "page=x", "severity=high", "state=new", "cluster=other"} {
+		g.Expect(s.get("vulnerabilities?q=9011")).To(ContainSubstring("10 vulnerabilities in 10 containers"))
+		g.Expect(s.get("findings?q=CVE-2026-90007")).To(ContainSubstring("app-007"))
+		g.Expect(s.get("findings?sort=-workload")).To(MatchRegexp(`(?s)app-119.*app-117`))
+		g.Expect(s.get("vulnerabilities?sort=-id")).To(MatchRegexp(`(?s)90000.*90001`))
+		g.Expect(s.get("vulnerabilities?fix=none")).To(ContainSubstring("Nothing matches"))
+		g.Expect(strings.Count(s.get("vulnerabilities.csv?namespace=team-1"), "\ntest,team-")).To(Equal(60))
+		for _, query := range []string{"page=0", "page=x", "severity=high", "state=new", "cluster=other", "sort=x", "fix=x"} {
 			response := s.request(http.MethodGet, s.URL()+"findings?"+query)
 			g.Expect(response.Code).To(Equal(http.StatusBadRequest), query)
 			g.Expect(response.Body.String()).To(ContainSubstring(query + ": must be"))
@@ -148,7 +154,7 @@ func TestTheCommandToSuppressNamesTheContext(t *testing.T) {
 	withServer(t, &fakeSource{findings: 1}, func(g *WithT, s *Server) {
 		s.get("")
 		wait(time.Minute)
-		g.Expect(s.get("finding?name=team-0/app-000")).To(ContainSubstring("suppress app-000 -n team-0 --context=&#39;test&#39; "))
+		g.Expect(s.get("finding?name=team-0/app-000")).To(ContainSubstring("suppress &#39;Deployment/app-000&#39; -n team-0 --context=&#39;test&#39; "))
 	})
 }
 

@@ -8,6 +8,8 @@ import (
 	"context"
 	"time"
 
+	coordinationv1 "k8s.io/api/coordination/v1"
+
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	fleetmanagementv1alpha1 "github.com/candor-dev/candor/api/fleetmanagement/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings/policy"
@@ -17,7 +19,7 @@ import (
 // UnnamedContext is the Context of a cluster that is not from a kubeconfig file.
 const UnnamedContext = "(unnamed)"
 
-// Source reads one cluster. It has two steps because the reports are much larger than the Findings, and most pages do not need them.
+// Source reads one cluster. It has two steps because the reports are much larger than the Findings, and the pages can start without them.
 type Source interface {
 	// Context returns the name of the cluster's context in the kubeconfig file.
 	Context() string
@@ -41,6 +43,10 @@ type Snapshot struct {
 	Gaps            []Gap
 	// LacksPolicies is true if reading the policies failed.
 	LacksPolicies bool
+	// LacksClusterPolicies is true if the user cannot list the ClusterSignalPolicies.
+	LacksClusterPolicies bool
+	// Leases holds the managers' leader election Leases.
+	Leases []coordinationv1.Lease
 }
 
 // Gap describes data that is missing, and what to do about it.

@@ -22,6 +22,8 @@ import (
 
 var severities = []option{{"", "Any"}, {"CRITICAL", "Critical"}, {"HIGH", "High"}, {"MEDIUM", "Medium"}, {"LOW", "Low"}}
 
+var fixes = []option{{"", "Any"}, {"available", "Available"}, {"none", "None known"}}
+
 // view is one request for a page. Templates use its exported fields and methods.
 type view struct {
 	page    page
@@ -32,7 +34,8 @@ type view struct {
 	Title                              string
 	Now                                time.Time
 	Cluster, Namespace                 string
-	Search, Severity, State            string
+	Search, Severity, State, Fix       string
+	Basis                              triage.Basis
 	Progress                           progress
 	Failures, Gaps                     []string
 	NeedsReports, IsStatic, IsFiltered bool
@@ -44,7 +47,7 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 	v := &view{
 		page: p, query: query, states: states, Title: p.title, Now: now, NeedsReports: slices.Contains(p.topics, TopicReports),
 		Cluster: query.Get("cluster"), Namespace: query.Get("namespace"),
-		Search: strings.TrimSpace(query.Get("q")), Severity: query.Get("severity"), State: query.Get("state"),
+		Search: strings.TrimSpace(query.Get("q")), Severity: query.Get("severity"), State: query.Get("state"), Fix: query.Get("fix"),
 	}
 	v.Progress = describeProgress(states, v.NeedsReports)
 	if v.Cluster != "" && !slices.ContainsFunc(states, func(s clusterState) bool { return s.context == v.Cluster }) {
@@ -59,11 +62,13 @@ func newView(p page, query url.Values, states []clusterState, now time.Time) (*v
 	if len(p.states) > 0 {
 		v.State = cmp.Or(v.State, p.states[0].Value)
 	}
-	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Namespace != "" || len(p.states) > 0 && v.State != p.states[0].Value
+	v.IsFiltered = v.Search != "" || v.Severity != "" || v.Fix != "" ||
+		v.Namespace != "" || len(p.states) > 0 && v.State != p.states[0].Value
 	if n, err := strconv.Atoi(cmp.Or(query.Get("page"), "1")); err != nil || n < 1 {
 		return v, newBadRequest("page=%s: must be a positive number.", query.Get("page"))
 	}
-	return v, cmp.Or(checkOption("severity", v.Severity, severities[1:]), checkOption("state", v.State, p.states))
+	return v, cmp.Or(
+		checkOption("severity", v.Severity, severities[1:]), checkOption("state", v.State, p.states), checkOption("fix", v.Fix, fixes[1:]))
 }
 
 func (v *view) add(s clusterState) {
@@ -78,6 +83,7 @@ func (v *view) add(s clusterState) {
 		return
 	}
 	v.indexes = append(v.indexes, s.index)
+	v.Basis.Add(s.index.basis, v.clusterOf(s.index), v.Namespace)
 	for _, gap := range s.index.gaps {
 		if len(v.states) > 1 {
 			gap.Text = s.context + ": " + gap.Text
@@ -121,15 +127,41 @@ func (v *view) matches(texts ...string) bool {
 	return true
 }
 
-// selectRecords returns the records of one cluster that pass the filters for namespace and severity, and the given filter.
-func (v *view) selectRecords(x *index, includes func(*triage.Record) bool) []*triage.Record {
-	var records []*triage.Record
-	for _, r := range x.records {
-		if v.includesNamespace(r.Finding.Namespace) && v.includesRank(r.Rank) && includes(r) {
-			records = append(records, r)
+// matchesDetail reports whether the search matches an ID, its packages, its image or its workload.
+func (v *view) matchesDetail(d *triage.Detail) bool {
+	f := d.Finding
+	return v.Search == "" || v.matches(d.ID, describePackages(d.Entries), d.ImageName(), workloadOf(f), f.Namespace, f.Spec.Source.Container)
+}
+
+func (v *view) includesFix(hasFix bool) bool { return v.Fix == "" || hasFix == (v.Fix == "available") }
+
+// selectDetails returns the IDs in the selected clusters and namespace that pass a filter, sorted by container.
+func (v *view) selectDetails(includes func(*triage.Detail) bool) []*triage.Detail {
+	var details []*triage.Detail
+	for _, x := range v.indexes {
+		for _, d := range x.details {
+			if v.includesNamespace(d.Finding.Namespace) && includes(d) {
+				details = append(details, d)
+			}
 		}
 	}
-	return records
+	return details
+}
+
+// listOpen returns the open, unsuppressed vulnerabilities.
+func (v *view) listOpen() []*triage.Detail {
+	return v.selectDetails(func(d *triage.Detail) bool { return d.IsVulnerability && d.IsOpenAt(v.Now) })
+}
+
+// Advisory returns what the reports of the selected clusters say about an ID.
+func (v *view) Advisory(id string) triage.Advisory {
+	var a triage.Advisory
+	for _, x := range v.indexes {
+		if a.Title == "" {
+			a = x.planner.Search.Advisory(id)
+		}
+	}
+	return a
 }
 
 func formatURL(path string, query url.Values) string {
@@ -155,6 +187,9 @@ func (v *view) URL(path string, pairs ...string) string {
 
 // With returns the address of the current page with some parameters changed.
 func (v *view) With(pairs ...string) string {
+	if v.IsStatic {
+		return ""
+	}
 	return formatURL(v.page.path, withPairs(maps.Clone(v.query), pairs))
 }
 
@@ -175,6 +210,11 @@ func (v *view) clusterOf(x *index) string {
 		return ""
 	}
 	return x.context
+}
+
+// indexOf returns the index that a Record is from.
+func (v *view) indexOf(r *triage.Record) *index {
+	return v.states[slices.IndexFunc(v.states, func(s clusterState) bool { return s.context == r.Cluster })].index
 }
 
 func (v *view) locate(x *index, f *candorv1alpha1.Finding) location {
@@ -208,6 +248,51 @@ func paginate[T, R any](v *view, items []T, size int, convert func(T) R) paged[R
 	}
 	return p
 }
+
+// sortRows sorts the items by the column in the sort parameter. A leading "-" reverses the order.
+func sortRows[T any](v *view, items []T, columns map[string]func(a, b T) int) error {
+	name, isReversed := strings.CutPrefix(v.query.Get("sort"), "-")
+	compare, isKnown := columns[name]
+	switch {
+	case name == "":
+	case !isKnown:
+		return newBadRequest("sort=%s: must be one of %s.", name, strings.Join(slices.Sorted(maps.Keys(columns)), ", "))
+	case isReversed:
+		slices.SortStableFunc(items, func(a, b T) int { return compare(b, a) })
+	default:
+		slices.SortStableFunc(items, compare)
+	}
+	return nil
+}
+
+// compareDue sorts the zero time, which means never, last.
+func compareDue(a, b time.Time) int {
+	if a.IsZero() || b.IsZero() {
+		return b.Compare(a)
+	}
+	return a.Compare(b)
+}
+
+// heading is the header of a column that sorts the rows. Arrow is empty unless they are sorted by it.
+type heading struct {
+	link
+	Arrow string
+}
+
+// SortBy returns the heading for a column of sortRows.
+func (v *view) SortBy(name, label string) heading {
+	h := heading{link: link{label, v.With("sort", name, "page", "")}}
+	switch v.query.Get("sort") {
+	case name:
+		h.URL, h.Arrow = v.With("sort", "-"+name, "page", ""), "▾"
+	case "-" + name:
+		h.Arrow = "▴"
+	}
+	return h
+}
+
+// Sort returns the sort parameter.
+func (v *view) Sort() string { return v.query.Get("sort") }
 
 // inCluster is an item and the cluster that it is from.
 type inCluster[T any] struct {
@@ -248,7 +333,7 @@ func (v *view) Filters() []filter {
 		filters = append(filters, filter{"state", "State", v.State, v.page.states})
 	}
 	if v.page.hasSeverity {
-		filters = append(filters, filter{"severity", "Severity", v.Severity, severities})
+		filters = append(filters, filter{"severity", "Severity", v.Severity, severities}, filter{"fix", "Fix", v.Fix, fixes})
 	}
 	clusters, namespaces, names := []option{{"", "All"}}, []option{{"", "All"}}, sets.New(v.Namespace)
 	for _, s := range v.states {

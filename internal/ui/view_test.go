@@ -11,6 +11,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 )
@@ -45,8 +46,10 @@ func TestUnreadPoliciesAreNotShownAsNoDeadlines(t *testing.T) {
 	claims := []string{"Overdue<strong>0<", "No deadline", "spec.deadlines"}
 	complete, _ := renderChanged(t, func(*Snapshot) {}, "", url.Values{})
 	for name, change := range map[string]func(*Snapshot){
-		"SignalPolicy":        func(s *Snapshot) { s.LacksPolicies = true },
-		"ClusterSignalPolicy": func(s *Snapshot) { s.Findings[0].Status.ClusterPolicies = []string{"default"} },
+		"SignalPolicy": func(s *Snapshot) { s.LacksPolicies = true },
+		"ClusterSignalPolicy": func(s *Snapshot) {
+			s.Findings[0].Status.ClusterPolicies, s.Findings[0].Status.DueTime = []string{"default"}, metav1.Now()
+		},
 	} {
 		overview, missing := renderChanged(t, change, "", url.Values{})
 		for _, claim := range claims {

@@ -4,10 +4,13 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
 	"github.com/candor-dev/candor/internal/findings"
@@ -25,99 +28,76 @@ var vulnerabilityStates = []option{
 	{"all", "All"},
 }
 
-func buildVulnerabilities(_ context.Context, v *view) (any, error) {
-	var clusters [][]*triage.Record
-	for _, x := range v.indexes {
-		clusters = append(clusters, v.selectRecords(x, v.hasState))
-	}
-	all := triage.ListVulnerabilities(clusters, func(id string) bool { return v.matches(id) })
-	return paginate(v, all, pageSize, func(item *triage.Vulnerability) *triage.Vulnerability { return item }), nil
+type vulnerabilitiesPage struct {
+	paged[*triage.Vulnerability]
+	Tally triage.Tally
 }
 
-func (v *view) hasState(r *triage.Record) bool {
-	switch v.State {
-	case "open":
-		return r.IsOpenAt(v.Now)
-	case "exploited":
-		return r.IsExploited && r.IsOpenAt(v.Now)
-	case "overdue":
-		return r.IsOverdueAt(v.Now)
-	case "new":
-		return r.IsNewDuring(v.Now.Add(-week), v.Now)
-	case "fixed":
-		return r.IsFixedDuring(v.Now.Add(-week), v.Now)
-	case "suppressed":
-		return r.State(v.Now) == triage.RecordSuppressed
-	default:
-		return true
-	}
+func buildVulnerabilities(_ context.Context, v *view) (any, error) {
+	w := v.window()
+	return v.listVulnerabilities(v.selectDetails(func(d *triage.Detail) bool {
+		return d.IsVulnerability && w.HasState(d.Record, v.State) && v.includesRank(d.Rank) && v.includesFix(d.HasFix()) && v.matchesDetail(d)
+	}))
+}
+
+func (v *view) listVulnerabilities(details []*triage.Detail) (vulnerabilitiesPage, error) {
+	type row = *triage.Vulnerability
+	all, tally := triage.ListVulnerabilities(details)
+	err := sortRows(v, all, map[string]func(a, b row) int{
+		"severity":   func(a, b row) int { return cmp.Compare(b.Rank, a.Rank) },
+		"id":         func(a, b row) int { return cmp.Compare(b.ID, a.ID) },
+		"score":      func(a, b row) int { return cmp.Compare(v.Advisory(b.ID).Score, v.Advisory(a.ID).Score) },
+		"containers": func(a, b row) int { return cmp.Compare(b.Containers, a.Containers) },
+		"seen":       func(a, b row) int { return b.FirstSeenTime.Compare(a.FirstSeenTime) },
+		"due":        func(a, b row) int { return compareDue(a.DueTime, b.DueTime) },
+	})
+	return vulnerabilitiesPage{paginate(v, all, pageSize, func(item row) row { return item }), tally}, err
 }
 
 type vulnerabilityPage struct {
-	ID            string
-	Rank          findings.Rank
-	FirstSeenTime time.Time
-	Exploit       *candorv1alpha1.ExploitedVulnerability
-	// The counts are numbers of Findings.
-	Open, Overdue, Suppressed, Fixed int
-	Occurrences                      paged[detailRow]
+	triage.Advisory
+	Rank             findings.Rank
+	FirstSeenTime    time.Time
+	Exploit          *candorv1alpha1.ExploitedVulnerability
+	Packages, Images []string
+	triage.Totals
+	Occurrences paged[detailRow]
+	// Unselected holds the containers whose reports list the ID although no Finding does.
+	Unselected paged[matchRow]
 }
 
 func buildVulnerability(ctx context.Context, v *view) (any, error) {
-	p := vulnerabilityPage{ID: strings.TrimSpace(v.query.Get("id"))}
-	if p.ID == "" {
+	id := strings.TrimSpace(v.query.Get("id"))
+	if id == "" {
 		return nil, newBadRequest("id: must be a vulnerability, such as CVE-2024-3094.")
 	}
-	given, key := p.ID, history.Key(p.ID)
-	isSearched := func(id string) bool { return id == given || len(id) == len(key) && strings.EqualFold(id, key) }
-	var found []inCluster[*triage.Record]
-	for _, x := range v.indexes {
-		for _, r := range v.selectRecords(x, func(*triage.Record) bool { return true }) {
-			if i := slices.IndexFunc(r.IDs, isSearched); i >= 0 {
-				one := *r
-				one.IDs = r.IDs[i : i+1]
-				found = append(found, inCluster[*triage.Record]{x, &one})
-				p.add(&one, v.Now)
-			}
+	key := history.Key(id)
+	details := v.selectDetails(func(d *triage.Detail) bool { return d.ID == id || strings.EqualFold(d.ID, key) })
+	occurrences, _, err := v.search(ctx, id)
+	var p vulnerabilityPage
+	var records []*triage.Record
+	recorded := sets.New[[4]string]()
+	for _, d := range details {
+		one := *d.Record
+		one.IDs, id = []string{d.ID}, d.ID
+		records, p.Rank, p.Exploit = append(records, &one), max(p.Rank, d.Rank), cmp.Or(p.Exploit, d.Exploit)
+		if p.FirstSeenTime.IsZero() || d.FirstSeenTime.Time.Before(p.FirstSeenTime) {
+			p.FirstSeenTime = d.FirstSeenTime.Time
+		}
+		if f := d.Finding; d.Outcome == "" {
+			recorded.Insert([4]string{v.clusterOf(v.indexOf(d.Record)), f.Namespace, workloadOf(f), f.Spec.Source.Container})
 		}
 	}
-	v.Title = p.ID
-	slices.SortStableFunc(found, func(a, b inCluster[*triage.Record]) int { return triage.CompareRecords(a.item, b.item) })
-	var failure error
-	p.Occurrences = paginate(v, found, pageSize, func(r inCluster[*triage.Record]) detailRow {
-		details, err := r.index.planner.ListDetails(ctx, r.item.Finding, []*triage.Record{r.item})
-		if err != nil {
-			failure = err
-			return detailRow{}
-		}
-		return v.newDetailRow(r.index, details[0])
-	})
-	return p, failure
-}
-
-// add counts a Record with one ID.
-func (p *vulnerabilityPage) add(r *triage.Record, now time.Time) {
-	p.ID, p.Rank = r.IDs[0], max(p.Rank, r.Rank)
-	if p.FirstSeenTime.IsZero() || r.FirstSeenTime.Time.Before(p.FirstSeenTime) {
-		p.FirstSeenTime = r.FirstSeenTime.Time
+	occurrences = slices.DeleteFunc(occurrences, func(o triage.Occurrence) bool { return !findings.SameID(o.ID, id) })
+	for _, o := range occurrences {
+		id, p.Rank = o.ID, max(p.Rank, findings.RankOf(o.Severity))
+		p.Packages, p.Images = triage.AddName(p.Packages, o.Package), triage.AddName(p.Images, o.Image)
 	}
-	if r.IsExploited {
-		exploited := r.Finding.Spec.Evidence.Exploited
-		p.Exploit = &exploited[slices.IndexFunc(exploited, func(e candorv1alpha1.ExploitedVulnerability) bool { return e.ID == p.ID })]
-	}
-	switch r.State(now) {
-	case triage.RecordOverdue:
-		p.Open, p.Overdue = p.Open+1, p.Overdue+1
-	case triage.RecordOpen:
-		p.Open++
-	case triage.RecordSuppressed:
-		p.Suppressed++
-	case triage.RecordFixed:
-		p.Fixed++
-	}
-}
-
-// SearchCommand returns the command that searches the reports for an ID.
-func (p vulnerabilityPage) SearchCommand() string {
-	return "kubectl candor cve -A " + quoteForShell(p.ID)
+	v.Title, p.Advisory, p.Totals = id, v.Advisory(id), triage.Window{End: v.Now}.Totals(records)
+	slices.SortStableFunc(details, func(a, b *triage.Detail) int { return triage.CompareRecords(a.Record, b.Record) })
+	p.Occurrences = paginate(v, details, pageSize, v.newDetailRow)
+	p.Unselected = v.listMatchRows(slices.DeleteFunc(occurrences, func(o triage.Occurrence) bool {
+		return recorded.Has([4]string{o.Cluster, o.Namespace, o.Workload, o.Container})
+	}))
+	return p, err
 }

@@ -1,0 +1,143 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package plugin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+	"github.com/candor-dev/candor/internal/triage"
+)
+
+// shortKinds holds kubectl's short names for workloads.
+var shortKinds = map[string]string{
+	"deploy": "Deployment", "sts": "StatefulSet", "ds": "DaemonSet", "cj": "CronJob", "po": "Pod", "rs": "ReplicaSet", "rc": "ReplicationController",
+}
+
+// requireTarget checks the arguments of a command that takes a Finding or a workload.
+func requireTarget(_ *cobra.Command, args []string) error {
+	if len(args) != 1 {
+		return errors.New("name one Finding or workload, such as deployment/web; to list them, run: kubectl candor top")
+	}
+	return nil
+}
+
+// findTargets returns the Findings that an argument names: [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME. For a workload, it returns the
+// open Findings if there are any. It sets l's namespace to that of the result.
+func findTargets(ctx context.Context, l *loader, argument string) ([]candorv1alpha1.Finding, error) {
+	parts := strings.Split(argument, "/")
+	if len(parts) > 3 || slices.Contains(parts, "") {
+		return nil, fmt.Errorf("%q must have the form [NAMESPACE/]FINDING or [NAMESPACE/]KIND/NAME", argument)
+	}
+	if len(parts) == 3 {
+		l.namespace, parts = parts[0], parts[1:]
+	}
+	if len(parts) == 1 {
+		return getFinding(ctx, l, parts[0])
+	}
+	word, _, _ := strings.Cut(strings.ToLower(parts[0]), ".")
+	if word == "finding" || word == "findings" {
+		return getFinding(ctx, l, parts[1])
+	}
+	kind := cmp.Or(shortKinds[word], findings.CommonKind(word), findings.KindOfResource(word))
+	list, err := listWorkloadFindings(ctx, l, cmp.Or(kind, word), parts[1])
+	if len(list) > 0 {
+		return list, nil
+	}
+	other := &loader{client: l.client, namespace: parts[0]}
+	if list, otherErr := getFinding(ctx, other, parts[1]); otherErr == nil {
+		l.namespace = other.namespace
+		return list, nil
+	}
+	if err != nil {
+		return nil, withHint(err)
+	}
+	return nil, fmt.Errorf("%s is neither a Finding nor a workload with Findings in namespace %s; to check whether it is scanned, run: "+
+		"kubectl candor coverage -n %[2]s", argument, l.namespace)
+}
+
+func getFinding(ctx context.Context, l *loader, name string) ([]candorv1alpha1.Finding, error) {
+	resource := &unstructured.Unstructured{}
+	resource.SetGroupVersionKind(kindOf[candorv1alpha1.Finding]())
+	err := l.client.Get(ctx, client.ObjectKey{Namespace: l.namespace, Name: name}, resource)
+	if apierrors.IsNotFound(err) {
+		return nil, fmt.Errorf("namespace %s has no Finding named %s; to search all namespaces, run: kubectl get findings -A", l.namespace, name)
+	} else if err != nil {
+		return nil, withHint(err)
+	}
+	f, err := decode[candorv1alpha1.Finding](resource)
+	if err != nil {
+		return nil, err
+	}
+	return []candorv1alpha1.Finding{*f}, nil
+}
+
+func listWorkloadFindings(ctx context.Context, l *loader, kind, name string) ([]candorv1alpha1.Finding, error) {
+	all, err := listFindings(ctx, l, false)
+	all = slices.DeleteFunc(all, func(f candorv1alpha1.Finding) bool {
+		return !strings.EqualFold(f.Spec.Source.Kind, kind) || f.Spec.Source.Name != name
+	})
+	return prefer(all, func(f *candorv1alpha1.Finding) bool { return f.Labels[candorv1alpha1.LabelState] == "open" }), err
+}
+
+// prefer returns the matching Findings, or all of them if none matches.
+func prefer(all []candorv1alpha1.Finding, matches func(*candorv1alpha1.Finding) bool) []candorv1alpha1.Finding {
+	if matching := slices.DeleteFunc(slices.Clone(all), func(f candorv1alpha1.Finding) bool { return !matches(&f) }); len(matching) > 0 {
+		return matching
+	}
+	return all
+}
+
+// describeAmbiguity returns an error unless there is one Finding.
+func describeAmbiguity(argument string, list []candorv1alpha1.Finding) error {
+	if len(list) == 1 {
+		return nil
+	}
+	names := make([]string, len(list))
+	for i := range list {
+		names[i] = list[i].Name
+	}
+	return fmt.Errorf("%s has %d Findings; name one of them: %s", argument, len(list), joinWithOr(names))
+}
+
+// forEachTarget calls show for each Finding that an argument names. If needsPackages is true, a workload stands only for its Findings
+// with vulnerabilities. JSON output describes one Finding.
+func (o *options) forEachTarget(
+	cmd *cobra.Command, argument string, needsPackages bool, show func(*loader, *candorv1alpha1.Finding) error,
+) error {
+	l, err := o.newLoader()
+	if err != nil {
+		return err
+	}
+	list, err := findTargets(cmd.Context(), l, argument)
+	if err != nil {
+		return err
+	}
+	if needsPackages {
+		list = prefer(list, triage.HasPackages)
+	}
+	if err := describeAmbiguity(argument, list); err != nil && o.output != "" {
+		return err
+	}
+	for i := range list {
+		if i > 0 {
+			fmt.Fprintln(cmd.OutOrStdout())
+		}
+		if err := show(&loader{client: l.client, namespace: l.namespace}, &list[i]); err != nil {
+			return withHint(err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,115 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// maxTitleBytes is the maximum length of a vulnerability's title.
+const maxTitleBytes = 300
+
+// Advisory says what a vulnerability is. Title and Score are empty if no report has them.
+type Advisory struct {
+	ID    string  `json:"id"`
+	Title string  `json:"title,omitempty"`
+	Score float64 `json:"score,omitempty"`
+	URL   string  `json:"url,omitempty"`
+}
+
+var (
+	cveID    = regexp.MustCompile(`^CVE-\d{4}-\d{4,}$`)
+	githubID = regexp.MustCompile(`^GHSA(-[A-Z0-9]{4}){3}$`)
+	redHatID = regexp.MustCompile(`^RH[SBE]A-\d{4}:\d+$`)
+	osvID    = regexp.MustCompile(`^((GO|PYSEC|RUSTSEC)-\d{4}-\d+|(DSA|DLA|USN)-\d+-\d+|(ALSA|RLSA)-\d{4}:\d+|SUSE-SU-\d{4}:\d+-\d+)$`)
+)
+
+// AdvisoryURL returns the address of an ID in a well-known database, or an empty string. The addresses in reports are not trusted.
+func AdvisoryURL(id string) string {
+	switch id = strings.ToUpper(id); {
+	case cveID.MatchString(id):
+		return "https://nvd.nist.gov/vuln/detail/" + id
+	case githubID.MatchString(id):
+		return "https://github.com/advisories/GHSA" + strings.ToLower(strings.TrimPrefix(id, "GHSA"))
+	case redHatID.MatchString(id):
+		return "https://access.redhat.com/errata/" + id
+	case osvID.MatchString(id):
+		return "https://osv.dev/vulnerability/" + id
+	default:
+		return ""
+	}
+}
+
+// Advisory returns what the reports say about an ID.
+func (s *Search) Advisory(id string) Advisory {
+	a := s.inventory.advisories[id]
+	a.ID, a.URL = id, AdvisoryURL(id)
+	return a
+}
+
+// addDescriptions keeps the facts in a report that entries omit.
+func (c *inventory) addDescriptions(reportType findings.ReportType, report *unstructured.Unstructured) {
+	if reportType.Describe == nil {
+		return
+	}
+	for d := range reportType.Describe(report) {
+		if d.PackageURL != "" {
+			c.packageURLs[installedPackage{d.Digest, d.Package, d.Installed, findings.EcosystemOf(d.PackageURL)}] = d.PackageURL
+		}
+		a := c.advisories[d.ID]
+		if a.Title == "" {
+			a.Title = findings.Clean(d.Title, maxTitleBytes)
+		}
+		a.Score = max(a.Score, d.Score)
+		c.advisories[d.ID] = a
+	}
+}
+
+// Match combines the Occurrences of one ID.
+type Match struct {
+	Advisory
+	Severity   string   `json:"severity"`
+	Packages   []string `json:"packages"`
+	Images     []string `json:"images"`
+	Containers int      `json:"containers"`
+}
+
+// ListMatches returns a Match for each ID in the sorted occurrences, most severe first, and their Tally.
+func ListMatches(occurrences []Occurrence, describe func(id string) Advisory) ([]Match, Tally) {
+	matches, positions, last := []Match{}, map[string]int{}, map[string]int{}
+	containers := 0
+	for i, o := range occurrences {
+		if i == 0 || !o.IsInSameContainer(occurrences[i-1]) {
+			containers++
+		}
+		if _, isKnown := positions[o.ID]; !isKnown {
+			positions[o.ID], matches = len(matches), append(matches, Match{Advisory: describe(o.ID), Packages: []string{}, Images: []string{}})
+		}
+		m := &matches[positions[o.ID]]
+		m.Severity = max(findings.RankOf(m.Severity), findings.RankOf(o.Severity)).String()
+		m.Packages, m.Images = AddName(m.Packages, o.Package), AddName(m.Images, o.Image)
+		if last[o.ID] != containers {
+			m.Containers, last[o.ID] = m.Containers+1, containers
+		}
+	}
+	slices.SortFunc(matches, func(a, b Match) int {
+		return cmp.Or(cmp.Compare(findings.RankOf(b.Severity), findings.RankOf(a.Severity)), cmp.Compare(b.Score, a.Score), cmp.Compare(b.ID, a.ID))
+	})
+	return matches, Tally{len(matches), containers}
+}
+
+// AddName adds a name to a sorted list, unless the name is empty or already listed.
+func AddName(names []string, name string) []string {
+	if i, isListed := slices.BinarySearch(names, name); !isListed && name != "" {
+		return slices.Insert(names, i, name)
+	}
+	return names
+}

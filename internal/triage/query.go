@@ -1,0 +1,94 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package triage
+
+import (
+	"slices"
+	"strings"
+
+	candorv1alpha1 "github.com/candor-dev/candor/api/candor/v1alpha1"
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+// Query is a search for IDs, packages, images and workloads. It matches if one of its terms does.
+type Query struct {
+	// ids holds all terms, normalized. texts holds those that are not the ID of a vulnerability, in lowercase.
+	ids, texts []string
+}
+
+// ParseQuery parses terms that are separated by commas. An ID can have any spelling that findings.SameID accepts.
+func ParseQuery(text string) Query {
+	var q Query
+	for term := range strings.SplitSeq(text, ",") {
+		id := findings.NormalizeID(term)
+		if id == "" {
+			continue
+		}
+		q.ids = append(q.ids, id)
+		if !strings.HasPrefix(id, "CVE-") && AdvisoryURL(id) == "" {
+			q.texts = append(q.texts, strings.ToLower(strings.TrimSpace(term)))
+		}
+	}
+	return q
+}
+
+// IsEmpty reports whether the Query has no terms.
+func (q Query) IsEmpty() bool { return len(q.ids) == 0 }
+
+// HasOnlyIDs reports whether the Query has terms, and all are IDs of vulnerabilities.
+func (q Query) HasOnlyIDs() bool { return !q.IsEmpty() && len(q.texts) == 0 }
+
+// WithRenamedIDs returns a Query that also finds the IDs which have replaced the searched ones, such as the CVE for a GHSA.
+func (q Query) WithRenamedIDs(list []candorv1alpha1.Finding) Query {
+	for i := range list {
+		for _, renamed := range list[i].Spec.Tracking.RenamedIDs {
+			if q.matchesID(renamed.FormerID) && !q.matchesID(renamed.ID) {
+				q.ids = append(slices.Clip(q.ids), findings.NormalizeID(renamed.ID))
+			}
+		}
+	}
+	return q
+}
+
+// matchesID also accepts the form POLICY/RULE, which IDs can have in a report that several tools share.
+func (q Query) matchesID(id string) bool {
+	has := func(id string) bool { return slices.Contains(q.ids, findings.NormalizeID(id)) }
+	policy, rule, hasRule := strings.Cut(id, "/")
+	return has(id) || hasRule && (has(policy) || has(rule))
+}
+
+// MatchesText reports whether a term is part of one of the texts, in any letter case.
+func (q Query) MatchesText(texts ...string) bool {
+	for _, term := range q.texts {
+		if slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(strings.ToLower(text), term) }) {
+			return true
+		}
+	}
+	return false
+}
+
+// filter returns the matching entries in a new slice, so that the other entries can be freed. places names the workload and the image
+// that have the entries.
+func (q Query) filter(entries []findings.Entry, places ...string) []findings.Entry {
+	var found []findings.Entry
+	isPlace := q.MatchesText(places...)
+	for _, e := range entries {
+		if q.matchesID(e.ID) || isVulnerability(e) && (isPlace || q.MatchesText(e.Package)) {
+			found = append(found, e)
+		}
+	}
+	return found
+}
+
+func isVulnerability(e findings.Entry) bool {
+	return e.Installed != "" || strings.HasPrefix(findings.NormalizeID(e.ID), "CVE-")
+}
+
+// DescribeNoMatch explains what an empty result does not prove. It returns an empty string if there is nothing to add.
+func (q Query) DescribeNoMatch() string {
+	if q.HasOnlyIDs() {
+		return ""
+	}
+	return "Reports list only packages that have vulnerabilities, so a package can be installed although the search does not find it."
+}
