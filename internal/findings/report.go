@@ -6,6 +6,7 @@ package findings
 import (
 	"context"
 	"io/fs"
+	"iter"
 	"net/http"
 	"time"
 
@@ -53,6 +54,16 @@ type ReportType struct {
 	// Read returns a Report for each resource that an object refers to, and does not modify the object. If all or part of the object is
 	// unusable, Read returns a Drop, and the affected Reports are partial.
 	Read func(object *unstructured.Unstructured) ([]Report, *Drop)
+	// Describe is optional, and yields the facts in an object that entries omit to save memory. Only the kubectl plugin calls it.
+	Describe func(object *unstructured.Unstructured) iter.Seq[Description]
+}
+
+// Description holds the facts about a vulnerability in a package that no decision depends on. All of them are untrusted.
+type Description struct {
+	ID, Title string
+	Score     float64
+	// Digest, Package and Installed identify the package that PackageURL refers to.
+	Digest, Package, Installed, PackageURL string
 }
 
 // FetchFunc reads all reports from a tool's API and passes each one to visit. A report has a namespace and a name that identify it across

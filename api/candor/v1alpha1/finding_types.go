@@ -294,6 +294,19 @@ const (
 	FindingSuppressed FindingState = "Suppressed"
 )
 
+// AppliedDeadlines records when a policy's deadlines applied to a Finding.
+type AppliedDeadlines struct {
+	Deadlines `json:",inline"`
+
+	// startTime is the time when the deadlines began to apply. This field is unset if they applied from the start.
+	// +optional
+	StartTime metav1.Time `json:"startTime,omitzero"`
+
+	// endTime is the time when the deadlines ceased to apply. This field is unset for current deadlines.
+	// +optional
+	EndTime metav1.Time `json:"endTime,omitzero"`
+}
+
 // FindingStatus is the current state of a Finding.
 type FindingStatus struct {
 	// state summarizes verificationOutcome and the Suppressed condition. While the problem is present, the state is Open or Suppressed.
@@ -391,6 +404,13 @@ type FindingStatus struct {
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=253
 	ClusterPolicies []string `json:"clusterPolicies,omitempty"`
+
+	// deadlines lists the deadlines of each policy that selects the Finding, preceded by the deadlines that applied earlier. Users who
+	// cannot read the policies can calculate the due time of each ID from this field.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MaxItems=16
+	Deadlines []AppliedDeadlines `json:"deadlines,omitempty"`
 
 	// previousState is the state of the Finding before the change at lastChangeTime. If a sink has no entry in notifiedStates, Candor
 	// assumes that the sink was last notified about this state.

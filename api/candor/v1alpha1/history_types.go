@@ -89,6 +89,11 @@ type EntryDates struct {
 	// exploited is true if the ID was known to be exploited when it was closed. This field is unset for open IDs.
 	// +optional
 	Exploited bool `json:"exploited,omitempty"`
+
+	// exploitedDate is the date when the ID was added to the KEV catalog, such as 2021-12-10. This field is set only together with exploited.
+	// +optional
+	// +kubebuilder:validation:MaxLength=10
+	ExploitedDate string `json:"exploitedDate,omitempty"`
 }
 
 // EntryGroup lists IDs that have the same history.

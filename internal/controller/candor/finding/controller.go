@@ -213,6 +213,7 @@ func (r *Reconciler) updateDeadline(
 	if !start.Equal(f.Status.FirstSeenTime.Time) {
 		f.Status.DeadlineStartTime = metav1.NewTime(start)
 	}
+	f.Status.Deadlines = deadline.Record(policies, f, previous, now)
 	period := deadline.PeriodFor(policies, f, start)
 	if period.Due.IsZero() {
 		f.Status.DueTime = metav1.Time{}

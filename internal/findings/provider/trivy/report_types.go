@@ -99,6 +99,7 @@ func newReportType(provider string, class findings.Class, kind, plural, copySour
 	}
 	if class == findings.ClassVulnerability { // checks name their workload, and the list of secrets must not be copied
 		reportType.List = "report." + entry.list
+		reportType.Describe = describeVulnerabilities
 	}
 	return reportType
 }

@@ -1,0 +1,34 @@
+// Copyright The Candor Authors.
+// SPDX-License-Identifier: Apache-2.0
+
+package trivy
+
+import (
+	"iter"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/candor-dev/candor/internal/findings"
+)
+
+func describeVulnerabilities(report *unstructured.Unstructured) iter.Seq[findings.Description] {
+	return func(yield func(findings.Description) bool) {
+		digest, _, _ := unstructured.NestedString(report.Object, "report", "artifact", "digest")
+		value, _, _ := unstructured.NestedFieldNoCopy(report.Object, "report", "vulnerabilities")
+		items, _ := value.([]any)
+		for _, item := range items {
+			fields, _ := item.(map[string]any)
+			text := func(name string) string {
+				value, _ := fields[name].(string)
+				return value
+			}
+			score, _, _ := unstructured.NestedNumberAsFloat64(fields, "score")
+			if !yield(findings.Description{
+				ID: text("vulnerabilityID"), Title: text("title"), Score: score, Digest: digest, Package: text("resource"),
+				Installed: text("installedVersion"), PackageURL: text("packagePURL"),
+			}) {
+				return
+			}
+		}
+	}
+}
