@@ -32,6 +32,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/pool"
 	"github.com/candor-dev/candor/internal/findings/provider"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 	candorwebhook "github.com/candor-dev/candor/internal/webhook/candor/v1alpha1"
 )
 
@@ -118,7 +119,7 @@ type builder struct {
 	cluster   *reports.Cluster
 	metrics   *metrics.Metrics
 	models    *model.Models
-	ledger    *model.Ledger
+	ledger    *migrate.Ledger
 	exploits  *exploits.Store
 	fleet     *fleet
 	// caFiles holds the CA bundles that all HTTP clients trust.
@@ -150,7 +151,7 @@ func newBuilder(mgr manager.Manager, options Options, deps Dependencies) (*build
 		providers: &reports.Providers{ReportTypes: reportTypes, ClusterNamespace: clusterNamespace, Pool: list},
 		metrics:   metrics.NewMetrics(mgr.GetCache()).WithPool(list),
 		exploits:  &exploits.Store{},
-		ledger:    &model.Ledger{APIReader: mgr.GetAPIReader()},
+		ledger:    &migrate.Ledger{APIReader: mgr.GetAPIReader()},
 	}
 	b.cluster = reports.NewCluster(b.providers, mgr.GetCache(), mgr.GetAPIReader(), deps.Clock)
 	// Start with empty exploit data. The operatingpolicy controller loads the data, but that controller might be disabled.

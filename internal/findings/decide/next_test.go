@@ -165,7 +165,7 @@ func TestNext_MissingReport(t *testing.T) {
 		return snapshot{Selected: true, Filter: selectHigh, Finding: &candorv1alpha1.FindingSpec{Observed: current}, UnprovenFor: missingFor, WorkloadGone: gone}
 	}
 	for name, test := range map[string]struct {
-		input snapshot
+		input     snapshot
 		want      decision
 		isMissing bool
 	}{

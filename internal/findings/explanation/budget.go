@@ -86,6 +86,15 @@ func (b Budget) Status() *candorv1alpha1.BudgetStatus {
 	return status
 }
 
+// EarlierUsage is LLM usage that an earlier version of Candor recorded without an Explanation.
+type EarlierUsage struct {
+	// Namespace is the namespace whose budget is charged. If it is empty, only the cluster's budget is charged.
+	Namespace string
+	// Time is no earlier than the last of the requests.
+	Time time.Time
+	Cost Cost
+}
+
 // Budgets computes budget usage from the attempts recorded in Explanations.
 type Budgets struct {
 	attempts []candorv1alpha1.ExplanationAttempt

@@ -33,6 +33,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/explanation"
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations/status;operatingpolicies/status,verbs=update
@@ -60,7 +61,7 @@ type Reconciler struct {
 	// APIReader reads from the API server instead of the cache.
 	APIReader client.Reader
 	Models    *model.Models
-	Ledger    *model.Ledger
+	Ledger    *migrate.Ledger
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	Metrics   *llm.Metrics

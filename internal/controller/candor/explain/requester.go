@@ -28,6 +28,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/llm"
 	"github.com/candor-dev/candor/internal/findings/policy"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=explanations,verbs=get;list;watch;create
@@ -65,7 +66,7 @@ func (r *Requester) Update(ctx context.Context, f *candorv1alpha1.Finding) (time
 	var e *candorv1alpha1.Explanation
 	var restoreDeadline time.Time
 	isCurrent := f.Status.Explanation != nil && f.Status.Explanation.InputsHash == inputsHash
-	if isCurrent || explanation.HasUnmarkedInputs(f, sharing, model) {
+	if isCurrent || migrate.HasUnmarkedInputs(f, sharing, model) {
 		if e, err = cache.GetExplanation(ctx, r.Client, f.Status.Explanation.Name); err != nil {
 			return time.Time{}, err
 		}

@@ -41,6 +41,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/suppression"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=findings/status,verbs=update;patch
@@ -63,14 +64,11 @@ type Reconciler struct {
 
 // Sync implements lifecycle.Syncer.
 func (r *Reconciler) Sync(ctx context.Context, f *candorv1alpha1.Finding) (lifecycle.SyncResult, error) {
+	isMigrated, err := migrate.FindingStatus(ctx, r.Client, f)
+	if !isMigrated {
+		return lifecycle.SyncResult{}, cmp.Or(err, lifecycle.ErrPending)
+	}
 	isManaged := findings.IsManaged(f)
-	if isManaged && f.HasDeprecatedSpec() {
-		return lifecycle.SyncResult{}, lifecycle.ErrPending // the report controller migrates the spec
-	}
-	notify.MigrateFindingStatus(f)
-	if err := r.inheritStatus(ctx, f); err != nil {
-		return lifecycle.SyncResult{}, err
-	}
 	previous, now := f.Status.DeepCopy(), r.Clock.Now()
 
 	f.Status.Fingerprint = findings.Fingerprint(findings.Of(f))
@@ -170,37 +168,6 @@ func stateOf(status *candorv1alpha1.FindingStatus) candorv1alpha1.FindingState {
 	default:
 		return candorv1alpha1.FindingOpen
 	}
-}
-
-// inheritStatus continues the history of the Findings that a new Finding replaces, so that the problem is not announced or explained again
-// and its deadline does not move.
-func (r *Reconciler) inheritStatus(ctx context.Context, f *candorv1alpha1.Finding) error {
-	if f.Status.VerificationOutcome != "" {
-		return nil
-	}
-	for _, workload := range f.Spec.Replaces {
-		id := findings.IdentityOf(f)
-		id.Kind, id.Name = workload.Kind, workload.Name
-		former, err := cache.GetFinding(ctx, r.Client, id)
-		if err != nil {
-			return err
-		}
-		if former == nil || former.Status.VerificationOutcome == "" {
-			continue
-		}
-		notify.MigrateFindingStatus(former)
-		if f.Status.VerificationOutcome == "" {
-			f.Status = former.Status
-			f.Status.VerificationOutcome, f.Status.PreviousOutcome = candorv1alpha1.OutcomeReplaced, ""
-			if !findings.NeedsEnrichment(former) && findings.MatchesFingerprint(f, former.Status.Fingerprint) {
-				f.Status.EnrichedFingerprint = findings.Fingerprint(findings.Of(f))
-			}
-		}
-		if former.Status.FirstSeenTime.Before(&f.Status.FirstSeenTime) {
-			f.Status.FirstSeenTime = former.Status.FirstSeenTime
-		}
-	}
-	return nil
 }
 
 // updateDeadline sets deadlineStartTime, dueTime and the Overdue condition. It returns the time of the next check and reports whether the

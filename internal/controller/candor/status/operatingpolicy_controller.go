@@ -30,6 +30,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/exploits"
 	"github.com/candor-dev/candor/internal/findings/validation"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // OperatingPolicyReconciler writes the OperatingPolicy's status. It reports the LLM's readiness, the cluster's remaining budget and the
@@ -37,7 +38,7 @@ import (
 type OperatingPolicyReconciler struct {
 	Client   client.Client
 	Models   *model.Models
-	Ledger   *model.Ledger
+	Ledger   *migrate.Ledger
 	Exploits *exploits.Store
 	Recorder events.EventRecorder
 	Clock    clock.PassiveClock
@@ -85,7 +86,7 @@ func (r *OperatingPolicyReconciler) Sync(ctx context.Context, p *candorv1alpha1.
 			if exhausted, isWaiting, err = r.checkBudget(ctx, explanations.Items, budgets, m); err != nil {
 				return lifecycle.SyncResult{}, err
 			}
-			isWaiting = isWaiting || mayWaitSinceUpgrade(p, unmigrated)
+			isWaiting = isWaiting || migrate.MayWaitForBudget(p.Status.Conditions, unmigrated)
 		}
 		becameExhausted = updateBudgetExhausted(p, isWaiting, exhausted, now)
 		if reason, message := r.Models.CheckModel(m); reason != "" {

@@ -41,6 +41,7 @@ import (
 	"github.com/candor-dev/candor/internal/findings/validation"
 	"github.com/candor-dev/candor/internal/findings/verify"
 	"github.com/candor-dev/candor/internal/lifecycle"
+	"github.com/candor-dev/candor/internal/migrate"
 )
 
 // +kubebuilder:rbac:groups=candor.dev,resources=signalpolicies/status,verbs=update
@@ -57,7 +58,7 @@ type SignalPolicyReconciler struct {
 	Client    client.Client
 	Providers *reports.Providers
 	Models    *model.Models
-	Ledger    *model.Ledger
+	Ledger    *migrate.Ledger
 	Recorder  events.EventRecorder
 	Clock     clock.PassiveClock
 	// Receiver is nil if the signal receiver is disabled.
@@ -182,7 +183,7 @@ func (r *SignalPolicyReconciler) updateBudget(ctx context.Context, p *candorv1al
 		}
 	}
 	cost, isWaiting := explanation.PendingCost(pending, func(name string) []*candorv1alpha1.Finding { return byExplanation[name] }, budgets, m)
-	isWaiting = (isWaiting || mayWaitSinceUpgrade(p, findings)) && !model.IsAuditMode(operatingPolicy)
+	isWaiting = (isWaiting || migrate.MayWaitForBudget(p.Status.Conditions, findings)) && !model.IsAuditMode(operatingPolicy)
 	return budget.ResetTime, updateBudgetExhausted(p, isWaiting, budgets.FindExhausted(p.Namespace, cost), now), nil
 }
 
