@@ -3,9 +3,9 @@
 /pods get,list,watch: Find the workload that owns a Pod referenced in a report, check which images run before a problem is resolved, and notice rollbacks.
 /replicationcontrollers get,list,watch: Find the DeploymentConfig that a report belongs to, and the revisions that have replicas.
 apps/deployments get,list,watch: Find the Knative Service that a report belongs to, and check whether a Finding's workload still exists.
-apps/daemonsets get: Check whether a Finding's workload and container still exist, and read the workload's selector.
-apps/statefulsets get: Check whether a Finding's workload and container still exist, and read the workload's selector.
-batch/cronjobs get: Check whether a Finding's workload and container still exist.
+apps/daemonsets get,list,watch: Check whether a Finding's workload and container still exist, and read the workload's selector.
+apps/statefulsets get,list,watch: Check whether a Finding's workload and container still exist, and read the workload's selector.
+batch/cronjobs get,list,watch: Check whether a Finding's workload and container still exist.
 apps/replicasets get,list,watch: Find the Deployment that a report belongs to, and the revisions that have replicas.
 batch/jobs get,list,watch: Find the CronJob that a report belongs to, and the Jobs that are running.
 events.k8s.io/events create,patch: Record events on custom resources and on the manager's pod.

@@ -39,7 +39,9 @@ func (s *step) newScan(next *candorv1alpha1.FindingSpec, v verdict, unsuppressed
 func (s *step) withFinalFacts(item history.Item) history.Item {
 	stored := s.stored()
 	item.DueTime = metav1.NewTime(deadline.PeriodForItem(s.Policies, stored, item).Due)
-	item.Exploited = s.Exploits.Annotated([]findings.Entry{{ID: item.ID}}, stored.Spec.Evidence)[0].Exploit != nil
+	if exploit := s.Exploits.Annotated([]findings.Entry{{ID: item.ID}}, stored.Spec.Evidence)[0].Exploit; exploit != nil {
+		item.Exploited, item.ExploitedDate = true, exploit.DateAdded
+	}
 	return item
 }
 
@@ -72,7 +74,9 @@ func (s *step) setHistory(next *candorv1alpha1.Finding, scan history.Scan) histo
 		scan.IsSameImage = s.areImagesUnchanged()
 	}
 	result := history.Update(previous, scan, s.Now)
-	next.Spec.History = result.History
+	if result.History != previous || s.spec.History == nil {
+		next.Spec.History = result.History
+	}
 	if len(scan.Inherited) > 0 && len(result.Opened) == 0 {
 		next.Spec.Tracking.InheritedFrom = s.relatives()[0].Name
 	}

@@ -200,7 +200,8 @@ func (u *update) reopen(closed *Item, fresh Item) (Item, candorv1alpha1.Change) 
 }
 
 func asOpen(item Item) Item {
-	item.Outcome, item.ClosedTime, item.DueTime, item.Exploited = "", metav1.Time{}, metav1.Time{}, false
+	item.Outcome, item.ClosedTime, item.DueTime = "", metav1.Time{}, metav1.Time{}
+	item.Exploited, item.ExploitedDate = false, ""
 	return item
 }
 
